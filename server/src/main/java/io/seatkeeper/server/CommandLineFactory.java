@@ -38,11 +38,11 @@ public final class CommandLineFactory {
     commandLine.registerConverter(Path.class, HomeFolder::expand);
     // Picocli gives its own strategies another place for errors when a library exchanges System.err
     // for a moment, as logging does while it starts.
-    commandLine.setExecutionStrategy(parsed -> new CommandLine.RunLast().execute(parsed));
+    commandLine.setExecutionStrategy(parseResult -> new CommandLine.RunLast().execute(parseResult));
     commandLine.setExecutionExceptionHandler((exception, command, _) -> {
-      if (exception instanceof CommandException known) {
-        command.getErr().println("seatkeeper: " + known.getMessage());
-        return known.exitCode();
+      if (exception instanceof CommandException e) {
+        command.getErr().println("seatkeeper: " + e.getMessage());
+        return e.exitCode();
       }
       command.getErr().println("seatkeeper: unexpected error: " + exception);
       exception.printStackTrace(command.getErr());

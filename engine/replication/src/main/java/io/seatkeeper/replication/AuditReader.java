@@ -36,12 +36,12 @@ public interface AuditReader {
     default boolean matches(Change change) {
       return switch (this) {
         case Everything() -> true;
-        case OneObject(int wanted) ->
-            change instanceof ObjectChanged object && object.object() == wanted;
-        case OneOrder(String wanted) ->
+        case OneObject(int number) ->
+            change instanceof ObjectChanged object && object.object() == number;
+        case OneOrder(String text) ->
             switch (change) {
-              case ObjectChanged object -> wanted.equals(object.order());
-              case OrderChanged order -> wanted.equals(order.order());
+              case ObjectChanged object -> text.equals(object.order());
+              case OrderChanged order -> text.equals(order.order());
               case EventChanged _ -> false;
             };
       };

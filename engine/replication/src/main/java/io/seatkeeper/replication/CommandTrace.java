@@ -19,16 +19,16 @@ public interface CommandTrace {
         }
 
         @Override
-        public void onDequeued(String shard, Interval waited) {}
+        public void onDequeued(String shard, Interval waitTime) {}
 
         @Override
-        public void onCommitted(String shard, Interval took, long index, int commands) {}
+        public void onCommitted(String shard, Interval interval, long index, int commands) {}
 
         @Override
-        public void onApplied(String shard, Interval took, long index, int commands) {}
+        public void onApplied(String shard, Interval interval, long index, int commands) {}
 
         @Override
-        public void onCommitFailed(String shard, Interval took, ShardException why) {}
+        public void onCommitFailed(String shard, Interval interval, ShardException cause) {}
 
         @Override
         public Hop startForwarding(String shard) {
@@ -78,16 +78,16 @@ public interface CommandTrace {
   }
 
   /** Records the time in this node's queue. */
-  void onDequeued(String shard, Interval waited);
+  void onDequeued(String shard, Interval waitTime);
 
   /** Records the time until a majority had the entry on disk. */
-  void onCommitted(String shard, Interval took, long index, int commands);
+  void onCommitted(String shard, Interval interval, long index, int commands);
 
   /** Records the time to apply the entry here and notify all listeners. */
-  void onApplied(String shard, Interval took, long index, int commands);
+  void onApplied(String shard, Interval interval, long index, int commands);
 
   /** Records that the entry was submitted, but its commit was not confirmed in time. */
-  void onCommitFailed(String shard, Interval took, ShardException why);
+  void onCommitFailed(String shard, Interval interval, ShardException cause);
 
   /** Starts the span for forwarding the command to the leader. */
   Hop startForwarding(String shard);

@@ -35,7 +35,7 @@ public interface DeletedEvents {
   }
 
   /** The events that meet a condition, the latest first. */
-  List<Name> matching(Predicate<Name> wanted);
+  List<Name> matching(Predicate<Name> filter);
 
   /** Null if nothing is stored for the event. */
   @Nullable Name findByNumber(int number);

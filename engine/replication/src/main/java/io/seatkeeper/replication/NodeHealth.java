@@ -59,9 +59,9 @@ public final class NodeHealth {
 
   /** Aborts the startup of a node that has failed. */
   public void throwIfBroken() {
-    Stop broken = stop;
-    if (broken != null) {
-      throw NodeStartException.fatalFailure(broken.reason(), broken.line(), brokenCause);
+    Stop failure = stop;
+    if (failure != null) {
+      throw NodeStartException.fatalFailure(failure.reason(), failure.line(), brokenCause);
     }
   }
 
@@ -85,24 +85,24 @@ public final class NodeHealth {
 
   /** Reports a fatal failure; only the first one counts. */
   public void failNode(StopReason reason, String line, @Nullable Throwable cause) {
-    Stop broken = new Stop(reason, line.replace('\n', ' '));
+    Stop failure = new Stop(reason, line.replace('\n', ' '));
     synchronized (this) {
       if (stop != null) {
         return;
       }
       brokenCause = cause;
-      stop = broken;
+      stop = failure;
       onFailure.run();
       if (!open) {
         return;
       }
     }
-    saveStopReason(broken, cause);
-    fatalHandler.broken(broken, cause);
+    saveStopReason(failure, cause);
+    fatalHandler.broken(failure, cause);
   }
 
   /** Logs and saves the reason on another thread, because either may block on a hung disk. */
-  private void saveStopReason(Stop broken, @Nullable Throwable cause) {
+  private void saveStopReason(Stop failure, @Nullable Throwable cause) {
     Thread writer =
         Thread.ofPlatform()
             .name("stop-recorder")
@@ -110,9 +110,9 @@ public final class NodeHealth {
             .start(
                 () -> {
                   LOGGER.error(
-                      "The node stops ({}): {}", broken.reason().word(), broken.line(), cause);
+                      "The node stops ({}): {}", failure.reason().word(), failure.line(), cause);
                   try {
-                    recorder.record(broken);
+                    recorder.record(failure);
                   } catch (IOException | RuntimeException e) {
                     LOGGER.warn("Could not save the stop reason for the next start", e);
                   }

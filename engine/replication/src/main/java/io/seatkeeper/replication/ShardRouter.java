@@ -46,8 +46,8 @@ public final class ShardRouter {
 
   /** The shards that keep events. Each keeps its position for ever. */
   public List<Shard> eventShards() {
-    List<Shard> all = shards;
-    return all.subList(firstOfEvents, all.size());
+    List<Shard> allShards = shards;
+    return allShards.subList(firstOfEvents, allShards.size());
   }
 
   /** The cluster's cells. This router has the shards of one of them. Does not block. */
@@ -72,8 +72,8 @@ public final class ShardRouter {
   }
 
   /** Opens a resource for every shard of events, present and future. */
-  public synchronized <T> PerShard<T> attach(Function<Shard, T> open, Consumer<T> close) {
-    PerShard<T> resources = new PerShard<>(open, close);
+  public synchronized <T> PerShard<T> attach(Function<Shard, T> opener, Consumer<T> close) {
+    PerShard<T> resources = new PerShard<>(opener, close);
     eventShards().forEach(resources.observer);
     observers.add(resources.observer);
     return resources;
@@ -90,8 +90,8 @@ public final class ShardRouter {
     private final Consumer<Shard> observer;
     private final Consumer<T> close;
 
-    private PerShard(Function<Shard, T> open, Consumer<T> close) {
-      this.observer = shard -> all.add(open.apply(shard));
+    private PerShard(Function<Shard, T> opener, Consumer<T> close) {
+      this.observer = shard -> all.add(opener.apply(shard));
       this.close = close;
     }
 
@@ -122,7 +122,7 @@ public final class ShardRouter {
   }
 
   private @Nullable Shard shardWithEvent(Function<ShardView, @Nullable EventView> event) {
-    Shard having = null;
+    Shard owner = null;
     for (Shard shard : eventShards()) {
       PlacementGroupView group = shard.read(view -> groupOf(view, event.apply(view)));
       if (group == null) {
@@ -134,12 +134,12 @@ public final class ShardRouter {
       // The group may have arrived since its target was read, and may have lost the event there.
       Shard successor = successorOf(group);
       if (successor == null) {
-        having = shard;
+        owner = shard;
       } else if (successor.read(view -> event.apply(view) != null)) {
-        having = successor;
+        owner = successor;
       }
     }
-    return having;
+    return owner;
   }
 
   /** Whether an event that a shard has listed exists: that shard's copy may be outdated. */
@@ -168,17 +168,17 @@ public final class ShardRouter {
   }
 
   /** The shard on which a frozen group has arrived, so that the frozen copy is outdated. */
-  private @Nullable Shard successorOf(PlacementGroupView frozen) {
-    String target = frozen.toShard();
-    Shard to = frozen.state() == GroupState.FROZEN && target != null ? named(target) : null;
+  private @Nullable Shard successorOf(PlacementGroupView frozenGroup) {
+    String target = frozenGroup.toShard();
+    Shard to = frozenGroup.state() == GroupState.FROZEN && target != null ? named(target) : null;
     if (to == null) {
       return null;
     }
-    PlacementGroupView there = to.read(view -> view.group(frozen.group()));
+    PlacementGroupView targetGroup = to.read(view -> view.group(frozenGroup.group()));
     boolean arrived =
-        switch (there.state()) {
-          case ACTIVE -> there.epoch() >= frozen.epoch();
-          case FROZEN -> there.epoch() > frozen.epoch();
+        switch (targetGroup.state()) {
+          case ACTIVE -> targetGroup.epoch() >= frozenGroup.epoch();
+          case FROZEN -> targetGroup.epoch() > frozenGroup.epoch();
           case MOVED -> false;
         };
     return arrived ? to : null;

@@ -26,10 +26,10 @@ public final class Simulation {
       return;
     }
     ParallelSeedRunner parallelSeedRunner = new ParallelSeedRunner(commands, EngineUnderTest::new);
-    FailedSeed failed = parallelSeedRunner.run(first, seeds);
-    if (failed != null) {
+    FailedSeed failure = parallelSeedRunner.run(first, seeds);
+    if (failure != null) {
       System.err.println(
-          parallelSeedRunner.explain(failed, "Simulation " + failed.seed() + " 1 " + commands));
+          parallelSeedRunner.explain(failure, "Simulation " + failure.seed() + " 1 " + commands));
       System.exit(1);
     }
     System.out.printf(

@@ -44,8 +44,8 @@ public final class Chromium implements AutoCloseable {
 
   private Chromium(Path program) {
     this.program = program;
-    Driver used = IDLE.poll();
-    this.driver = used == null ? new Driver() : used;
+    Driver idleDriver = IDLE.poll();
+    this.driver = idleDriver == null ? new Driver() : idleDriver;
   }
 
   /** Uses the full browser, which supports notifications but needs more CPU time. */

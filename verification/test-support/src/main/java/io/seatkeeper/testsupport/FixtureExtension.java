@@ -31,9 +31,9 @@ final class FixtureExtension implements BeforeAllCallback, BeforeEachCallback {
   private static void inject(ExtensionContext context, Class<?> type, @Nullable Object instance)
       throws IllegalAccessException {
     for (Field field : type.getDeclaredFields()) {
-      Started started = field.getAnnotation(Started.class);
-      if (started != null && Modifier.isStatic(field.getModifiers()) == (instance == null)) {
-        Object fixture = start(context, field.getType(), started.value());
+      Started annotation = field.getAnnotation(Started.class);
+      if (annotation != null && Modifier.isStatic(field.getModifiers()) == (instance == null)) {
+        Object fixture = start(context, field.getType(), annotation.value());
         context.getStore(ExtensionContext.Namespace.create(Started.class)).put(field, fixture);
         field.setAccessible(true);
         field.set(instance, fixture instanceof Chromium chromium ? chromium.launch() : fixture);

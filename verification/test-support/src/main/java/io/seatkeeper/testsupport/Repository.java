@@ -35,7 +35,7 @@ public final class Repository {
       return MODULE
           .matcher(Files.readString(path("pom.xml")))
           .results()
-          .map(found -> found.group(1))
+          .map(match -> match.group(1))
           .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -56,8 +56,8 @@ public final class Repository {
   }
 
   private static List<Path> files(Path folder) {
-    try (Stream<Path> all = Files.walk(folder)) {
-      return all.filter(Files::isRegularFile).sorted().toList();
+    try (Stream<Path> paths = Files.walk(folder)) {
+      return paths.filter(Files::isRegularFile).sorted().toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -144,9 +144,9 @@ public final class RequiredProgram {
 
   /** Returns the program's path, or else skips or fails the test. */
   public Path path() {
-    Optional<Path> found = find();
-    if (found.isPresent()) {
-      return found.get();
+    Optional<Path> program = find();
+    if (program.isPresent()) {
+      return program.get();
     }
     throw missing(
         "the program "

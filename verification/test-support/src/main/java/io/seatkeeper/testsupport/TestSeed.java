@@ -23,9 +23,9 @@ public final class TestSeed {
     return first(System.getProperty(PROPERTY), System.getenv(VARIABLE));
   }
 
-  static long first(@Nullable String replayed, @Nullable String moved) {
-    String requested = replayed == null ? moved : replayed;
-    return requested == null ? DEFAULT : Long.parseLong(requested);
+  static long first(@Nullable String replaySeed, @Nullable String movedSeed) {
+    String seed = replaySeed == null ? movedSeed : replaySeed;
+    return seed == null ? DEFAULT : Long.parseLong(seed);
   }
 
   /** A different seed for each repetition of a test, starting with {@link #first()}. */
@@ -34,13 +34,13 @@ public final class TestSeed {
   }
 
   /** How many seeds a test runs: as many as usual, or one in a replay. */
-  public static int count(int usual) {
-    return System.getProperty(PROPERTY) == null ? usual : 1;
+  public static int count(int defaultCount) {
+    return System.getProperty(PROPERTY) == null ? defaultCount : 1;
   }
 
   /** Consecutive seeds, starting with {@link #first()}. A replay has only that one. */
-  public static LongStream series(int usual) {
+  public static LongStream series(int defaultCount) {
     long first = first();
-    return LongStream.range(first, first + count(usual));
+    return LongStream.range(first, first + count(defaultCount));
   }
 }

@@ -13,15 +13,15 @@ public final class Until {
 
   private Until() {}
 
-  public static void holds(String what, BooleanSupplier condition) {
-    holds(what, DEADLINE, condition);
+  public static void holds(String description, BooleanSupplier condition) {
+    holds(description, DEADLINE, condition);
   }
 
-  public static void holds(String what, Duration within, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + within.toNanos();
+  public static void holds(String description, Duration timeout, BooleanSupplier condition) {
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - deadline > 0) {
-        throw new AssertionError("not within " + within + ": " + what);
+        throw new AssertionError("not within " + timeout + ": " + description);
       }
       LockSupport.parkNanos(POLL.toNanos());
     }

@@ -102,16 +102,16 @@ public final class BestAvailable {
         }
       }
       for (int preference : preferences) {
-        int[] chosen = request.scattered() ? nearestOfOneSection(preference) : null;
-        if (chosen != null) {
-          return toSelection(chosen);
+        int[] spots = request.scattered() ? nearestOfOneSection(preference) : null;
+        if (spots != null) {
+          return toSelection(spots);
         }
       }
       for (int preference : preferences) {
-        int[] chosen =
+        int[] spots =
             request.acrossSections() ? findNearestSeats(index.seatsNearestFirst(preference)) : null;
-        if (chosen != null) {
-          return toSelection(chosen);
+        if (spots != null) {
+          return toSelection(spots);
         }
       }
     }
@@ -130,10 +130,10 @@ public final class BestAvailable {
 
   /** Fast path for a sold-out event. */
   private boolean hasEnoughOpenSeats() {
-    int open = 0;
+    int openCount = 0;
     for (long word : places.openSeats()) {
-      open += Long.bitCount(word);
-      if (open >= request.count()) {
+      openCount += Long.bitCount(word);
+      if (openCount >= request.count()) {
         return true;
       }
     }
@@ -180,11 +180,11 @@ public final class BestAvailable {
   /** The bits at which {@code count} set bits begin. */
   private static long windowStarts(long bits, int count) {
     long starts = bits;
-    int joined = 1;
-    while (joined < count && starts != 0) {
-      int step = Math.min(joined, count - joined);
+    int runLength = 1;
+    while (runLength < count && starts != 0) {
+      int step = Math.min(runLength, count - runLength);
       starts &= starts >>> step;
-      joined += step;
+      runLength += step;
     }
     return starts;
   }
@@ -219,18 +219,18 @@ public final class BestAvailable {
    * Eligible seats from the spot {@code start} on, a bit each, whatever their category and section.
    */
   private long eligibleSeatBits(int start, int length) {
-    long[] requested = request.accessible() ? index.accessibleSpots() : index.ordinarySpots();
+    long[] requestedSpots = request.accessible() ? index.accessibleSpots() : index.ordinarySpots();
     long bits = BestAvailableSeatIndex.extractBits(places.openSeats(), start, length);
-    bits &= BestAvailableSeatIndex.extractBits(requested, start, length);
-    long channelled =
+    bits &= BestAvailableSeatIndex.extractBits(requestedSpots, start, length);
+    long channelBits =
         bits & BestAvailableSeatIndex.extractBits(places.spotsInChannels(), start, length);
-    while (channelled != 0) {
-      long lowest = channelled & -channelled;
-      int spot = start + Long.numberOfTrailingZeros(lowest);
+    while (channelBits != 0) {
+      long lowestBit = channelBits & -channelBits;
+      int spot = start + Long.numberOfTrailingZeros(lowestBit);
       if (!places.mayTakeChannelOf(index.venue().objectAt(spot))) {
-        bits &= ~lowest;
+        bits &= ~lowestBit;
       }
-      channelled &= ~lowest;
+      channelBits &= ~lowestBit;
     }
     return bits;
   }
@@ -242,10 +242,10 @@ public final class BestAvailable {
       if (requestedSection >= 0 && section != requestedSection) {
         continue;
       }
-      int[] chosen = findNearestSeats(index.seatsNearestFirst(preference, section));
-      long cost = chosen == null ? NONE : costOf(chosen);
+      int[] chosenSpots = findNearestSeats(index.seatsNearestFirst(preference, section));
+      long cost = chosenSpots == null ? NONE : costOf(chosenSpots);
       if (cost < bestCost) {
-        best = chosen;
+        best = chosenSpots;
         bestCost = cost;
       }
     }
@@ -253,14 +253,14 @@ public final class BestAvailable {
   }
 
   private int @Nullable [] findNearestSeats(int[] nearestFirst) {
-    int[] chosen = new int[request.count()];
-    int found = 0;
+    int[] chosenSpots = new int[request.count()];
+    int count = 0;
     for (int spot : nearestFirst) {
       if (isInSectionAndZone(spot) && eligibleSeatBits(spot, 1) != 0) {
-        chosen[found++] = spot;
-        if (found == chosen.length) {
-          Arrays.sort(chosen);
-          return chosen;
+        chosenSpots[count++] = spot;
+        if (count == chosenSpots.length) {
+          Arrays.sort(chosenSpots);
+          return chosenSpots;
         }
       }
     }
@@ -291,8 +291,8 @@ public final class BestAvailable {
         || isInSectionAndZone(index.venue().objectAtSpot(spot));
   }
 
-  private boolean isInSectionAndZone(VenueObject drawn) {
-    int section = drawn.section();
+  private boolean isInSectionAndZone(VenueObject venueObject) {
+    int section = venueObject.section();
     return (request.section() == null || section == requestedSection)
         && (request.zone() == null
             || index.venue().sections().get(section).zone().equals(request.zone()));
@@ -303,9 +303,9 @@ public final class BestAvailable {
   }
 
   private int[] consecutiveSpots(int start) {
-    int[] chosen = new int[request.count()];
-    Arrays.setAll(chosen, position -> start + position);
-    return chosen;
+    int[] chosenSpots = new int[request.count()];
+    Arrays.setAll(chosenSpots, position -> start + position);
+    return chosenSpots;
   }
 
   private long costOf(int[] spots) {
@@ -317,9 +317,9 @@ public final class BestAvailable {
   }
 
   private Selection toSelection(int[] spots) {
-    int[] chosen = new int[spots.length];
-    Arrays.setAll(chosen, position -> index.venue().objectAt(spots[position]));
-    Arrays.sort(chosen);
-    return Selection.of(request.event(), chosen);
+    int[] objects = new int[spots.length];
+    Arrays.setAll(objects, position -> index.venue().objectAt(spots[position]));
+    Arrays.sort(objects);
+    return Selection.of(request.event(), objects);
   }
 }

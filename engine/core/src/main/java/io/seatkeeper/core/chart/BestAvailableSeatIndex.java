@@ -30,11 +30,11 @@ public final class BestAvailableSeatIndex {
     this.accessible = new long[(size + 63) >>> 6];
     this.ordinary = new long[accessible.length];
     for (int spot = 0; spot < size; spot++) {
-      VenueObject drawn = venue.objectAtSpot(spot);
-      distancesBefore[spot + 1] = distancesBefore[spot] + drawn.distance();
-      if (drawn.accessible()) {
+      VenueObject venueObject = venue.objectAtSpot(spot);
+      distancesBefore[spot + 1] = distancesBefore[spot] + venueObject.distance();
+      if (venueObject.accessible()) {
         accessible[spot >>> 6] |= 1L << spot;
-      } else if (!drawn.companion()) {
+      } else if (!venueObject.companion()) {
         ordinary[spot >>> 6] |= 1L << spot;
       }
     }
@@ -134,11 +134,11 @@ public final class BestAvailableSeatIndex {
   private Stretches nearestStretchesFirst(int[] starts, int[] ends, int count) {
     long[] order = new long[count];
     for (int stretch = 0; stretch < count; stretch++) {
-      int least = Integer.MAX_VALUE;
+      int minDistance = Integer.MAX_VALUE;
       for (int spot = starts[stretch]; spot < ends[stretch]; spot++) {
-        least = Math.min(least, venue.objectAtSpot(spot).distance());
+        minDistance = Math.min(minDistance, venue.objectAtSpot(spot).distance());
       }
-      order[stretch] = ((long) least << 32) | stretch;
+      order[stretch] = ((long) minDistance << 32) | stretch;
     }
     Arrays.sort(order);
     int[] table = new int[3 * count];

@@ -44,11 +44,11 @@ public final class IndexPreservingVenueRevision {
 
   /** Returns the new chart with the indexes of the venue that it replaces. */
   public static Venue of(Venue before, Venue drawing) {
-    IndexPreservingVenueRevision renewed = new IndexPreservingVenueRevision(before, drawing);
-    renewed.matchLabels();
-    renewed.matchPositions();
-    renewed.matchRemoved();
-    return renewed.build();
+    IndexPreservingVenueRevision revision = new IndexPreservingVenueRevision(before, drawing);
+    revision.matchLabels();
+    revision.matchPositions();
+    revision.matchRemoved();
+    return revision.build();
   }
 
   /**
@@ -62,9 +62,9 @@ public final class IndexPreservingVenueRevision {
     for (int index = 0; index < before.objectCount(); index++) {
       VenueObject old = before.object(index);
       VenueObject now = next.object(index);
-      int called = old.isRemoved() ? NONE : next.indexOf(old.label());
+      int sameLabel = old.isRemoved() ? NONE : next.indexOf(old.label());
       boolean elsewhere =
-          called >= 0 && called != index && next.object(called).kind() == old.kind();
+          sameLabel >= 0 && sameLabel != index && next.object(sameLabel).kind() == old.kind();
       boolean same =
           now.isRemoved()
               || now.label().equals(old.label())
@@ -130,15 +130,15 @@ public final class IndexPreservingVenueRevision {
         putIfUnique(left, Position.of(before.object(index)), index);
       }
     }
-    Object2IntHashMap<Position> fresh = new Object2IntHashMap<>(NONE);
+    Object2IntHashMap<Position> newByPosition = new Object2IntHashMap<>(NONE);
     for (int spot = 0; spot < indexes.length; spot++) {
       if (indexes[spot] == NONE) {
-        putIfUnique(fresh, Position.of(chart.objectAtSpot(spot)), spot);
+        putIfUnique(newByPosition, Position.of(chart.objectAtSpot(spot)), spot);
       }
     }
     for (int spot = 0; spot < indexes.length; spot++) {
       Position place = Position.of(chart.objectAtSpot(spot));
-      if (left.getValue(place) >= 0 && fresh.getValue(place) == spot) {
+      if (left.getValue(place) >= 0 && newByPosition.getValue(place) == spot) {
         match(spot, left.getValue(place));
       }
     }
@@ -150,16 +150,16 @@ public final class IndexPreservingVenueRevision {
 
   /** An object that is added again gets its old index back. */
   private void matchRemoved() {
-    Object2IntHashMap<String> gone = new Object2IntHashMap<>(NONE);
+    Object2IntHashMap<String> removedByLabel = new Object2IntHashMap<>(NONE);
     for (int index = 0; index < matched.length; index++) {
       VenueObject object = before.object(index);
       if (object.isRemoved()) {
-        gone.put(object.kind().number() + object.label(), index);
+        removedByLabel.put(object.kind().number() + object.label(), index);
       }
     }
     for (int spot = 0; spot < indexes.length; spot++) {
       VenueObject object = chart.objectAtSpot(spot);
-      int index = gone.getValue(object.kind().number() + object.label());
+      int index = removedByLabel.getValue(object.kind().number() + object.label());
       if (indexes[spot] == NONE && index >= 0) {
         match(spot, index);
       }
@@ -225,7 +225,7 @@ public final class IndexPreservingVenueRevision {
       int index = indexes[chart.spotOf(outline.object())];
       outlines.add(new Outline(index, outline.points()));
     }
-    outlines.sort((one, other) -> Integer.compare(one.object(), other.object()));
+    outlines.sort((first, other) -> Integer.compare(first.object(), other.object()));
     return outlines;
   }
 }

@@ -20,17 +20,17 @@ public final class ChartChangeConflictFinder {
    * @param next a venue that preserves the event's indexes
    */
   public static List<Integer> findConflicts(Venue next, EventView event) {
-    List<Integer> lost = new ArrayList<>();
+    List<Integer> lostObjects = new ArrayList<>();
     Venue venue = event.venue();
     for (int object = 0; object < venue.objectCount(); object++) {
       int capacity = next.object(object).capacity();
       if (venue.areaOf(object) >= 0
           ? !fitsCapacity(capacity, event, object)
           : isTaken(event.statusCode(object)) && capacity != venue.object(object).capacity()) {
-        lost.add(object);
+        lostObjects.add(object);
       }
     }
-    return lost;
+    return lostObjects;
   }
 
   private static boolean isTaken(int status) {
@@ -42,15 +42,15 @@ public final class ChartChangeConflictFinder {
     if (capacity == 0) {
       return event.areaHeld(object) + event.areaBooked(object) == 0;
     }
-    int general = capacity;
-    int taken = 0;
+    int generalCapacity = capacity;
+    int takenCount = 0;
     for (AllotmentView part : event.allotments(object)) {
       if (part.channel().isEmpty()) {
-        taken = part.held() + part.booked();
+        takenCount = part.held() + part.booked();
       } else {
-        general -= part.capacity();
+        generalCapacity -= part.capacity();
       }
     }
-    return general >= taken;
+    return generalCapacity >= takenCount;
   }
 }

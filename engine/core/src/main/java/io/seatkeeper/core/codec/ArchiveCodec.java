@@ -49,9 +49,9 @@ public final class ArchiveCodec {
 
   private byte[] write(ArchiveContent content) {
     index.setName(content.archive().name()).setContentHash(content.archive().contentHash());
-    for (int at = 0; at < content.events().size(); at++) {
-      EventStateSnapshot event = content.canonicalEvent(at);
-      addBlock(EventSnapshotWire.write(event, content.charts().get(at).venue()))
+    for (int i = 0; i < content.events().size(); i++) {
+      EventStateSnapshot event = content.canonicalEvent(i);
+      addBlock(EventSnapshotWire.write(event, content.charts().get(i).venue()))
           .setEvent(event.number());
     }
     for (List<OrderView> orders :
@@ -72,13 +72,13 @@ public final class ArchiveCodec {
   }
 
   private ArchiveBlockMessage.Builder addBlock(Message message) {
-    byte[] deflated = Deflate.deflate(message.toByteArray(), 0);
-    blocks.writeBytes(deflated);
+    byte[] compressedBytes = Deflate.deflate(message.toByteArray(), 0);
+    blocks.writeBytes(compressedBytes);
     return index
         .addBlocksBuilder()
-        .setLength(deflated.length)
+        .setLength(compressedBytes.length)
         .setInflatedLength(message.getSerializedSize())
-        .setChecksum(ArchiveIndex.checksum(deflated));
+        .setChecksum(ArchiveIndex.checksum(compressedBytes));
   }
 
   /**
@@ -97,9 +97,9 @@ public final class ArchiveCodec {
       List<StoredDocument> documents = new ArrayList<>();
       switch (archive) {
         case ArchivedGroup group -> {
-          for (int at = 0; at < group.events().size(); at++) {
+          for (int i = 0; i < group.events().size(); i++) {
             events.add(
-                index.readEvent(bytes, group.events().get(at).number(), charts.get(at).venue()));
+                index.readEvent(bytes, group.events().get(i).number(), charts.get(i).venue()));
           }
           for (int block : index.orderBlocks()) {
             orders.addAll(index.readOrders(bytes, block));
@@ -108,7 +108,7 @@ public final class ArchiveCodec {
         case ArchivedDocuments stored ->
             stored
                 .prefixes()
-                .forEach(each -> documents.addAll(index.readDocuments(bytes, each.name())));
+                .forEach(prefix -> documents.addAll(index.readDocuments(bytes, prefix.name())));
       }
       ArchiveContent content = new ArchiveContent(archive, events, charts, orders, documents);
       if (!content.matchesHash()) {

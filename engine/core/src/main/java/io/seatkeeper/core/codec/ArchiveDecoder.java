@@ -51,17 +51,17 @@ public final class ArchiveDecoder implements ArchiveSource {
         group,
         "event " + number,
         file -> {
-          ChartVersion opened = chart.open();
-          EventStateSnapshot event = index.readEvent(file, number, opened.venue());
+          ChartVersion version = chart.open();
+          EventStateSnapshot event = index.readEvent(file, number, version.venue());
           long entries =
               (long) event.orders().length
                   + event.buyers().length
                   + event.extraData().texts().length
                   + event.room().entries().size()
                   + event.waitingList().entries().size();
-          long objects = opened.venue().objectCount();
+          long objects = version.venue().objectCount();
           return new Decoded<>(
-              event.view(opened), EVENT_BYTES + entries * ENTRY_BYTES + objects * OBJECT_BYTES);
+              event.view(version), EVENT_BYTES + entries * ENTRY_BYTES + objects * OBJECT_BYTES);
         });
   }
 

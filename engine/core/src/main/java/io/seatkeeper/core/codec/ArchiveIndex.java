@@ -75,10 +75,10 @@ public final class ArchiveIndex {
     this.blocks = blocks;
     this.offsets = new long[blocks.size() + 1];
     offsets[0] = firstOffset;
-    for (int at = 0; at < blocks.size(); at++) {
-      offsets[at + 1] = offsets[at] + requireKnown(blocks.get(at)).getLength();
-      if (blocks.get(at).hasFirstOrder()) {
-        orderBlocks.put(blocks.get(at).getFirstOrder(), at);
+    for (int i = 0; i < blocks.size(); i++) {
+      offsets[i + 1] = offsets[i] + requireKnown(blocks.get(i)).getLength();
+      if (blocks.get(i).hasFirstOrder()) {
+        orderBlocks.put(blocks.get(i).getFirstOrder(), i);
       }
     }
   }
@@ -125,7 +125,7 @@ public final class ArchiveIndex {
   }
 
   EventStateSnapshot readEvent(File file, int number, Venue venue) {
-    int block = findBlock(each -> each.hasEvent() && each.getEvent() == number);
+    int block = findBlock(candidate -> candidate.hasEvent() && candidate.getEvent() == number);
     return EventSnapshotWire.read(readMessage(file, block, EventPartMessage.parser()), venue);
   }
 
@@ -145,15 +145,15 @@ public final class ArchiveIndex {
   }
 
   List<StoredDocument> readDocuments(File file, String prefix) {
-    int block = findBlock(each -> each.getFolder().equals(prefix));
+    int block = findBlock(candidate -> candidate.getFolder().equals(prefix));
     return readMessage(file, block, ArchiveFolderMessage.parser()).getDocumentsList().stream()
         .map(document -> CatalogueWire.read(requireKnown(document)))
         .toList();
   }
 
-  private int findBlock(Predicate<ArchiveBlockMessage> wanted) {
+  private int findBlock(Predicate<ArchiveBlockMessage> filter) {
     for (int block = 0; block < blocks.size(); block++) {
-      if (wanted.test(blocks.get(block))) {
+      if (filter.test(blocks.get(block))) {
         return block;
       }
     }

@@ -194,8 +194,8 @@ final class CommandWriter {
       case Command.DeleteEvent delete ->
           request.setDeleteEvent(
               DeleteEventMessage.newBuilder().setEvent(delete.event()).setOver(delete.over()));
-      case Command.BringEventBack back ->
-          request.setBringEventBack(DeletedEventMessage.newBuilder().setEvent(back.event()));
+      case Command.BringEventBack undeletion ->
+          request.setBringEventBack(DeletedEventMessage.newBuilder().setEvent(undeletion.event()));
       case Command.ForgetEvent forget ->
           request.setForgetEvent(DeletedEventMessage.newBuilder().setEvent(forget.event()));
       case Command.UpdateObjects update -> {
@@ -248,8 +248,8 @@ final class CommandWriter {
       case Command.CreateWorkspace create -> request.setCreateWorkspace(writeWorkspace(create));
       case Command.KeyCommand key -> CatalogueWire.write(key, request);
       case Command.PaperCommand document -> CatalogueWire.write(document, request);
-      case Command.RemoveChartVersion removed ->
-          request.setRemoveChartVersion(CatalogueWire.write(removed));
+      case Command.RemoveChartVersion removal ->
+          request.setRemoveChartVersion(CatalogueWire.write(removal));
       case Command.StoreChartChunk store ->
           request.setStoreChartChunk(
               StoreChartChunkMessage.newBuilder()
@@ -290,9 +290,9 @@ final class CommandWriter {
               CheckpointMessage.newBuilder()
                   .setPosition(checkpoint.position())
                   .setStateHash(checkpoint.stateHash()));
-      case Command.SwitchBehaviour behaviour ->
+      case Command.SwitchBehaviour versionSwitch ->
           request.setSwitchBehaviour(
-              SwitchBehaviourMessage.newBuilder().setVersion(behaviour.version()));
+              SwitchBehaviourMessage.newBuilder().setVersion(versionSwitch.version()));
       case Command.ConfigureShard configure ->
           request.setConfigureShard(
               ConfigureShardMessage.newBuilder()

@@ -30,21 +30,21 @@ final class CorrectionWire {
             .setAllowance(correct.allowance());
     correct.returned().forEach(item -> message.addReturned(OrderWire.write(item)));
     for (NewPlace place : correct.taken()) {
-      NewPlaceMessage.Builder taken =
+      NewPlaceMessage.Builder builder =
           NewPlaceMessage.newBuilder().setItem(OrderWire.write(place.item()));
       if (place.price() != NewPlace.CURRENT) {
-        taken.setPrice(place.price());
+        builder.setPrice(place.price());
       }
-      message.addTaken(taken);
+      message.addTaken(builder);
     }
     return message.build();
   }
 
   static CorrectOrder read(CorrectOrderMessage message) {
-    List<NewPlace> taken = new ArrayList<>(message.getTakenCount());
+    List<NewPlace> newPlaces = new ArrayList<>(message.getTakenCount());
     for (NewPlaceMessage place : message.getTakenList()) {
       requireKnown(place);
-      taken.add(
+      newPlaces.add(
           new NewPlace(
               OrderWire.read(place.getItem()),
               place.hasPrice() ? place.getPrice() : NewPlace.CURRENT));
@@ -54,7 +54,7 @@ final class CorrectionWire {
         message.getOrder(),
         message.getCorrections(),
         message.getReturnedList().stream().map(OrderWire::read).toList(),
-        taken,
+        newPlaces,
         message.getKept(),
         message.getAllowance());
   }

@@ -19,15 +19,15 @@ final class Deflate {
     try {
       deflater.setInput(bytes);
       deflater.finish();
-      byte[] deflated = new byte[headerBytes + 64 + bytes.length / 4];
+      byte[] output = new byte[headerBytes + 64 + bytes.length / 4];
       int end = headerBytes;
       while (!deflater.finished()) {
-        if (end == deflated.length) {
-          deflated = Arrays.copyOf(deflated, 2 * end);
+        if (end == output.length) {
+          output = Arrays.copyOf(output, 2 * end);
         }
-        end += deflater.deflate(deflated, end, deflated.length - end);
+        end += deflater.deflate(output, end, output.length - end);
       }
-      return Arrays.copyOf(deflated, end);
+      return Arrays.copyOf(output, end);
     } finally {
       deflater.end();
     }
@@ -40,24 +40,24 @@ final class Deflate {
    *     others
    */
   static byte[] inflate(byte[] bytes, int offset, int length) {
-    int deflated = bytes.length - offset;
-    if (length > (long) MAX_RATIO * deflated) {
+    int inputLength = bytes.length - offset;
+    if (length > (long) MAX_RATIO * inputLength) {
       throw new UnreadableException(
-          deflated + " deflated bytes cannot be " + length + " bytes, as announced");
+          inputLength + " deflated bytes cannot be " + length + " bytes, as announced");
     }
     Inflater inflater = new Inflater();
     try {
-      inflater.setInput(bytes, offset, deflated);
-      byte[] inflated = new byte[length];
+      inflater.setInput(bytes, offset, inputLength);
+      byte[] output = new byte[length];
       int end = 0;
-      byte[] spare = new byte[1];
+      byte[] overflow = new byte[1];
       while (!inflater.finished()) {
-        int read =
+        int count =
             end < length
-                ? inflater.inflate(inflated, end, length - end)
-                : inflater.inflate(spare, 0, 1);
-        end += read;
-        if (end > length || (read == 0 && inflater.needsInput() && !inflater.finished())) {
+                ? inflater.inflate(output, end, length - end)
+                : inflater.inflate(overflow, 0, 1);
+        end += count;
+        if (end > length || (count == 0 && inflater.needsInput() && !inflater.finished())) {
           break;
         }
         if (inflater.needsDictionary()) {
@@ -67,7 +67,7 @@ final class Deflate {
       if (!inflater.finished() || end != length || inflater.getRemaining() != 0) {
         throw new UnreadableException("deflated bytes are not " + length + " bytes, as announced");
       }
-      return inflated;
+      return output;
     } catch (DataFormatException e) {
       throw new UnreadableException("deflated bytes are damaged: " + e.getMessage(), e);
     } finally {

@@ -185,22 +185,22 @@ final class EventSnapshotWire {
 
   private static long[] readCells(EventPartMessage message, Venue venue) {
     ProtobufColumnReader.requireSize("objects", message.getObjects(), venue.objectCount());
-    int touched = message.getTouchedCount();
-    ProtobufColumnReader.requireSize("properties", message.getPropertiesCount(), touched);
-    ProtobufColumnReader.requireSize("owners", message.getOwnersHighCount(), touched);
-    ProtobufColumnReader.requireSize("owners", message.getOwnersLowCount(), touched);
+    int touchedCount = message.getTouchedCount();
+    ProtobufColumnReader.requireSize("properties", message.getPropertiesCount(), touchedCount);
+    ProtobufColumnReader.requireSize("owners", message.getOwnersHighCount(), touchedCount);
+    ProtobufColumnReader.requireSize("owners", message.getOwnersLowCount(), touchedCount);
     long[] cells = new long[2 * venue.objectCount()];
     for (int object = 0; object < venue.objectCount(); object++) {
       cells[2 * object] = initialProperties(venue, object);
     }
     int object = 0;
-    for (int at = 0; at < touched; at++) {
-      object += message.getTouched(at);
+    for (int i = 0; i < touchedCount; i++) {
+      object += message.getTouched(i);
       requireObject(object, venue);
-      cells[2 * object] ^= message.getProperties(at);
+      cells[2 * object] ^= message.getProperties(i);
       cells[2 * object + 1] =
-          ((long) message.getOwnersHigh(at) << 32)
-              | Integer.toUnsignedLong(message.getOwnersLow(at));
+          ((long) message.getOwnersHigh(i) << 32)
+              | Integer.toUnsignedLong(message.getOwnersLow(i));
     }
     return cells;
   }

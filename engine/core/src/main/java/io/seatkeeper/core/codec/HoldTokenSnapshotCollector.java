@@ -35,7 +35,7 @@ final class HoldTokenSnapshotCollector {
     ProtobufColumnReader.requireSize("holding counts", part.getHoldingCountsCount(), count);
     ProtobufColumnReader.requireSize(
         "tokens' uses", part.getUsesCount(), part.getUsesCount() == 0 ? 0 : count);
-    int held = 0;
+    int total = 0;
     for (int token = 0; token < count; token++) {
       tokens.addLong(part.getTokens(token));
       deadlines.addLong(part.getDeadlines(token));
@@ -48,11 +48,11 @@ final class HoldTokenSnapshotCollector {
         throw new UnreadableException("a token cannot have " + holdingCount + " holdings");
       }
       holdingCounts.addInt(holdingCount);
-      held += holdingCount;
+      total += holdingCount;
     }
-    ProtobufColumnReader.requireSize("holdings", part.getHoldingsCount(), INTS_PER_HOLDING * held);
-    for (int at = 0; at < part.getHoldingsCount(); at++) {
-      holdings.addInt(part.getHoldings(at));
+    ProtobufColumnReader.requireSize("holdings", part.getHoldingsCount(), INTS_PER_HOLDING * total);
+    for (int i = 0; i < part.getHoldingsCount(); i++) {
+      holdings.addInt(part.getHoldings(i));
     }
   }
 

@@ -55,7 +55,7 @@ final class IdempotencySnapshotCollector {
     RequestsPartMessage.Builder message = RequestsPartMessage.newBuilder().setLight(light);
     Map<String, Integer> places = new LinkedHashMap<>();
     int[] groups = new int[count];
-    for (int at = 0; at < count; at++) {
+    for (int i = 0; i < count; i++) {
       CachedOutcome outcome = requests.next();
       message
           .addKeys(outcome.key().identityHigh())
@@ -65,7 +65,7 @@ final class IdempotencySnapshotCollector {
           .addLogMillis(outcome.logMillis())
           .addOutcomes(OutcomeCodec.write(outcome.outcome()));
       if (!outcome.group().isEmpty()) {
-        groups[at] = places.computeIfAbsent(outcome.group(), _ -> places.size() + 1);
+        groups[i] = places.computeIfAbsent(outcome.group(), _ -> places.size() + 1);
       }
     }
     if (!places.isEmpty()) {
@@ -87,8 +87,8 @@ final class IdempotencySnapshotCollector {
     } else {
       ProtobufColumnReader.requireSize("requests' groups", part.getGroupsCount(), 0);
     }
-    for (int at = 0; at < count; at++) {
-      int key = LONGS_PER_KEY * at;
+    for (int i = 0; i < count; i++) {
+      int key = LONGS_PER_KEY * i;
       requests.add(
           new CachedOutcome(
               new RequestKey(
@@ -96,10 +96,10 @@ final class IdempotencySnapshotCollector {
                   part.getKeys(key + 1),
                   part.getKeys(key + 2),
                   part.getKeys(key + 3)),
-              part.getLogMillis(at),
-              part.getGroupsCount() == 0 ? "" : groupName(part, part.getGroups(at)),
+              part.getLogMillis(i),
+              part.getGroupsCount() == 0 ? "" : groupName(part, part.getGroups(i)),
               part.getLight(),
-              OutcomeCodec.read(part.getOutcomes(at))));
+              OutcomeCodec.read(part.getOutcomes(i))));
     }
   }
 

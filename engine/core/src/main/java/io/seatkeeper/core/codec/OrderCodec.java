@@ -36,8 +36,8 @@ public final class OrderCodec {
    * @throws UnknownFormatException when a newer build wrote it
    * @throws UnreadableException when the bytes are no order
    */
-  public static OrderView decode(Bytes encoded) {
-    byte[] bytes = encoded.toArray();
+  public static OrderView decode(Bytes encoding) {
+    byte[] bytes = encoding.toArray();
     OrderMessage message =
         ProtobufEnvelope.read("an order", FORMAT, OrderMessage.parser(), bytes, 0, bytes.length);
     return OrderWire.read(List.of(message)).getFirst();

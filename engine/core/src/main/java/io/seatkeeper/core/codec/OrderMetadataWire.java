@@ -96,11 +96,11 @@ final class OrderMetadataWire {
         message.getEvent(), message.getOrder(), message.getPayment(), message.getMethod());
   }
 
-  static ConfirmExpiredOrderMessage write(ConfirmExpiredOrder late) {
+  static ConfirmExpiredOrderMessage write(ConfirmExpiredOrder confirmation) {
     return ConfirmExpiredOrderMessage.newBuilder()
-        .setEvent(late.event())
-        .setOrder(validText(late.order()))
-        .setCodeLimit(late.codeLimit())
+        .setEvent(confirmation.event())
+        .setOrder(validText(confirmation.order()))
+        .setCodeLimit(confirmation.codeLimit())
         .build();
   }
 

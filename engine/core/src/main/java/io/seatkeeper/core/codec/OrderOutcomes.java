@@ -16,10 +16,10 @@ import io.seatkeeper.core.outcome.Outcome;
 final class OrderOutcomes {
   private OrderOutcomes() {}
 
-  static ExtendTokenMessage convertTokenExtended(Outcome.TokenExtended extended) {
+  static ExtendTokenMessage convertTokenExtended(Outcome.TokenExtended extension) {
     return ExtendTokenMessage.newBuilder()
-        .setToken(extended.token())
-        .setDeadlineLogMillis(extended.deadlineLogMillis())
+        .setToken(extension.token())
+        .setDeadlineLogMillis(extension.deadlineLogMillis())
         .build();
   }
 
@@ -27,15 +27,15 @@ final class OrderOutcomes {
     return new Outcome.TokenExtended(message.getToken(), message.getDeadlineLogMillis());
   }
 
-  static void write(Outcome.OrderDone done, OutcomeMessage.Builder message) {
-    switch (done) {
-      case Outcome.OrderOpened opened ->
+  static void write(Outcome.OrderDone outcome, OutcomeMessage.Builder message) {
+    switch (outcome) {
+      case Outcome.OrderOpened opening ->
           message.setOrderOpened(
               OrderOpenedMessage.newBuilder()
-                  .setOrder(opened.order())
-                  .setPayByLogMillis(opened.payByLogMillis())
-                  .setCurrency(opened.currency())
-                  .setTotal(opened.total()));
+                  .setOrder(opening.order())
+                  .setPayByLogMillis(opening.payByLogMillis())
+                  .setCurrency(opening.currency())
+                  .setTotal(opening.total()));
       case Outcome.OrderConfirmed(String order, int objects) ->
           message.setOrderConfirmed(resultMessage(order, objects));
       case Outcome.OrderFailed(String order) -> message.setOrderFailed(resultMessage(order, 0));
@@ -50,15 +50,15 @@ final class OrderOutcomes {
       case Outcome.RefundFailureRecorded(String order, OrderState state) ->
           message.setRefundFailureRecorded(
               resultMessage(order, 0).setState(OrderWire.write(state)));
-      case Outcome.OrderCorrected corrected ->
+      case Outcome.OrderCorrected correction ->
           message.setOrderCorrected(
               OrderCorrectedMessage.newBuilder()
-                  .setOrder(corrected.order())
-                  .setState(OrderWire.write(corrected.state()))
-                  .setTotal(corrected.total())
-                  .setRefundDue(corrected.refundDue())
-                  .setOwed(corrected.owed())
-                  .setObjects(corrected.objects()));
+                  .setOrder(correction.order())
+                  .setState(OrderWire.write(correction.state()))
+                  .setTotal(correction.total())
+                  .setRefundDue(correction.refundDue())
+                  .setOwed(correction.owed())
+                  .setObjects(correction.objects()));
     }
   }
 

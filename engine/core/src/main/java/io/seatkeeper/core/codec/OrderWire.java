@@ -34,14 +34,14 @@ final class OrderWire {
 
   static void write(OrderCommand command, RequestMessage.Builder request) {
     switch (command) {
-      case OrderCommand.OpenOrder open -> request.setOpenOrder(convertOpenOrder(open));
+      case OrderCommand.OpenOrder opening -> request.setOpenOrder(convertOpenOrder(opening));
       case OrderCommand.StartPurchase start -> request.setStartPurchase(convertPurchase(start));
       case OrderCommand.ConfirmOrder confirm ->
           request.setConfirmOrder(convertStep(confirm, confirm.payment()));
       case OrderCommand.RecordPaymentAttempt attempt ->
           request.setRecordPaymentAttempt(OrderMetadataWire.write(attempt));
-      case OrderCommand.ConfirmExpiredOrder late ->
-          request.setConfirmExpiredOrder(OrderMetadataWire.write(late));
+      case OrderCommand.ConfirmExpiredOrder confirmation ->
+          request.setConfirmExpiredOrder(OrderMetadataWire.write(confirmation));
       case OrderCommand.AdvanceOrderLink advance ->
           request.setAdvanceOrderLink(OrderMetadataWire.write(advance));
       case OrderCommand.FailOrder fail -> request.setFailOrder(convertStep(fail, ""));
@@ -69,26 +69,26 @@ final class OrderWire {
     }
   }
 
-  private static OpenOrderMessage convertOpenOrder(OrderCommand.OpenOrder open) {
+  private static OpenOrderMessage convertOpenOrder(OrderCommand.OpenOrder request) {
     OpenOrderMessage.Builder message =
         OpenOrderMessage.newBuilder()
-            .setEvent(open.event())
-            .setOrder(validText(open.order()))
-            .setToken(open.token())
-            .setPayByLogMillis(open.payByLogMillis())
-            .setIdempotencyId(validText(open.idempotencyId()))
-            .setWithoutFees(open.withoutFees());
-    for (OrderItem item : open.items()) {
+            .setEvent(request.event())
+            .setOrder(validText(request.order()))
+            .setToken(request.token())
+            .setPayByLogMillis(request.payByLogMillis())
+            .setIdempotencyId(validText(request.idempotencyId()))
+            .setWithoutFees(request.withoutFees());
+    for (OrderItem item : request.items()) {
       message.addItems(write(item));
     }
-    if (open.caller() instanceof Caller.Buyer buyer) {
+    if (request.caller() instanceof Caller.Buyer buyer) {
       message.setBuyer(SaleWire.write(buyer));
     }
-    if (!open.code().isNone()) {
-      message.setCode(OrderMetadataWire.write(open.code()));
+    if (!request.code().isNone()) {
+      message.setCode(OrderMetadataWire.write(request.code()));
     }
-    if (!open.note().isNone()) {
-      message.setNote(OrderMetadataWire.write(open.note()));
+    if (!request.note().isNone()) {
+      message.setNote(OrderMetadataWire.write(request.note()));
     }
     return message.build();
   }

@@ -32,18 +32,18 @@ public final class OutcomeCodec {
   static OutcomeMessage write(Outcome outcome) {
     OutcomeMessage.Builder message = OutcomeMessage.newBuilder();
     switch (outcome) {
-      case Outcome.Refused refused ->
+      case Outcome.Refused rejection ->
           message.setRefused(
               RefusedMessage.newBuilder()
-                  .setRejection(refused.rejection().number())
-                  .setSubject(refused.subject()));
-      case Outcome.Done done -> write(done, message);
+                  .setRejection(rejection.rejection().number())
+                  .setSubject(rejection.subject()));
+      case Outcome.Done success -> write(success, message);
     }
     return message.build();
   }
 
-  private static void write(Outcome.Done done, OutcomeMessage.Builder message) {
-    switch (done) {
+  private static void write(Outcome.Done success, OutcomeMessage.Builder message) {
+    switch (success) {
       case Outcome.WorkspaceCreated(String workspace) -> message.setWorkspaceCreated(workspace);
       case Outcome.KeyAdded(String name) -> message.setKeyAdded(name);
       case Outcome.KeyRevoked(String name) -> message.setKeyRevoked(name);
@@ -69,10 +69,10 @@ public final class OutcomeCodec {
       case Outcome.ObjectsUpdated(int event, int objects) ->
           message.setObjectsUpdated(
               ObjectsUpdatedMessage.newBuilder().setEvent(event).setObjects(objects));
-      case Outcome.ObjectsHeld held -> {
+      case Outcome.ObjectsHeld hold -> {
         ObjectsHeldMessage.Builder part = ObjectsHeldMessage.newBuilder();
-        part.setToken(held.token()).setDeadlineLogMillis(held.deadlineLogMillis());
-        for (Selection selection : held.selections()) {
+        part.setToken(hold.token()).setDeadlineLogMillis(hold.deadlineLogMillis());
+        for (Selection selection : hold.selections()) {
           part.addSelections(SelectionWire.write(selection));
         }
         message.setObjectsHeld(part);
@@ -92,8 +92,8 @@ public final class OutcomeCodec {
           message.setEventsNumbered(CommandWriter.writeEventRange(firstEvent, lastEvent));
       case Outcome.GroupPlaced(String group, String shard, long epoch) ->
           message.setGroupPlaced(PlacementGroupCommandWire.convertPlaced(group, shard, epoch));
-      case Outcome.MoveBegun begun ->
-          message.setMoveBegun(PlacementGroupCommandWire.convertMoveBegun(begun));
+      case Outcome.MoveBegun move ->
+          message.setMoveBegun(PlacementGroupCommandWire.convertMoveBegun(move));
       case Outcome.MoveFinished(String group, String shard, long epoch) ->
           message.setMoveFinished(PlacementGroupCommandWire.convertPlaced(group, shard, epoch));
       case Outcome.MoveAbandoned(String group, long epoch) ->
@@ -102,14 +102,14 @@ public final class OutcomeCodec {
           message.setGroupFrozen(PlacementGroupCommandWire.writeMove(group, epoch));
       case Outcome.GroupUnfrozen(String group, long epoch) ->
           message.setGroupUnfrozen(PlacementGroupCommandWire.writeMove(group, epoch));
-      case Outcome.GroupChunkStored stored ->
-          message.setGroupChunkStored(PlacementGroupCommandWire.convertChunkStored(stored));
+      case Outcome.GroupChunkStored groupChunk ->
+          message.setGroupChunkStored(PlacementGroupCommandWire.convertChunkStored(groupChunk));
       case Outcome.GroupActivated(String group, long epoch) ->
           message.setGroupActivated(PlacementGroupCommandWire.writeMove(group, epoch));
       case Outcome.GroupForgotten(String group, long epoch) ->
           message.setGroupForgotten(PlacementGroupCommandWire.writeMove(group, epoch));
-      case Outcome.TokenExtended extended ->
-          message.setTokenExtended(OrderOutcomes.convertTokenExtended(extended));
+      case Outcome.TokenExtended extension ->
+          message.setTokenExtended(OrderOutcomes.convertTokenExtended(extension));
       case Outcome.SaleDone sale -> SaleWire.write(sale, message);
       case Outcome.RoomDone room -> WaitingRoomCommandWire.write(room, message);
       case Outcome.OrderDone order -> OrderOutcomes.write(order, message);
@@ -146,8 +146,8 @@ public final class OutcomeCodec {
       case KEY_ADDED -> new Outcome.KeyAdded(message.getKeyAdded());
       case KEY_REVOKED -> new Outcome.KeyRevoked(message.getKeyRevoked());
       case PAPER_STORED -> {
-        PaperStoredMessage stored = requireKnown(message.getPaperStored());
-        yield new Outcome.PaperStored(stored.getName(), stored.getRevision());
+        PaperStoredMessage document = requireKnown(message.getPaperStored());
+        yield new Outcome.PaperStored(document.getName(), document.getRevision());
       }
       case PAPER_REMOVED -> new Outcome.PaperRemoved(message.getPaperRemoved());
       case ARCHIVED -> new Outcome.Archived(message.getArchived());

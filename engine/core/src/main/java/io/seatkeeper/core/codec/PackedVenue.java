@@ -38,12 +38,12 @@ public final class PackedVenue implements StoredVenue {
 
   @Override
   public IndexedVenue open() {
-    IndexedVenue there = opened.get();
-    if (there == null) {
+    IndexedVenue cachedVenue = opened.get();
+    if (cachedVenue == null) {
       Venue venue = VenueCodec.decode(bytes.toArray());
-      there = new IndexedVenue(venue, new BestAvailableSeatIndex(venue));
-      opened = new WeakReference<>(there);
+      cachedVenue = new IndexedVenue(venue, new BestAvailableSeatIndex(venue));
+      opened = new WeakReference<>(cachedVenue);
     }
-    return there;
+    return cachedVenue;
   }
 }

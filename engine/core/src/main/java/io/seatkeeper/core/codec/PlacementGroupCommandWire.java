@@ -112,19 +112,19 @@ final class PlacementGroupCommandWire {
     return GroupPlacedMessage.newBuilder().setGroup(group).setShard(shard).setEpoch(epoch).build();
   }
 
-  static MoveBegunMessage convertMoveBegun(Outcome.MoveBegun begun) {
+  static MoveBegunMessage convertMoveBegun(Outcome.MoveBegun move) {
     return MoveBegunMessage.newBuilder()
-        .setGroup(begun.group())
-        .setFromShard(begun.fromShard())
-        .setToShard(begun.toShard())
-        .setEpoch(begun.epoch())
+        .setGroup(move.group())
+        .setFromShard(move.fromShard())
+        .setToShard(move.toShard())
+        .setEpoch(move.epoch())
         .build();
   }
 
-  static GroupChunkStoredMessage convertChunkStored(Outcome.GroupChunkStored stored) {
+  static GroupChunkStoredMessage convertChunkStored(Outcome.GroupChunkStored chunk) {
     return GroupChunkStoredMessage.newBuilder()
-        .setGroup(stored.group())
-        .setChunk(stored.chunk())
+        .setGroup(chunk.group())
+        .setChunk(chunk.chunk())
         .build();
   }
 

@@ -73,9 +73,9 @@ public final class PlacementGroupExportDecoder {
     message.setWallMillis(content.wallMillis());
     IdempotencySnapshotCollector.splitIntoParts(content.requests())
         .forEachRemaining(message::addRequests);
-    byte[] checked = ProtobufEnvelope.write(FORMAT, message.build());
-    byte[] bytes = Arrays.copyOf(checked, checked.length + CHECK_BYTES);
-    ByteBuffer.wrap(bytes).putInt(checked.length, checksum(bytes));
+    byte[] envelope = ProtobufEnvelope.write(FORMAT, message.build());
+    byte[] bytes = Arrays.copyOf(envelope, envelope.length + CHECK_BYTES);
+    ByteBuffer.wrap(bytes).putInt(envelope.length, checksum(bytes));
     return bytes;
   }
 

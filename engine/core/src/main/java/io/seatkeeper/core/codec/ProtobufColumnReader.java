@@ -9,16 +9,16 @@ final class ProtobufColumnReader {
 
   static int[] toIntArray(List<Integer> column) {
     int[] numbers = new int[column.size()];
-    for (int at = 0; at < numbers.length; at++) {
-      numbers[at] = column.get(at);
+    for (int i = 0; i < numbers.length; i++) {
+      numbers[i] = column.get(i);
     }
     return numbers;
   }
 
   static long[] toLongArray(List<Long> column) {
     long[] numbers = new long[column.size()];
-    for (int at = 0; at < numbers.length; at++) {
-      numbers[at] = column.get(at);
+    for (int i = 0; i < numbers.length; i++) {
+      numbers[i] = column.get(i);
     }
     return numbers;
   }

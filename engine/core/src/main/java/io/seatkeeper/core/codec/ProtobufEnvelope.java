@@ -35,19 +35,19 @@ final class ProtobufEnvelope {
    * @throws UnreadableException when the bytes are no such message
    */
   static <M extends Message> M read(
-      String what, int format, Parser<M> parser, byte[] bytes, int offset, int length) {
+      String subject, int format, Parser<M> parser, byte[] bytes, int offset, int length) {
     Objects.checkFromIndexSize(offset, length, bytes.length);
     if (length == 0) {
-      throw new UnreadableException(what + " of no bytes");
+      throw new UnreadableException(subject + " of no bytes");
     }
     if (bytes[offset] != format) {
       throw new UnknownFormatException(
-          what + " in format " + bytes[offset] + ", but this build reads format " + format);
+          subject + " in format " + bytes[offset] + ", but this build reads format " + format);
     }
     try {
       return parser.parseFrom(bytes, offset + 1, length - 1);
     } catch (InvalidProtocolBufferException e) {
-      throw new UnreadableException(what + " is damaged: " + e.getMessage(), e);
+      throw new UnreadableException(subject + " is damaged: " + e.getMessage(), e);
     }
   }
 

@@ -91,8 +91,8 @@ final class SaleWire {
     return SetSaleStateMessage.newBuilder().setEvent(event).setState(write(state)).build();
   }
 
-  static void write(Outcome.SaleDone done, OutcomeMessage.Builder message) {
-    switch (done) {
+  static void write(Outcome.SaleDone outcome, OutcomeMessage.Builder message) {
+    switch (outcome) {
       case Outcome.PricesSet(int event) -> message.setPricesSet(event);
       case Outcome.SaleScheduled(int event, SaleState state) ->
           message.setSaleScheduled(write(event, state));
@@ -266,14 +266,14 @@ final class SaleWire {
   }
 
   static EventSettings convertSettings(EventSettingsMessage message) {
-    EventSettings usual = EventSettings.DEFAULT;
+    EventSettings defaults = EventSettings.DEFAULT;
     ExtensionLimitsMessage extensions = requireKnown(message.getExtensions());
     return new EventSettings(
         message.getPurchaseLimit(),
         message.getObjectsPerToken(),
         message.getMaxHoldMillis(),
-        message.hasExtensions() ? extensions.getMaxExtensions() : usual.maxExtensions(),
-        message.hasExtensions() ? extensions.getMaxExtendedMillis() : usual.maxExtendedMillis(),
+        message.hasExtensions() ? extensions.getMaxExtensions() : defaults.maxExtensions(),
+        message.hasExtensions() ? extensions.getMaxExtendedMillis() : defaults.maxExtendedMillis(),
         message.getRefusesLoneSeats());
   }
 

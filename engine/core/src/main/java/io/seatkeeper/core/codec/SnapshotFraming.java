@@ -56,11 +56,11 @@ public final class SnapshotFraming {
         if (used == content.length) {
           emitFrame();
         }
-        int fits = Math.min(left, content.length - used);
-        System.arraycopy(bytes, from, content, used, fits);
-        used += fits;
-        from += fits;
-        left -= fits;
+        int count = Math.min(left, content.length - used);
+        System.arraycopy(bytes, from, content, used, count);
+        used += count;
+        from += count;
+        left -= count;
       }
     }
 
@@ -105,10 +105,10 @@ public final class SnapshotFraming {
       if (position == end && !readFrame()) {
         return -1;
       }
-      int fits = Math.min(length, end - position);
-      System.arraycopy(frame, position, bytes, offset, fits);
-      position += fits;
-      return fits;
+      int count = Math.min(length, end - position);
+      System.arraycopy(frame, position, bytes, offset, count);
+      position += count;
+      return count;
     }
 
     boolean isAtFrameEnd() {
@@ -116,30 +116,30 @@ public final class SnapshotFraming {
     }
 
     private boolean readFrame() throws IOException {
-      byte[] read = source.nextFrame();
-      if (read == null) {
+      byte[] bytes = source.nextFrame();
+      if (bytes == null) {
         return false;
       }
       String name = "frame " + number + " of the snapshot";
-      if (read.length <= HEAD_BYTES + CHECK_BYTES || read.length > MAX_BYTES) {
-        throw new UnreadableException(name + " cannot have " + read.length + " bytes");
+      if (bytes.length <= HEAD_BYTES + CHECK_BYTES || bytes.length > MAX_BYTES) {
+        throw new UnreadableException(name + " cannot have " + bytes.length + " bytes");
       }
-      if (read[0] != FORMAT) {
+      if (bytes[0] != FORMAT) {
         throw new UnknownFormatException(
-            name + " is in format " + read[0] + ", but this build reads format " + FORMAT);
+            name + " is in format " + bytes[0] + ", but this build reads format " + FORMAT);
       }
-      ByteBuffer fields = ByteBuffer.wrap(read);
-      if (fields.getInt(read.length - CHECK_BYTES) != checksum(read)) {
+      ByteBuffer fields = ByteBuffer.wrap(bytes);
+      if (fields.getInt(bytes.length - CHECK_BYTES) != checksum(bytes)) {
         throw new UnreadableException(name + " is damaged: its check sum does not fit");
       }
-      int found = fields.getInt(1);
-      if (found != number) {
-        throw new UnreadableException(name + " is missing: frame " + found + " came instead");
+      int frameNumber = fields.getInt(1);
+      if (frameNumber != number) {
+        throw new UnreadableException(name + " is missing: frame " + frameNumber + " came instead");
       }
       number++;
-      frame = read;
+      frame = bytes;
       position = HEAD_BYTES;
-      end = read.length - CHECK_BYTES;
+      end = bytes.length - CHECK_BYTES;
       return true;
     }
   }

@@ -73,10 +73,10 @@ public final class SnapshotReader {
     while (true) {
       SnapshotPartMessage part = readPart();
       if (part.getPartCase() == SnapshotPartMessage.PartCase.END) {
-        long written = requireKnown(part.getEnd()).getParts();
-        if (written != parts || !in.isAtFrameEnd()) {
+        long partCount = requireKnown(part.getEnd()).getParts();
+        if (partCount != parts || !in.isAtFrameEnd()) {
           throw new UnreadableException(
-              "the snapshot ends after " + parts + " parts, not after " + written);
+              "the snapshot ends after " + parts + " parts, not after " + partCount);
         }
         return toSnapshot();
       }
@@ -146,13 +146,13 @@ public final class SnapshotReader {
   }
 
   private static WorkspaceView readWorkspace(CreateWorkspaceMessage message) {
-    Command.CreateWorkspace founded = CommandReader.readCreateWorkspace(message);
+    Command.CreateWorkspace creation = CommandReader.readCreateWorkspace(message);
     return new WorkspaceView(
-        founded.workspace(),
-        founded.mode(),
-        founded.secretKeyHash(),
-        founded.publicKeyHash(),
-        founded.tokenSecret());
+        creation.workspace(),
+        creation.mode(),
+        creation.secretKeyHash(),
+        creation.publicKeyHash(),
+        creation.tokenSecret());
   }
 
   private void addPart(ChartPartMessage message) {

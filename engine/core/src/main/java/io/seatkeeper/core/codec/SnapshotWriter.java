@@ -59,7 +59,7 @@ final class SnapshotWriter {
   private void write(ShardStateSnapshot image) throws IOException {
     writePart(SnapshotPartMessage.newBuilder().setHead(headMessage(image)));
     for (WorkspaceView workspace : image.workspaces()) {
-      Command.CreateWorkspace founded =
+      Command.CreateWorkspace creation =
           new Command.CreateWorkspace(
               workspace.workspace(),
               workspace.mode(),
@@ -67,7 +67,7 @@ final class SnapshotWriter {
               workspace.publicKeyHash(),
               workspace.tokenSecret());
       writePart(
-          SnapshotPartMessage.newBuilder().setWorkspace(CommandWriter.writeWorkspace(founded)));
+          SnapshotPartMessage.newBuilder().setWorkspace(CommandWriter.writeWorkspace(creation)));
       if (!workspace.hasInitialKeys()) {
         writePart(
             SnapshotPartMessage.newBuilder()

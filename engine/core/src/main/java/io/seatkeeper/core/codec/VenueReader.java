@@ -89,9 +89,9 @@ final class VenueReader {
     requireColumn("capacities", message.getCapacitiesCount(), count);
     VenueObject[] objects = new VenueObject[count];
     String[] labels = decodeLabels(message.getLabelSharedList(), message.getLabelRestList());
-    String[] displayed = readDisplayedLabels(message, count);
+    String[] displayedLabels = readDisplayedLabels(message, count);
     boolean[] companions = decodeFlags(message.getCompanionGapsList(), count, "companion's seat");
-    boolean[] restricted =
+    boolean[] restrictedViews =
         decodeFlags(message.getRestrictedViewGapsList(), count, "place with a restricted view");
     int x = 0;
     int y = 0;
@@ -112,18 +112,18 @@ final class VenueReader {
               distance,
               (kind & VenueWriter.ACCESSIBLE) != 0,
               message.getCapacities(index),
-              displayed[index],
+              displayedLabels[index],
               companions[index],
-              restricted[index]);
+              restrictedViews[index]);
     }
     return objects;
   }
 
   private static String[] readDisplayedLabels(VenueMessage message, int count) {
     if (message.getDisplayedSharedCount() == 0 && message.getDisplayedRestCount() == 0) {
-      String[] none = new String[count];
-      Arrays.fill(none, "");
-      return none;
+      String[] labels = new String[count];
+      Arrays.fill(labels, "");
+      return labels;
     }
     requireColumn("displayed labels' beginnings", message.getDisplayedSharedCount(), count);
     requireColumn("displayed labels", message.getDisplayedRestCount(), count);
@@ -131,25 +131,25 @@ final class VenueReader {
   }
 
   /** Decodes one flag per object from the gaps between flagged objects. */
-  private static boolean[] decodeFlags(List<Integer> gaps, int count, String what) {
-    boolean[] marked = new boolean[count];
+  private static boolean[] decodeFlags(List<Integer> gaps, int count, String subject) {
+    boolean[] flags = new boolean[count];
     int next = 0;
     for (int gap : gaps) {
       if (gap < 0 || gap >= count - next) {
-        throw new UnreadableException("a " + what + " lies outside of the venue");
+        throw new UnreadableException("a " + subject + " lies outside of the venue");
       }
       next += gap;
-      marked[next++] = true;
+      flags[next++] = true;
     }
-    return marked;
+    return flags;
   }
 
   /** Decodes prefix-compressed labels. */
-  private static String[] decodeLabels(List<Integer> shared, List<String> rest) {
+  private static String[] decodeLabels(List<Integer> prefixLengths, List<String> rest) {
     String[] labels = new String[rest.size()];
     String label = "";
     for (int index = 0; index < labels.length; index++) {
-      int length = shared.get(index);
+      int length = prefixLengths.get(index);
       if (length < 0 || length > label.length()) {
         throw new UnreadableException("a label that continues more than the label before it");
       }
@@ -162,21 +162,21 @@ final class VenueReader {
   private static void addObjects(
       VenueMessage message, List<VenueObject> objects, VenueBuilder venue) {
     requireColumn("run lengths", message.getRunLengthsCount(), message.getRunGapsCount());
-    int added = 0;
+    int count = 0;
     for (int run = 0; run < message.getRunGapsCount(); run++) {
       int gap = message.getRunGaps(run);
       int length = message.getRunLengths(run);
-      if (gap < 0 || length < 1 || gap > objects.size() - added - length) {
+      if (gap < 0 || length < 1 || gap > objects.size() - count - length) {
         throw new UnreadableException("run " + run + " lies outside of the venue");
       }
-      for (VenueObject object : objects.subList(added, added + gap)) {
+      for (VenueObject object : objects.subList(count, count + gap)) {
         venue.object(object);
       }
-      added += gap;
-      venue.addRun(objects.subList(added, added + length));
-      added += length;
+      count += gap;
+      venue.addRun(objects.subList(count, count + length));
+      count += length;
     }
-    for (VenueObject object : objects.subList(added, objects.size())) {
+    for (VenueObject object : objects.subList(count, objects.size())) {
       venue.object(object);
     }
   }
@@ -219,14 +219,14 @@ final class VenueReader {
 
   /** Decodes delta-encoded corners; the first is relative to the given point. */
   private static List<Outline.Point> decodeCorners(
-      int fromX, int fromY, List<Integer> across, List<Integer> down) {
-    requireColumn("an outline's y", down.size(), across.size());
+      int fromX, int fromY, List<Integer> xSteps, List<Integer> ySteps) {
+    requireColumn("an outline's y", ySteps.size(), xSteps.size());
     int x = fromX;
     int y = fromY;
-    List<Outline.Point> points = new ArrayList<>(across.size());
-    for (int corner = 0; corner < across.size(); corner++) {
-      x += across.get(corner);
-      y += down.get(corner);
+    List<Outline.Point> points = new ArrayList<>(xSteps.size());
+    for (int corner = 0; corner < xSteps.size(); corner++) {
+      x += xSteps.get(corner);
+      y += ySteps.get(corner);
       points.add(new Outline.Point(x, y));
     }
     return points;

@@ -90,9 +90,9 @@ final class VenueWriter {
     int distance = 0;
     for (int index = 0; index < kinds.length; index++) {
       VenueObject object = venue.object(index);
-      int shared = commonPrefixLength(label, validText(object.label()));
+      int prefixLength = commonPrefixLength(label, validText(object.label()));
       label = object.label();
-      message.addLabelShared(shared).addLabelRest(label.substring(shared));
+      message.addLabelShared(prefixLength).addLabelRest(label.substring(prefixLength));
       kinds[index] = (byte) (object.kind().number() | (object.accessible() ? ACCESSIBLE : 0));
       message
           .addCategoriesOfObjects(object.category())
@@ -111,10 +111,10 @@ final class VenueWriter {
   private static void writeDisplayedLabels(Venue venue, VenueMessage.Builder message) {
     String label = "";
     for (int index = 0; index < venue.objectCount(); index++) {
-      String displayed = validText(venue.object(index).displayedLabel());
-      int shared = commonPrefixLength(label, displayed);
-      label = displayed;
-      message.addDisplayedShared(shared).addDisplayedRest(label.substring(shared));
+      String displayedLabel = validText(venue.object(index).displayedLabel());
+      int prefixLength = commonPrefixLength(label, displayedLabel);
+      label = displayedLabel;
+      message.addDisplayedShared(prefixLength).addDisplayedRest(label.substring(prefixLength));
     }
   }
 
@@ -134,11 +134,11 @@ final class VenueWriter {
   /** The length of the common prefix, which never splits a surrogate pair. */
   private static int commonPrefixLength(String before, String label) {
     int limit = Math.min(before.length(), label.length());
-    int shared = 0;
-    while (shared < limit && before.charAt(shared) == label.charAt(shared)) {
-      shared++;
+    int length = 0;
+    while (length < limit && before.charAt(length) == label.charAt(length)) {
+      length++;
     }
-    return shared > 0 && Character.isHighSurrogate(label.charAt(shared - 1)) ? shared - 1 : shared;
+    return length > 0 && Character.isHighSurrogate(label.charAt(length - 1)) ? length - 1 : length;
   }
 
   private static void writeRuns(Venue venue, VenueMessage.Builder message) {

@@ -52,8 +52,8 @@ final class WaitingRoomCommandWire {
                   .setLine(CommandWriter.toByteString(seed.line()))
                   .setMilestones(CommandWriter.toByteString(seed.milestones()))
                   .setBeaconValue(CommandWriter.toByteString(seed.beaconValue())));
-      case RoomCommand.MoveDoor(int event, long called, long admitted) ->
-          request.setMoveDoor(admissionMessage(event, called, admitted));
+      case RoomCommand.MoveDoor(int event, long calledCount, long admittedCount) ->
+          request.setMoveDoor(admissionMessage(event, calledCount, admittedCount));
       case RoomCommand.Enter enter ->
           request.setEnter(
               enterMessage(enter.event(), enter.lease())
@@ -160,8 +160,8 @@ final class WaitingRoomCommandWire {
         message.getBatch(), message.getLeaf(), CommandReader.readBytes(message.getPath()));
   }
 
-  static void write(Outcome.RoomDone done, OutcomeMessage.Builder message) {
-    switch (done) {
+  static void write(Outcome.RoomDone outcome, OutcomeMessage.Builder message) {
+    switch (outcome) {
       case Outcome.RoomSet(int event) -> message.setRoomSet(event);
       case Outcome.SlipsLogged(int event, int batch, long before, boolean late) ->
           message.setSlipsLogged(
@@ -171,8 +171,8 @@ final class WaitingRoomCommandWire {
                   .setBefore(before)
                   .setLate(late));
       case Outcome.SeedRecorded(int event) -> message.setSeedRecorded(event);
-      case Outcome.DoorMoved(int event, long called, long admitted) ->
-          message.setDoorMoved(admissionMessage(event, called, admitted));
+      case Outcome.DoorMoved(int event, long calledCount, long admittedCount) ->
+          message.setDoorMoved(admissionMessage(event, calledCount, admittedCount));
       case Outcome.Entered(int event, long token, long deadlineLogMillis) ->
           message.setEntered(
               EnteredMessage.newBuilder()

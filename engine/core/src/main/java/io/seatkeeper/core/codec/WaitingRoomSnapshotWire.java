@@ -38,7 +38,7 @@ final class WaitingRoomSnapshotWire {
           .setLine(CommandWriter.toByteString(draw.queueHash()))
           .setMilestones(CommandWriter.toByteString(draw.milestones()));
     } else {
-      room.draws().forEach(each -> message.addDraws(write(each)));
+      room.draws().forEach(queueDraw -> message.addDraws(write(queueDraw)));
     }
     ByteString.Output roots = ByteString.newOutput(room.batches().size() * QueueDrawHasher.BYTES);
     for (JoinBatch batch : room.batches()) {
@@ -126,10 +126,10 @@ final class WaitingRoomSnapshotWire {
     ProtobufColumnReader.requireSize(
         "roots", roots.size(), message.getPeopleCount() * QueueDrawHasher.BYTES);
     List<JoinBatch> batches = new ArrayList<>(message.getPeopleCount());
-    for (int at = 0; at < message.getPeopleCount(); at++) {
+    for (int i = 0; i < message.getPeopleCount(); i++) {
       ByteString root =
-          roots.substring(at * QueueDrawHasher.BYTES, (at + 1) * QueueDrawHasher.BYTES);
-      batches.add(new JoinBatch(CommandReader.readBytes(root), message.getPeople(at)));
+          roots.substring(i * QueueDrawHasher.BYTES, (i + 1) * QueueDrawHasher.BYTES);
+      batches.add(new JoinBatch(CommandReader.readBytes(root), message.getPeople(i)));
     }
     return batches;
   }

@@ -58,33 +58,33 @@ final class AddedSeatPricer {
    */
   @Nullable Refused price(List<NewPlace> places) {
     countLostClaims(places);
-    List<List<OrderLine>> replaced = new ArrayList<>();
+    List<List<OrderLine>> replacedLines = new ArrayList<>();
     for (NewPlace place : places) {
       OrderItem item = place.item();
-      replaced.add(new ArrayList<>());
+      replacedLines.add(new ArrayList<>());
       pairWithReturned(
           item,
-          replaced.getLast(),
+          replacedLines.getLast(),
           old -> old.event() == item.event() && old.object() == item.object());
     }
 
     List<Part> parts = new ArrayList<>();
-    for (int at = 0; at < places.size(); at++) {
-      NewPlace place = places.get(at);
-      int more = pairWithReturned(place.item(), replaced.get(at), _ -> true);
-      replaced.get(at).forEach(old -> parts.add(replacementFor(old, place)));
-      if (more > 0) {
-        parts.add(new Part(place, more, place.item().ticketType(), null));
+    for (int i = 0; i < places.size(); i++) {
+      NewPlace place = places.get(i);
+      int unpairedCount = pairWithReturned(place.item(), replacedLines.get(i), _ -> true);
+      replacedLines.get(i).forEach(old -> parts.add(replacementFor(old, place)));
+      if (unpairedCount > 0) {
+        parts.add(new Part(place, unpairedCount, place.item().ticketType(), null));
       }
     }
 
     // Tickets without a type get the tiers that the others leave.
     parts.forEach(part -> added.add(part.place.item().event(), part.type, part.quantity));
-    Refused refused = null;
+    Refused rejection = null;
     for (Part part : parts) {
-      refused = refused == null ? pricePart(part) : refused;
+      rejection = rejection == null ? pricePart(part) : rejection;
     }
-    return refused;
+    return rejection;
   }
 
   /**
@@ -96,18 +96,18 @@ final class AddedSeatPricer {
 
   /** Moves matching returned tickets to an item, and returns how many it still lacks. */
   private int pairWithReturned(
-      OrderItem item, List<OrderLine> paired, Predicate<OrderLine> matches) {
-    int missing = item.quantity() - paired.stream().mapToInt(OrderLine::quantity).sum();
-    for (int at = 0; at < unpaired.size(); at++) {
-      OrderLine old = unpaired.get(at);
-      int quantity = matches.test(old) ? Math.min(missing, old.quantity()) : 0;
+      OrderItem item, List<OrderLine> pairedLines, Predicate<OrderLine> matches) {
+    int shortfall = item.quantity() - pairedLines.stream().mapToInt(OrderLine::quantity).sum();
+    for (int i = 0; i < unpaired.size(); i++) {
+      OrderLine old = unpaired.get(i);
+      int quantity = matches.test(old) ? Math.min(shortfall, old.quantity()) : 0;
       if (quantity > 0) {
-        paired.add(old.withQuantity(quantity));
-        unpaired.set(at, old.withQuantity(old.quantity() - quantity));
-        missing -= quantity;
+        pairedLines.add(old.withQuantity(quantity));
+        unpaired.set(i, old.withQuantity(old.quantity() - quantity));
+        shortfall -= quantity;
       }
     }
-    return missing;
+    return shortfall;
   }
 
   /** Keeps the type that staff have not changed, and the price unless the list price differs. */
@@ -138,16 +138,16 @@ final class AddedSeatPricer {
   private @Nullable Refused pricePart(Part part) {
     EventState event = selectionCheck.checkedEvent(part.place.item().event());
     int object = part.place.item().object();
-    OrderLine kept = part.kept;
-    if (kept != null) {
+    OrderLine keptLine = part.kept;
+    if (keptLine != null) {
       new OrderLine(
               event.number(),
               object,
               part.quantity,
               part.type,
-              kept.price(),
-              kept.fee(),
-              kept.typeName())
+              keptLine.price(),
+              keptLine.fee(),
+              keptLine.typeName())
           .appendTo(lines);
       return null;
     }
@@ -196,9 +196,9 @@ final class AddedSeatPricer {
 
   private @Nullable Refused addAtListPrices(List<OrderItem> items) {
     OrderPricer pricer = new OrderPricer(state.view());
-    Refused refused = pricer.addItems(items);
+    Refused rejection = pricer.addItems(items);
     pricer.quote().lines().forEach(line -> line.appendTo(lines));
-    return refused;
+    return rejection;
   }
 
   private @Nullable Refused addAtPrice(EventState event, List<OrderItem> items, long price) {
@@ -225,10 +225,10 @@ final class AddedSeatPricer {
     if (isComplimentary()) {
       return null;
     }
-    Refused refused = selectionCheck.checkTierQuantities(lines, added);
-    return refused == null && keepsTerms
+    Refused rejection = selectionCheck.checkTierQuantities(lines, added);
+    return rejection == null && keepsTerms
         ? TierBudget.checkOffers(state.view(), 0, lines, added)
-        : refused;
+        : rejection;
   }
 
   /** An unpaid order has a seller's room in a tier only together with that seller's place. */

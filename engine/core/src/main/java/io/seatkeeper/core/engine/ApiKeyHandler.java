@@ -63,16 +63,16 @@ final class ApiKeyHandler implements Handler<KeyCommand> {
   }
 
   private static @Nullable Outcome check(RevokeKey command, WorkspaceView workspace) {
-    WorkspaceKey revoked = null;
+    WorkspaceKey revokedKey = null;
     int owners = 0;
     for (WorkspaceKey key : workspace.keys()) {
-      revoked = key.name().equals(command.name()) ? key : revoked;
+      revokedKey = key.name().equals(command.name()) ? key : revokedKey;
       owners += key.isOwnerKey() ? 1 : 0;
     }
-    if (revoked == null) {
+    if (revokedKey == null) {
       return new Refused(Rejection.KEY_NAME_UNKNOWN, command.name());
     }
-    return revoked.isOwnerKey() && owners == 1
+    return revokedKey.isOwnerKey() && owners == 1
         ? new Refused(Rejection.LAST_SECRET_KEY, command.name())
         : null;
   }

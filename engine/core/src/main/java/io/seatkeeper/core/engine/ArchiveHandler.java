@@ -70,17 +70,17 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
 
   /** Removes and returns the content that was archived last; null if there is none. */
   @Nullable ArchiveContent takeArchived() {
-    ArchiveContent taken = dropped;
+    ArchiveContent content = dropped;
     dropped = null;
-    return taken;
+    return content;
   }
 
   @Override
   public @Nullable Outcome check(ArchiveCommand command) {
     checked = null;
-    Refused refused = SelectionCheck.checkFeature(state, VersionedFeature.ARCHIVE);
-    if (refused != null) {
-      return refused;
+    Refused rejection = SelectionCheck.checkFeature(state, VersionedFeature.ARCHIVE);
+    if (rejection != null) {
+      return rejection;
     }
     Archive archive = state.archives().findByName(command.archive());
     if (archive != null && archive.contentHash() != command.contentHash()) {
@@ -108,20 +108,20 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
 
   private @Nullable Outcome check(UnarchiveChunk command, Archive archive) {
     ActivateGroupChunk chunk = asUpload(command);
-    Outcome early = GroupUploads.checkShape(chunk);
-    if (early == null) {
-      early = uploads.check(chunk);
+    Outcome earlyOutcome = GroupUploads.checkShape(chunk);
+    if (earlyOutcome == null) {
+      earlyOutcome = uploads.check(chunk);
     }
-    if (early != null || !GroupUploads.isLastChunk(chunk)) {
-      return early;
+    if (earlyOutcome != null || !GroupUploads.isLastChunk(chunk)) {
+      return earlyOutcome;
     }
     try {
       checked =
           ArchiveCodec.decode(archive, state.groups().assembleUpload(chunk), chartsOf(archive));
       return null;
-    } catch (UnknownFormatException newer) {
+    } catch (UnknownFormatException e) {
       throw new UpgradeNeededException(
-          "an archive was written by a newer build: " + newer.getMessage());
+          "an archive was written by a newer build: " + e.getMessage());
     } catch (UnreadableException _) {
       return new Refused(Rejection.ARCHIVE_UNREADABLE, command.archive());
     }
@@ -131,8 +131,8 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
     return archive instanceof ArchivedGroup group
         ? group.events().stream()
             .map(
-                each ->
-                    state.catalogue().chart(each.workspace(), each.chart(), each.chartVersion()))
+                event ->
+                    state.catalogue().chart(event.workspace(), event.chart(), event.chartVersion()))
             .map(Objects::requireNonNull)
             .toList()
         : List.of();

@@ -55,15 +55,15 @@ final class BestAvailableHandler implements Handler<HoldBestAvailable> {
       return refused;
     }
     EventState event = selectionCheck.checkedEvent(command.event());
-    Selection found =
+    Selection selection =
         BestAvailable.choose(
             event.chart().seatIndex(),
             new Places(event, saleGate.scope(event, command.access())),
             command);
-    if (found == null) {
+    if (selection == null) {
       return new Refused(Rejection.NO_BEST_AVAILABLE, Integer.toString(command.count()));
     }
-    chosen = List.of(found);
+    chosen = List.of(selection);
     return holdHandler.checkLimits(command.lease(), chosen);
   }
 
@@ -111,12 +111,12 @@ final class BestAvailableHandler implements Handler<HoldBestAvailable> {
           && scope.freeCapacity(event, event.area(object)) >= people;
     }
 
-    private static long[] intersect(long[] some, long[] others) {
-      long[] both = some.clone();
-      for (int at = 0; at < both.length; at++) {
-        both[at] &= others[at];
+    private static long[] intersect(long[] bits, long[] others) {
+      long[] intersection = bits.clone();
+      for (int i = 0; i < intersection.length; i++) {
+        intersection[i] &= others[i];
       }
-      return both;
+      return intersection;
     }
   }
 

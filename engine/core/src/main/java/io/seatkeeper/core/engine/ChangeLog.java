@@ -81,8 +81,8 @@ final class ChangeLog {
     if (changes.isEmpty()) {
       return List.of();
     }
-    List<Change> taken = changes;
+    List<Change> batch = changes;
     changes = new ArrayList<>();
-    return taken;
+    return batch;
   }
 }

@@ -37,15 +37,15 @@ final class ChartChangeHandler implements Handler<ChangeChart> {
 
   @Override
   public @Nullable Outcome check(ChangeChart command) {
-    Refused refused = selectionCheck.checkFeature(VersionedFeature.CHART_CHANGES);
-    if (refused == null) {
-      refused = selectionCheck.checkEvent(command.event(), null);
+    Refused rejection = selectionCheck.checkFeature(VersionedFeature.CHART_CHANGES);
+    if (rejection == null) {
+      rejection = selectionCheck.checkEvent(command.event(), null);
     }
-    if (refused == null && command.chartVersion() < 1) {
-      refused = new Refused(Rejection.MALFORMED_COMMAND, "chartVersion");
+    if (rejection == null && command.chartVersion() < 1) {
+      rejection = new Refused(Rejection.MALFORMED_COMMAND, "chartVersion");
     }
-    if (refused != null) {
-      return refused;
+    if (rejection != null) {
+      return rejection;
     }
     EventState event = selectionCheck.checkedEvent(command.event());
     if (event.chart().version() == command.chartVersion()) {
@@ -78,27 +78,27 @@ final class ChartChangeHandler implements Handler<ChangeChart> {
     if (!IndexPreservingVenueRevision.preservesIndexes(event.venue(), next.venue())) {
       return new Refused(Rejection.CHART_NOT_CONTINUED, event.key());
     }
-    List<Integer> lost = ChartChangeConflictFinder.findConflicts(next.venue(), event.view());
-    if (!lost.isEmpty()) {
-      return new Refused(Rejection.PLACES_IN_USE, formatLabels(event, lost));
+    List<Integer> conflicts = ChartChangeConflictFinder.findConflicts(next.venue(), event.view());
+    if (!conflicts.isEmpty()) {
+      return new Refused(Rejection.PLACES_IN_USE, formatLabels(event, conflicts));
     }
     for (ReturnIndex.Offer offer : event.view().returnOffers()) {
       int object = offer.ticket().object();
-      Refused refused =
+      Refused rejection =
           selectionCheck.checkReturnsCovered(
               event,
               object,
               event.venue().object(object).capacity() - next.venue().object(object).capacity());
-      if (refused != null) {
-        return refused;
+      if (rejection != null) {
+        return rejection;
       }
     }
     String fault = PriceCheck.findError(event.prices(), next.venue());
     if (fault != null) {
       return new Refused(Rejection.PRICES_NOT_POSSIBLE, fault);
     }
-    int more = next.venue().objectCount() - event.objects().size();
-    return state.events().objectCount() + more > Limits.EVENT_OBJECTS
+    int addedCount = next.venue().objectCount() - event.objects().size();
+    return state.events().objectCount() + addedCount > Limits.EVENT_OBJECTS
         ? new Refused(Rejection.TOO_MUCH_STATE, "events")
         : null;
   }

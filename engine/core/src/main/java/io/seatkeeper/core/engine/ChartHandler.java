@@ -47,11 +47,11 @@ final class ChartHandler {
     @Override
     public @Nullable Outcome check(StoreChartChunk command) {
       ChartPiece piece = ChartPiece.of(command);
-      Refused refused = checkShape(piece);
-      if (refused == null) {
-        refused = checkChunkExpected(piece);
+      Refused rejection = checkShape(piece);
+      if (rejection == null) {
+        rejection = checkChunkExpected(piece);
       }
-      return refused == null ? checkContent(piece) : refused;
+      return rejection == null ? checkContent(piece) : rejection;
     }
 
     @Override
@@ -66,24 +66,24 @@ final class ChartHandler {
     @Override
     public @Nullable Outcome check(CopyChartChunk command) {
       ChartPiece piece = ChartPiece.of(command);
-      Refused refused = checkShape(piece);
-      if (refused == null && command.version() < 1) {
-        refused = new Refused(Rejection.MALFORMED_COMMAND, "version");
+      Refused rejection = checkShape(piece);
+      if (rejection == null && command.version() < 1) {
+        rejection = new Refused(Rejection.MALFORMED_COMMAND, "version");
       }
-      if (refused != null) {
-        return refused;
+      if (rejection != null) {
+        return rejection;
       }
       if (catalogue.hasChunk(piece)) {
         return new ChartChunkStored(command.chunk());
       }
-      refused = checkChunkExpected(piece);
-      StoredChart existing =
+      rejection = checkChunkExpected(piece);
+      StoredChart chart =
           catalogue.storedChart(command.workspace(), command.chart(), command.version());
-      if (refused != null) {
-        return refused;
+      if (rejection != null) {
+        return rejection;
       }
-      return existing != null && piece.isLast()
-          ? compareWithExisting(piece, existing)
+      return chart != null && piece.isLast()
+          ? compareWithExisting(piece, chart)
           : checkContent(piece);
     }
 
@@ -93,13 +93,13 @@ final class ChartHandler {
     }
 
     private Outcome compareWithExisting(ChartPiece last, StoredChart existing) {
-      Refused refused = decodeChart(last);
-      if (refused != null) {
-        return refused;
+      Refused rejection = decodeChart(last);
+      if (rejection != null) {
+        return rejection;
       }
-      Venue read = Objects.requireNonNull(venue);
+      Venue newVenue = Objects.requireNonNull(venue);
       venue = null;
-      return VenueCodec.hash(read) == VenueCodec.hash(existing.open().venue())
+      return VenueCodec.hash(newVenue) == VenueCodec.hash(existing.open().venue())
           ? new ChartStored(existing.chart(), existing.version())
           : new Refused(
               Rejection.CHART_DIFFERS, existing.chart() + " in version " + existing.version());
@@ -110,16 +110,16 @@ final class ChartHandler {
   final class Remove implements Handler<RemoveChartVersion> {
     @Override
     public @Nullable Outcome check(RemoveChartVersion command) {
-      Refused refused = SelectionCheck.checkFeature(state, VersionedFeature.ARCHIVE);
-      if (refused != null) {
-        return refused;
+      Refused rejection = SelectionCheck.checkFeature(state, VersionedFeature.ARCHIVE);
+      if (rejection != null) {
+        return rejection;
       }
       String name = command.chart() + " in version " + command.version();
-      StoredChart existing = command.version() < 1 ? null : findVersion(command, command.version());
-      if (existing == null) {
+      StoredChart chart = command.version() < 1 ? null : findVersion(command, command.version());
+      if (chart == null) {
         return new Refused(Rejection.CHART_UNKNOWN, name);
       }
-      return existing.equals(findVersion(command, 0)) || isUsed(existing)
+      return chart.equals(findVersion(command, 0)) || isUsed(chart)
           ? new Refused(Rejection.CHART_VERSION_IN_USE, name)
           : null;
     }
@@ -172,12 +172,12 @@ final class ChartHandler {
     if (!piece.isLast()) {
       return checkUploadCapacity(piece);
     }
-    Refused refused = decodeChart(piece);
+    Refused rejection = decodeChart(piece);
     boolean full =
         catalogue.chartVersionCount() >= Limits.CHART_VERSIONS
             || (venue != null
                 && catalogue.chartObjectCount() + venue.objectCount() > Limits.CHART_OBJECTS);
-    return refused == null && full ? new Refused(Rejection.TOO_MUCH_STATE, "charts") : refused;
+    return rejection == null && full ? new Refused(Rejection.TOO_MUCH_STATE, "charts") : rejection;
   }
 
   private @Nullable Refused checkUploadCapacity(ChartPiece piece) {
@@ -191,30 +191,30 @@ final class ChartHandler {
   /** Decodes and validates the whole chart when its last chunk arrives. */
   private @Nullable Refused decodeChart(ChartPiece last) {
     byte[] bytes = catalogue.assembleUpload(last);
-    Venue read;
+    Venue newVenue;
     try {
-      read = VenueCodec.decode(bytes);
-    } catch (UnknownFormatException newer) {
+      newVenue = VenueCodec.decode(bytes);
+    } catch (UnknownFormatException e) {
       throw new UpgradeNeededException(
-          "a chart was written by a newer build: " + newer.getMessage());
-    } catch (UnreadableException unreadable) {
+          "a chart was written by a newer build: " + e.getMessage());
+    } catch (UnreadableException e) {
       return new Refused(Rejection.CHART_UNREADABLE, last.chart());
     }
-    Refused refused = checkSize(read);
-    if (refused == null && (read.hasDisplayedLabels() || read.hasCompanions())) {
-      refused = SelectionCheck.checkFeature(state, VersionedFeature.DISPLAYED_LABELS);
+    Refused rejection = checkSize(newVenue);
+    if (rejection == null && (newVenue.hasDisplayedLabels() || newVenue.hasCompanions())) {
+      rejection = SelectionCheck.checkFeature(state, VersionedFeature.DISPLAYED_LABELS);
     }
-    if (refused == null && read.hasRestrictedViewsOrPolygons()) {
-      refused = SelectionCheck.checkFeature(state, VersionedFeature.RESTRICTED_VIEW);
+    if (rejection == null && newVenue.hasRestrictedViewsOrPolygons()) {
+      rejection = SelectionCheck.checkFeature(state, VersionedFeature.RESTRICTED_VIEW);
     }
-    if (refused == null && read.hasInheritedIndexes()) {
-      refused = SelectionCheck.checkFeature(state, VersionedFeature.CHART_CHANGES);
+    if (rejection == null && newVenue.hasInheritedIndexes()) {
+      rejection = SelectionCheck.checkFeature(state, VersionedFeature.CHART_CHANGES);
     }
-    if (refused == null) {
-      venue = read;
+    if (rejection == null) {
+      venue = newVenue;
       contentHash = CatalogueState.contentHash(bytes);
     }
-    return refused;
+    return rejection;
   }
 
   private static @Nullable Refused checkSize(Venue venue) {

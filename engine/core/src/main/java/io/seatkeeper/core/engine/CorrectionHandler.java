@@ -74,33 +74,33 @@ final class CorrectionHandler {
   }
 
   @Nullable Refused check(CorrectOrder command, OrderView order) {
-    Refused refused = checkCorrectable(command, order);
-    if (refused == null && touchesOfferedTickets(command, order)) {
-      refused = new Refused(Rejection.RETURN_PENDING, order.reference());
+    Refused rejection = checkCorrectable(command, order);
+    if (rejection == null && touchesOfferedTickets(command, order)) {
+      rejection = new Refused(Rejection.RETURN_PENDING, order.reference());
     }
     for (OrderItem item : command.returned()) {
-      refused = refused == null ? selectionCheck.checkEvent(item.event(), null) : refused;
+      rejection = rejection == null ? selectionCheck.checkEvent(item.event(), null) : rejection;
     }
-    for (int at = 0; refused == null && at < command.taken().size(); at++) {
-      refused = checkNewPlace(command, at, order);
+    for (int i = 0; rejection == null && i < command.taken().size(); i++) {
+      rejection = checkNewPlace(command, i, order);
     }
-    return refused == null ? new Correction(command, order).check() : refused;
+    return rejection == null ? new Correction(command, order).check() : rejection;
   }
 
   Outcome apply(CorrectOrder command, OrderView order) {
     Correction correction = new Correction(command, order);
-    Refused refused = correction.check();
-    if (refused != null) {
+    Refused rejection = correction.check();
+    if (rejection != null) {
       throw new IllegalStateException("the correction was checked");
     }
-    OrderView corrected = correction.correctedOrder(state.wallMillis());
-    transitions.correct(order, correction.returnedLines(), correction.addedLines(), corrected);
+    OrderView correctedOrder = correction.correctedOrder(state.wallMillis());
+    transitions.correct(order, correction.returnedLines(), correction.addedLines(), correctedOrder);
     return new OrderCorrected(
         order.reference(),
-        corrected.state(),
-        corrected.total(),
-        corrected.refundDue(),
-        corrected.owed(),
+        correctedOrder.state(),
+        correctedOrder.total(),
+        correctedOrder.refundDue(),
+        correctedOrder.owed(),
         correction.returnedLines().size() + correction.addedLines().size());
   }
 
@@ -110,16 +110,16 @@ final class CorrectionHandler {
   OrderView withoutResoldTicket(TicketChange ticket, OrderView order) {
     List<OrderItem> item =
         List.of(new OrderItem(ticket.event(), ticket.object(), 1, ticket.ticketType()));
-    OrderView corrected = withItemsReturned(item, 0, order);
-    long overdrawn = -corrected.amountIn(ticket.event());
-    return overdrawn > 0 ? withItemsReturned(item, overdrawn, order) : corrected;
+    OrderView correctedOrder = withItemsReturned(item, 0, order);
+    long overdrawn = -correctedOrder.amountIn(ticket.event());
+    return overdrawn > 0 ? withItemsReturned(item, overdrawn, order) : correctedOrder;
   }
 
-  private OrderView withItemsReturned(List<OrderItem> items, long kept, OrderView order) {
+  private OrderView withItemsReturned(List<OrderItem> items, long keptAmount, OrderView order) {
     Correction correction =
         new Correction(
             new CorrectOrder(
-                items.getFirst().event(), order.reference(), 0, items, List.of(), kept, 0),
+                items.getFirst().event(), order.reference(), 0, items, List.of(), keptAmount, 0),
             order);
     if (!correction.returnItem(items.getFirst())) {
       throw new InvariantBrokenException("offered tickets are in their orders");
@@ -165,9 +165,9 @@ final class CorrectionHandler {
 
   private @Nullable Refused checkNewPlace(CorrectOrder command, int at, OrderView order) {
     OrderItem item = command.taken().get(at).item();
-    Refused refused = selectionCheck.checkEvent(item.event(), null);
-    if (refused != null) {
-      return refused;
+    Refused rejection = selectionCheck.checkEvent(item.event(), null);
+    if (rejection != null) {
+      return rejection;
     }
     EventState event = selectionCheck.checkedEvent(item.event());
     boolean near =
@@ -175,32 +175,32 @@ final class CorrectionHandler {
     if (!near) {
       return new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
     }
-    refused = saleGate.checkOnSale(event, Caller.ORGANISER);
-    if (refused == null) {
-      refused = selectionCheck.checkObject(event, item.object(), item.quantity());
+    rejection = saleGate.checkOnSale(event, Caller.ORGANISER);
+    if (rejection == null) {
+      rejection = selectionCheck.checkObject(event, item.object(), item.quantity());
     }
-    if (refused != null) {
-      return refused;
+    if (rejection != null) {
+      return rejection;
     }
-    for (NewPlace earlier : command.taken().subList(0, at)) {
-      if (isSamePlace(earlier.item(), item)) {
+    for (NewPlace earlierPlace : command.taken().subList(0, at)) {
+      if (isSamePlace(earlierPlace.item(), item)) {
         return new Refused(Rejection.OBJECT_REPEATED, SelectionCheck.label(event, item.object()));
       }
     }
     if (!order.hasEvent(event.number()) && event.hasBookedUnder(order.reference())) {
       return new Refused(Rejection.ORDER_EXISTS, order.reference());
     }
-    int more = item.quantity();
-    for (OrderItem returned : command.returned()) {
-      more -= isSamePlace(returned, item) ? returned.quantity() : 0;
+    int extraQuantity = item.quantity();
+    for (OrderItem returnedItem : command.returned()) {
+      extraQuantity -= isSamePlace(returnedItem, item) ? returnedItem.quantity() : 0;
     }
-    return more > 0
-        ? selectionCheck.checkBookable(event, item.object(), more, PurchaseScope.EVERY)
+    return extraQuantity > 0
+        ? selectionCheck.checkBookable(event, item.object(), extraQuantity, PurchaseScope.EVERY)
         : null;
   }
 
-  private static boolean isSamePlace(OrderItem one, OrderItem other) {
-    return one.event() == other.event() && one.object() == other.object();
+  private static boolean isSamePlace(OrderItem first, OrderItem other) {
+    return first.event() == other.event() && first.object() == other.object();
   }
 
   private static boolean isInvalidAmount(long amount) {
@@ -240,38 +240,38 @@ final class CorrectionHandler {
         }
       }
       AddedSeatPricer pricer = new AddedSeatPricer(state, selectionCheck, order, returned);
-      Refused refused = pricer.price(command.taken());
-      if (refused != null) {
-        return refused;
+      Refused rejection = pricer.price(command.taken());
+      if (rejection != null) {
+        return rejection;
       }
       taken.addAll(pricer.lines());
       if (left.size() + taken.size() > Limits.OBJECTS_PER_COMMAND) {
         return tooManyObjects();
       }
-      refused = pricer.checkTiers();
-      return refused == null ? checkAmounts() : refused;
+      rejection = pricer.checkTiers();
+      return rejection == null ? checkAmounts() : rejection;
     }
 
     private boolean returnItem(OrderItem item) {
-      int missing = item.quantity();
-      for (int at = 0; at < left.size() && missing > 0; at++) {
-        OrderLine line = left.get(at);
+      int shortfall = item.quantity();
+      for (int i = 0; i < left.size() && shortfall > 0; i++) {
+        OrderLine line = left.get(i);
         boolean named =
             line.event() == item.event()
                 && line.object() == item.object()
                 && (item.ticketType().isEmpty() || item.ticketType().equals(line.ticketType()));
         if (named) {
-          int given = Math.min(missing, line.quantity());
-          returned.add(line.withQuantity(given));
-          missing -= given;
-          if (given == line.quantity()) {
-            left.remove(at--);
+          int quantity = Math.min(shortfall, line.quantity());
+          returned.add(line.withQuantity(quantity));
+          shortfall -= quantity;
+          if (quantity == line.quantity()) {
+            left.remove(i--);
           } else {
-            left.set(at, line.withQuantity(line.quantity() - given));
+            left.set(i, line.withQuantity(line.quantity() - quantity));
           }
         }
       }
-      return missing == 0;
+      return shortfall == 0;
     }
 
     private @Nullable Refused checkAmounts() {
@@ -279,13 +279,13 @@ final class CorrectionHandler {
       if (command.kept() > value || (leavesNoTickets() && command.allowance() > 0)) {
         return new Refused(Rejection.CORRECTION_TOO_LARGE, order.reference());
       }
-      OrderView corrected = correctedOrder(0);
-      for (int event : corrected.events()) {
-        if (corrected.amountIn(event) < 0) {
+      OrderView correctedOrder = correctedOrder(0);
+      for (int event : correctedOrder.events()) {
+        if (correctedOrder.amountIn(event) < 0) {
           return new Refused(Rejection.CORRECTION_TOO_LARGE, order.reference());
         }
       }
-      return order.isFree() && corrected.total() > 0
+      return order.isFree() && correctedOrder.total() > 0
           ? new Refused(Rejection.ORDER_WAS_FREE, order.reference())
           : null;
     }
@@ -300,7 +300,7 @@ final class CorrectionHandler {
       }
       List<OrderLine> lines = new ArrayList<>(left);
       lines.addAll(taken);
-      OrderView corrected =
+      OrderView correctedOrder =
           OrderAccounting.applyCorrection(
               order,
               lines,
@@ -309,8 +309,8 @@ final class CorrectionHandler {
                   .withCorrection(command.event(), -command.allowance()),
               wallMillis);
       if (VersionedFeature.TICKET_HOLDERS.isEnabledAt(state.behaviourVersion())) {
-        corrected =
-            corrected.withAnnotations(
+        correctedOrder =
+            correctedOrder.withAnnotations(
                 order
                     .annotations()
                     .withTickets(
@@ -320,12 +320,12 @@ final class CorrectionHandler {
                             .withNumbering(order.lines(), order.corrections().count())));
       }
       if (order.awaitsPayment()) {
-        corrected = OrderAccounting.withCharge(corrected, corrected.total());
+        correctedOrder = OrderAccounting.withCharge(correctedOrder, correctedOrder.total());
       }
       boolean follows = VersionedFeature.CAPTURING.isEnabledAt(state.behaviourVersion());
       return follows && order.discount() > 0
-          ? corrected.withDiscount(remainingDiscount())
-          : corrected;
+          ? correctedOrder.withDiscount(remainingDiscount())
+          : correctedOrder;
     }
 
     /** Lines with what was paid for them: no later refund is attributed to unpaid ones. */
@@ -335,8 +335,8 @@ final class CorrectionHandler {
 
     /** The promo code's remaining discount, which carries over to exchanged places. */
     private long remainingDiscount() {
-      long lost = discountOf(returned) - discountOf(taken);
-      return Math.max(0, order.discount() - Math.max(0, lost));
+      long lostDiscount = discountOf(returned) - discountOf(taken);
+      return Math.max(0, order.discount() - Math.max(0, lostDiscount));
     }
 
     private long discountOf(List<OrderLine> lines) {

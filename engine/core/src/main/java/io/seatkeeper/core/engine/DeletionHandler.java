@@ -49,10 +49,10 @@ final class DeletionHandler {
     @Override
     public @Nullable Outcome check(DeleteEvent command) {
       Refused tooOld = selectionCheck.checkFeature(VersionedFeature.ORDER_LEDGERS);
-      Refused refused =
+      Refused rejection =
           command.over() && tooOld != null ? tooOld : selectionCheck.checkPresent(command.event());
-      if (refused != null) {
-        return refused;
+      if (rejection != null) {
+        return rejection;
       }
       EventState event = selectionCheck.checkedEvent(command.event());
       if (event.isDeleted()) {
@@ -91,9 +91,9 @@ final class DeletionHandler {
   final class Restore implements Handler<BringEventBack> {
     @Override
     public @Nullable Outcome check(BringEventBack command) {
-      Refused refused = checkRetained(command.event());
-      if (refused != null) {
-        return refused;
+      Refused rejection = checkRetained(command.event());
+      if (rejection != null) {
+        return rejection;
       }
       EventState event = selectionCheck.checkedEvent(command.event());
       if (!event.isDeleted()) {
@@ -117,9 +117,9 @@ final class DeletionHandler {
   final class Purge implements Handler<ForgetEvent> {
     @Override
     public @Nullable Outcome check(ForgetEvent command) {
-      Refused refused = checkRetained(command.event());
-      if (refused != null) {
-        return refused;
+      Refused rejection = checkRetained(command.event());
+      if (rejection != null) {
+        return rejection;
       }
       EventState event = selectionCheck.checkedEvent(command.event());
       if (!event.isDeleted()) {
@@ -143,8 +143,8 @@ final class DeletionHandler {
     while (state.events().nextPurgeLogMillis() <= state.logMillis()) {
       EventState event = state.events().nextToPurge();
       if (hasOrder(event, OrderView::isUnsettled)) {
-        long later = state.logMillis() + Limits.UNSETTLED_MILLIS;
-        state.events().setDeletion(event, new Deletion(event.deletion().wallMillis(), later));
+        long retryMillis = state.logMillis() + Limits.UNSETTLED_MILLIS;
+        state.events().setDeletion(event, new Deletion(event.deletion().wallMillis(), retryMillis));
       } else {
         purge(event, EventFact.FORGOTTEN);
       }
@@ -161,8 +161,8 @@ final class DeletionHandler {
   }
 
   private @Nullable Refused checkRetained(int event) {
-    Refused refused = selectionCheck.checkFeature(VersionedFeature.SOFT_DELETION);
-    return refused == null ? selectionCheck.checkPresent(event) : refused;
+    Refused rejection = selectionCheck.checkFeature(VersionedFeature.SOFT_DELETION);
+    return rejection == null ? selectionCheck.checkPresent(event) : rejection;
   }
 
   /** Rejects deletion while places are held, or while an event with bookings is on sale. */
@@ -189,23 +189,23 @@ final class DeletionHandler {
     if (!isUnsold(event)) {
       return;
     }
-    List<EventState> kept = new ArrayList<>();
+    List<EventState> keptEvents = new ArrayList<>();
     long objects = event.objects().size();
     for (EventState other : state.events().all()) {
       boolean near = other.origin().workspace().equals(event.origin().workspace());
       if (near && other.isDeleted() && !other.isFrozen() && isUnsold(other)) {
-        kept.add(other);
+        keptEvents.add(other);
         objects += other.objects().size();
       }
     }
-    kept.sort(
+    keptEvents.sort(
         Comparator.comparingLong((EventState other) -> other.deletion().untilLogMillis())
             .thenComparingInt(EventState::number));
     int first = 0;
-    while (first < kept.size()
-        && (kept.size() - first >= Limits.DELETED_UNSOLD
+    while (first < keptEvents.size()
+        && (keptEvents.size() - first >= Limits.DELETED_UNSOLD
             || objects > Limits.DELETED_UNSOLD_OBJECTS)) {
-      EventState oldest = kept.get(first++);
+      EventState oldest = keptEvents.get(first++);
       objects -= oldest.objects().size();
       purge(oldest, EventFact.FORGOTTEN);
     }

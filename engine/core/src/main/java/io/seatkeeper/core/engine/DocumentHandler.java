@@ -37,15 +37,15 @@ final class DocumentHandler implements Handler<PaperCommand> {
 
   @Override
   public @Nullable Outcome check(PaperCommand command) {
-    Refused refused =
+    Refused rejection =
         check.checkFeature(
             switch (command) {
               case StorePaper _, RemovePaper _ -> VersionedFeature.DOCUMENTS;
               case RenamePaper _ -> VersionedFeature.DOCUMENT_RESERVE;
               case CopyPaper _ -> VersionedFeature.CELL_MOVES;
             });
-    if (refused != null) {
-      return refused;
+    if (rejection != null) {
+      return rejection;
     }
     if (!NAME.matcher(command.name()).matches()
         || (command instanceof RenamePaper rename && !NAME.matcher(rename.newName()).matches())) {
@@ -54,28 +54,28 @@ final class DocumentHandler implements Handler<PaperCommand> {
     if (state.catalogue().workspace(command.workspace()) == null) {
       return new Refused(Rejection.WORKSPACE_UNKNOWN, command.workspace());
     }
-    refused = checkNotArchived(command.workspace(), command.name());
-    if (refused == null && command instanceof RenamePaper rename) {
-      refused = checkNotArchived(command.workspace(), rename.newName());
+    rejection = checkNotArchived(command.workspace(), command.name());
+    if (rejection == null && command instanceof RenamePaper rename) {
+      rejection = checkNotArchived(command.workspace(), rename.newName());
     }
-    if (refused != null) {
-      return refused;
+    if (rejection != null) {
+      return rejection;
     }
-    StoredDocument existing = documents.document(command.workspace(), command.name());
+    StoredDocument document = documents.document(command.workspace(), command.name());
     Bytes content =
         switch (command) {
           case StorePaper store -> store.bytes();
           case CopyPaper copy -> copy.bytes();
           case RenamePaper _, RemovePaper _ -> null;
         };
-    if (existing == null && content == null) {
+    if (document == null && content == null) {
       return new Refused(Rejection.PAPER_UNKNOWN, command.name());
     }
-    long revision = existing == null ? 0 : existing.revision();
+    long revision = document == null ? 0 : document.revision();
     if (command.revision() != PaperCommand.ANY_REVISION && command.revision() != revision) {
       return new Refused(Rejection.PAPER_CHANGED, command.name());
     }
-    return content == null ? null : checkCapacity(content.length(), existing);
+    return content == null ? null : checkCapacity(content.length(), document);
   }
 
   private @Nullable Refused checkNotArchived(String workspace, String name) {
@@ -83,15 +83,15 @@ final class DocumentHandler implements Handler<PaperCommand> {
         state.archives().documents(workspace, ArchiveDocuments.subjectOf(name)));
   }
 
-  private @Nullable Refused checkCapacity(int length, @Nullable StoredDocument existing) {
+  private @Nullable Refused checkCapacity(int length, @Nullable StoredDocument document) {
 
     if (length == 0 || length > Limits.DOCUMENT_BYTES) {
       return new Refused(Rejection.MALFORMED_COMMAND, "bytes");
     }
-    long others = documents.totalBytes() - (existing == null ? 0 : existing.bytes().length());
+    long others = documents.totalBytes() - (document == null ? 0 : document.bytes().length());
     int version = state.behaviourVersion();
     boolean full = others + length > Limits.maxDocumentBytes(version);
-    return full || (existing == null && documents.size() >= Limits.maxDocuments(version))
+    return full || (document == null && documents.size() >= Limits.maxDocuments(version))
         ? new Refused(Rejection.TOO_MUCH_STATE, "papers")
         : null;
   }

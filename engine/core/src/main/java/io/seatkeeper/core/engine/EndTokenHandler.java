@@ -26,9 +26,9 @@ final class EndTokenHandler implements Handler<EndToken> {
 
   @Override
   public @Nullable Outcome check(EndToken command) {
-    Refused refused = LeaseCheck.checkShape(command.lease());
-    if (refused != null) {
-      return refused;
+    Refused rejection = LeaseCheck.checkShape(command.lease());
+    if (rejection != null) {
+      return rejection;
     }
     String workspace = command.lease().workspace();
     if (!leaseCheck.workspaceOf(command.lease()).equals(workspace)) {
@@ -38,9 +38,9 @@ final class EndTokenHandler implements Handler<EndToken> {
     if (parkedIn != null) {
       return new Refused(Rejection.GROUP_FROZEN, parkedIn);
     }
-    Refused open = leaseCheck.checkNoOpenOrder(command.lease());
-    if (open != null) {
-      return open;
+    Refused orderRejection = leaseCheck.checkNoOpenOrder(command.lease());
+    if (orderRejection != null) {
+      return orderRejection;
     }
     return leaseCheck.checkAlive(command.lease()) == null
         ? leaseCheck.checkTokenCapacity(command.lease())
@@ -50,8 +50,8 @@ final class EndTokenHandler implements Handler<EndToken> {
   @Override
   public Outcome apply(EndToken command) {
     int slot = leaseCheck.register(command.lease());
-    int freed = transfers.releaseAll(slot, Reason.RELEASED);
+    int freedCount = transfers.releaseAll(slot, Reason.RELEASED);
     tokens.markEnded(slot);
-    return new TokenEnded(freed);
+    return new TokenEnded(freedCount);
   }
 }

@@ -38,14 +38,14 @@ final class EventCreationHandler {
       if (!Limits.EVENT_KEY.matcher(command.key()).matches()) {
         return new Refused(Rejection.MALFORMED_COMMAND, "key");
       }
-      Refused refused = checkNameAndSettings(command.name(), command.settings());
-      if (refused != null) {
-        return refused;
+      Refused rejection = checkNameAndSettings(command.name(), command.settings());
+      if (rejection != null) {
+        return rejection;
       }
       if (command.draft()) {
-        refused = selectionCheck.checkFeature(VersionedFeature.SELLING);
-        if (refused != null) {
-          return refused;
+        rejection = selectionCheck.checkFeature(VersionedFeature.SELLING);
+        if (rejection != null) {
+          return rejection;
         }
       }
       if (command.chartVersion() < 0) {
@@ -54,9 +54,9 @@ final class EventCreationHandler {
       if (state.catalogue().workspace(command.workspace()) == null) {
         return new Refused(Rejection.WORKSPACE_UNKNOWN, command.workspace());
       }
-      refused = selectionCheck.checkActive(EventOrigin.groupOf(command.key()));
-      if (refused != null) {
-        return refused;
+      rejection = selectionCheck.checkActive(EventOrigin.groupOf(command.key()));
+      if (rejection != null) {
+        return rejection;
       }
       if (state.events().findByKey(command.key()) != null) {
         return new Refused(Rejection.EVENT_EXISTS, command.key());
@@ -96,13 +96,13 @@ final class EventCreationHandler {
   final class Update implements Handler<UpdateEvent> {
     @Override
     public @Nullable Outcome check(UpdateEvent command) {
-      EventSettings possible = command.settings().appliedTo(EventSettings.DEFAULT);
-      Refused refused = checkNameAndSettings(command.name(), possible);
-      if (refused == null) {
-        refused = selectionCheck.checkEvent(command.event(), null);
+      EventSettings settings = command.settings().appliedTo(EventSettings.DEFAULT);
+      Refused rejection = checkNameAndSettings(command.name(), settings);
+      if (rejection == null) {
+        rejection = selectionCheck.checkEvent(command.event(), null);
       }
-      if (refused != null) {
-        return refused;
+      if (rejection != null) {
+        return rejection;
       }
       EventState event = event(command.event());
       return updatedName(command, event).equals(event.name())

@@ -63,36 +63,36 @@ final class EventFence {
   /**
    * Fences every event a command names.
    *
-   * @throws RuntimeException {@code broken} itself, when the command names no event
+   * @throws RuntimeException {@code failure} itself, when the command names no event
    */
-  Outcome fence(Command command, RuntimeException broken) {
+  Outcome fence(Command command, RuntimeException failure) {
     String first = "";
     for (int number : eventsNamedBy(command)) {
       EventState event = state.event(number);
       if (event != null) {
         first = first.isEmpty() ? event.key() : first;
-        fence(event, broken);
+        fence(event, failure);
       }
     }
     if (first.isEmpty()) {
-      throw broken;
+      throw failure;
     }
     return new Refused(Rejection.EVENT_FENCED, first);
   }
 
-  void fence(EventState event, RuntimeException broken) {
+  void fence(EventState event, RuntimeException failure) {
     if (!event.isFenced()) {
       event.fence();
-      changes.addEventChange(event, EventFact.FENCED, describeFailure(broken));
+      changes.addEventChange(event, EventFact.FENCED, describeFailure(failure));
     }
     state.rehash();
   }
 
   /** The same text on every replica, so it contains no message from the JVM. */
-  private static String describeFailure(RuntimeException broken) {
-    return broken instanceof InvariantBrokenException named
-        ? named.invariant()
-        : "no unexpected " + broken.getClass().getSimpleName();
+  private static String describeFailure(RuntimeException failure) {
+    return failure instanceof InvariantBrokenException violation
+        ? violation.invariant()
+        : "no unexpected " + failure.getClass().getSimpleName();
   }
 
   /** The first event a command names; {@link #NO_EVENT} when it names none. */
@@ -134,7 +134,7 @@ final class EventFence {
       case UpdateEvent update -> new int[] {update.event()};
       case UpdateObjects update -> new int[] {update.event()};
       case DeleteEvent delete -> new int[] {delete.event()};
-      case BringEventBack back -> new int[] {back.event()};
+      case BringEventBack request -> new int[] {request.event()};
       case ForgetEvent forget -> new int[] {forget.event()};
       case ChangeChart change -> new int[] {change.event()};
       case CreateEvent create -> new int[0];

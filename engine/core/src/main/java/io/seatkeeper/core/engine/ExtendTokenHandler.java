@@ -32,9 +32,9 @@ final class ExtendTokenHandler implements Handler<ExtendToken> {
 
   @Override
   public @Nullable Outcome check(ExtendToken command) {
-    Refused refused = selectionCheck.checkFeature(VersionedFeature.SELLING);
-    if (refused != null) {
-      return refused;
+    Refused rejection = selectionCheck.checkFeature(VersionedFeature.SELLING);
+    if (rejection != null) {
+      return rejection;
     }
     if (command.token() == 0) {
       return new Refused(Rejection.MALFORMED_COMMAND, "token");
@@ -51,25 +51,25 @@ final class ExtendTokenHandler implements Handler<ExtendToken> {
     if (command.deadlineLogMillis() <= deadline) {
       return new TokenExtended(command.token(), deadline);
     }
-    for (int at = 0; refused == null && at < tokens.holdingCount(slot); at++) {
-      refused =
+    for (int i = 0; rejection == null && i < tokens.holdingCount(slot); i++) {
+      rejection =
           checkEventLimits(
-              selectionCheck.checkedEvent(tokens.holdingEvent(slot, at)), command, slot);
+              selectionCheck.checkedEvent(tokens.holdingEvent(slot, i)), command, slot);
     }
-    return refused == null && tokens.holdingCount(slot) == 0
+    return rejection == null && tokens.holdingCount(slot) == 0
         ? checkLimits(EventSettings.DEFAULT, command, slot, "")
-        : refused;
+        : rejection;
   }
 
   @Override
   public Outcome apply(ExtendToken command) {
     int slot = tokens.slotOf(command.token());
     TokenLifecycle use = tokens.lifecycle(slot);
-    long more = command.deadlineLogMillis() - tokens.deadline(slot);
+    long extraMillis = command.deadlineLogMillis() - tokens.deadline(slot);
     tokens.prolong(
         slot,
         command.deadlineLogMillis(),
-        new TokenLifecycle(use.extensions() + 1, use.extendedMillis() + more, use.orders()));
+        new TokenLifecycle(use.extensions() + 1, use.extendedMillis() + extraMillis, use.orders()));
     return new TokenExtended(command.token(), command.deadlineLogMillis());
   }
 
@@ -87,8 +87,8 @@ final class ExtendTokenHandler implements Handler<ExtendToken> {
       return new Refused(
           Rejection.TOKEN_EXTENSIONS_USED_UP, Integer.toString(settings.maxExtensions()));
     }
-    long more = command.deadlineLogMillis() - tokens.deadline(slot);
-    return more > settings.maxExtendedMillis() - use.extendedMillis()
+    long extraMillis = command.deadlineLogMillis() - tokens.deadline(slot);
+    return extraMillis > settings.maxExtendedMillis() - use.extendedMillis()
         ? new Refused(Rejection.TOKEN_LIFE_USED_UP, Long.toString(settings.maxExtendedMillis()))
         : null;
   }
@@ -104,11 +104,11 @@ final class ExtendTokenHandler implements Handler<ExtendToken> {
     @Override
     public @Nullable Outcome check(SetTokenDeadline command) {
       TokenLease lease = command.lease();
-      Refused refused = selectionCheck.checkFeature(VersionedFeature.TOKEN_DEADLINES);
-      refused = refused == null ? LeaseCheck.checkShape(lease) : refused;
-      refused = refused == null ? checkLease(lease) : refused;
-      if (refused != null) {
-        return refused;
+      Refused rejection = selectionCheck.checkFeature(VersionedFeature.TOKEN_DEADLINES);
+      rejection = rejection == null ? LeaseCheck.checkShape(lease) : rejection;
+      rejection = rejection == null ? checkLease(lease) : rejection;
+      if (rejection != null) {
+        return rejection;
       }
       if (isExtension(lease)) {
         return ExtendTokenHandler.this.check(toExtendCommand(lease));

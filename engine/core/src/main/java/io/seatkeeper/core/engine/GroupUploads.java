@@ -46,10 +46,10 @@ final class GroupUploads {
       return new Refused(Rejection.GROUP_CHUNK_UNEXPECTED, chunk.group());
     }
     long others = groups.uploadBytes(uploadExpiryCutoff());
-    long replaced =
+    long replacedBytes =
         chunk.chunk() == 0 ? groups.uploadBytes(chunk.group(), uploadExpiryCutoff()) : 0;
     return !isLastChunk(chunk)
-            && others - replaced + chunk.bytes().length() > Limits.GROUP_UPLOAD_BYTES
+            && others - replacedBytes + chunk.bytes().length() > Limits.GROUP_UPLOAD_BYTES
         ? new Refused(Rejection.TOO_MUCH_STATE, "groups on their way")
         : null;
   }

@@ -33,28 +33,28 @@ final class HoldHandler implements Handler<HoldObjects> {
 
   @Override
   public @Nullable Outcome check(HoldObjects command) {
-    Refused refused = selectionCheck.checkShape(command.selections());
-    if (refused == null) {
-      refused = LeaseCheck.checkShape(command.lease());
+    Refused rejection = selectionCheck.checkShape(command.selections());
+    if (rejection == null) {
+      rejection = LeaseCheck.checkShape(command.lease());
     }
-    if (refused == null) {
+    if (rejection == null) {
       String workspace = leaseCheck.workspaceOf(command.lease());
-      refused = selectionCheck.checkEvents(command.selections(), workspace);
+      rejection = selectionCheck.checkEvents(command.selections(), workspace);
     }
-    if (refused == null) {
-      refused =
+    if (rejection == null) {
+      rejection =
           saleGate.checkOnSale(command.selections(), selectionCheck, command.access().caller());
     }
-    if (refused == null) {
-      refused = checkToken(command.lease(), command.selections(), command.access().caller());
+    if (rejection == null) {
+      rejection = checkToken(command.lease(), command.selections(), command.access().caller());
     }
-    if (refused == null) {
-      refused = checkObjects(command);
+    if (rejection == null) {
+      rejection = checkObjects(command);
     }
-    if (refused == null) {
-      refused = checkLimits(command.lease(), command.selections());
+    if (rejection == null) {
+      rejection = checkLimits(command.lease(), command.selections());
     }
-    return refused == null ? checkOrphanSeats(command) : refused;
+    return rejection == null ? checkOrphanSeats(command) : rejection;
   }
 
   @Override
@@ -65,11 +65,11 @@ final class HoldHandler implements Handler<HoldObjects> {
   /** Checks that the token is alive, and that every event accepts and admits it. */
   @Nullable Refused checkToken(TokenLease lease, List<Selection> selections, Caller caller) {
     Refused refused = leaseCheck.checkAlive(lease);
-    for (int at = 0; refused == null && at < selections.size(); at++) {
-      refused = leaseCheck.checkLeaseLength(selectionCheck.checkedEvent(selections.get(at)), lease);
+    for (int i = 0; refused == null && i < selections.size(); i++) {
+      refused = leaseCheck.checkLeaseLength(selectionCheck.checkedEvent(selections.get(i)), lease);
     }
-    for (int at = 0; refused == null && at < selections.size(); at++) {
-      EventState event = selectionCheck.checkedEvent(selections.get(at));
+    for (int i = 0; refused == null && i < selections.size(); i++) {
+      EventState event = selectionCheck.checkedEvent(selections.get(i));
       refused = saleGate.checkAdmitted(event, caller, lease.token());
     }
     return refused == null ? leaseCheck.checkTokenCapacity(lease) : refused;
@@ -77,24 +77,24 @@ final class HoldHandler implements Handler<HoldObjects> {
 
   /** Checks each event's limits per token and per buyer. */
   @Nullable Refused checkLimits(TokenLease lease, List<Selection> selections) {
-    Refused refused = null;
-    for (int at = 0; refused == null && at < selections.size(); at++) {
-      EventState event = selectionCheck.checkedEvent(selections.get(at));
-      refused =
+    Refused rejection = null;
+    for (int i = 0; rejection == null && i < selections.size(); i++) {
+      EventState event = selectionCheck.checkedEvent(selections.get(i));
+      rejection =
           leaseCheck.checkTokenLimit(event, lease, selectionCheck.quantityIn(selections, event));
     }
-    for (int at = 0; refused == null && at < selections.size(); at++) {
-      EventState event = selectionCheck.checkedEvent(selections.get(at));
-      refused =
+    for (int i = 0; rejection == null && i < selections.size(); i++) {
+      EventState event = selectionCheck.checkedEvent(selections.get(i));
+      rejection =
           leaseCheck.checkPurchaseLimit(event, lease, selectionCheck.quantityIn(selections, event));
     }
-    return refused;
+    return rejection;
   }
 
   ObjectsHeld hold(TokenLease lease, List<Selection> selections, ChannelAccess access) {
     int slot = leaseCheck.register(lease);
-    for (int at = 0; at < selections.size(); at++) {
-      Selection selection = selections.get(at);
+    for (int i = 0; i < selections.size(); i++) {
+      Selection selection = selections.get(i);
       EventState event = selectionCheck.checkedEvent(selection);
       PurchaseScope scope = saleGate.scope(event, access);
       for (int position = 0; position < selection.size(); position++) {
@@ -106,8 +106,8 @@ final class HoldHandler implements Handler<HoldObjects> {
   }
 
   private @Nullable Refused checkOrphanSeats(HoldObjects command) {
-    for (int at = 0; at < command.selections().size(); at++) {
-      EventState event = selectionCheck.checkedEvent(command.selections().get(at));
+    for (int i = 0; i < command.selections().size(); i++) {
+      EventState event = selectionCheck.checkedEvent(command.selections().get(i));
       if (event.settings().refusesLoneSeats()
           && command.access().caller() instanceof Caller.Buyer) {
         PurchaseScope scope = saleGate.scope(event, command.access());
@@ -121,19 +121,19 @@ final class HoldHandler implements Handler<HoldObjects> {
   }
 
   private @Nullable Refused checkObjects(HoldObjects command) {
-    for (int at = 0; at < command.selections().size(); at++) {
-      Selection selection = command.selections().get(at);
+    for (int i = 0; i < command.selections().size(); i++) {
+      Selection selection = command.selections().get(i);
       EventState event = selectionCheck.checkedEvent(selection);
       PurchaseScope scope = saleGate.scope(event, command.access());
       for (int position = 0; position < selection.size(); position++) {
         int object = selection.object(position);
         int quantity = selection.quantity(position);
-        Refused refused = selectionCheck.checkObject(event, object, quantity);
-        if (refused == null) {
-          refused = selectionCheck.checkAvailable(event, object, quantity, scope);
+        Refused rejection = selectionCheck.checkObject(event, object, quantity);
+        if (rejection == null) {
+          rejection = selectionCheck.checkAvailable(event, object, quantity, scope);
         }
-        if (refused != null) {
-          return refused;
+        if (rejection != null) {
+          return rejection;
         }
       }
     }

@@ -115,9 +115,9 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
   }
 
   private @Nullable Outcome checkReceiptSeries(int series) {
-    Refused refused = SelectionCheck.checkFeature(state, VersionedFeature.RESTORING);
-    if (refused != null) {
-      return refused;
+    Refused rejection = SelectionCheck.checkFeature(state, VersionedFeature.RESTORING);
+    if (rejection != null) {
+      return rejection;
     }
     if (series < 1) {
       return new Refused(Rejection.MALFORMED_COMMAND, "series");

@@ -60,10 +60,10 @@ final class LeaseCheck {
   }
 
   @Nullable Refused checkNoOpenOrder(TokenLease lease) {
-    List<OrderView> open = state.orders().openOrdersOf(lease.token());
-    return open.isEmpty()
+    List<OrderView> openOrders = state.orders().openOrdersOf(lease.token());
+    return openOrders.isEmpty()
         ? null
-        : new Refused(Rejection.ORDER_STILL_OPEN, open.getFirst().reference());
+        : new Refused(Rejection.ORDER_STILL_OPEN, openOrders.getFirst().reference());
   }
 
   /** Checks that the token is registered, or that the token table has capacity. */
@@ -76,9 +76,9 @@ final class LeaseCheck {
 
   @Nullable Refused checkTokenLimit(EventState event, TokenLease lease, long quantity) {
     int slot = tokens.slotOf(lease.token());
-    long held = slot == TokenTable.UNKNOWN ? 0 : tokens.quantityIn(slot, event.number());
+    long heldCount = slot == TokenTable.UNKNOWN ? 0 : tokens.quantityIn(slot, event.number());
     int max = event.settings().objectsPerToken();
-    return held + quantity > max
+    return heldCount + quantity > max
         ? new Refused(Rejection.TOKEN_HOLDS_TOO_MUCH, Integer.toString(max))
         : null;
   }

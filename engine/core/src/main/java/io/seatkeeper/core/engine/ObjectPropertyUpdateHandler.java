@@ -40,18 +40,18 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
     if (updates.size() > Limits.OBJECTS_PER_COMMAND) {
       return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.OBJECTS_PER_COMMAND));
     }
-    Refused refused = selectionCheck.checkEvent(command.event(), null);
-    if (refused != null) {
-      return refused;
+    Refused rejection = selectionCheck.checkEvent(command.event(), null);
+    if (rejection != null) {
+      return rejection;
     }
     EventState event = selectionCheck.checkedEvent(command.event());
     boolean changing = false;
-    for (int at = 0; at < updates.size(); at++) {
-      refused = checkUpdate(event, updates, at);
-      if (refused != null) {
-        return refused;
+    for (int i = 0; i < updates.size(); i++) {
+      rejection = checkUpdate(event, updates, i);
+      if (rejection != null) {
+        return rejection;
       }
-      changing |= changesObject(event, updates.get(at));
+      changing |= changesObject(event, updates.get(i));
     }
     if (countNewChannels(event, updates) > EventState.CHANNELS - event.channels().size()) {
       return new Refused(Rejection.EVENT_NAMES_USED_UP, "channels");
@@ -62,7 +62,7 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
   @Override
   public Outcome apply(UpdateObjects command) {
     EventState event = selectionCheck.checkedEvent(command.event());
-    int changed = 0;
+    int changeCount = 0;
     for (ObjectUpdate update : command.updates()) {
       if (changesObject(event, update)) {
         applyUpdate(event, update);
@@ -77,10 +77,10 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
             quantity,
             event.tokenOf(object),
             event.orderOf(object));
-        changed++;
+        changeCount++;
       }
     }
-    return new ObjectsUpdated(command.event(), changed);
+    return new ObjectsUpdated(command.event(), changeCount);
   }
 
   private @Nullable Refused checkUpdate(EventState event, List<ObjectUpdate> updates, int at) {
@@ -90,8 +90,8 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
       return new Refused(Rejection.OBJECT_UNKNOWN, Integer.toString(object));
     }
     String label = SelectionCheck.label(event, object);
-    for (int earlier = 0; earlier < at; earlier++) {
-      if (updates.get(earlier).object() == object) {
+    for (int i = 0; i < at; i++) {
+      if (updates.get(i).object() == object) {
         return new Refused(Rejection.OBJECT_REPEATED, label);
       }
     }
@@ -102,15 +102,15 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
       return new Refused(Rejection.CHANNEL_CAPACITY_TAKEN, label);
     }
     List<ChannelCapacity> capacities = update.channelCapacities();
-    Refused offered =
+    Refused rejection =
         capacities == null
             ? null
             : selectionCheck.checkReturnsCovered(
                 event,
                 object,
                 event.area(object).capacityAt(0) - capacityOf("", capacities, event, object));
-    if (offered != null) {
-      return offered;
+    if (rejection != null) {
+      return rejection;
     }
     String extraData = update.extraData();
     return extraData != null
@@ -141,15 +141,15 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
     if (capacities.size() > EventState.CHANNELS) {
       return false;
     }
-    List<String> seen = new ArrayList<>();
+    List<String> seenChannels = new ArrayList<>();
     long sum = 0;
     for (ChannelCapacity part : capacities) {
       if (part.capacity() < 0
           || !CHANNEL.matcher(part.channel()).matches()
-          || seen.contains(part.channel())) {
+          || seenChannels.contains(part.channel())) {
         return false;
       }
-      seen.add(part.channel());
+      seenChannels.add(part.channel());
       sum += part.capacity();
     }
     return sum <= capacity;
@@ -170,14 +170,14 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
 
   private static int capacityOf(
       String channel, List<ChannelCapacity> capacities, EventState event, int object) {
-    int general = event.venue().object(object).capacity();
+    int generalCapacity = event.venue().object(object).capacity();
     for (ChannelCapacity part : capacities) {
       if (part.channel().equals(channel)) {
         return part.capacity();
       }
-      general -= part.capacity();
+      generalCapacity -= part.capacity();
     }
-    return channel.isEmpty() ? general : 0;
+    return channel.isEmpty() ? generalCapacity : 0;
   }
 
   private static boolean changesObject(EventState event, ObjectUpdate update) {
@@ -190,8 +190,8 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
         || changesAllotments(event, update);
   }
 
-  private static boolean isChanged(@Nullable String wanted, String now) {
-    return wanted != null && !wanted.equals(now);
+  private static boolean isChanged(@Nullable String newValue, String now) {
+    return newValue != null && !newValue.equals(now);
   }
 
   private static boolean changesAllotments(EventState event, ObjectUpdate update) {
@@ -201,33 +201,33 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
     }
     AreaState area = event.area(update.object());
     boolean other = area.allotmentCount() != capacities.size() + 1;
-    for (int at = 0; !other && at < capacities.size(); at++) {
-      ChannelCapacity part = capacities.get(at);
+    for (int i = 0; !other && i < capacities.size(); i++) {
+      ChannelCapacity part = capacities.get(i);
       other =
-          !event.channels().name(area.channelAt(at + 1)).equals(part.channel())
-              || area.capacityAt(at + 1) != part.capacity();
+          !event.channels().name(area.channelAt(i + 1)).equals(part.channel())
+              || area.capacityAt(i + 1) != part.capacity();
     }
     return other;
   }
 
   private static int countNewChannels(EventState event, List<ObjectUpdate> updates) {
-    List<String> fresh = new ArrayList<>();
+    List<String> newChannels = new ArrayList<>();
     for (ObjectUpdate update : updates) {
       String channel = update.channel();
       if (channel != null) {
-        addIfNew(fresh, channel, event);
+        addIfNew(newChannels, channel, event);
       }
       List<ChannelCapacity> capacities = update.channelCapacities();
       if (capacities != null) {
-        capacities.forEach(part -> addIfNew(fresh, part.channel(), event));
+        capacities.forEach(part -> addIfNew(newChannels, part.channel(), event));
       }
     }
-    return fresh.size();
+    return newChannels.size();
   }
 
-  private static void addIfNew(List<String> fresh, String channel, EventState event) {
-    if (event.channels().numberOf(channel) < 0 && !fresh.contains(channel)) {
-      fresh.add(channel);
+  private static void addIfNew(List<String> newChannels, String channel, EventState event) {
+    if (event.channels().numberOf(channel) < 0 && !newChannels.contains(channel)) {
+      newChannels.add(channel);
     }
   }
 
@@ -250,10 +250,10 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
       int[] channels = new int[capacities.size() + 1];
       int[] sizes = new int[capacities.size() + 1];
       sizes[0] = event.venue().object(object).capacity();
-      for (int at = 0; at < capacities.size(); at++) {
-        channels[at + 1] = event.channels().intern(capacities.get(at).channel());
-        sizes[at + 1] = capacities.get(at).capacity();
-        sizes[0] -= sizes[at + 1];
+      for (int i = 0; i < capacities.size(); i++) {
+        channels[i + 1] = event.channels().intern(capacities.get(i).channel());
+        sizes[i + 1] = capacities.get(i).capacity();
+        sizes[0] -= sizes[i + 1];
       }
       event.setAllotments(object, channels, sizes);
     }

@@ -43,9 +43,9 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
 
   @Override
   public @Nullable Outcome check(ChangePlaces command) {
-    Refused refused = selectionCheck.checkFeature(VersionedFeature.STATUS_BATCHES);
-    if (refused != null) {
-      return refused;
+    Refused rejection = selectionCheck.checkFeature(VersionedFeature.STATUS_BATCHES);
+    if (rejection != null) {
+      return rejection;
     }
     List<ObjectStatusStep> steps = command.steps();
     if (steps.isEmpty()) {
@@ -54,27 +54,27 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
     if (steps.size() > Limits.STEPS_PER_COMMAND) {
       return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.STEPS_PER_COMMAND));
     }
-    for (int at = 0; refused == null && at < steps.size(); at++) {
-      refused = checkStep(steps.get(at), steps.subList(0, at));
+    for (int i = 0; rejection == null && i < steps.size(); i++) {
+      rejection = checkStep(steps.get(i), steps.subList(0, i));
     }
-    return refused;
+    return rejection;
   }
 
   private @Nullable Refused checkStep(ObjectStatusStep step, List<ObjectStatusStep> before) {
-    Refused refused = selectionCheck.checkEvent(step.event(), null);
-    if (refused != null) {
-      return refused;
+    Refused rejection = selectionCheck.checkEvent(step.event(), null);
+    if (rejection != null) {
+      return rejection;
     }
     EventState event = selectionCheck.checkedEvent(step.event());
     if (!before.isEmpty()
         && !selectionCheck.checkedEvent(before.getFirst().event()).group().equals(event.group())) {
       return new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
     }
-    refused = selectionCheck.checkObject(event, step.object(), step.quantity());
-    refused = refused == null ? checkShape(event, step) : refused;
-    refused = refused == null && !step.isRelease() ? checkOnSale(event, step) : refused;
-    if (refused != null) {
-      return refused;
+    rejection = selectionCheck.checkObject(event, step.object(), step.quantity());
+    rejection = rejection == null ? checkShape(event, step) : rejection;
+    rejection = rejection == null && !step.isRelease() ? checkOnSale(event, step) : rejection;
+    if (rejection != null) {
+      return rejection;
     }
     return event.objects().isArea(step.object())
         ? checkArea(event, step, before)
@@ -103,17 +103,17 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
 
   /** A token's holds are paid for by now, so the sale state does not apply to them. */
   private @Nullable Refused checkOnSale(EventState event, ObjectStatusStep step) {
-    Refused refused = step.token() == 0 ? saleGate.checkOnSale(event, Caller.ORGANISER) : null;
-    return refused == null ? selectionCheck.checkForSale(event, step.object()) : refused;
+    Refused rejection = step.token() == 0 ? saleGate.checkOnSale(event, Caller.ORGANISER) : null;
+    return rejection == null ? selectionCheck.checkForSale(event, step.object()) : rejection;
   }
 
   private @Nullable Refused checkSeat(
       EventState event, ObjectStatusStep step, List<ObjectStatusStep> before) {
     String now = event.statuses().name(event.objects().status(step.object()));
     long token = event.tokenOf(step.object());
-    for (ObjectStatusStep earlier : before) {
-      if (isSamePlace(earlier, step)) {
-        now = earlier.status();
+    for (ObjectStatusStep earlierStep : before) {
+      if (isSamePlace(earlierStep, step)) {
+        now = earlierStep.status();
         token = 0;
       }
     }
@@ -132,11 +132,11 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
         && !PurchaseScope.of(step.access()).includes(event, step.object())) {
       return reject(Rejection.CHANNEL_NOT_ALLOWED, event, step);
     }
-    Refused refused = selectionCheck.checkNotInOrder(event, step.object());
-    if (refused == null && !step.isRelease() && !(step.isBooking() && step.token() != 0)) {
-      refused = selectionCheck.checkReturnsCovered(event, step.object(), 1);
+    Refused rejection = selectionCheck.checkNotInOrder(event, step.object());
+    if (rejection == null && !step.isRelease() && !(step.isBooking() && step.token() != 0)) {
+      rejection = selectionCheck.checkReturnsCovered(event, step.object(), 1);
     }
-    return refused == null ? checkStatusLimit(event, step, before) : refused;
+    return rejection == null ? checkStatusLimit(event, step, before) : rejection;
   }
 
   private static @Nullable Refused checkStatusLimit(
@@ -144,14 +144,14 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
     if (event.statuses().numberOf(step.status()) >= 0) {
       return null;
     }
-    long fresh =
+    long newStatuses =
         Stream.concat(before.stream(), Stream.of(step))
-            .filter(each -> each.event() == step.event())
+            .filter(other -> other.event() == step.event())
             .map(ObjectStatusStep::status)
             .filter(status -> event.statuses().numberOf(status) < 0)
             .distinct()
             .count();
-    return event.statuses().size() + fresh > EventState.MAX_STATUS + 1
+    return event.statuses().size() + newStatuses > EventState.MAX_STATUS + 1
         ? new Refused(Rejection.EVENT_NAMES_USED_UP, "custom statuses")
         : null;
   }
@@ -186,31 +186,31 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
         : null;
   }
 
-  private static boolean isSamePlace(ObjectStatusStep one, ObjectStatusStep other) {
-    return one.event() == other.event() && one.object() == other.object();
+  private static boolean isSamePlace(ObjectStatusStep first, ObjectStatusStep other) {
+    return first.event() == other.event() && first.object() == other.object();
   }
 
   /** Whether two steps take an area's places from the same token, order or free capacity. */
-  private static boolean isSameSource(ObjectStatusStep one, ObjectStatusStep other) {
-    if (one.token() != 0 || other.token() != 0) {
-      return one.token() == other.token();
+  private static boolean isSameSource(ObjectStatusStep first, ObjectStatusStep other) {
+    if (first.token() != 0 || other.token() != 0) {
+      return first.token() == other.token();
     }
-    return one.isBooking()
+    return first.isBooking()
         ? other.isBooking()
-        : other.isRelease() && one.order().equals(other.order());
+        : other.isRelease() && first.order().equals(other.order());
   }
 
-  private static Refused reject(Rejection why, EventState event, ObjectStatusStep step) {
-    return new Refused(why, SelectionCheck.label(event, step.object()));
+  private static Refused reject(Rejection rejection, EventState event, ObjectStatusStep step) {
+    return new Refused(rejection, SelectionCheck.label(event, step.object()));
   }
 
   @Override
   public Outcome apply(ChangePlaces command) {
-    int changed = 0;
+    int changeCount = 0;
     for (ObjectStatusStep step : command.steps()) {
       EventState event = selectionCheck.checkedEvent(step.event());
       int moves = applyStep(event, step);
-      changed += moves;
+      changeCount += moves;
       int object = step.object();
       String extraData = step.extraData();
       if (extraData != null && !extraData.equals(event.extraData(object))) {
@@ -218,11 +218,11 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
         if (moves == 0) {
           changes.addObjectChange(
               event, object, Reason.UPDATED, event.objects().status(object), 1, 0, "");
-          changed++;
+          changeCount++;
         }
       }
     }
-    return new StatusChanged(changed);
+    return new StatusChanged(changeCount);
   }
 
   /** Returns the number of changes made. */
@@ -234,10 +234,10 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
     }
     boolean area = event.objects().isArea(object);
     if (step.isBooking()) {
-      int freed = area ? 0 : setStatus(event, object, EventView.FREE);
+      int freedCount = area ? 0 : setStatus(event, object, EventView.FREE);
       transfers.bookFree(
           event, object, step.quantity(), PurchaseScope.of(step.access()), step.order(), "");
-      return freed + 1;
+      return freedCount + 1;
     }
     if (!area) {
       return setStatus(event, object, event.statuses().intern(step.status()));

@@ -21,20 +21,20 @@ import java.util.Map;
 record OfferablePlaces(EventState event, Map<Integer, Integer> setAside, TierBudget budget) {
 
   /** The returned places of a category, and at most so many unsold ones: standing places first. */
-  AvailablePlaces inCategory(int category, int unsold) {
+  AvailablePlaces inCategory(int category, int unsoldCount) {
     Venue venue = event.venue();
     AvailablePlaces places = new AvailablePlaces();
-    boolean limited = unsold != TierBudget.UNLIMITED;
-    int left = unsold;
+    boolean limited = unsoldCount != TierBudget.UNLIMITED;
+    int left = unsoldCount;
     for (int area = 0; area < venue.areaCount(); area++) {
       int object = venue.objectOfArea(area);
       if (isEligibleIn(object, category)) {
         int room =
             WaitingListAllocator.freeQuantity(event, object) + setAside.getOrDefault(object, 0);
-        int returned = limited ? Math.min(room, budget.availableReturns(object)) : room;
-        int more = Math.min(left, room - returned);
-        left -= more;
-        places.add(new Group(venue.spotOf(object), returned + more, true));
+        int returnCount = limited ? Math.min(room, budget.availableReturns(object)) : room;
+        int unsoldTaken = Math.min(left, room - returnCount);
+        left -= unsoldTaken;
+        places.add(new Group(venue.spotOf(object), returnCount + unsoldTaken, true));
       }
     }
     long[] seats = event.objects().openSeats().clone();
@@ -50,13 +50,13 @@ record OfferablePlaces(EventState event, Map<Integer, Integer> setAside, TierBud
 
   private void limitUnsoldSeats(long[] seats, int category, int max) {
     BitSet spots = BitSet.valueOf(seats);
-    int kept = 0;
+    int keptCount = 0;
     for (int spot = spots.nextSetBit(0); spot >= 0; spot = spots.nextSetBit(spot + 1)) {
       int object = event.venue().objectAt(spot);
       if (isEligibleIn(object, category)
           && !event.objects().isArea(object)
           && budget.availableReturns(object) == 0
-          && ++kept > max) {
+          && ++keptCount > max) {
         seats[spot >>> 6] &= ~(1L << spot);
       }
     }
@@ -94,15 +94,15 @@ record OfferablePlaces(EventState event, Map<Integer, Integer> setAside, TierBud
 
   static boolean isEligible(EventState event, int object) {
     EventInventoryTable objects = event.objects();
-    VenueObject drawn = event.venue().object(object);
+    VenueObject venueObject = event.venue().object(object);
     if (!objects.isForSale(object)
         || objects.isBlocked(object)
-        || drawn.accessible()
-        || drawn.companion()) {
+        || venueObject.accessible()
+        || venueObject.companion()) {
       return false;
     }
     return objects.isArea(object)
-        || (drawn.kind() == ObjectKind.SEAT
+        || (venueObject.kind() == ObjectKind.SEAT
             && (objects.channel(object) == 0
                 || !event.view().returnOffers(object, false).isEmpty()));
   }

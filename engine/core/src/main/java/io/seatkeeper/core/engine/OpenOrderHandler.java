@@ -60,15 +60,15 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
    *     any
    */
   @Nullable Outcome checkNew(OpenOrder command, List<OrderItem> expected) {
-    Refused refused = checkShape(command);
-    if (refused == null) {
-      refused = selectionCheck.checkEvent(command.event(), null);
+    Refused rejection = checkShape(command);
+    if (rejection == null) {
+      rejection = selectionCheck.checkEvent(command.event(), null);
     }
-    if (refused != null) {
-      return refused;
+    if (rejection != null) {
+      return rejection;
     }
-    OrderView known = state.orders().find(groupOf(command), command.order());
-    return known == null ? null : retryOutcome(known, command, expected);
+    OrderView existingOrder = state.orders().find(groupOf(command), command.order());
+    return existingOrder == null ? null : retryOutcome(existingOrder, command, expected);
   }
 
   /**
@@ -79,15 +79,15 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
   @Nullable Refused checkOrder(OpenOrder command, List<OrderItem> wanted, PendingHold pending) {
     String group = groupOf(command);
     int slot = tokens.slotOf(command.token());
-    Refused refused =
+    Refused rejection =
         slot == TokenTable.UNKNOWN && !pending.isNone() ? null : checkToken(command, slot, group);
-    if (refused != null) {
-      return refused;
+    if (rejection != null) {
+      return rejection;
     }
     List<OrderItem> items = wanted.isEmpty() ? heldItems(slot, group) : wanted;
-    refused = checkItems(items, command, group, pending);
-    refused = refused == null ? checkPromoCode(command) : refused;
-    return refused == null ? priceAndCheck(items, command, pending) : refused;
+    rejection = checkItems(items, command, group, pending);
+    rejection = rejection == null ? checkPromoCode(command) : rejection;
+    return rejection == null ? priceAndCheck(items, command, pending) : rejection;
   }
 
   private String groupOf(OpenOrder command) {
@@ -143,14 +143,14 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
   }
 
   private @Nullable Refused checkShape(OpenOrder command) {
-    VersionedFeature needed =
+    VersionedFeature feature =
         command.code().isNone() ? VersionedFeature.SELLING : VersionedFeature.ORDER_ANNOTATIONS;
-    needed = command.withoutFees() ? VersionedFeature.FEE_WAIVERS : needed;
-    needed = command.note().isNone() ? needed : VersionedFeature.SHOP_NOTES;
-    needed = command.note().source().isEmpty() ? needed : VersionedFeature.ORDER_SOURCES;
-    Refused refused = selectionCheck.checkFeature(needed);
-    if (refused != null) {
-      return refused;
+    feature = command.withoutFees() ? VersionedFeature.FEE_WAIVERS : feature;
+    feature = command.note().isNone() ? feature : VersionedFeature.SHOP_NOTES;
+    feature = command.note().source().isEmpty() ? feature : VersionedFeature.ORDER_SOURCES;
+    Refused rejection = selectionCheck.checkFeature(feature);
+    if (rejection != null) {
+      return rejection;
     }
     if (command.order().isEmpty() || command.order().length() > Limits.ORDER_CHARACTERS) {
       return new Refused(Rejection.MALFORMED_COMMAND, "order");
@@ -227,9 +227,9 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     if (slot == TokenTable.UNKNOWN || tokens.isEnded(slot)) {
       return new Refused(Rejection.TOKEN_EXPIRED, "");
     }
-    List<OrderView> open = state.orders().openOrdersOf(command.token());
+    List<OrderView> openOrders = state.orders().openOrdersOf(command.token());
     String basket = command.note().basket();
-    for (OrderView other : open) {
+    for (OrderView other : openOrders) {
       // Two orders of one group could ask for the same place.
       if (basket.isEmpty()
           || !other.annotations().note().basket().equals(basket)
@@ -237,18 +237,18 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
         return new Refused(Rejection.ORDER_STILL_OPEN, other.reference());
       }
     }
-    return open.isEmpty() && tokens.lifecycle(slot).orders() >= Limits.ORDERS_PER_TOKEN
+    return openOrders.isEmpty() && tokens.lifecycle(slot).orders() >= Limits.ORDERS_PER_TOKEN
         ? new Refused(Rejection.TOKEN_ORDERS_USED_UP, Integer.toString(Limits.ORDERS_PER_TOKEN))
         : null;
   }
 
   private List<OrderItem> heldItems(int slot, String group) {
     List<OrderItem> items = new ArrayList<>();
-    for (int at = 0; at < tokens.holdingCount(slot); at++) {
-      EventState event = selectionCheck.checkedEvent(tokens.holdingEvent(slot, at));
+    for (int i = 0; i < tokens.holdingCount(slot); i++) {
+      EventState event = selectionCheck.checkedEvent(tokens.holdingEvent(slot, i));
       if (event.group().equals(group)) {
-        int object = tokens.holdingObject(slot, at);
-        int quantity = event.objects().isArea(object) ? tokens.holdingQuantity(slot, at) : 1;
+        int object = tokens.holdingObject(slot, i);
+        int quantity = event.objects().isArea(object) ? tokens.holdingQuantity(slot, i) : 1;
         items.add(new OrderItem(event.number(), object, quantity, ""));
       }
     }
@@ -257,7 +257,7 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
 
   /** The events are of one group, and on sale to the caller; the token holds what is ordered. */
   private @Nullable Refused checkItems(
-      List<OrderItem> items, OpenOrder command, String group, PendingHold pending) {
+      List<OrderItem> items, OpenOrder command, String group, PendingHold pendingHold) {
     if (items.isEmpty()) {
       return new Refused(Rejection.NOTHING_SELECTED, "");
     }
@@ -268,50 +268,50 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
       return new Refused(Rejection.MALFORMED_COMMAND, "event");
     }
     for (OrderItem item : items) {
-      Refused refused = selectionCheck.checkEvent(item.event(), null);
-      if (refused != null) {
-        return refused;
+      Refused rejection = selectionCheck.checkEvent(item.event(), null);
+      if (rejection != null) {
+        return rejection;
       }
       EventState event = selectionCheck.checkedEvent(item.event());
       if (!event.group().equals(group)) {
         return new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
       }
-      refused = saleGate.checkOnSale(event, command.caller());
-      if (refused != null) {
-        return refused;
+      rejection = saleGate.checkOnSale(event, command.caller());
+      if (rejection != null) {
+        return rejection;
       }
     }
-    for (int at = 0; at < items.size(); at++) {
-      Refused refused = checkHeld(items, at, command.token(), pending);
-      if (refused != null) {
-        return refused;
+    for (int i = 0; i < items.size(); i++) {
+      Refused rejection = checkHeld(items, i, command.token(), pendingHold);
+      if (rejection != null) {
+        return rejection;
       }
     }
     return null;
   }
 
   private @Nullable Refused checkHeld(
-      List<OrderItem> items, int at, long token, PendingHold pending) {
+      List<OrderItem> items, int at, long token, PendingHold pendingHold) {
     OrderItem item = items.get(at);
     EventState event = selectionCheck.checkedEvent(item.event());
-    Refused refused = selectionCheck.checkObject(event, item.object(), item.quantity());
-    if (refused != null) {
-      return refused;
+    Refused rejection = selectionCheck.checkObject(event, item.object(), item.quantity());
+    if (rejection != null) {
+      return rejection;
     }
     boolean area = event.objects().isArea(item.object());
     long quantity = item.quantity();
-    for (OrderItem earlier : items.subList(0, at)) {
-      if (earlier.event() == item.event() && earlier.object() == item.object()) {
-        if (!area || earlier.ticketType().equals(item.ticketType())) {
+    for (OrderItem earlierItem : items.subList(0, at)) {
+      if (earlierItem.event() == item.event() && earlierItem.object() == item.object()) {
+        if (!area || earlierItem.ticketType().equals(item.ticketType())) {
           return new Refused(Rejection.OBJECT_REPEATED, SelectionCheck.label(event, item.object()));
         }
-        quantity += earlier.quantity();
+        quantity += earlierItem.quantity();
       }
     }
     boolean held =
         area
-            ? event.area(item.object()).heldBy(token) + pending.quantityOf(item) >= quantity
-            : event.tokenOf(item.object()) == token || pending.quantityOf(item) > 0;
+            ? event.area(item.object()).heldBy(token) + pendingHold.quantityOf(item) >= quantity
+            : event.tokenOf(item.object()) == token || pendingHold.quantityOf(item) > 0;
     if (!held) {
       return new Refused(Rejection.NOT_HELD_BY_TOKEN, SelectionCheck.label(event, item.object()));
     }
@@ -326,16 +326,16 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
 
   /** Prices the order, and checks its deadline, its reference and the shard's capacity. */
   private @Nullable Refused priceAndCheck(
-      List<OrderItem> items, OpenOrder command, PendingHold pending) {
+      List<OrderItem> items, OpenOrder command, PendingHold pendingHold) {
     CheckoutPricer pricer =
         new CheckoutPricer(
             state.view(),
             (event, type) -> state.orders().ticketsOrdered(event, type, state.behaviourVersion()),
             command,
             Limits.OBJECTS_PER_COMMAND);
-    Refused refused = pricer.price(items, item -> pendingInGeneral(item, pending));
-    if (refused != null) {
-      return refused;
+    Refused rejection = pricer.price(items, item -> pendingInGeneral(item, pendingHold));
+    if (rejection != null) {
+      return rejection;
     }
     long now = state.logMillis();
     if (command.payByLogMillis() <= now) {
@@ -358,11 +358,11 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     return null;
   }
 
-  private int pendingInGeneral(OrderItem item, PendingHold pending) {
+  private int pendingInGeneral(OrderItem item, PendingHold pendingHold) {
     EventState event = selectionCheck.checkedEvent(item.event());
     return saleGate
-        .scope(event, pending.access())
-        .generalQuantity(event, event.area(item.object()), pending.quantityOf(item));
+        .scope(event, pendingHold.access())
+        .generalQuantity(event, event.area(item.object()), pendingHold.quantityOf(item));
   }
 
   static Outcome openedOutcome(OrderView order) {

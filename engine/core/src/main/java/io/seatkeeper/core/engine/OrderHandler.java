@@ -74,15 +74,15 @@ final class OrderHandler implements Handler<OrderCommand> {
 
   @Override
   public @Nullable Outcome check(OrderCommand command) {
-    Refused refused = selectionCheck.checkFeature(requiredFeature(command));
-    if (refused == null) {
-      refused = checkShape(command);
+    Refused rejection = selectionCheck.checkFeature(requiredFeature(command));
+    if (rejection == null) {
+      rejection = checkShape(command);
     }
-    if (refused == null) {
-      refused = selectionCheck.checkPresent(command.event());
+    if (rejection == null) {
+      rejection = selectionCheck.checkPresent(command.event());
     }
-    if (refused != null) {
-      return refused;
+    if (rejection != null) {
+      return rejection;
     }
     OrderView order = findOrder(command);
     if (order == null) {
@@ -99,7 +99,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       case ChangeTicket ticket -> tickets.check(ticket, order);
       case ProlongOrder prolong -> prolonging.check(prolong, order);
       case RecordPaymentAttempt attempt -> attempts.check(attempt, order);
-      case ConfirmExpiredOrder late -> attempts.checkLate(late, order);
+      case ConfirmExpiredOrder confirmation -> attempts.checkLate(confirmation, order);
       case ExtendReservation extend -> prolonging.check(extend, order);
       case AdvanceOrderLink advance ->
           advance.link().supersedes(order.link()) ? null : new OrderConfirmed(order.reference(), 0);
@@ -185,13 +185,13 @@ final class OrderHandler implements Handler<OrderCommand> {
 
   private void applyRefund(RecordRefund command, OrderView order) {
     String payment = paymentOf(command, order);
-    long due = order.refundDueOf(payment);
-    long amount = command.amount() == 0 ? due : command.amount();
-    if (payment.equals(order.payment()) && amount == due && !order.isCorrected()) {
+    long amountDue = order.refundDueOf(payment);
+    long amount = command.amount() == 0 ? amountDue : command.amount();
+    if (payment.equals(order.payment()) && amount == amountDue && !order.isCorrected()) {
       transitions.setState(order, OrderState.REFUNDED, payment, command.refund());
     } else {
-      Refund returned = new Refund(command.refund(), payment, amount);
-      transitions.storeAndPublish(OrderAccounting.addRefund(order, returned, state.wallMillis()));
+      Refund refund = new Refund(command.refund(), payment, amount);
+      transitions.storeAndPublish(OrderAccounting.addRefund(order, refund, state.wallMillis()));
     }
   }
 
@@ -248,11 +248,11 @@ final class OrderHandler implements Handler<OrderCommand> {
     return switch (command) {
       case ConfirmOrder confirm -> checkReference(confirm.payment(), true, "payment");
       case RecordPayment payment -> {
-        Refused refused = checkReference(payment.payment(), false, "payment");
+        Refused rejection = checkReference(payment.payment(), false, "payment");
         boolean possible = payment.taken() >= 0 && payment.taken() <= Limits.AMOUNT;
-        yield refused == null && !possible
+        yield rejection == null && !possible
             ? new Refused(Rejection.MALFORMED_COMMAND, "taken")
-            : refused;
+            : rejection;
       }
       case CorrectOrder correct -> CorrectionHandler.checkShape(correct);
       case RecordRefundFailure failure -> checkReference(failure.refund(), false, "refund");
@@ -269,8 +269,8 @@ final class OrderHandler implements Handler<OrderCommand> {
       }
       case OpenOrder _, StartPurchase _ -> null;
       case RecordPaymentAttempt attempt -> {
-        Refused refused = checkReference(attempt.payment(), false, "payment");
-        yield refused == null ? checkReference(attempt.method(), false, "method") : refused;
+        Refused rejection = checkReference(attempt.payment(), false, "payment");
+        yield rejection == null ? checkReference(attempt.method(), false, "method") : rejection;
       }
       case ConfirmExpiredOrder late ->
           late.codeLimit() < 0 ? new Refused(Rejection.MALFORMED_COMMAND, "codeLimit") : null;
@@ -280,9 +280,9 @@ final class OrderHandler implements Handler<OrderCommand> {
     };
   }
 
-  private static @Nullable Refused checkReference(String text, boolean mayBeEmpty, String what) {
+  private static @Nullable Refused checkReference(String text, boolean mayBeEmpty, String subject) {
     return text.length() > Limits.PAYMENT_CHARACTERS || (text.isEmpty() && !mayBeEmpty)
-        ? new Refused(Rejection.MALFORMED_COMMAND, what)
+        ? new Refused(Rejection.MALFORMED_COMMAND, subject)
         : null;
   }
 
@@ -372,38 +372,38 @@ final class OrderHandler implements Handler<OrderCommand> {
   }
 
   private static @Nullable Outcome checkExtraPayment(RecordPayment command, OrderView order) {
-    long known = order.extraPaymentAmount(command.payment());
-    if (known > 0) {
-      return command.taken() == 0 || command.taken() == known
+    long knownAmount = order.extraPaymentAmount(command.payment());
+    if (knownAmount > 0) {
+      return command.taken() == 0 || command.taken() == knownAmount
           ? new PaymentRecorded(order.reference(), order.state())
           : new Refused(Rejection.PAYMENT_DIFFERS, order.reference());
     }
     if (!matchesPrice(command, order) && !countsTowardsTotal(command, order)) {
       return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
     }
-    Refused refused = checkLedgerLimit(order.ledger().secondPayments());
-    return refused == null ? checkLedgerLimit(order.corrections().payments()) : refused;
+    Refused rejection = checkLedgerLimit(order.ledger().secondPayments());
+    return rejection == null ? checkLedgerLimit(order.corrections().payments()) : rejection;
   }
 
   private static @Nullable Outcome checkRefund(RecordRefund command, OrderView order) {
     if (order.annotations().failedRefunds().contains(command.refund())) {
       return new RefundRecorded(order.reference());
     }
-    for (Refund known : order.refunds()) {
-      boolean same = command.payment().isEmpty() || command.payment().equals(known.payment());
-      if (same && known.refund().equals(command.refund())) {
-        return command.amount() == 0 || command.amount() == known.amount()
+    for (Refund refund : order.refunds()) {
+      boolean same = command.payment().isEmpty() || command.payment().equals(refund.payment());
+      if (same && refund.refund().equals(command.refund())) {
+        return command.amount() == 0 || command.amount() == refund.amount()
             ? new RefundRecorded(order.reference())
             : new Refused(Rejection.PAYMENT_DIFFERS, order.reference());
       }
     }
-    long due = order.refundDueOf(paymentOf(command, order));
-    if (due == 0) {
+    long amountDue = order.refundDueOf(paymentOf(command, order));
+    if (amountDue == 0) {
       boolean returned = order.state() == OrderState.REFUNDED;
       return new Refused(
           returned ? Rejection.PAYMENT_DIFFERS : Rejection.REFUND_NOT_DUE, order.reference());
     }
-    return command.amount() > due
+    return command.amount() > amountDue
         ? new Refused(Rejection.REFUND_TOO_LARGE, order.reference())
         : checkLedgerLimit(order.ledger().refunds());
   }

@@ -37,16 +37,16 @@ final class OrderTransitions {
    */
   int book(OrderView order, String payment) {
     int slot = tokens.slotOf(order.token());
-    int booked = 0;
+    int bookedCount = 0;
     for (OrderLine line : order.lines()) {
       EventState event = state.event(line.event());
       if (event != null) {
         transfers.bookHeld(event, line.object(), line.quantity(), slot, order.reference());
-        booked++;
+        bookedCount++;
       }
     }
     setState(order, OrderState.CONFIRMED, payment, "");
-    return booked;
+    return bookedCount;
   }
 
   /** Books the places of an expired order, which must be free, under its payment attempt. */
@@ -76,12 +76,12 @@ final class OrderTransitions {
    * @return the number of released lines
    */
   int releasePlaces(OrderView order, OrderState next) {
-    int freed =
+    int freedCount =
         order.state() == OrderState.OPEN
             ? releaseHeld(order, Reason.RELEASED)
             : releaseBooked(order);
     setState(order, next, order.payment(), "");
-    return freed;
+    return freedCount;
   }
 
   /** Sets an order's state and payment references, and publishes the change. */
@@ -91,11 +91,11 @@ final class OrderTransitions {
 
   /** Marks a confirmed order as captured, and assigns the next receipt number. */
   void capture(OrderView order, String payment) {
-    OrderView paid = order.withPayment(OrderState.CAPTURED, state.wallMillis(), payment, "");
+    OrderView paidOrder = order.withPayment(OrderState.CAPTURED, state.wallMillis(), payment, "");
     boolean numbered = VersionedFeature.ORDER_ANNOTATIONS.isEnabledAt(state.behaviourVersion());
     int series = state.receiptSeries();
     int last = state.orders().receipts().lastNumber(order.event(), series);
-    storeAndPublish(numbered ? paid.withReceipt(series, last + 1) : paid);
+    storeAndPublish(numbered ? paidOrder.withReceipt(series, last + 1) : paidOrder);
   }
 
   /**
@@ -104,8 +104,8 @@ final class OrderTransitions {
    * @param corrected the order afterwards
    */
   void correct(
-      OrderView order, List<OrderLine> returned, List<OrderLine> taken, OrderView corrected) {
-    for (OrderLine line : returned) {
+      OrderView order, List<OrderLine> returnedLines, List<OrderLine> taken, OrderView corrected) {
+    for (OrderLine line : returnedLines) {
       EventState event = Objects.requireNonNull(state.event(line.event()));
       transfers.releaseBooked(event, line.object(), line.quantity(), order.reference());
     }
@@ -140,19 +140,19 @@ final class OrderTransitions {
 
   private int releaseHeld(OrderView order, Reason reason) {
     int slot = tokens.slotOf(order.token());
-    int freed = 0;
+    int freedCount = 0;
     for (OrderLine line : order.lines()) {
       EventState event = state.event(line.event());
       if (event != null && !event.isFenced() && !isWaitingListOffer(event, order)) {
         try {
           transfers.releaseHeld(event, line.object(), line.quantity(), slot, reason);
-          freed++;
-        } catch (RuntimeException broken) {
-          fence.fence(event, broken);
+          freedCount++;
+        } catch (RuntimeException e) {
+          fence.fence(event, e);
         }
       }
     }
-    return freed;
+    return freedCount;
   }
 
   /** The places of a waiting list offer stay held until its own deadline. */
@@ -162,14 +162,14 @@ final class OrderTransitions {
   }
 
   private int releaseBooked(OrderView order) {
-    int freed = 0;
+    int freedCount = 0;
     for (OrderLine line : order.annotations().tickets().withoutOffered(order.lines())) {
       EventState event = state.event(line.event());
       if (event != null && !event.isFenced()) {
         transfers.releaseBooked(event, line.object(), line.quantity(), order.reference());
-        freed++;
+        freedCount++;
       }
     }
-    return freed;
+    return freedCount;
   }
 }

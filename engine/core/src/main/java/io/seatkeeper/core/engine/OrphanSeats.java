@@ -24,8 +24,8 @@ final class OrphanSeats {
     this.event = event;
     this.scope = scope;
     this.venue = event.venue();
-    for (int at = 0; at < selections.size(); at++) {
-      Selection selection = selections.get(at);
+    for (int i = 0; i < selections.size(); i++) {
+      Selection selection = selections.get(i);
       for (int position = 0; position < selection.size(); position++) {
         if (selection.event() == event.number()) {
           chosen.set(venue.spotOf(selection.object(position)));
@@ -59,17 +59,17 @@ final class OrphanSeats {
   }
 
   /** Whether a seat beside a block is an orphan, and taking it instead of another leaves none. */
-  private boolean isAvoidableOrphan(int seat, int instead, int run) {
+  private boolean isAvoidableOrphan(int seat, int alternative, int run) {
     if (!isOrphan(seat, run)
         || !hasNoAccessibleSeat(seat, seat + 1)
-        || venue.objectAtSpot(seat).category() != venue.objectAtSpot(instead).category()) {
+        || venue.objectAtSpot(seat).category() != venue.objectAtSpot(alternative).category()) {
       return false;
     }
     chosen.set(seat);
-    chosen.clear(instead);
-    int beyond = seat < instead ? seat - 1 : seat + 1;
-    boolean better = !isOrphan(instead, run) && !isOrphan(beyond, run);
-    chosen.set(instead);
+    chosen.clear(alternative);
+    int neighbour = seat < alternative ? seat - 1 : seat + 1;
+    boolean better = !isOrphan(alternative, run) && !isOrphan(neighbour, run);
+    chosen.set(alternative);
     chosen.clear(seat);
     return better;
   }

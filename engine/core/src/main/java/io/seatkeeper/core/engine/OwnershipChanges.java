@@ -36,10 +36,10 @@ final class OwnershipChanges {
       int left = quantity;
       AreaState area = event.area(object);
       for (int place : scope.allotmentsInOrder(event, area)) {
-        int taken = Math.min(left, area.freeCapacity(place));
-        if (taken > 0) {
-          event.ownership().holdInArea(object, place, token, buyer, taken);
-          left -= taken;
+        int share = Math.min(left, area.freeCapacity(place));
+        if (share > 0) {
+          event.ownership().holdInArea(object, place, token, buyer, share);
+          left -= share;
         }
       }
       requireNoneLeft(left);
@@ -70,10 +70,10 @@ final class OwnershipChanges {
       int left = quantity;
       AreaState area = event.area(object);
       for (int place : scope.allotmentsInOrder(event, area)) {
-        int taken = Math.min(left, area.freeCapacity(place));
-        if (taken > 0) {
-          event.ownership().bookInArea(object, place, order, buyer, taken);
-          left -= taken;
+        int share = Math.min(left, area.freeCapacity(place));
+        if (share > 0) {
+          event.ownership().bookInArea(object, place, order, buyer, share);
+          left -= share;
         }
       }
       requireNoneLeft(left);
@@ -124,7 +124,7 @@ final class OwnershipChanges {
    * @return how many objects became free
    */
   int releaseAll(int slot, Reason reason) {
-    int freed = 0;
+    int freedCount = 0;
     for (int position = 0; position < tokens.holdingCount(slot); position++) {
       EventState event = state.event(tokens.holdingEvent(slot, position));
       if (event != null && !event.isFenced()) {
@@ -132,19 +132,19 @@ final class OwnershipChanges {
         try {
           boolean area = event.objects().isArea(object);
           freeHeld(event, object, area ? tokens.holdingQuantity(slot, position) : 1, slot, reason);
-          freed++;
-        } catch (RuntimeException broken) {
-          fence.fence(event, broken);
+          freedCount++;
+        } catch (RuntimeException e) {
+          fence.fence(event, e);
         }
       }
     }
     tokens.releaseAll(slot);
     for (OrderView order : List.copyOf(state.orders().openOrdersOf(tokens.token(slot)))) {
-      OrderView ended = order.withState(OrderState.EXPIRED, state.wallMillis());
-      state.orders().put(ended);
-      changes.addOrderChange(Objects.requireNonNull(state.event(order.event())), ended);
+      OrderView endedOrder = order.withState(OrderState.EXPIRED, state.wallMillis());
+      state.orders().put(endedOrder);
+      changes.addOrderChange(Objects.requireNonNull(state.event(order.event())), endedOrder);
     }
-    return freed;
+    return freedCount;
   }
 
   /**

@@ -46,11 +46,11 @@ final class PaymentAttemptHandler {
     if (order.isFree()) {
       return new Refused(Rejection.PAYMENT_NOT_NEEDED, order.reference());
     }
-    PaymentAttempt known = order.annotations().attempt();
-    if (known.isNone()) {
+    PaymentAttempt lastAttempt = order.annotations().attempt();
+    if (lastAttempt.isNone()) {
       return null;
     }
-    return known.equals(attemptOf(command))
+    return lastAttempt.equals(attemptOf(command))
         ? new PaymentRecorded(order.reference(), order.state())
         : new Refused(Rejection.PAYMENT_DIFFERS, order.reference());
   }
@@ -80,28 +80,28 @@ final class PaymentAttemptHandler {
     if (order.state() != OrderState.EXPIRED) {
       return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
     }
-    Refused refused = null;
+    Refused rejection = null;
     for (int event : order.events()) {
-      refused = refused == null ? checkEvent(event, order) : refused;
+      rejection = rejection == null ? checkEvent(event, order) : rejection;
     }
     for (OrderLine line : order.lines()) {
-      refused = refused == null ? checkPlace(line, order) : refused;
+      rejection = rejection == null ? checkPlace(line, order) : rejection;
     }
     for (int event : order.events()) {
-      refused = refused == null ? checkPurchaseLimit(event, order) : refused;
+      rejection = rejection == null ? checkPurchaseLimit(event, order) : rejection;
     }
-    if (refused == null) {
-      refused =
+    if (rejection == null) {
+      rejection =
           selectionCheck.checkCodeLimit(
               order.annotations().codeEvent(), order.code(), command.codeLimit());
     }
-    return refused == null ? checkTiers(order) : refused;
+    return rejection == null ? checkTiers(order) : rejection;
   }
 
   private @Nullable Refused checkEvent(int number, OrderView order) {
-    Refused refused = selectionCheck.checkEvent(number, null);
-    if (refused != null) {
-      return refused;
+    Refused rejection = selectionCheck.checkEvent(number, null);
+    if (rejection != null) {
+      return rejection;
     }
     EventState event = selectionCheck.checkedEvent(number);
     return event.hasBookedUnder(order.reference())
@@ -112,10 +112,10 @@ final class PaymentAttemptHandler {
   private @Nullable Refused checkPlace(OrderLine line, OrderView order) {
     EventState event = selectionCheck.checkedEvent(line.event());
     int quantity = order.quantityOf(line.event(), line.object());
-    Refused refused = selectionCheck.checkObject(event, line.object(), quantity);
-    return refused == null
+    Refused rejection = selectionCheck.checkObject(event, line.object(), quantity);
+    return rejection == null
         ? selectionCheck.checkBookable(event, line.object(), quantity, saleGate.lateScope(event))
-        : refused;
+        : rejection;
   }
 
   private @Nullable Refused checkPurchaseLimit(int number, OrderView order) {
@@ -134,10 +134,10 @@ final class PaymentAttemptHandler {
   private @Nullable Refused checkTiers(OrderView order) {
     List<OrderLine> lines =
         OrderTable.tieredLines(order.withState(OrderState.CONFIRMED, state.wallMillis()));
-    TicketCounts added = new TicketCounts();
-    added.add(lines);
-    Refused refused = selectionCheck.checkTierQuantities(lines, added);
-    return refused == null ? TierBudget.checkOffers(state.view(), 0, lines, added) : refused;
+    TicketCounts addedTickets = new TicketCounts();
+    addedTickets.add(lines);
+    Refused refused = selectionCheck.checkTierQuantities(lines, addedTickets);
+    return refused == null ? TierBudget.checkOffers(state.view(), 0, lines, addedTickets) : refused;
   }
 
   Outcome confirmLate(OrderView order) {

@@ -48,9 +48,9 @@ final class PlacementGroupActivationHandler {
 
   @Nullable Outcome check(ActivateGroupChunk command, PlacementGroupMoveRecord group) {
     content = null;
-    Refused refused = checkShape(command);
-    if (refused != null) {
-      return refused;
+    Refused rejection = checkShape(command);
+    if (rejection != null) {
+      return rejection;
     }
     boolean known = groups.contains(command.group());
     switch (group.state()) {
@@ -84,9 +84,9 @@ final class PlacementGroupActivationHandler {
     if (!uploads.addChunk(command)) {
       return new GroupChunkStored(command.group(), command.chunk());
     }
-    PlacementGroupContent arrived = Objects.requireNonNull(content);
+    PlacementGroupContent groupContent = Objects.requireNonNull(content);
     content = null;
-    long[] tokens = state.moves().activate(arrived);
+    long[] tokens = state.moves().activate(groupContent);
     for (EventState event : state.moves().events(command.group())) {
       changes.addEventChange(event, EventFact.MOVED_HERE, event.key());
     }
@@ -101,70 +101,70 @@ final class PlacementGroupActivationHandler {
   }
 
   private static @Nullable Refused checkShape(ActivateGroupChunk command) {
-    Refused refused = PlacementGroupNameCheck.checkShard(command.fromShard());
-    return refused == null ? GroupUploads.checkShape(command) : refused;
+    Refused rejection = PlacementGroupNameCheck.checkShard(command.fromShard());
+    return rejection == null ? GroupUploads.checkShape(command) : rejection;
   }
 
   /** Decodes and validates the whole group when its last chunk arrives. */
   private @Nullable Refused decodeAndCheck(ActivateGroupChunk command) {
     try {
-      PlacementGroupExportDecoder exported =
+      PlacementGroupExportDecoder decoder =
           PlacementGroupExportDecoder.read(groups.assembleUpload(command));
-      if (!exported.group().equals(command.group()) || exported.epoch() != command.epoch()) {
+      if (!decoder.group().equals(command.group()) || decoder.epoch() != command.epoch()) {
         return new Refused(Rejection.GROUP_UNREADABLE, command.group());
       }
       List<ChartVersion> charts = new ArrayList<>();
-      Refused refused = resolveCharts(exported, charts);
-      if (refused != null) {
-        return refused;
+      Refused rejection = resolveCharts(decoder, charts);
+      if (rejection != null) {
+        return rejection;
       }
-      PlacementGroupContent read =
-          exported.content(charts.stream().map(ChartVersion::view).toList());
-      refused =
-          read.usesSellingFeature()
+      PlacementGroupContent groupContent =
+          decoder.content(charts.stream().map(ChartVersion::view).toList());
+      rejection =
+          groupContent.usesSellingFeature()
               ? SelectionCheck.checkFeature(state, VersionedFeature.SELLING)
               : null;
-      if (refused == null && read.hasLedgers()) {
-        refused = SelectionCheck.checkFeature(state, VersionedFeature.ORDER_LEDGERS);
+      if (rejection == null && groupContent.hasLedgers()) {
+        rejection = SelectionCheck.checkFeature(state, VersionedFeature.ORDER_LEDGERS);
       }
-      if (refused == null && read.hasEvictableRequests()) {
-        refused = SelectionCheck.checkFeature(state, VersionedFeature.CACHE_EVICTION);
+      if (rejection == null && groupContent.hasEvictableRequests()) {
+        rejection = SelectionCheck.checkFeature(state, VersionedFeature.CACHE_EVICTION);
       }
-      if (refused == null && read.hasAnnotations()) {
-        refused = SelectionCheck.checkFeature(state, VersionedFeature.ORDER_ANNOTATIONS);
+      if (rejection == null && groupContent.hasAnnotations()) {
+        rejection = SelectionCheck.checkFeature(state, VersionedFeature.ORDER_ANNOTATIONS);
       }
-      if (refused == null && read.hasRooms()) {
-        refused = SelectionCheck.checkFeature(state, VersionedFeature.WAITING_ROOMS);
+      if (rejection == null && groupContent.hasRooms()) {
+        rejection = SelectionCheck.checkFeature(state, VersionedFeature.WAITING_ROOMS);
       }
-      if (refused == null && read.usesFairWaiting()) {
-        refused = SelectionCheck.checkFeature(state, VersionedFeature.FAIR_WAITING);
+      if (rejection == null && groupContent.usesFairWaiting()) {
+        rejection = SelectionCheck.checkFeature(state, VersionedFeature.FAIR_WAITING);
       }
-      if (refused == null && read.hasResale()) {
-        refused = SelectionCheck.checkFeature(state, VersionedFeature.RESALE);
+      if (rejection == null && groupContent.hasResale()) {
+        rejection = SelectionCheck.checkFeature(state, VersionedFeature.RESALE);
       }
-      if (refused == null && read.hasDeletedEvents()) {
-        refused = SelectionCheck.checkFeature(state, VersionedFeature.SOFT_DELETION);
+      if (rejection == null && groupContent.hasDeletedEvents()) {
+        rejection = SelectionCheck.checkFeature(state, VersionedFeature.SOFT_DELETION);
       }
-      if (refused == null) {
-        refused = checkFits(read);
+      if (rejection == null) {
+        rejection = checkFits(groupContent);
       }
-      if (refused == null) {
-        PlacementGroupStateTransfer.verify(read, charts);
-        content = read;
+      if (rejection == null) {
+        PlacementGroupStateTransfer.verify(groupContent, charts);
+        content = groupContent;
       }
-      return refused;
-    } catch (UnknownFormatException newer) {
+      return rejection;
+    } catch (UnknownFormatException e) {
       throw new UpgradeNeededException(
-          "a group was exported by a newer build: " + newer.getMessage());
-    } catch (RuntimeException unreadable) {
+          "a group was exported by a newer build: " + e.getMessage());
+    } catch (RuntimeException e) {
       // A group that cannot be restored on its own cannot be restored among others.
       return new Refused(Rejection.GROUP_UNREADABLE, command.group());
     }
   }
 
   private @Nullable Refused resolveCharts(
-      PlacementGroupExportDecoder exported, List<ChartVersion> charts) {
-    for (ChartReference reference : exported.charts()) {
+      PlacementGroupExportDecoder decoder, List<ChartVersion> charts) {
+    for (ChartReference reference : decoder.charts()) {
       if (state.catalogue().workspace(reference.workspace()) == null) {
         return new Refused(Rejection.WORKSPACE_UNKNOWN, reference.workspace());
       }
@@ -207,13 +207,13 @@ final class PlacementGroupActivationHandler {
     if (state.orders().size() + read.orders().size() > Limits.ORDERS) {
       return new Refused(Rejection.TOO_MUCH_STATE, "orders");
     }
-    int pinned =
+    int pinnedCount =
         state.outcomeCache().pinnedCount() + state.outcomeCache().countNewPinned(read.requests());
-    if (pinned > state.requestCapacity()) {
+    if (pinnedCount > state.requestCapacity()) {
       return new Refused(Rejection.REQUEST_LOG_FULL, "");
     }
-    Refused refused = checkTokens(read);
-    return refused == null ? checkGroupLimit(state, read.group()) : refused;
+    Refused rejection = checkTokens(read);
+    return rejection == null ? checkGroupLimit(state, read.group()) : rejection;
   }
 
   private boolean movedWithOtherGroup(int event, String group) {
@@ -221,21 +221,21 @@ final class PlacementGroupActivationHandler {
     return movedWith != null && !movedWith.equals(group);
   }
 
-  private @Nullable Refused checkTokens(PlacementGroupContent read) {
+  private @Nullable Refused checkTokens(PlacementGroupContent groupContent) {
     TokenTable tokens = state.tokens();
-    int unknown = 0;
-    List<ParkedToken> all = new ArrayList<>(read.parked());
-    all.addAll(read.ended());
-    for (ParkedToken token : all) {
+    int unknownCount = 0;
+    List<ParkedToken> parkedTokens = new ArrayList<>(groupContent.parked());
+    parkedTokens.addAll(groupContent.ended());
+    for (ParkedToken token : parkedTokens) {
       int slot = tokens.slotOf(token.token());
       if (slot == TokenTable.UNKNOWN) {
-        unknown++;
+        unknownCount++;
       } else if (!tokens.buyer(slot).equals(token.buyer())
           || !tokens.workspace(slot).equals(token.workspace())) {
-        return new Refused(Rejection.GROUP_UNREADABLE, read.group());
+        return new Refused(Rejection.GROUP_UNREADABLE, groupContent.group());
       }
     }
-    return tokens.size() + state.groups().parkedTokens() + unknown > TokenTable.CAPACITY
+    return tokens.size() + state.groups().parkedTokens() + unknownCount > TokenTable.CAPACITY
         ? new Refused(Rejection.TOO_MUCH_STATE, "hold tokens")
         : null;
   }

@@ -48,15 +48,15 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
 
   @Override
   public @Nullable Outcome check(GroupCommand command) {
-    Refused refused = PlacementGroupNameCheck.checkGroup(command.group());
-    if (refused == null && command.epoch() < FIRST_MOVE) {
-      refused = new Refused(Rejection.MALFORMED_COMMAND, "epoch");
+    Refused rejection = PlacementGroupNameCheck.checkGroup(command.group());
+    if (rejection == null && command.epoch() < FIRST_MOVE) {
+      rejection = new Refused(Rejection.MALFORMED_COMMAND, "epoch");
     }
-    if (refused == null) {
-      refused = SelectionCheck.checkFeature(state, VersionedFeature.MOVING);
+    if (rejection == null) {
+      rejection = SelectionCheck.checkFeature(state, VersionedFeature.MOVING);
     }
-    if (refused != null) {
-      return refused;
+    if (rejection != null) {
+      return rejection;
     }
     PlacementGroupMoveRecord group = state.groups().group(command.group());
     return switch (command) {
@@ -94,9 +94,9 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
   }
 
   private @Nullable Outcome checkFreeze(FreezeGroup command, PlacementGroupMoveRecord group) {
-    Refused refused = PlacementGroupNameCheck.checkShard(command.toShard());
-    if (refused != null) {
-      return refused;
+    Refused rejection = PlacementGroupNameCheck.checkShard(command.toShard());
+    if (rejection != null) {
+      return rejection;
     }
     long latest = group.moveEpoch();
     boolean again = command.epoch() == latest;

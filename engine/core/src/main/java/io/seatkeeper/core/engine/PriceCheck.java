@@ -65,11 +65,11 @@ final class PriceCheck {
   }
 
   /** A tier follows only an earlier type, so tiers cannot form a cycle. */
-  private static boolean isValid(Tier tier, List<String> earlier) {
+  private static boolean isValid(Tier tier, List<String> earlierTiers) {
     return tier.quantity() >= 0
         && tier.fromWallMillis() >= 0
         && (tier.untilWallMillis() == 0 || tier.untilWallMillis() > tier.fromWallMillis())
-        && (tier.after().isEmpty() || earlier.contains(tier.after()));
+        && (tier.after().isEmpty() || earlierTiers.contains(tier.after()));
   }
 
   private static boolean isValid(long amount) {

@@ -29,9 +29,9 @@ final class ProlongOrderHandler {
 
   @Nullable Outcome check(ProlongOrder command, OrderView order) {
     if (order.state() != OrderState.OPEN) {
-      Rejection why =
+      Rejection rejection =
           order.state().isBooked() ? Rejection.ORDER_STEP_NOT_POSSIBLE : Rejection.ORDER_ENDED;
-      return new Refused(why, order.state().name());
+      return new Refused(rejection, order.state().name());
     }
     if (order.annotations().prolonged()) {
       return command.payByLogMillis() == order.payByLogMillis()
@@ -58,9 +58,9 @@ final class ProlongOrderHandler {
     int slot = tokens.slotOf(order.token());
     long deadline = command.payByLogMillis() + Limits.AFTER_ORDER_MILLIS;
     tokens.prolong(slot, Math.max(tokens.deadline(slot), deadline), tokens.lifecycle(slot));
-    OrderView prolonged = order.prolongedUntil(command.payByLogMillis());
-    transitions.storeAndPublish(prolonged);
-    return OpenOrderHandler.openedOutcome(prolonged);
+    OrderView prolongedOrder = order.prolongedUntil(command.payByLogMillis());
+    transitions.storeAndPublish(prolongedOrder);
+    return OpenOrderHandler.openedOutcome(prolongedOrder);
   }
 
   @Nullable Outcome check(ExtendReservation command, OrderView order) {

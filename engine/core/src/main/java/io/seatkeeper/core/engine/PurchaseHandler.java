@@ -33,30 +33,30 @@ final class PurchaseHandler implements Handler<StartPurchase> {
 
   @Override
   public @Nullable Outcome check(StartPurchase command) {
-    Outcome early = checkHold(command);
-    if (early != null) {
-      return early;
+    Outcome earlyOutcome = checkHold(command);
+    if (earlyOutcome != null) {
+      return earlyOutcome;
     }
-    PendingHold pending = new PendingHold(selectionsOf(command), command.hold().access());
-    OpenOrder open = command.open();
+    PendingHold pendingHold = new PendingHold(selectionsOf(command), command.hold().access());
+    OpenOrder request = command.open();
     return openOrder.checkOrder(
-        open,
-        open.items().isEmpty() ? pending.toItems(command.ticketType()) : open.items(),
-        pending);
+        request,
+        request.items().isEmpty() ? pendingHold.toItems(command.ticketType()) : request.items(),
+        pendingHold);
   }
 
   /** The checks up to and including the hold's. */
   @Nullable Outcome checkHold(StartPurchase command) {
-    Outcome early = selectionCheck.checkFeature(VersionedFeature.PURCHASES);
-    if (early == null && command.hold().lease().token() != command.open().token()) {
-      early = new Refused(Rejection.MALFORMED_COMMAND, "token");
+    Outcome earlyOutcome = selectionCheck.checkFeature(VersionedFeature.PURCHASES);
+    if (earlyOutcome == null && command.hold().lease().token() != command.open().token()) {
+      earlyOutcome = new Refused(Rejection.MALFORMED_COMMAND, "token");
     }
-    if (early == null) {
+    if (earlyOutcome == null) {
       // Items are not compared: a late retry must not buy again because its order was corrected.
-      early = openOrder.checkNew(command.open(), List.of());
+      earlyOutcome = openOrder.checkNew(command.open(), List.of());
     }
-    if (early != null) {
-      return early;
+    if (earlyOutcome != null) {
+      return earlyOutcome;
     }
     return switch (command.hold()) {
       case HoldObjects objects -> hold.check(objects);

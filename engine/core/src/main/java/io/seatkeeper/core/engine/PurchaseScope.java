@@ -83,8 +83,8 @@ record PurchaseScope(boolean general, boolean everyChannel, List<String> channel
   }
 
   private static boolean contains(int[] places, int count, int place) {
-    for (int at = 0; at < count; at++) {
-      if (places[at] == place) {
+    for (int i = 0; i < count; i++) {
+      if (places[i] == place) {
         return true;
       }
     }

@@ -26,35 +26,35 @@ final class ReleaseHandler implements Handler<ReleaseObjects> {
 
   @Override
   public @Nullable Outcome check(ReleaseObjects command) {
-    Refused refused = selectionCheck.checkShape(command.selections());
-    if (refused == null && command.token() != 0 && !command.order().isEmpty()) {
-      refused = new Refused(Rejection.MALFORMED_COMMAND, "token and order");
+    Refused rejection = selectionCheck.checkShape(command.selections());
+    if (rejection == null && command.token() != 0 && !command.order().isEmpty()) {
+      rejection = new Refused(Rejection.MALFORMED_COMMAND, "token and order");
     }
-    if (refused == null) {
-      refused = selectionCheck.checkEvents(command.selections(), null);
+    if (rejection == null) {
+      rejection = selectionCheck.checkEvents(command.selections(), null);
     }
-    for (int at = 0; refused == null && at < command.selections().size(); at++) {
-      Selection selection = command.selections().get(at);
+    for (int i = 0; rejection == null && i < command.selections().size(); i++) {
+      Selection selection = command.selections().get(i);
       EventState event = selectionCheck.checkedEvent(selection);
-      for (int position = 0; refused == null && position < selection.size(); position++) {
+      for (int position = 0; rejection == null && position < selection.size(); position++) {
         int object = selection.object(position);
         int quantity = selection.quantity(position);
-        refused = selectionCheck.checkObject(event, object, quantity);
-        if (refused == null) {
-          refused = checkOwner(event, object, quantity, command);
+        rejection = selectionCheck.checkObject(event, object, quantity);
+        if (rejection == null) {
+          rejection = checkOwner(event, object, quantity, command);
         }
-        if (refused == null) {
-          refused = checkNotInOrder(event, object, quantity, command);
+        if (rejection == null) {
+          rejection = checkNotInOrder(event, object, quantity, command);
         }
       }
     }
-    return refused;
+    return rejection;
   }
 
   @Override
   public Outcome apply(ReleaseObjects command) {
-    for (int at = 0; at < command.selections().size(); at++) {
-      Selection selection = command.selections().get(at);
+    for (int i = 0; i < command.selections().size(); i++) {
+      Selection selection = command.selections().get(i);
       EventState event = selectionCheck.checkedEvent(selection);
       for (int position = 0; position < selection.size(); position++) {
         int object = selection.object(position);

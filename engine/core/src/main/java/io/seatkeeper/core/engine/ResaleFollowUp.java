@@ -78,17 +78,17 @@ final class ResaleFollowUp {
 
   /** Follows up on the changes since the last call. */
   void run() {
-    List<Change> pending = changes.pending();
-    for (; read < pending.size(); read++) {
-      trackChange(pending.get(read));
+    List<Change> pendingChanges = changes.pending();
+    for (; read < pendingChanges.size(); read++) {
+      trackChange(pendingChanges.get(read));
     }
     if (touched.isEmpty()) {
       return;
     }
     touched.forEach(this::followUp);
     touched.clear();
-    followUps.addAll(pending.subList(read, pending.size()));
-    read = pending.size();
+    followUps.addAll(pendingChanges.subList(read, pendingChanges.size()));
+    read = pendingChanges.size();
   }
 
   /** The follow-ups of the request, which is complete now. */
@@ -97,9 +97,9 @@ final class ResaleFollowUp {
     if (followUps.isEmpty()) {
       return List.of();
     }
-    List<Change> taken = List.copyOf(followUps);
+    List<Change> batch = List.copyOf(followUps);
     followUps.clear();
-    return taken;
+    return batch;
   }
 
   private void trackChange(Change change) {
@@ -107,9 +107,9 @@ final class ResaleFollowUp {
     if (event == null) {
       return;
     }
-    if (change instanceof OrderChanged changed) {
-      trackPayment(event, changed);
-      if (event.waitingList().size() > 0 && mayFreeTickets(event, changed)) {
+    if (change instanceof OrderChanged orderChange) {
+      trackPayment(event, orderChange);
+      if (event.waitingList().size() > 0 && mayFreeTickets(event, orderChange)) {
         touched.computeIfAbsent(event.number(), _ -> new PendingChanges()).reallocate = true;
       }
     } else if (event.waitingList().size() > 0
@@ -158,23 +158,23 @@ final class ResaleFollowUp {
     }
   }
 
-  private void followUp(int number, PendingChanges its) {
+  private void followUp(int number, PendingChanges eventChanges) {
     EventState event = state.event(number);
     if (event == null || event.isFenced() || event.isFrozen()) {
       return;
     }
     try {
-      for (int object : its.objects) {
+      for (int object : eventChanges.objects) {
         if (state.orders().returns().offersOf(number, object) != null) {
-          settleReturns(event, object, its.changes);
+          settleReturns(event, object, eventChanges.changes);
         }
       }
-      its.changes.forEach(change -> endOffer(event, change));
-      if (its.reallocate && event.waitingList().size() > 0) {
-        allocator.allocate(event, its.returned);
+      eventChanges.changes.forEach(change -> endOffer(event, change));
+      if (eventChanges.reallocate && event.waitingList().size() > 0) {
+        allocator.allocate(event, eventChanges.returned);
       }
-    } catch (RuntimeException broken) {
-      fence.fence(event, broken);
+    } catch (RuntimeException e) {
+      fence.fence(event, e);
     }
   }
 
@@ -206,11 +206,11 @@ final class ResaleFollowUp {
     Map<String, Integer> claimed = new TreeMap<>();
     for (Offer offer : claimedOffers(event, object)) {
       String buyer = offer.ticket().buyerOrder();
-      OrderView open = openClaimingOrder(event, offer);
+      OrderView claimingOrder = openClaimingOrder(event, offer);
       if (claimed.merge(buyer, 1, Integer::sum)
-          > (open == null
+          > (claimingOrder == null
               ? event.bookedBy(object, buyer)
-              : open.quantityOf(event.number(), object))) {
+              : claimingOrder.quantityOf(event.number(), object))) {
         claimed.merge(buyer, -1, Integer::sum);
         assignClaim(event, offer, "");
       }
@@ -258,14 +258,14 @@ final class ResaleFollowUp {
                     && (status == EventView.FREE || status == EventView.HELD)
                 ? 1
                 : 0;
-    long claimed =
+    long claimCount =
         claimedOffers(event, object).stream()
             .filter(offer -> openClaimingOrder(event, offer) != null)
             .count();
     return offers == null
         ? List.of()
         : offers.unbooked().stream()
-            .limit(Math.max(0, offers.unbooked().size() + claimed - places))
+            .limit(Math.max(0, offers.unbooked().size() + claimCount - places))
             .toList();
   }
 
@@ -284,16 +284,16 @@ final class ResaleFollowUp {
 
   private void resell(EventState event, Offer offer) {
     OrderView seller = sellerOrder(event, offer);
-    TicketChange resold = offer.ticket().asResold(seller.corrections().count(), state.wallMillis());
+    TicketChange resale = offer.ticket().asResold(seller.corrections().count(), state.wallMillis());
     OrderView after =
-        replaceTicketChange(corrections.withoutResoldTicket(resold, seller), offer, resold);
+        replaceTicketChange(corrections.withoutResoldTicket(resale, seller), offer, resale);
     if (supportsClaims() && !after.state().isBooked()) {
       after =
           replaceTicketChange(
               after,
               offer,
-              resold.followedBy(
-                  TicketAction.END_BY_RESALE, resold.corrections(), resold.wallMillis()));
+              resale.followedBy(
+                  TicketAction.END_BY_RESALE, resale.corrections(), resale.wallMillis()));
     }
     orders.storeAndPublish(after, TicketAction.RESELL);
   }

@@ -97,14 +97,14 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
 
   private @Nullable Refused buildPlan(Plan plan, RestoreBookings command) {
     EventState home = selectionCheck.checkedEvent(command.event());
-    for (RestoredOrder restored : command.orders()) {
-      OrderView order = decodeOrder(restored);
+    for (RestoredOrder restoredOrder : command.orders()) {
+      OrderView order = decodeOrder(restoredOrder);
       if (order == null
           || !isRestorableIn(home, order)
           || plan.buyers.put(order.reference(), order.buyer()) != null) {
         return new Refused(Rejection.MALFORMED_COMMAND, "order");
       }
-      Refused refused = planOrder(plan, withLatestLink(order), restored.replacesWallMillis());
+      Refused refused = planOrder(plan, withLatestLink(order), restoredOrder.replacesWallMillis());
       if (refused != null) {
         return refused;
       }
@@ -126,9 +126,9 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
   }
 
   /** Null when it is not a valid order. Its deadline was in another log's time, and is over. */
-  private @Nullable OrderView decodeOrder(RestoredOrder restored) {
+  private @Nullable OrderView decodeOrder(RestoredOrder restoredOrder) {
     try {
-      OrderView order = OrderCodec.decode(restored.order());
+      OrderView order = OrderCodec.decode(restoredOrder.order());
       OrderInvariants.checkAmounts(order);
       return order.withDeadline(state.logMillis());
     } catch (UnreadableException | InvariantBrokenException _) {
@@ -174,9 +174,9 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     if (!expected) {
       return new Refused(Rejection.ORDER_CORRECTED, order.reference());
     }
-    Refused refused = checkEvents(order);
-    if (refused != null) {
-      return refused;
+    Refused rejection = checkEvents(order);
+    if (rejection != null) {
+      return rejection;
     }
     if (!keepsReceipts(plan, before, order)) {
       return new Refused(Rejection.MALFORMED_COMMAND, "receipt");
@@ -190,8 +190,8 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
       plan.quantities.put(claim, 0);
     }
     for (Claim claim : claimsOf(order)) {
-      int offered = order.annotations().tickets().offeredCount(claim.event, claim.object);
-      plan.quantities.put(claim, order.quantityOf(claim.event, claim.object) - offered);
+      int offeredCount = order.annotations().tickets().offeredCount(claim.event, claim.object);
+      plan.quantities.put(claim, order.quantityOf(claim.event, claim.object) - offeredCount);
     }
     return null;
   }
@@ -199,9 +199,9 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
   /** An order may outlive some of its events, but not all. */
   private @Nullable Refused checkEvents(OrderView order) {
     for (int event : order.events()) {
-      Refused archived = ArchiveHandler.rejectionFor(state.archives().findByEvent(event));
-      if (archived != null) {
-        return archived;
+      Refused rejection = ArchiveHandler.rejectionFor(state.archives().findByEvent(event));
+      if (rejection != null) {
+        return rejection;
       }
     }
     List<EventState> left =
@@ -240,8 +240,8 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
   }
 
   private @Nullable Refused checkPlaces(Plan plan, EventState home) {
-    for (Map.Entry<Claim, Integer> wanted : plan.quantities.entrySet()) {
-      Claim claim = wanted.getKey();
+    for (Map.Entry<Claim, Integer> entry : plan.quantities.entrySet()) {
+      Claim claim = entry.getKey();
       EventState event = state.event(claim.event);
       if (event == null) {
         return state.hasEvent(claim.event)
@@ -254,22 +254,22 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
       if (event.isFenced()) {
         return new Refused(Rejection.EVENT_FENCED, event.key());
       }
-      Refused refused =
-          selectionCheck.checkObject(event, claim.object, Math.max(1, wanted.getValue()));
-      if (refused != null) {
-        return refused;
+      Refused rejection =
+          selectionCheck.checkObject(event, claim.object, Math.max(1, entry.getValue()));
+      if (rejection != null) {
+        return rejection;
       }
     }
     return null;
   }
 
   private @Nullable Refused checkCapacity(Plan plan) {
-    Map<Claim, Long> needed = new TreeMap<>(Claim.byPlace());
+    Map<Claim, Long> demand = new TreeMap<>(Claim.byPlace());
     for (Claim claim : plan.quantities.keySet()) {
-      needed.merge(
+      demand.merge(
           new Claim(claim.event, claim.object, ""), (long) quantityDelta(plan, claim), Long::sum);
     }
-    for (Map.Entry<Claim, Long> place : needed.entrySet()) {
+    for (Map.Entry<Claim, Long> place : demand.entrySet()) {
       EventState event = selectionCheck.checkedEvent(place.getKey().event);
       int object = place.getKey().object;
       boolean area = event.objects().isArea(object);
@@ -289,8 +289,8 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
   /** The target quantity minus the booked quantity; negative for a release. */
   private int quantityDelta(Plan plan, Claim claim) {
     EventState event = selectionCheck.checkedEvent(claim.event);
-    int booked = event.bookedBy(claim.object, claim.reference);
-    return plan.quantities.getOrDefault(claim, 0) - booked;
+    int bookedCount = event.bookedBy(claim.object, claim.reference);
+    return plan.quantities.getOrDefault(claim, 0) - bookedCount;
   }
 
   @Override
@@ -299,23 +299,23 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     if (buildPlan(plan, command) != null) {
       throw new IllegalStateException("the command was not checked");
     }
-    int changed = 0;
+    int changeCount = 0;
     for (Claim claim : plan.quantities.keySet()) {
       int delta = quantityDelta(plan, claim);
       if (delta < 0) {
         transfers.releaseBooked(
             selectionCheck.checkedEvent(claim.event), claim.object, -delta, claim.reference);
-        changed++;
+        changeCount++;
       }
     }
     for (RestoredAllocation allocation : command.allocations()) {
-      changed += bookInChannel(plan, allocation);
+      changeCount += bookInChannel(plan, allocation);
     }
     for (Claim claim : plan.quantities.keySet()) {
-      changed += book(plan, claim, quantityDelta(plan, claim), PurchaseScope.EVERY);
+      changeCount += book(plan, claim, quantityDelta(plan, claim), PurchaseScope.EVERY);
     }
     plan.orders.forEach(orders::storeAndPublish);
-    return new StatusChanged(changed);
+    return new StatusChanged(changeCount);
   }
 
   /** A retry has no claims, so an allocation without one is ignored. */
@@ -327,8 +327,8 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     }
     PurchaseScope channel = new PurchaseScope(false, false, List.of(allocation.channel()));
     int room = channel.freeCapacity(event, event.area(claim.object));
-    int wanted = Math.min(allocation.quantity(), quantityDelta(plan, claim));
-    return book(plan, claim, Math.min(wanted, room), channel);
+    int quantity = Math.min(allocation.quantity(), quantityDelta(plan, claim));
+    return book(plan, claim, Math.min(quantity, room), channel);
   }
 
   /** Returns the number of changes. */

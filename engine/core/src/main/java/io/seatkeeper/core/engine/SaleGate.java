@@ -27,12 +27,12 @@ final class SaleGate {
     this.state = state;
   }
 
-  @Nullable Refused checkOnSale(List<Selection> selections, SelectionCheck checked, Caller caller) {
-    Refused refused = null;
-    for (int at = 0; refused == null && at < selections.size(); at++) {
-      refused = checkOnSale(checked.checkedEvent(selections.get(at)), caller);
+  @Nullable Refused checkOnSale(List<Selection> selections, SelectionCheck check, Caller caller) {
+    Refused rejection = null;
+    for (int i = 0; rejection == null && i < selections.size(); i++) {
+      rejection = checkOnSale(check.checkedEvent(selections.get(i)), caller);
     }
-    return refused;
+    return rejection;
   }
 
   @Nullable Refused checkOnSale(EventState event, Caller caller) {
@@ -102,8 +102,8 @@ final class SaleGate {
    * any running presale will do.
    */
   @Nullable Refused checkOnSaleLate(EventState event) {
-    Refused refused = checkOnSale(event, new Caller.Buyer(""));
-    return refused != null && refused.rejection() == Rejection.PRESALE_CODE_NEEDED ? null : refused;
+    Refused outcome = checkOnSale(event, new Caller.Buyer(""));
+    return outcome != null && outcome.rejection() == Rejection.PRESALE_CODE_NEEDED ? null : outcome;
   }
 
   /**

@@ -39,13 +39,13 @@ final class SaleSettingsHandler {
   final class Price implements Handler<SetPrices> {
     @Override
     public @Nullable Outcome check(SetPrices command) {
-      Refused refused =
+      Refused rejection =
           command.prices().hasTiers()
               ? selectionCheck.checkFeature(VersionedFeature.PRICE_TIERS)
               : null;
-      refused = refused == null ? checkEvent(command.event()) : refused;
-      if (refused != null) {
-        return refused;
+      rejection = rejection == null ? checkEvent(command.event()) : rejection;
+      if (rejection != null) {
+        return rejection;
       }
       EventState event = selectionCheck.checkedEvent(command.event());
       String fault = PriceCheck.findError(command.prices(), event.venue());
@@ -68,9 +68,9 @@ final class SaleSettingsHandler {
   final class Schedule implements Handler<ScheduleSale> {
     @Override
     public @Nullable Outcome check(ScheduleSale command) {
-      Refused refused = checkEvent(command.event());
-      if (refused != null) {
-        return refused;
+      Refused rejection = checkEvent(command.event());
+      if (rejection != null) {
+        return rejection;
       }
       String fault = ScheduleCheck.findError(command.schedule());
       if (fault != null) {
@@ -81,8 +81,8 @@ final class SaleSettingsHandler {
       if (sale.state() == SaleState.CLOSED || tooLate) {
         return new Refused(Rejection.SALE_STEP_NOT_POSSIBLE, sale.state().name());
       }
-      EventSale scheduled = sale.withSchedule(command.schedule());
-      return scheduled.equals(sale) ? new SaleScheduled(command.event(), sale.state()) : null;
+      EventSale newSale = sale.withSchedule(command.schedule());
+      return newSale.equals(sale) ? new SaleScheduled(command.event(), sale.state()) : null;
     }
 
     @Override
@@ -97,9 +97,9 @@ final class SaleSettingsHandler {
   final class Transition implements Handler<SetSaleState> {
     @Override
     public @Nullable Outcome check(SetSaleState command) {
-      Refused refused = checkEvent(command.event());
-      if (refused != null) {
-        return refused;
+      Refused rejection = checkEvent(command.event());
+      if (rejection != null) {
+        return rejection;
       }
       EventSale sale = selectionCheck.checkedEvent(command.event()).sale();
       if (sale.state() == command.state()) {
@@ -136,12 +136,12 @@ final class SaleSettingsHandler {
   final class Stop implements Handler<StopSale> {
     @Override
     public @Nullable Outcome check(StopSale command) {
-      Refused refused = selectionCheck.checkFeature(VersionedFeature.STOPPING);
-      if (refused == null) {
-        refused = selectionCheck.checkEvent(command.event(), null);
+      Refused rejection = selectionCheck.checkFeature(VersionedFeature.STOPPING);
+      if (rejection == null) {
+        rejection = selectionCheck.checkEvent(command.event(), null);
       }
-      if (refused != null) {
-        return refused;
+      if (rejection != null) {
+        return rejection;
       }
       EventSale sale = selectionCheck.checkedEvent(command.event()).sale();
       return sale.stopped() ? new SaleStateSet(command.event(), sale.state()) : null;
@@ -159,12 +159,12 @@ final class SaleSettingsHandler {
   final class End implements Handler<SetSaleEnded> {
     @Override
     public @Nullable Outcome check(SetSaleEnded command) {
-      Refused refused = selectionCheck.checkFeature(VersionedFeature.SAFE_CHANGES);
-      if (refused == null) {
-        refused = selectionCheck.checkEvent(command.event(), null);
+      Refused rejection = selectionCheck.checkFeature(VersionedFeature.SAFE_CHANGES);
+      if (rejection == null) {
+        rejection = selectionCheck.checkEvent(command.event(), null);
       }
-      if (refused != null) {
-        return refused;
+      if (rejection != null) {
+        return rejection;
       }
       EventSale sale = selectionCheck.checkedEvent(command.event()).sale();
       return sale.withEnded(command.ended()).equals(sale)
@@ -203,7 +203,7 @@ final class SaleSettingsHandler {
   }
 
   private @Nullable Refused checkEvent(int number) {
-    Refused refused = selectionCheck.checkFeature(VersionedFeature.SELLING);
-    return refused == null ? selectionCheck.checkEvent(number, null) : refused;
+    Refused rejection = selectionCheck.checkFeature(VersionedFeature.SELLING);
+    return rejection == null ? selectionCheck.checkEvent(number, null) : rejection;
   }
 }

@@ -208,11 +208,11 @@ public final class SeatEngine {
               .formatted(image.behaviourVersion(), OLDEST_BEHAVIOUR, NEWEST_BEHAVIOUR));
     }
     ShardState state = image.restore();
-    long computed = state.computeStateHash();
-    if (computed != image.stateHash() || computed != state.stateHash()) {
+    long actualHash = state.computeStateHash();
+    if (actualHash != image.stateHash() || actualHash != state.stateHash()) {
       throw new StateDivergedException(
           "the restored state hashes to %016x (%016x counted), but the copied one to %016x"
-              .formatted(computed, state.stateHash(), image.stateHash()));
+              .formatted(actualHash, state.stateHash(), image.stateHash()));
     }
     return new SeatEngine(state);
   }
@@ -243,13 +243,13 @@ public final class SeatEngine {
     followUp.run();
     changes.setCaller(request.by());
     RequestKey key = request.key();
-    int known = key == null ? -1 : state.outcomeCache().find(key);
+    int cacheEntry = key == null ? -1 : state.outcomeCache().find(key);
     Outcome outcome;
     boolean repeated = false;
-    if (key == null || known < 0) {
+    if (key == null || cacheEntry < 0) {
       outcome = dispatch(request.command(), key);
-    } else if (state.outcomeCache().hasDigestOf(known, key)) {
-      outcome = state.outcomeCache().outcome(known);
+    } else if (state.outcomeCache().hasDigestOf(cacheEntry, key)) {
+      outcome = state.outcomeCache().outcome(cacheEntry);
       repeated = true;
     } else {
       outcome = new Refused(Rejection.REQUEST_KEY_REUSED, "");
@@ -277,17 +277,17 @@ public final class SeatEngine {
    * @return null if it would succeed, or for any other command
    */
   public @Nullable Refused precheckRejection(Command command) {
-    Outcome early =
+    Outcome earlyOutcome =
         switch (command) {
-          case UpdateEvent updated -> updateEvent.check(updated);
-          case SetPrices priced -> setPrices.check(priced);
-          case ScheduleSale scheduled -> scheduleSale.check(scheduled);
-          case ChangeChart changed -> changeChart.check(changed);
-          case DeleteEvent deleted -> deleteEvent.check(deleted);
-          case BringEventBack wanted -> restoreEvent.check(wanted);
+          case UpdateEvent update -> updateEvent.check(update);
+          case SetPrices pricing -> setPrices.check(pricing);
+          case ScheduleSale schedule -> scheduleSale.check(schedule);
+          case ChangeChart change -> changeChart.check(change);
+          case DeleteEvent deletion -> deleteEvent.check(deletion);
+          case BringEventBack undeletion -> restoreEvent.check(undeletion);
           default -> null;
         };
-    return early instanceof Refused refused ? refused : null;
+    return earlyOutcome instanceof Refused rejection ? rejection : null;
   }
 
   /**
@@ -348,66 +348,66 @@ public final class SeatEngine {
 
   private Outcome dispatch(Command command, @Nullable RequestKey key) {
     return switch (command) {
-      case HoldObjects held -> checkAndApply(hold, held, key);
+      case HoldObjects holdObjects -> checkAndApply(hold, holdObjects, key);
       case HoldBestAvailable best -> checkAndApply(holdBestAvailable, best, key);
-      case BookObjects booked -> checkAndApply(book, booked, key);
-      case ReleaseObjects released -> checkAndApply(release, released, key);
-      case ChangeObjectStatus changed -> checkAndApply(changeStatus, changed, key);
-      case ChangePlaces changed -> checkAndApply(changePlaces, changed, key);
-      case Command.RestoreBookings restored -> checkAndApply(restoreBookings, restored, key);
-      case EndToken ended -> checkAndApply(endToken, ended, key);
-      case ExtendToken extended -> checkAndApply(extendToken, extended, key);
+      case BookObjects booking -> checkAndApply(book, booking, key);
+      case ReleaseObjects releaseObjects -> checkAndApply(release, releaseObjects, key);
+      case ChangeObjectStatus change -> checkAndApply(changeStatus, change, key);
+      case ChangePlaces change -> checkAndApply(changePlaces, change, key);
+      case Command.RestoreBookings restore -> checkAndApply(restoreBookings, restore, key);
+      case EndToken end -> checkAndApply(endToken, end, key);
+      case ExtendToken extension -> checkAndApply(extendToken, extension, key);
       case Command.SetTokenDeadline set -> checkAndApply(setTokenDeadline, set, key);
-      case OrderCommand.OpenOrder open -> checkAndApply(openOrder, open, key);
+      case OrderCommand.OpenOrder request -> checkAndApply(openOrder, request, key);
       case OrderCommand.StartPurchase start -> checkAndApply(startPurchase, start, key);
       case OrderCommand step -> checkAndApply(order, step, key);
-      case WaitingListCommand about -> checkAndApply(waitingList, about, key);
-      case RoomCommand about -> checkAndApply(room, about, key);
-      case SetPrices priced -> checkAndApply(setPrices, priced, key);
-      case ScheduleSale scheduled -> checkAndApply(scheduleSale, scheduled, key);
-      case SetSaleState turned -> checkAndApply(setSaleState, turned, key);
-      case StopSale stopped -> checkAndApply(stopSale, stopped, key);
-      case Command.SetSaleEnded ended -> checkAndApply(endSale, ended, key);
-      case UpdateObjects updated -> checkAndApply(updateObjects, updated, key);
-      case CreateEvent created -> checkAndApply(createEvent, created, key);
-      case UpdateEvent updated -> checkAndApply(updateEvent, updated, key);
-      case DeleteEvent deleted -> checkAndApply(deleteEvent, deleted, key);
-      case BringEventBack wanted -> checkAndApply(restoreEvent, wanted, key);
-      case ForgetEvent forgotten -> checkAndApply(purgeEvent, forgotten, key);
-      case ChangeChart changed -> checkAndApply(changeChart, changed, key);
-      case CreateWorkspace created -> checkAndApply(createWorkspace, created, key);
-      case KeyCommand changed -> checkAndApply(keys, changed, key);
-      case PaperCommand written -> checkAndApply(documents, written, key);
-      case StoreChartChunk stored -> checkAndApply(storeChart, stored, key);
-      case CopyChartChunk copied -> checkAndApply(copyChart, copied, key);
-      case RemoveChartVersion removed -> checkAndApply(removeChart, removed, key);
-      case ArchiveCommand archived -> checkAndApply(archives, archived, key);
-      case PlacementCommand placed -> checkAndApply(placement, placed, key);
-      case GroupCommand moved -> checkAndApply(group, moved, key);
-      case ShardCommand own -> checkAndApply(shard, own, key);
+      case WaitingListCommand listCommand -> checkAndApply(waitingList, listCommand, key);
+      case RoomCommand roomCommand -> checkAndApply(room, roomCommand, key);
+      case SetPrices pricing -> checkAndApply(setPrices, pricing, key);
+      case ScheduleSale schedule -> checkAndApply(scheduleSale, schedule, key);
+      case SetSaleState change -> checkAndApply(setSaleState, change, key);
+      case StopSale stop -> checkAndApply(stopSale, stop, key);
+      case Command.SetSaleEnded end -> checkAndApply(endSale, end, key);
+      case UpdateObjects update -> checkAndApply(updateObjects, update, key);
+      case CreateEvent creation -> checkAndApply(createEvent, creation, key);
+      case UpdateEvent update -> checkAndApply(updateEvent, update, key);
+      case DeleteEvent deletion -> checkAndApply(deleteEvent, deletion, key);
+      case BringEventBack undeletion -> checkAndApply(restoreEvent, undeletion, key);
+      case ForgetEvent erasure -> checkAndApply(purgeEvent, erasure, key);
+      case ChangeChart change -> checkAndApply(changeChart, change, key);
+      case CreateWorkspace creation -> checkAndApply(createWorkspace, creation, key);
+      case KeyCommand keyCommand -> checkAndApply(keys, keyCommand, key);
+      case PaperCommand write -> checkAndApply(documents, write, key);
+      case StoreChartChunk chunk -> checkAndApply(storeChart, chunk, key);
+      case CopyChartChunk copy -> checkAndApply(copyChart, copy, key);
+      case RemoveChartVersion request -> checkAndApply(removeChart, request, key);
+      case ArchiveCommand archival -> checkAndApply(archives, archival, key);
+      case PlacementCommand placementCommand -> checkAndApply(placement, placementCommand, key);
+      case GroupCommand groupCommand -> checkAndApply(group, groupCommand, key);
+      case ShardCommand shardCommand -> checkAndApply(shard, shardCommand, key);
     };
   }
 
   private <C extends Command> Outcome checkAndApply(
       Handler<C> handler, C command, @Nullable RequestKey key) {
     Outcome outcome;
-    String about = "";
+    String group = "";
     try {
-      Outcome early = handler.check(command);
-      if (early != null) {
-        return early;
+      Outcome earlyOutcome = handler.check(command);
+      if (earlyOutcome != null) {
+        return earlyOutcome;
       }
       if (key != null && state.outcomeCache().pinnedCount() >= state.requestCapacity()) {
         return new Refused(Rejection.REQUEST_LOG_FULL, "");
       }
       if (key != null && VersionedFeature.MOVING.isEnabledAt(state.behaviourVersion())) {
-        about = requestGroups.groupOf(command);
+        group = requestGroups.groupOf(command);
       }
       outcome = handler.apply(command);
     } catch (StateDivergedException stop) {
       throw stop;
-    } catch (RuntimeException broken) {
-      return fence.fence(command, broken);
+    } catch (RuntimeException e) {
+      return fence.fence(command, e);
     }
     if (key != null) {
       boolean evictable =
@@ -415,7 +415,7 @@ public final class SeatEngine {
               && EvictableRequests.isEvictable(command);
       OutcomeCache requests = state.outcomeCache();
       requests.evictToFit(state.requestCapacity());
-      requests.put(new CachedOutcome(key, state.logMillis(), about, evictable, outcome));
+      requests.put(new CachedOutcome(key, state.logMillis(), group, evictable, outcome));
     }
     return outcome;
   }

@@ -22,21 +22,21 @@ final class SelectionCheck {
     this.state = state;
   }
 
-  @Nullable Refused checkFeature(VersionedFeature needed) {
-    return checkFeature(state, needed);
+  @Nullable Refused checkFeature(VersionedFeature feature) {
+    return checkFeature(state, feature);
   }
 
-  static @Nullable Refused checkFeature(ShardState state, VersionedFeature needed) {
-    return needed.isEnabledAt(state.behaviourVersion())
+  static @Nullable Refused checkFeature(ShardState state, VersionedFeature feature) {
+    return feature.isEnabledAt(state.behaviourVersion())
         ? null
-        : new Refused(Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(needed.sinceVersion()));
+        : new Refused(Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(feature.sinceVersion()));
   }
 
   /** Checks the number of selected objects, and that their quantities are positive. */
   @Nullable Refused checkShape(List<Selection> selections) {
     int objects = 0;
-    for (int at = 0; at < selections.size(); at++) {
-      objects += selections.get(at).size();
+    for (int i = 0; i < selections.size(); i++) {
+      objects += selections.get(i).size();
     }
     if (objects == 0) {
       return new Refused(Rejection.NOTHING_SELECTED, "");
@@ -44,8 +44,8 @@ final class SelectionCheck {
     if (objects > Limits.OBJECTS_PER_COMMAND) {
       return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.OBJECTS_PER_COMMAND));
     }
-    for (int at = 0; at < selections.size(); at++) {
-      Selection selection = selections.get(at);
+    for (int i = 0; i < selections.size(); i++) {
+      Selection selection = selections.get(i);
       for (int position = 0; position < selection.size(); position++) {
         if (selection.quantity(position) < 1) {
           return new Refused(
@@ -64,20 +64,20 @@ final class SelectionCheck {
    */
   @Nullable Refused checkEvents(List<Selection> selections, @Nullable String workspace) {
     String group = "";
-    for (int at = 0; at < selections.size(); at++) {
-      Selection selection = selections.get(at);
-      Refused refused = checkEvent(selection.event(), workspace);
-      if (refused != null) {
-        return refused;
+    for (int i = 0; i < selections.size(); i++) {
+      Selection selection = selections.get(i);
+      Refused rejection = checkEvent(selection.event(), workspace);
+      if (rejection != null) {
+        return rejection;
       }
       EventState event = checkedEvent(selection);
-      if (at == 0) {
+      if (i == 0) {
         group = event.group();
       } else if (!event.group().equals(group)) {
         return new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
       }
       for (int position = 0; position < selection.size(); position++) {
-        if (isDuplicate(selections, at, position)) {
+        if (isDuplicate(selections, i, position)) {
           return new Refused(
               Rejection.OBJECT_REPEATED, label(selection.event(), selection.object(position)));
         }
@@ -88,9 +88,9 @@ final class SelectionCheck {
 
   /** The event exists, is neither frozen nor fenced, and belongs to a workspace (if given). */
   @Nullable Refused checkEvent(int number, @Nullable String workspace) {
-    Refused refused = checkActive(number);
-    if (refused != null) {
-      return refused;
+    Refused rejection = checkActive(number);
+    if (rejection != null) {
+      return rejection;
     }
     EventState event = checkedEvent(number);
     if (event.isFenced()) {
@@ -172,9 +172,9 @@ final class SelectionCheck {
   /** Nobody has the object, and the caller may take it; an area has room for the quantity. */
   @Nullable Refused checkAvailable(
       EventState event, int object, int quantity, PurchaseScope scope) {
-    Refused refused = checkForSale(event, object);
-    if (refused != null) {
-      return refused;
+    Refused rejection = checkForSale(event, object);
+    if (rejection != null) {
+      return rejection;
     }
     if (event.objects().isArea(object)) {
       return scope.freeCapacity(event, event.area(object)) < quantity
@@ -191,9 +191,9 @@ final class SelectionCheck {
 
   /** The places can be booked without a checkout, which would pay for an offered ticket. */
   @Nullable Refused checkBookable(EventState event, int object, int quantity, PurchaseScope scope) {
-    Refused refused = checkAvailable(event, object, quantity, scope);
-    return refused != null
-        ? refused
+    Refused rejection = checkAvailable(event, object, quantity, scope);
+    return rejection != null
+        ? rejection
         : checkReturnsCovered(
             event,
             object,
@@ -206,14 +206,14 @@ final class SelectionCheck {
    * Checks that every offered ticket keeps its place if a quantity is taken; in an area, from its
    * general allotment.
    */
-  @Nullable Refused checkReturnsCovered(EventState event, int object, int taken) {
-    int offered =
+  @Nullable Refused checkReturnsCovered(EventState event, int object, int takenCount) {
+    int offeredCount =
         VersionedFeature.RETURN_CLAIMS.isEnabledAt(state.behaviourVersion())
             ? event.view().returnOffers(object, false).size()
             : 0;
-    return offered > 0
-            && taken > 0
-            && WaitingListAllocator.freeQuantity(event, object) - taken < offered
+    return offeredCount > 0
+            && takenCount > 0
+            && WaitingListAllocator.freeQuantity(event, object) - takenCount < offeredCount
         ? new Refused(Rejection.PLACE_OFFERED, label(event, object))
         : null;
   }
@@ -259,12 +259,12 @@ final class SelectionCheck {
 
   /** Checks that a token holds at least this quantity outside its open orders. */
   @Nullable Refused checkNotInOpenOrder(EventState event, int object, int quantity, long token) {
-    int kept = state.orders().quantityInOpenOrders(token, event.number(), object);
-    if (kept == 0) {
+    int orderedCount = state.orders().quantityInOpenOrders(token, event.number(), object);
+    if (orderedCount == 0) {
       return null;
     }
-    int held = event.objects().isArea(object) ? event.area(object).heldBy(token) : 1;
-    return held - kept < quantity
+    int heldCount = event.objects().isArea(object) ? event.area(object).heldBy(token) : 1;
+    return heldCount - orderedCount < quantity
         ? new Refused(Rejection.OBJECT_IN_ORDER, label(event, object))
         : null;
   }
@@ -280,8 +280,8 @@ final class SelectionCheck {
   /** The total quantity selected in one event; a whole table counts its chairs. */
   long quantityIn(List<Selection> selections, EventState event) {
     long quantity = 0;
-    for (int at = 0; at < selections.size(); at++) {
-      Selection selection = selections.get(at);
+    for (int i = 0; i < selections.size(); i++) {
+      Selection selection = selections.get(i);
       if (selection.event() == event.number()) {
         for (int position = 0; position < selection.size(); position++) {
           int object = selection.object(position);
@@ -297,8 +297,8 @@ final class SelectionCheck {
 
   static int countObjects(List<Selection> selections) {
     int objects = 0;
-    for (int at = 0; at < selections.size(); at++) {
-      objects += selections.get(at).size();
+    for (int i = 0; i < selections.size(); i++) {
+      objects += selections.get(i).size();
     }
     return objects;
   }
@@ -306,10 +306,10 @@ final class SelectionCheck {
   private static boolean isDuplicate(List<Selection> selections, int last, int position) {
     int event = selections.get(last).event();
     int object = selections.get(last).object(position);
-    for (int at = 0; at <= last; at++) {
-      Selection selection = selections.get(at);
+    for (int i = 0; i <= last; i++) {
+      Selection selection = selections.get(i);
       if (selection.event() == event) {
-        int end = at == last ? position : selection.size();
+        int end = i == last ? position : selection.size();
         for (int earlier = 0; earlier < end; earlier++) {
           if (selection.object(earlier) == object) {
             return true;

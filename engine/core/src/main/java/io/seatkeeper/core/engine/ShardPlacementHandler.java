@@ -69,19 +69,19 @@ final class ShardPlacementHandler implements Handler<PlacementCommand> {
   }
 
   private @Nullable Outcome checkUpdate(UpdatePlacement command) {
-    Refused refused = check.checkFeature(VersionedFeature.CELL_MOVES);
-    if (refused == null && command.epoch() < 1) {
-      refused = new Refused(Rejection.MALFORMED_COMMAND, "epoch");
+    Refused rejection = check.checkFeature(VersionedFeature.CELL_MOVES);
+    if (rejection == null && command.epoch() < 1) {
+      rejection = new Refused(Rejection.MALFORMED_COMMAND, "epoch");
     }
-    return refused == null
+    return rejection == null
         ? checkPlace(command.group(), command.shard(), command.epoch())
-        : refused;
+        : rejection;
   }
 
   private @Nullable Outcome checkPlace(String group, String shard, long epoch) {
-    Refused refused = checkNames(group, shard);
-    if (refused != null) {
-      return refused;
+    Refused rejection = checkNames(group, shard);
+    if (rejection != null) {
+      return rejection;
     }
     ShardPlacementView placed = placements.placement(group);
     if (placed != null) {
@@ -93,52 +93,52 @@ final class ShardPlacementHandler implements Handler<PlacementCommand> {
   }
 
   private @Nullable Outcome checkBeginMove(BeginMove command) {
-    Refused refused = checkNames(command.group(), command.toShard());
-    if (refused != null) {
-      return refused;
+    Refused rejection = checkNames(command.group(), command.toShard());
+    if (rejection != null) {
+      return rejection;
     }
-    ShardPlacementView placed = placements.placement(command.group());
-    if (placed == null) {
+    ShardPlacementView placement = placements.placement(command.group());
+    if (placement == null) {
       return new Refused(Rejection.GROUP_UNKNOWN, command.group());
     }
-    if (command.toShard().equals(placed.movingTo())) {
+    if (command.toShard().equals(placement.movingTo())) {
       return new MoveBegun(
-          command.group(), placed.shard(), command.toShard(), placed.movingEpoch());
+          command.group(), placement.shard(), command.toShard(), placement.movingEpoch());
     }
-    if (placed.movingTo() != null) {
+    if (placement.movingTo() != null) {
       return new Refused(Rejection.MOVE_UNDER_WAY, command.group());
     }
-    return command.toShard().equals(placed.shard())
+    return command.toShard().equals(placement.shard())
         ? new Refused(Rejection.GROUP_THERE_ALREADY, command.group())
         : null;
   }
 
   private @Nullable Outcome checkFinishMove(FinishMove command) {
-    ShardPlacementView placed = placements.placement(command.group());
-    if (placed == null) {
+    ShardPlacementView placement = placements.placement(command.group());
+    if (placement == null) {
       return new Refused(Rejection.GROUP_UNKNOWN, command.group());
     }
-    if (placed.movingTo() != null && placed.movingEpoch() == command.epoch()) {
+    if (placement.movingTo() != null && placement.movingEpoch() == command.epoch()) {
       return null;
     }
-    return placed.movingTo() == null && placed.epoch() == command.epoch()
-        ? new MoveFinished(command.group(), placed.shard(), command.epoch())
+    return placement.movingTo() == null && placement.epoch() == command.epoch()
+        ? new MoveFinished(command.group(), placement.shard(), command.epoch())
         : new Refused(Rejection.EPOCH_STALE, command.group());
   }
 
   private @Nullable Outcome checkAbandonMove(AbandonMove command) {
-    ShardPlacementView placed = placements.placement(command.group());
-    if (placed == null) {
+    ShardPlacementView placement = placements.placement(command.group());
+    if (placement == null) {
       return new Refused(Rejection.GROUP_UNKNOWN, command.group());
     }
-    if (placed.movingTo() != null && placed.movingEpoch() == command.epoch()) {
+    if (placement.movingTo() != null && placement.movingEpoch() == command.epoch()) {
       return null;
     }
-    if (placed.epoch() == command.epoch()) {
+    if (placement.epoch() == command.epoch()) {
       return new Refused(Rejection.MOVE_FINISHED, command.group());
     }
     boolean last = placements.lastEpoch(command.group()) == command.epoch();
-    return placed.movingTo() == null && last
+    return placement.movingTo() == null && last
         ? new MoveAbandoned(command.group(), command.epoch())
         : new Refused(Rejection.EPOCH_STALE, command.group());
   }
@@ -148,7 +148,7 @@ final class ShardPlacementHandler implements Handler<PlacementCommand> {
   }
 
   private static @Nullable Refused checkNames(String group, String shard) {
-    Refused refused = PlacementGroupNameCheck.checkGroup(group);
-    return refused == null ? PlacementGroupNameCheck.checkShard(shard) : refused;
+    Refused rejection = PlacementGroupNameCheck.checkGroup(group);
+    return rejection == null ? PlacementGroupNameCheck.checkShard(shard) : rejection;
   }
 }

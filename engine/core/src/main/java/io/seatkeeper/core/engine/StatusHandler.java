@@ -26,60 +26,60 @@ final class StatusHandler implements Handler<ChangeObjectStatus> {
   @Override
   public @Nullable Outcome check(ChangeObjectStatus command) {
     String status = command.status();
-    Refused refused = selectionCheck.checkShape(command.selections());
-    if (refused == null && !isSettable(status)) {
-      refused = new Refused(Rejection.STATUS_NOT_SETTABLE, status);
+    Refused rejection = selectionCheck.checkShape(command.selections());
+    if (rejection == null && !isSettable(status)) {
+      rejection = new Refused(Rejection.STATUS_NOT_SETTABLE, status);
     }
-    if (refused == null) {
-      refused = selectionCheck.checkEvents(command.selections(), null);
+    if (rejection == null) {
+      rejection = selectionCheck.checkEvents(command.selections(), null);
     }
-    int changing = 0;
-    for (int at = 0; refused == null && at < command.selections().size(); at++) {
-      Selection selection = command.selections().get(at);
+    int changeCount = 0;
+    for (int i = 0; rejection == null && i < command.selections().size(); i++) {
+      Selection selection = command.selections().get(i);
       EventState event = selectionCheck.checkedEvent(selection);
-      for (int position = 0; refused == null && position < selection.size(); position++) {
+      for (int position = 0; rejection == null && position < selection.size(); position++) {
         int object = selection.object(position);
-        refused = checkObject(event, object, selection.quantity(position), command);
-        if (refused == null && !hasStatus(event, object, status)) {
-          changing++;
-          refused = selectionCheck.checkNotInOrder(event, object);
-          refused =
-              refused == null && !status.equals("free")
+        rejection = checkObject(event, object, selection.quantity(position), command);
+        if (rejection == null && !hasStatus(event, object, status)) {
+          changeCount++;
+          rejection = selectionCheck.checkNotInOrder(event, object);
+          rejection =
+              rejection == null && !status.equals("free")
                   ? selectionCheck.checkReturnsCovered(event, object, 1)
-                  : refused;
+                  : rejection;
         }
       }
     }
-    for (int at = 0; refused == null && at < command.selections().size(); at++) {
-      EventState event = selectionCheck.checkedEvent(command.selections().get(at));
-      refused = checkStatusLimit(event, status);
+    for (int i = 0; rejection == null && i < command.selections().size(); i++) {
+      EventState event = selectionCheck.checkedEvent(command.selections().get(i));
+      rejection = checkStatusLimit(event, status);
     }
-    return refused == null && changing == 0 ? new StatusChanged(0) : refused;
+    return rejection == null && changeCount == 0 ? new StatusChanged(0) : rejection;
   }
 
   @Override
   public Outcome apply(ChangeObjectStatus command) {
-    int changed = 0;
-    for (int at = 0; at < command.selections().size(); at++) {
-      Selection selection = command.selections().get(at);
+    int changeCount = 0;
+    for (int i = 0; i < command.selections().size(); i++) {
+      Selection selection = command.selections().get(i);
       EventState event = selectionCheck.checkedEvent(selection);
       for (int position = 0; position < selection.size(); position++) {
         int object = selection.object(position);
         if (!hasStatus(event, object, command.status())) {
           int code = event.statuses().intern(command.status());
           transfers.forceStatus(event, object, code, Reason.STATUS_CHANGED);
-          changed++;
+          changeCount++;
         }
       }
     }
-    return new StatusChanged(changed);
+    return new StatusChanged(changeCount);
   }
 
   private @Nullable Refused checkObject(
       EventState event, int object, int quantity, ChangeObjectStatus command) {
-    Refused refused = selectionCheck.checkObject(event, object, quantity);
-    if (refused != null) {
-      return refused;
+    Refused rejection = selectionCheck.checkObject(event, object, quantity);
+    if (rejection != null) {
+      return rejection;
     }
     String label = SelectionCheck.label(event, object);
     if (event.objects().isArea(object)) {

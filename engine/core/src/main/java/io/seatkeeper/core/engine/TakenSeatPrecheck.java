@@ -47,7 +47,7 @@ final class TakenSeatPrecheck {
                 startPurchase.checkHold(start);
             default -> null;
           };
-      return early instanceof Refused refused && refused.rejection().isSeatTaken() ? refused : null;
+      return early instanceof Refused outcome && outcome.rejection().isSeatTaken() ? outcome : null;
     } catch (RuntimeException _) {
       // The log meets it again, and fences the event.
       return null;

@@ -76,16 +76,16 @@ final class TicketHandler {
   }
 
   @Nullable Outcome check(ChangeTicket command, OrderView order) {
-    Refused refused = selectionCheck.checkEvent(command.event(), null);
-    if (refused != null) {
-      return refused;
+    Refused rejection = selectionCheck.checkEvent(command.event(), null);
+    if (rejection != null) {
+      return rejection;
     }
     TicketHistory history = order.annotations().tickets();
     TicketChange offer = history.offerOf(command.event(), command.object(), command.ordinal());
-    Outcome unchanged = new Outcome.OrderConfirmed(order.reference(), 0);
+    Outcome noChange = new Outcome.OrderConfirmed(order.reference(), 0);
     if (command.action() == TicketAction.TRANSFER
         && history.ordinalAfter(command.transfer()) >= 0) {
-      return unchanged;
+      return noChange;
     }
     if (!order.state().isBooked() || order.awaitsPayment()) {
       return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
@@ -95,15 +95,15 @@ final class TicketHandler {
     }
     EventState event = selectionCheck.checkedEvent(command.event());
     if (isWithdrawal(command)) {
-      return offer == null ? unchanged : checkWithdrawal(command, offer, event);
+      return offer == null ? noChange : checkWithdrawal(command, offer, event);
     }
     if (offer != null) {
       return command.action() == TicketAction.OFFER_RETURN
-          ? unchanged
+          ? noChange
           : new Refused(Rejection.RETURN_PENDING, order.reference());
     }
-    refused = checkTicketCurrent(command, order);
-    return refused == null ? checkLimits(command, order, event) : refused;
+    rejection = checkTicketCurrent(command, order);
+    return rejection == null ? checkLimits(command, order, event) : rejection;
   }
 
   /** The caller has worked out the ordinal from the corrections, but may have missed a transfer. */
@@ -217,10 +217,10 @@ final class TicketHandler {
       if (command.action() == TicketAction.OFFER_RETURN) {
         transfers.releaseBooked(event, command.object(), 1, order.reference());
         objects = 1;
-        for (TicketChange expired : history.changesOf(TicketAction.EXPIRE_RETURN)) {
+        for (TicketChange expiry : history.changesOf(TicketAction.EXPIRE_RETURN)) {
           history =
-              expired.isForTicket(command.event(), command.object(), command.ordinal())
-                  ? history.withoutChange(expired)
+              expiry.isForTicket(command.event(), command.object(), command.ordinal())
+                  ? history.withoutChange(expiry)
                   : history;
         }
       }
@@ -244,17 +244,17 @@ final class TicketHandler {
 
   /** A code has the time of its order's last change, or that of the last reissue if it is later. */
   Outcome apply(AdvanceOrderLink command, OrderView order) {
-    OrderLink wanted = command.link();
-    boolean reissues = wanted.generation() > order.link().generation();
+    OrderLink link = command.link();
+    boolean reissues = link.generation() > order.link().generation();
     long newestCode = Math.max(order.changedWallMillis() / 1000, order.link().codesFromSeconds());
     long codesFrom =
-        wanted.codesFromSeconds() == AdvanceOrderLink.KEEP_CODES
+        link.codesFromSeconds() == AdvanceOrderLink.KEEP_CODES
             ? order.link().codesFromSeconds()
-            : Math.max(wanted.codesFromSeconds(), newestCode + 1);
+            : Math.max(link.codesFromSeconds(), newestCode + 1);
     OrderLink next =
         reissues
             ? new OrderLink(
-                wanted.generation(), wanted.keyHash(), codesFrom, wanted.recipientErased())
+                link.generation(), link.keyHash(), codesFrom, link.recipientErased())
             : order.link().withRecipientErased();
     orders.storeAndPublish(
         order.withAnnotations(order.annotations().withLink(next)),

@@ -84,10 +84,10 @@ final class WaitingListAllocator {
 
   /** Moves an entry to a status without an offer, and returns how many objects that released. */
   int endOffer(EventState event, WaitingListEntry entry, Status next) {
-    Map<Integer, Integer> held = quantityHeldBy(event, entry.token());
-    held.forEach((object, quantity) -> release(event, object, quantity, entry.token()));
+    Map<Integer, Integer> heldByObject = quantityHeldBy(event, entry.token());
+    heldByObject.forEach((object, quantity) -> release(event, object, quantity, entry.token()));
     storeAndPublish(event, entry.withStatus(next));
-    return held.size();
+    return heldByObject.size();
   }
 
   /** Whether the list may take a token's places away: none of them is being paid for. */
@@ -98,9 +98,9 @@ final class WaitingListAllocator {
   /**
    * Makes every possible offer, then sets aside as many of the other places as are wanted.
    *
-   * @param returned the objects that may have become available just now
+   * @param returnedObjects the objects that may have become available just now
    */
-  void allocate(EventState event, Collection<Integer> returned) {
+  void allocate(EventState event, Collection<Integer> returnedObjects) {
     WaitingList list = event.waitingList();
     dropUnusableToken(event);
     SaleState sale = event.sale().state();
@@ -113,11 +113,11 @@ final class WaitingListAllocator {
     } else if (list.header().mode() == Mode.OPEN && sale == SaleState.ON_SALE) {
       makeOffers(event);
     }
-    int[] wanted =
+    int[] demand =
         event.venue().categories().stream()
             .mapToInt(category -> closed ? 0 : list.ticketsWanted(category.key()))
             .toArray();
-    setAside(event, returned, wanted);
+    setAside(event, returnedObjects, demand);
     dropUnusableToken(event);
   }
 
@@ -148,13 +148,13 @@ final class WaitingListAllocator {
   /**
    * Serves the first party that fits, if there is one.
    *
-   * @param unlimited the places of the categories without a tier limit, which are found only once
+   * @param unlimitedPlaces the places of the categories without a tier limit, which are found only once
    * @param anyPlaces whether tiers limit the size of parties instead of the number of places
    */
   private boolean offerNext(
       EventState event,
       TierBudget budget,
-      Map<Integer, AvailablePlaces> unlimited,
+      Map<Integer, AvailablePlaces> unlimitedPlaces,
       boolean anyPlaces) {
     WaitingList list = event.waitingList();
     List<Category> categories = event.venue().categories();
@@ -164,19 +164,19 @@ final class WaitingListAllocator {
       if (line.isEmpty()) {
         continue;
       }
-      int unsold = budget.sellableUnsold(category);
+      int unsoldCount = budget.sellableUnsold(category);
       Function<Integer, AvailablePlaces> find =
-          each ->
+          key ->
               new OfferablePlaces(event, quantityHeldBy(event, list.header().holdToken()), budget)
-                  .inCategory(each, anyPlaces ? TierBudget.UNLIMITED : unsold);
+                  .inCategory(key, anyPlaces ? TierBudget.UNLIMITED : unsoldCount);
       AvailablePlaces places =
-          unsold == TierBudget.UNLIMITED
-              ? unlimited.computeIfAbsent(category, find)
+          unsoldCount == TierBudget.UNLIMITED
+              ? unlimitedPlaces.computeIfAbsent(category, find)
               : find.apply(category);
       Match match =
           places.match(
               line.stream()
-                  .takeWhile(entry -> !anyPlaces || entry.demand().quantity() <= unsold)
+                  .takeWhile(entry -> !anyPlaces || entry.demand().quantity() <= unsoldCount)
                   .toList());
       if (match != null
           && (next == null
@@ -185,11 +185,11 @@ final class WaitingListAllocator {
       }
     }
     if (next != null) {
-      WaitingListEntry served = next.match.entry();
+      WaitingListEntry servedEntry = next.match.entry();
       next.line
-          .subList(0, next.line.indexOf(served))
-          .forEach(earlier -> list.put(earlier.withOneMoreSkip()));
-      holdForEntry(event, served, next.places.take(next.match), budget);
+          .subList(0, next.line.indexOf(servedEntry))
+          .forEach(skippedEntry -> list.put(skippedEntry.withOneMoreSkip()));
+      holdForEntry(event, servedEntry, next.places.take(next.match), budget);
     }
     return next != null;
   }
@@ -216,20 +216,20 @@ final class WaitingListAllocator {
   /**
    * Places that were on public sale before are left there.
    *
-   * @param wanted by category; counted down
+   * @param demand by category; counted down
    */
-  private void setAside(EventState event, Collection<Integer> returned, int[] wanted) {
+  private void setAside(EventState event, Collection<Integer> returnedObjects, int[] demand) {
     WaitingList list = event.waitingList();
     quantityHeldBy(event, list.header().holdToken())
         .forEach(
-            (object, held) ->
+            (object, heldCount) ->
                 release(
                     event,
                     object,
-                    held - consumeDemand(event, object, held, wanted),
+                    heldCount - consumeDemand(event, object, heldCount, demand),
                     list.header().holdToken()));
-    for (int object : returned) {
-      int quantity = consumeDemand(event, object, freeQuantity(event, object), wanted);
+    for (int object : returnedObjects) {
+      int quantity = consumeDemand(event, object, freeQuantity(event, object), demand);
       if (quantity > 0) {
         if (list.header().holdToken() == 0) {
           long token = issueToken(event);
@@ -240,13 +240,13 @@ final class WaitingListAllocator {
     }
   }
 
-  private int consumeDemand(EventState event, int object, int max, int[] wanted) {
+  private int consumeDemand(EventState event, int object, int max, int[] demand) {
     if (!OfferablePlaces.isEligible(event, object)) {
       return 0;
     }
     int category = event.venue().object(object).category();
-    int quantity = Math.min(max, wanted[category]);
-    wanted[category] -= quantity;
+    int quantity = Math.min(max, demand[category]);
+    demand[category] -= quantity;
     return quantity;
   }
 
@@ -283,16 +283,16 @@ final class WaitingListAllocator {
 
   /** A token's quantities by object, in the order in which it took them. */
   private Map<Integer, Integer> quantityHeldBy(EventState event, long token) {
-    Map<Integer, Integer> held = new LinkedHashMap<>();
+    Map<Integer, Integer> quantities = new LinkedHashMap<>();
     int slot = tokens.slotOf(token);
-    for (int at = 0; slot != TokenTable.UNKNOWN && at < tokens.holdingCount(slot); at++) {
-      if (tokens.holdingEvent(slot, at) == event.number()) {
-        held.put(
-            tokens.holdingObject(slot, at),
-            quantityHeldBy(event, tokens.holdingObject(slot, at), token));
+    for (int i = 0; slot != TokenTable.UNKNOWN && i < tokens.holdingCount(slot); i++) {
+      if (tokens.holdingEvent(slot, i) == event.number()) {
+        quantities.put(
+            tokens.holdingObject(slot, i),
+            quantityHeldBy(event, tokens.holdingObject(slot, i), token));
       }
     }
-    return held;
+    return quantities;
   }
 
   void release(EventState event, int object, int quantity, long token) {

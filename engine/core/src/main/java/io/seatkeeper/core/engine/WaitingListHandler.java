@@ -53,14 +53,14 @@ final class WaitingListHandler implements Handler<WaitingListCommand> {
 
   @Override
   public @Nullable Outcome check(WaitingListCommand command) {
-    Refused refused =
+    Refused rejection =
         selectionCheck.checkFeature(
             command instanceof SuspendOffer || command instanceof HideTicketTypes
                 ? VersionedFeature.RETURN_CLAIMS
                 : VersionedFeature.RESALE);
-    refused = refused == null ? selectionCheck.checkEvent(command.event(), null) : refused;
-    if (refused != null) {
-      return refused;
+    rejection = rejection == null ? selectionCheck.checkEvent(command.event(), null) : rejection;
+    if (rejection != null) {
+      return rejection;
     }
     EventState event = selectionCheck.checkedEvent(command.event());
     WaitingList list = event.waitingList();
@@ -100,8 +100,8 @@ final class WaitingListHandler implements Handler<WaitingListCommand> {
       }
     }
     WaitingList list = event.waitingList();
-    WaitingListEntry known = list.entry(command.entry());
-    if (known != null && known.status().isActive()) {
+    WaitingListEntry entry = list.entry(command.entry());
+    if (entry != null && entry.status().isActive()) {
       return UNCHANGED;
     }
     SaleState sale = event.sale().state();
@@ -112,7 +112,7 @@ final class WaitingListHandler implements Handler<WaitingListCommand> {
     if (allocator.isOnPublicSale(event, demand)) {
       return new Refused(Rejection.PLACES_AVAILABLE, event.key());
     }
-    return known == null && list.size() >= Limits.WAITING_LIST_ENTRIES
+    return entry == null && list.size() >= Limits.WAITING_LIST_ENTRIES
         ? new Refused(Rejection.TOO_MUCH_STATE, "waiting list entries of " + event.key())
         : null;
   }
@@ -134,10 +134,10 @@ final class WaitingListHandler implements Handler<WaitingListCommand> {
   }
 
   private @Nullable Refused checkNoOpenOrder(WaitingListEntry entry) {
-    List<OrderView> open = state.orders().openOrdersOf(entry.token());
-    return open.isEmpty()
+    List<OrderView> openOrders = state.orders().openOrdersOf(entry.token());
+    return openOrders.isEmpty()
         ? null
-        : new Refused(Rejection.ORDER_STILL_OPEN, open.getFirst().reference());
+        : new Refused(Rejection.ORDER_STILL_OPEN, openOrders.getFirst().reference());
   }
 
   @Override

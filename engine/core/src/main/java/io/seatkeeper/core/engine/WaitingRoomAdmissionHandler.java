@@ -60,24 +60,24 @@ final class WaitingRoomAdmissionHandler {
     if (room == null || !room.settings().on()) {
       return WaitingRoomHandler.rejectNotOpen(event);
     }
-    AdmittedVisitor known = room.admissionOf(command.slip());
-    if (known != null && known.deadlineLogMillis() > state.logMillis()) {
-      return admittedOutcome(event, known);
+    AdmittedVisitor admission = room.admissionOf(command.slip());
+    if (admission != null && admission.deadlineLogMillis() > state.logMillis()) {
+      return admittedOutcome(event, admission);
     }
-    if (known != null
-        && (hasOneTurn(command.lease()) || !hasJoinedAgain(command.proof(), known, room))) {
+    if (admission != null
+        && (hasOneTurn(command.lease()) || !hasJoinedAgain(command.proof(), admission, room))) {
       return new Refused(Rejection.SLIP_USED, event.key());
     }
-    Refused refused = saleGate.checkOnSale(event, EVERYBODY);
-    if (refused == null) {
-      refused = checkCalled(command, event, room);
+    Refused rejection = saleGate.checkOnSale(event, EVERYBODY);
+    if (rejection == null) {
+      rejection = checkCalled(command, event, room);
     }
-    if (refused == null) {
-      refused = checkLease(command.lease(), event, room);
+    if (rejection == null) {
+      rejection = checkLease(command.lease(), event, room);
     }
-    return refused == null && room.admissions().size() - room.guests() >= room.admissionLimit()
+    return rejection == null && room.admissions().size() - room.guests() >= room.admissionLimit()
         ? new Refused(Rejection.ROOM_FULL, event.key())
-        : refused;
+        : rejection;
   }
 
   Outcome apply(Enter command, EventState event) {
@@ -179,19 +179,19 @@ final class WaitingRoomAdmissionHandler {
   }
 
   private @Nullable Refused checkLease(TokenLease lease, EventState event, WaitingRoomState room) {
-    Refused refused = LeaseCheck.checkShape(lease);
-    if (refused == null && room.admissionOf(lease.token()) != null) {
-      refused = new Refused(Rejection.MALFORMED_COMMAND, "token");
+    Refused rejection = LeaseCheck.checkShape(lease);
+    if (rejection == null && room.admissionOf(lease.token()) != null) {
+      rejection = new Refused(Rejection.MALFORMED_COMMAND, "token");
     }
-    if (refused == null) {
-      refused = leaseCheck.checkAlive(lease);
+    if (rejection == null) {
+      rejection = leaseCheck.checkAlive(lease);
     }
-    if (refused == null && supportsFairWaiting()) {
-      refused = leaseCheck.checkTokenCapacity(lease);
+    if (rejection == null && supportsFairWaiting()) {
+      rejection = leaseCheck.checkTokenCapacity(lease);
     }
-    return refused == null && room.admissions().size() >= Limits.ROOM_ENTRIES
+    return rejection == null && room.admissions().size() >= Limits.ROOM_ENTRIES
         ? new Refused(Rejection.TOO_MUCH_STATE, "people from the waiting room of " + event.key())
-        : refused;
+        : rejection;
   }
 
   /** The position of a visitor who is still queueing; negative for anybody else. */

@@ -51,15 +51,15 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
 
   @Override
   public @Nullable Outcome check(RoomCommand command) {
-    Refused refused = selectionCheck.checkFeature(VersionedFeature.WAITING_ROOMS);
-    if (refused == null && needsFairWaiting(command)) {
-      refused = selectionCheck.checkFeature(VersionedFeature.FAIR_WAITING);
+    Refused rejection = selectionCheck.checkFeature(VersionedFeature.WAITING_ROOMS);
+    if (rejection == null && needsFairWaiting(command)) {
+      rejection = selectionCheck.checkFeature(VersionedFeature.FAIR_WAITING);
     }
-    if (refused == null) {
-      refused = selectionCheck.checkEvent(command.event(), admissions.workspaceOf(command));
+    if (rejection == null) {
+      rejection = selectionCheck.checkEvent(command.event(), admissions.workspaceOf(command));
     }
-    if (refused != null) {
-      return refused;
+    if (rejection != null) {
+      return rejection;
     }
     EventState event = selectionCheck.checkedEvent(command.event());
     return switch (command) {
@@ -70,8 +70,8 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
       case MoveDoor move -> check(move, event);
       case Enter enter -> admissions.check(enter, event);
       case LetIn guest -> admissions.check(guest, event);
-      case AddTime more -> admissions.check(more, event);
-      case CallMore more -> check(more, event);
+      case AddTime extension -> admissions.check(extension, event);
+      case CallMore call -> check(call, event);
     };
   }
 
@@ -112,13 +112,13 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
       }
       case Enter enter -> admissions.apply(enter, event);
       case LetIn guest -> admissions.apply(guest, event);
-      case AddTime more -> admissions.apply(more, event);
-      case CallMore more -> {
+      case AddTime extension -> admissions.apply(extension, event);
+      case CallMore call -> {
         WaitingRoomState room = roomOf(event);
-        long added = Math.min(more.people(), room.joinedCount() - room.calledCount());
+        long addedCount = Math.min(call.people(), room.joinedCount() - room.calledCount());
         room.advanceAdmission(
-            room.calledCount() + added,
-            Math.max(room.admissionLimit(), room.admissionLimit() + added));
+            room.calledCount() + addedCount,
+            Math.max(room.admissionLimit(), room.admissionLimit() + addedCount));
         yield progressOutcome(event, room);
       }
     };

@@ -61,88 +61,88 @@ public final class OutcomeHash {
 
   public static long of(Outcome outcome) {
     return switch (outcome) {
-      case ObjectsHeld held -> hashHeld(held);
-      case ObjectsBooked booked -> hash(1, StateHash.of(booked.order()), booked.objects());
-      case ObjectsReleased released -> hash(2, released.objects(), 0);
-      case StatusChanged changed -> hash(3, changed.objects(), 0);
-      case TokenEnded ended -> hash(4, ended.objects(), 0);
-      case ObjectsUpdated updated -> hash(5, updated.event(), updated.objects());
-      case EventCreated created -> hash(6, created.event(), StateHash.of(created.key()));
-      case EventUpdated updated -> hash(7, updated.event(), 0);
-      case EventDeleted deleted -> hash(8, deleted.event(), 0);
-      case WorkspaceCreated created -> hash(9, StateHash.of(created.workspace()), 0);
-      case ChartChunkStored stored -> hash(10, stored.chunk(), 0);
-      case ChartStored stored -> hash(11, StateHash.of(stored.chart()), stored.version());
+      case ObjectsHeld hold -> hashHeld(hold);
+      case ObjectsBooked booking -> hash(1, StateHash.of(booking.order()), booking.objects());
+      case ObjectsReleased release -> hash(2, release.objects(), 0);
+      case StatusChanged change -> hash(3, change.objects(), 0);
+      case TokenEnded end -> hash(4, end.objects(), 0);
+      case ObjectsUpdated update -> hash(5, update.event(), update.objects());
+      case EventCreated creation -> hash(6, creation.event(), StateHash.of(creation.key()));
+      case EventUpdated update -> hash(7, update.event(), 0);
+      case EventDeleted deletion -> hash(8, deletion.event(), 0);
+      case WorkspaceCreated creation -> hash(9, StateHash.of(creation.workspace()), 0);
+      case ChartChunkStored chunk -> hash(10, chunk.chunk(), 0);
+      case ChartStored chart -> hash(11, StateHash.of(chart.chart()), chart.version());
       case Ticked() -> hash(12, 0, 0);
-      case CheckpointPassed passed -> hash(13, passed.position(), 0);
-      case BehaviourSwitched switched -> hash(14, switched.version(), 0);
+      case CheckpointPassed checkpoint -> hash(13, checkpoint.position(), 0);
+      case BehaviourSwitched versionSwitch -> hash(14, versionSwitch.version(), 0);
       case ShardConfigured() -> hash(15, 0, 0);
-      case EventsNumbered numbered -> hash(18, numbered.firstEvent(), numbered.lastEvent());
-      case GroupPlaced placed ->
-          hashGroupOutcome(19, placed.group(), placed.shard(), placed.epoch());
-      case MoveBegun begun ->
+      case EventsNumbered numbering -> hash(18, numbering.firstEvent(), numbering.lastEvent());
+      case GroupPlaced placement ->
+          hashGroupOutcome(19, placement.group(), placement.shard(), placement.epoch());
+      case MoveBegun move ->
           StateHash.fold(
-              hashGroupOutcome(20, begun.group(), begun.fromShard(), begun.epoch()),
-              StateHash.of(begun.toShard()));
-      case MoveFinished finished ->
-          hashGroupOutcome(21, finished.group(), finished.shard(), finished.epoch());
-      case MoveAbandoned abandoned ->
-          hashGroupOutcome(22, abandoned.group(), "", abandoned.epoch());
-      case GroupFrozen frozen -> hashGroupOutcome(23, frozen.group(), "", frozen.epoch());
+              hashGroupOutcome(20, move.group(), move.fromShard(), move.epoch()),
+              StateHash.of(move.toShard()));
+      case MoveFinished move ->
+          hashGroupOutcome(21, move.group(), move.shard(), move.epoch());
+      case MoveAbandoned move ->
+          hashGroupOutcome(22, move.group(), "", move.epoch());
+      case GroupFrozen freeze -> hashGroupOutcome(23, freeze.group(), "", freeze.epoch());
       case GroupUnfrozen unfrozen -> hashGroupOutcome(24, unfrozen.group(), "", unfrozen.epoch());
-      case GroupChunkStored stored -> hashGroupOutcome(25, stored.group(), "", stored.chunk());
-      case GroupActivated activated ->
-          hashGroupOutcome(26, activated.group(), "", activated.epoch());
-      case GroupForgotten forgotten ->
-          hashGroupOutcome(27, forgotten.group(), "", forgotten.epoch());
-      case TokenExtended extended -> hash(28, extended.token(), extended.deadlineLogMillis());
+      case GroupChunkStored chunk -> hashGroupOutcome(25, chunk.group(), "", chunk.chunk());
+      case GroupActivated activation ->
+          hashGroupOutcome(26, activation.group(), "", activation.epoch());
+      case GroupForgotten erasure ->
+          hashGroupOutcome(27, erasure.group(), "", erasure.epoch());
+      case TokenExtended extension -> hash(28, extension.token(), extension.deadlineLogMillis());
       case PricesSet set -> hash(29, set.event(), 0);
-      case SaleScheduled scheduled -> hash(30, scheduled.event(), stateNumber(scheduled.state()));
+      case SaleScheduled schedule -> hash(30, schedule.event(), stateNumber(schedule.state()));
       case SaleStateSet set -> hash(31, set.event(), stateNumber(set.state()));
-      case OrderOpened opened ->
+      case OrderOpened opening ->
           StateHash.fold(
-              hash(32, StateHash.of(opened.order()), opened.payByLogMillis()),
-              StateHash.fold(StateHash.of(opened.currency()), opened.total()));
-      case OrderConfirmed confirmed ->
-          hash(33, StateHash.of(confirmed.order()), confirmed.objects());
-      case OrderFailed failed -> hash(34, StateHash.of(failed.order()), 0);
-      case OrderCancelled cancelled ->
+              hash(32, StateHash.of(opening.order()), opening.payByLogMillis()),
+              StateHash.fold(StateHash.of(opening.currency()), opening.total()));
+      case OrderConfirmed confirmation ->
+          hash(33, StateHash.of(confirmation.order()), confirmation.objects());
+      case OrderFailed failure -> hash(34, StateHash.of(failure.order()), 0);
+      case OrderCancelled cancellation ->
           StateHash.fold(
-              hash(35, StateHash.of(cancelled.order()), cancelled.objects()),
-              stateNumber(cancelled.state()));
-      case OrderVoided voided -> hash(36, StateHash.of(voided.order()), voided.objects());
-      case PaymentRecorded recorded ->
-          hash(37, StateHash.of(recorded.order()), stateNumber(recorded.state()));
-      case RefundRecorded recorded -> hash(38, StateHash.of(recorded.order()), 0);
-      case OrderCorrected corrected ->
+              hash(35, StateHash.of(cancellation.order()), cancellation.objects()),
+              stateNumber(cancellation.state()));
+      case OrderVoided voiding -> hash(36, StateHash.of(voiding.order()), voiding.objects());
+      case PaymentRecorded payment ->
+          hash(37, StateHash.of(payment.order()), stateNumber(payment.state()));
+      case RefundRecorded refund -> hash(38, StateHash.of(refund.order()), 0);
+      case OrderCorrected correction ->
           StateHash.fold(
               StateHash.fold(
-                  hash(70, StateHash.of(corrected.order()), corrected.objects()),
-                  16 * corrected.total() + stateNumber(corrected.state())),
-              corrected.refundDue() - corrected.owed());
-      case RefundFailureRecorded recorded ->
-          hash(71, StateHash.of(recorded.order()), stateNumber(recorded.state()));
-      case KeyAdded added -> hash(39, StateHash.of(added.name()), 0);
-      case PaperStored stored -> hash(50, StateHash.of(stored.name()), stored.revision());
-      case PaperRemoved removed -> hash(51, StateHash.of(removed.name()), 0);
-      case Outcome.Archived archived -> hash(80, StateHash.of(archived.archive()), 0);
-      case Outcome.Unarchived unarchived -> hash(81, StateHash.of(unarchived.archive()), 0);
-      case Outcome.ChartVersionRemoved removed ->
-          hash(82, StateHash.of(removed.chart()), removed.version());
+                  hash(70, StateHash.of(correction.order()), correction.objects()),
+                  16 * correction.total() + stateNumber(correction.state())),
+              correction.refundDue() - correction.owed());
+      case RefundFailureRecorded failure ->
+          hash(71, StateHash.of(failure.order()), stateNumber(failure.state()));
+      case KeyAdded addition -> hash(39, StateHash.of(addition.name()), 0);
+      case PaperStored document -> hash(50, StateHash.of(document.name()), document.revision());
+      case PaperRemoved removal -> hash(51, StateHash.of(removal.name()), 0);
+      case Outcome.Archived archival -> hash(80, StateHash.of(archival.archive()), 0);
+      case Outcome.Unarchived archival -> hash(81, StateHash.of(archival.archive()), 0);
+      case Outcome.ChartVersionRemoved removal ->
+          hash(82, StateHash.of(removal.chart()), removal.version());
       case RoomSet set -> hash(41, set.event(), 0);
-      case SlipsLogged logged ->
+      case SlipsLogged slips ->
           StateHash.fold(
-              hash(42, logged.event(), logged.batch()),
-              2 * logged.before() + (logged.late() ? 1 : 0));
-      case SeedRecorded recorded -> hash(43, recorded.event(), 0);
-      case DoorMoved moved ->
-          StateHash.fold(hash(44, moved.event(), moved.called()), moved.admitted());
-      case Entered entered ->
-          StateHash.fold(hash(45, entered.event(), entered.token()), entered.deadlineLogMillis());
-      case ChartChanged changed -> hash(60, changed.event(), changed.chartVersion());
-      case KeyRevoked revoked -> hash(40, StateHash.of(revoked.name()), 0);
-      case Refused refused ->
-          hash(16, refused.rejection().number(), StateHash.of(refused.subject()));
+              hash(42, slips.event(), slips.batch()),
+              2 * slips.before() + (slips.late() ? 1 : 0));
+      case SeedRecorded seed -> hash(43, seed.event(), 0);
+      case DoorMoved move ->
+          StateHash.fold(hash(44, move.event(), move.called()), move.admitted());
+      case Entered entry ->
+          StateHash.fold(hash(45, entry.event(), entry.token()), entry.deadlineLogMillis());
+      case ChartChanged change -> hash(60, change.event(), change.chartVersion());
+      case KeyRevoked revocation -> hash(40, StateHash.of(revocation.name()), 0);
+      case Refused rejection ->
+          hash(16, rejection.rejection().number(), StateHash.of(rejection.subject()));
     };
   }
 
@@ -150,9 +150,9 @@ public final class OutcomeHash {
     return hash(kind, StateHash.fold(StateHash.of(group), StateHash.of(shard)), number);
   }
 
-  private static long hashHeld(ObjectsHeld held) {
-    long hash = hash(17, held.token(), held.deadlineLogMillis());
-    for (Selection selection : held.selections()) {
+  private static long hashHeld(ObjectsHeld hold) {
+    long hash = hash(17, hold.token(), hold.deadlineLogMillis());
+    for (Selection selection : hold.selections()) {
       hash = StateHash.fold(hash, selection.event());
       for (int position = 0; position < selection.size(); position++) {
         long entry = ((long) selection.object(position) << 32) | selection.quantity(position);

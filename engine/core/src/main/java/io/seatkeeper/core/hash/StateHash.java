@@ -34,23 +34,23 @@ public final class StateHash {
    * A bijection of 64-bit numbers in which every bit of the input touches every bit of the output.
    */
   public static long mix(long value) {
-    long mixed = value;
-    mixed = (mixed ^ (mixed >>> 32)) * 0xD6E8FEB86659FD93L;
-    mixed = (mixed ^ (mixed >>> 32)) * 0xD6E8FEB86659FD93L;
-    return mixed ^ (mixed >>> 32);
+    long bits = value;
+    bits = (bits ^ (bits >>> 32)) * 0xD6E8FEB86659FD93L;
+    bits = (bits ^ (bits >>> 32)) * 0xD6E8FEB86659FD93L;
+    return bits ^ (bits >>> 32);
   }
 
   /** Cheaply adds a value to an order-dependent hash. The result must be mixed at the end. */
   public static long fold(long hash, long value) {
-    long folded = (hash ^ value) * 0x9E3779B97F4A7C15L;
-    return folded ^ (folded >>> 32);
+    long bits = (hash ^ value) * 0x9E3779B97F4A7C15L;
+    return bits ^ (bits >>> 32);
   }
 
   /** The hash of a text; the same on every machine. */
   public static long of(String text) {
     long hash = text.length();
-    for (int at = 0; at < text.length(); at++) {
-      hash = fold(hash, text.charAt(at));
+    for (int i = 0; i < text.length(); i++) {
+      hash = fold(hash, text.charAt(i));
     }
     return mix(hash);
   }

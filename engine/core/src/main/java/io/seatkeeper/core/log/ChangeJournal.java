@@ -52,8 +52,8 @@ public final class ChangeJournal<K> {
     }
     int count = (int) (sequence - cursor.sequence);
     List<K> newestFirst = new ArrayList<>(count);
-    for (Iterator<K> each = keys.descendingIterator(); newestFirst.size() < count; ) {
-      newestFirst.add(each.next());
+    for (Iterator<K> iterator = keys.descendingIterator(); newestFirst.size() < count; ) {
+      newestFirst.add(iterator.next());
     }
     return new Changes<>(next, newestFirst.reversed());
   }

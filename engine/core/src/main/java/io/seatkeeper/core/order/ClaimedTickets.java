@@ -31,12 +31,12 @@ public final class ClaimedTickets {
   public void update(String group, TicketChange ticket, boolean added) {
     if (!ticket.buyerOrder().isEmpty()) {
       String buyer = key(group, ticket.buyerOrder());
-      List<TicketChange> all =
+      List<TicketChange> changes =
           byBuyer.computeIfAbsent(buyer, _ -> new Claims(new ArrayList<>(), new ArrayList<>())).all;
       if (added) {
-        all.add(ticket);
+        changes.add(ticket);
       } else {
-        all.remove(ticket);
+        changes.remove(ticket);
       }
       recount(group, ticket.buyerOrder());
     }
@@ -51,10 +51,10 @@ public final class ClaimedTickets {
 
     counts.subtract(claims.counted);
     claims.counted.clear();
-    List<OrderLine> ordered = lines.apply(group, reference);
+    List<OrderLine> orderLines = lines.apply(group, reference);
     for (TicketChange ticket : claims.all) {
       if (claims.counted.stream().filter(ticket::matchesLine).count()
-          < ordered.stream().filter(ticket::matchesLine).mapToInt(OrderLine::quantity).sum()) {
+          < orderLines.stream().filter(ticket::matchesLine).mapToInt(OrderLine::quantity).sum()) {
         claims.counted.add(
             new OrderLine(ticket.event(), ticket.object(), 1, ticket.ticketType(), 0, 0));
       }

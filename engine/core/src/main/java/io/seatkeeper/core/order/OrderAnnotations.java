@@ -50,11 +50,11 @@ public record OrderAnnotations(
     failedRefunds = List.copyOf(failedRefunds);
   }
 
-  public static OrderAnnotations ofCode(String code, int event, long saved) {
+  public static OrderAnnotations ofCode(String code, int event, long discount) {
     return new OrderAnnotations(
         code,
         event,
-        saved,
+        discount,
         false,
         0,
         0,
@@ -135,8 +135,8 @@ public record OrderAnnotations(
   }
 
   public OrderAnnotations withFailedRefund(String refund) {
-    List<String> more = new ArrayList<>(failedRefunds);
-    more.add(refund);
+    List<String> refunds = new ArrayList<>(failedRefunds);
+    refunds.add(refund);
     return new OrderAnnotations(
         code,
         codeEvent,
@@ -144,7 +144,7 @@ public record OrderAnnotations(
         prolonged,
         receipt,
         receiptSeries,
-        more,
+        refunds,
         note,
         extendedUntilWallMillis,
         tickets,
@@ -184,7 +184,7 @@ public record OrderAnnotations(
         link);
   }
 
-  public OrderAnnotations withAttempt(PaymentAttempt started) {
+  public OrderAnnotations withAttempt(PaymentAttempt newAttempt) {
     return new OrderAnnotations(
         code,
         codeEvent,
@@ -196,7 +196,7 @@ public record OrderAnnotations(
         note,
         extendedUntilWallMillis,
         tickets,
-        started,
+        newAttempt,
         link);
   }
 

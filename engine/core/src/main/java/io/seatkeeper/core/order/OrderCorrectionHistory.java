@@ -51,47 +51,47 @@ public record OrderCorrectionHistory(
   }
 
   public OrderCorrectionHistory withPayment(FurtherPayment payment) {
-    List<FurtherPayment> more = new ArrayList<>(payments);
-    more.add(payment);
+    List<FurtherPayment> newPayments = new ArrayList<>(payments);
+    newPayments.add(payment);
     return new OrderCorrectionHistory(
-        count, firstEvent, charged, returned, adjustments, retainedAtEnd, more);
+        count, firstEvent, charged, returned, adjustments, retainedAtEnd, newPayments);
   }
 
   /** Adds a correction that returned lines and retained part of their price. */
-  public OrderCorrectionHistory withCorrection(List<OrderLine> lines, long kept) {
-    List<OrderLine> back = new ArrayList<>(returned);
-    back.addAll(lines);
-    OrderCorrectionHistory more =
+  public OrderCorrectionHistory withCorrection(List<OrderLine> lines, long keptAmount) {
+    List<OrderLine> returnedLines = new ArrayList<>(returned);
+    returnedLines.addAll(lines);
+    OrderCorrectionHistory history =
         new OrderCorrectionHistory(
-            count + 1, firstEvent, charged, back, adjustments, retainedAtEnd, payments);
-    long left = kept;
+            count + 1, firstEvent, charged, returnedLines, adjustments, retainedAtEnd, payments);
+    long left = keptAmount;
     for (OrderLine line : lines) {
       long ofLine = Math.min(left, line.amount());
-      more = more.withCorrection(line.event(), ofLine);
+      history = history.withCorrection(line.event(), ofLine);
       left -= ofLine;
     }
-    return more;
+    return history;
   }
 
   public OrderCorrectionHistory withCorrection(int event, long amount) {
     if (amount == 0) {
       return this;
     }
-    List<Adjustment> more = new ArrayList<>(adjustments);
-    more.add(new Adjustment(event, amount));
+    List<Adjustment> newAdjustments = new ArrayList<>(adjustments);
+    newAdjustments.add(new Adjustment(event, amount));
     return new OrderCorrectionHistory(
-        count, firstEvent, charged, returned, more, retainedAtEnd, payments);
+        count, firstEvent, charged, returned, newAdjustments, retainedAtEnd, payments);
   }
 
   /** Adds the correction that returned the last places. */
-  public OrderCorrectionHistory withFinalReturn(long kept) {
+  public OrderCorrectionHistory withFinalReturn(long keptAmount) {
     return new OrderCorrectionHistory(
-        count + 1, firstEvent, charged, returned, adjustments, kept, payments);
+        count + 1, firstEvent, charged, returned, adjustments, keptAmount, payments);
   }
 
   /** The sum of goodwill refunds. */
   public long goodwillTotal() {
-    return adjustments.stream().mapToLong(each -> Math.max(0, -each.amount())).sum();
+    return adjustments.stream().mapToLong(adjustment -> Math.max(0, -adjustment.amount())).sum();
   }
 
   public long adjustmentTotal() {
@@ -100,7 +100,7 @@ public record OrderCorrectionHistory(
 
   public long adjustmentIn(int event) {
     return adjustments.stream()
-        .filter(each -> each.event() == event)
+        .filter(adjustment -> adjustment.event() == event)
         .mapToLong(Adjustment::amount)
         .sum();
   }
@@ -108,7 +108,7 @@ public record OrderCorrectionHistory(
   /** The amount retained in an event from returns that left the order other places. */
   public long retainedIn(int event) {
     return adjustments.stream()
-        .filter(each -> each.event() == event && each.amount() > 0)
+        .filter(adjustment -> adjustment.event() == event && adjustment.amount() > 0)
         .mapToLong(Adjustment::amount)
         .sum();
   }

@@ -34,11 +34,11 @@ public record OrderLedger(
   }
 
   public long refundedOf(String payment) {
-    long returned = 0;
+    long total = 0;
     for (Refund refund : refunds) {
-      returned += refund.payment().equals(payment) ? refund.amount() : 0;
+      total += refund.payment().equals(payment) ? refund.amount() : 0;
     }
-    return returned;
+    return total;
   }
 
   public OrderLedger with(String secondPayment) {
@@ -50,7 +50,7 @@ public record OrderLedger(
   }
 
   public OrderLedger withoutRefund(String failed) {
-    List<Refund> left = refunds.stream().filter(each -> !each.refund().equals(failed)).toList();
+    List<Refund> left = refunds.stream().filter(refund -> !refund.refund().equals(failed)).toList();
     return new OrderLedger(secondPayments, left, corrections);
   }
 
@@ -59,8 +59,8 @@ public record OrderLedger(
   }
 
   private static <T> List<T> append(List<T> list, T last) {
-    List<T> longer = new ArrayList<>(list);
-    longer.add(last);
-    return longer;
+    List<T> copy = new ArrayList<>(list);
+    copy.add(last);
+    return copy;
   }
 }

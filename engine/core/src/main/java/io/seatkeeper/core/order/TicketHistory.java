@@ -32,7 +32,7 @@ public record TicketHistory(List<TicketChange> changes) {
   /** The offer of a ticket; null if it is not offered. */
   public @Nullable TicketChange offerOf(int event, int object, int ordinal) {
     return offeredTickets().stream()
-        .filter(each -> each.isForTicket(event, object, ordinal))
+        .filter(offer -> offer.isForTicket(event, object, ordinal))
         .findFirst()
         .orElse(null);
   }
@@ -44,9 +44,9 @@ public record TicketHistory(List<TicketChange> changes) {
   /** The ordinal that a transfer gave its ticket; -1 if there was no such transfer. */
   public int ordinalAfter(long transfer) {
     List<TicketChange> transfers = transfers();
-    for (int at = 0; at < transfers.size(); at++) {
-      if (transfers.get(at).transfer() == transfer) {
-        return MAX_ORDINAL - at;
+    for (int i = 0; i < transfers.size(); i++) {
+      if (transfers.get(i).transfer() == transfer) {
+        return MAX_ORDINAL - i;
       }
     }
     return -1;
@@ -61,12 +61,12 @@ public record TicketHistory(List<TicketChange> changes) {
   public List<OrderLine> withoutOffered(List<OrderLine> lines) {
     List<OrderLine> left = changes.isEmpty() ? lines : new ArrayList<>(lines);
     for (TicketChange ticket : offeredTickets()) {
-      for (int at = 0; at < left.size(); at++) {
-        OrderLine line = left.get(at);
+      for (int i = 0; i < left.size(); i++) {
+        OrderLine line = left.get(i);
         if (ticket.matchesLine(line)) {
-          left.remove(at);
+          left.remove(i);
           if (line.quantity() > 1) {
-            left.add(at, line.withQuantity(line.quantity() - 1));
+            left.add(i, line.withQuantity(line.quantity() - 1));
           }
           break;
         }
@@ -79,7 +79,7 @@ public record TicketHistory(List<TicketChange> changes) {
   public int offeredCount(int event, int object) {
     return (int)
         offeredTickets().stream()
-            .filter(each -> each.event() == event && each.object() == object)
+            .filter(offer -> offer.event() == event && offer.object() == object)
             .count();
   }
 
@@ -120,7 +120,7 @@ public record TicketHistory(List<TicketChange> changes) {
   }
 
   public TicketHistory withoutChange(TicketChange change) {
-    return new TicketHistory(changes.stream().filter(each -> !each.equals(change)).toList());
+    return new TicketHistory(changes.stream().filter(other -> !other.equals(change)).toList());
   }
 
   /** Folds the history into its order's term of the state hash; an empty one changes nothing. */

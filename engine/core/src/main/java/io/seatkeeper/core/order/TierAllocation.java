@@ -29,17 +29,17 @@ public final class TierAllocation {
    * @param ordered the tickets of an event and type in open and booked orders
    */
   public TierAllocation(
-      List<OrderItem> requested,
+      List<OrderItem> requestedItems,
       IntFunction<Prices> prices,
       ToIntBiFunction<Integer, String> ordered,
       long wallMillis) {
     this.prices = prices;
     this.ordered = ordered;
     this.wallMillis = wallMillis;
-    for (OrderItem item : requested) {
+    for (OrderItem item : requestedItems) {
       wanted.add(item.event(), item.ticketType(), item.quantity());
     }
-    for (OrderItem item : requested) {
+    for (OrderItem item : requestedItems) {
       if (item.ticketType().isEmpty() && prices.apply(item.event()).hasTiers()) {
         fillTiers(item);
       } else {
@@ -57,14 +57,14 @@ public final class TierAllocation {
   private void fillTiers(OrderItem item) {
     Prices list = prices.apply(item.event());
     TicketType type = list.ticketTypes().getFirst();
-    int missing = item.quantity();
+    int shortfall = item.quantity();
     for (TicketType next = nextTier(list, type); next != null; next = nextTier(list, type)) {
       int left = TierStatus.remaining(type.tier(), countIncludingOrder(item.event(), type.key()));
       boolean ended = status(item.event(), type) == TierStatus.ENDED;
-      missing -= allocate(item, type, ended ? 0 : Math.min(missing, left));
+      shortfall -= allocate(item, type, ended ? 0 : Math.min(shortfall, left));
       type = next;
     }
-    allocate(item, type, missing);
+    allocate(item, type, shortfall);
   }
 
   private static @Nullable TicketType nextTier(Prices list, TicketType before) {

@@ -23,30 +23,30 @@ public enum TierStatus {
    * The status of a ticket type. A tier that has sold a ticket stays open when tickets return to
    * the tier before it.
    *
-   * @param ordered the tickets of a type in open and booked orders, by its key
+   * @param orderedCounts the tickets of a type in open and booked orders, by its key
    */
   public static TierStatus of(
-      TicketType type, Prices prices, ToIntFunction<String> ordered, long wallMillis) {
+      TicketType type, Prices prices, ToIntFunction<String> orderedCounts, long wallMillis) {
     Tier tier = type.tier();
-    int own = ordered.applyAsInt(type.key());
+    int orderedCount = orderedCounts.applyAsInt(type.key());
     if (hasEnded(tier, wallMillis)) {
       return ENDED;
     }
-    if (remaining(tier, own) == 0) {
+    if (remaining(tier, orderedCount) == 0) {
       return SOLD_OUT;
     }
     TicketType before = prices.ticketType(tier.after());
     boolean waits =
         before != null
-            && own == 0
+            && orderedCount == 0
             && !hasEnded(before.tier(), wallMillis)
-            && remaining(before.tier(), ordered.applyAsInt(before.key())) > 0;
+            && remaining(before.tier(), orderedCounts.applyAsInt(before.key())) > 0;
     return waits || wallMillis < tier.fromWallMillis() ? UPCOMING : ON_SALE;
   }
 
   /** The tickets that a tier has left; {@link Integer#MAX_VALUE} if it has no quantity. */
-  public static int remaining(Tier tier, int ordered) {
-    return tier.quantity() == 0 ? Integer.MAX_VALUE : Math.max(0, tier.quantity() - ordered);
+  public static int remaining(Tier tier, int orderedCount) {
+    return tier.quantity() == 0 ? Integer.MAX_VALUE : Math.max(0, tier.quantity() - orderedCount);
   }
 
   public static boolean hasEnded(Tier tier, long wallMillis) {

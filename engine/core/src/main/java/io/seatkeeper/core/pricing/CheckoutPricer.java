@@ -81,17 +81,17 @@ public final class CheckoutPricer {
 
   /** Prices items that the command's token holds; null if they can be ordered. */
   public @Nullable Refused price(List<OrderItem> items) {
-    Refused refused = priceWithReturns(items, List.of());
+    Refused rejection = priceWithReturns(items, List.of());
     if (!VersionedFeature.RETURN_CLAIMS.isEnabledAt(view.behaviourVersion())
-        || (refused != null && !isTierRejection(refused))) {
-      return refused;
+        || (rejection != null && !isTierRejection(rejection))) {
+      return rejection;
     }
     WaitingListEntry entry = event(command.event()).waitingList().offerOf(command.token());
     ofOffer =
         entry != null
             && items.stream().mapToInt(OrderItem::quantity).sum() <= entry.demand().quantity();
     claims = returnsFor(items, false);
-    Offer underpaid = refused == null ? findUnderpaidClaim(List.of()) : null;
+    Offer underpaid = rejection == null ? findUnderpaidClaim(List.of()) : null;
     if (isComplimentary()) {
       return underpaid == null
           ? null
@@ -102,58 +102,58 @@ public final class CheckoutPricer {
                   .object(underpaid.ticket().object())
                   .label());
     }
-    if (refused == null
+    if (rejection == null
         && underpaid == null
         && ((claims.isEmpty() && ofOffer) || checkPromisedTickets() == null)) {
       return null;
     }
-    List<Offer> needed = claims;
-    refused = atSellersPrices(items, claims);
-    if (refused != null) {
+    List<Offer> neededOffers = claims;
+    rejection = atSellersPrices(items, claims);
+    if (rejection != null) {
       claims = returnsFor(items, true);
-      refused = atSellersPrices(items, claims);
+      rejection = atSellersPrices(items, claims);
     }
-    return refused == null ? atFewestSellersPrices(items, needed) : refused;
+    return rejection == null ? atFewestSellersPrices(items, neededOffers) : rejection;
   }
 
   /**
    * Gives each ticket the requested type and current price if the order stays possible.
    *
-   * @param needed the claims that have no unsold place instead
+   * @param neededOffers the claims that have no unsold place instead
    */
-  private @Nullable Refused atFewestSellersPrices(List<OrderItem> items, List<Offer> needed) {
-    List<Offer> returned = claims;
+  private @Nullable Refused atFewestSellersPrices(List<OrderItem> items, List<Offer> neededOffers) {
+    List<Offer> offers = claims;
     List<Offer> candidates = claims;
-    claims = needed;
+    claims = neededOffers;
     for (Offer offer : candidates.reversed()) {
-      List<Offer> fewer = returned.stream().filter(each -> !each.equals(offer)).toList();
-      if (priceWithReturns(withoutReturned(items, fewer), fewer) == null
-          && findUnderpaidClaim(fewer) == null
+      List<Offer> otherOffers = offers.stream().filter(other -> !other.equals(offer)).toList();
+      if (priceWithReturns(withoutReturned(items, otherOffers), otherOffers) == null
+          && findUnderpaidClaim(otherOffers) == null
           && checkPromisedTickets() == null) {
-        returned = fewer;
+        offers = otherOffers;
       }
     }
-    claims = Stream.concat(needed.stream(), returned.stream()).distinct().toList();
-    return atSellersPrices(items, returned);
+    claims = Stream.concat(neededOffers.stream(), offers.stream()).distinct().toList();
+    return atSellersPrices(items, offers);
   }
 
-  private static boolean isTierRejection(Refused refused) {
-    return refused.rejection() == Rejection.TICKET_TYPE_SOLD_OUT
-        || refused.rejection() == Rejection.TICKET_TYPE_NOT_ON_SALE;
+  private static boolean isTierRejection(Refused outcome) {
+    return outcome.rejection() == Rejection.TICKET_TYPE_SOLD_OUT
+        || outcome.rejection() == Rejection.TICKET_TYPE_NOT_ON_SALE;
   }
 
   private boolean isComplimentary() {
     return command.code().code().equals(OrderCode.COMPLIMENTARY.code());
   }
 
-  private @Nullable Refused atSellersPrices(List<OrderItem> items, List<Offer> returned) {
-    Refused refused = priceWithReturns(withoutReturned(items, returned), returned);
-    return refused != null || ofOffer ? refused : checkPromisedTickets();
+  private @Nullable Refused atSellersPrices(List<OrderItem> items, List<Offer> offers) {
+    Refused rejection = priceWithReturns(withoutReturned(items, offers), offers);
+    return rejection != null || ofOffer ? rejection : checkPromisedTickets();
   }
 
-  private List<OrderItem> withoutReturned(List<OrderItem> items, List<Offer> returned) {
+  private List<OrderItem> withoutReturned(List<OrderItem> items, List<Offer> offers) {
     List<OrderItem> others = new ArrayList<>(items);
-    returned.forEach(offer -> removeTicket(others, offer.ticket()));
+    offers.forEach(offer -> removeTicket(others, offer.ticket()));
     return others;
   }
 
@@ -162,14 +162,14 @@ public final class CheckoutPricer {
     int at =
         IntStream.range(0, items.size())
             .filter(
-                each ->
-                    items.get(each).event() == ticket.event()
-                        && items.get(each).object() == ticket.object())
+                i ->
+                    items.get(i).event() == ticket.event()
+                        && items.get(i).object() == ticket.object())
             .boxed()
             .max(
                 Comparator.comparing(
-                        (Integer each) -> items.get(each).ticketType().equals(ticket.ticketType()))
-                    .thenComparingLong(each -> -listPrice(items.get(each)))
+                        (Integer i) -> items.get(i).ticketType().equals(ticket.ticketType()))
+                    .thenComparingLong(i -> -listPrice(items.get(i)))
                     .thenComparing(Comparator.naturalOrder()))
             .orElseThrow();
     OrderItem item = items.remove(at);
@@ -185,36 +185,36 @@ public final class CheckoutPricer {
     return price == null ? 0 : price.amount();
   }
 
-  private @Nullable Refused priceWithReturns(List<OrderItem> items, List<Offer> returned) {
-    List<OrderItem> typed = items;
+  private @Nullable Refused priceWithReturns(List<OrderItem> items, List<Offer> offers) {
+    List<OrderItem> typedItems = items;
     if (!isComplimentary() && hasTiers(items)) {
       TierAllocation tiers =
           new TierAllocation(items, event -> event(event).prices(), ordered, view.wallMillis());
-      TierAllocation.UnavailableType unavailable = tiers.findUnavailable();
-      if (unavailable != null) {
+      TierAllocation.UnavailableType unavailableType = tiers.findUnavailable();
+      if (unavailableType != null) {
         return new Refused(
-            unavailable.status() == TierStatus.SOLD_OUT
+            unavailableType.status() == TierStatus.SOLD_OUT
                 ? Rejection.TICKET_TYPE_SOLD_OUT
                 : Rejection.TICKET_TYPE_NOT_ON_SALE,
-            unavailable.ticketType());
+            unavailableType.ticketType());
       }
-      typed = tiers.items();
+      typedItems = tiers.items();
     }
-    if (typed.size() + returned.size() > maxLines) {
+    if (typedItems.size() + offers.size() > maxLines) {
       return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(maxLines));
     }
     OrderPricer pricer =
         new OrderPricer(view, command.code(), command.event(), command.withoutFees());
-    Refused refused = pricer.addItems(typed);
+    Refused rejection = pricer.addItems(typedItems);
     tiered = hasTiers(items) ? List.copyOf(pricer.quote().lines()) : List.of();
-    for (Offer offer : returned) {
-      refused =
-          refused == null
+    for (Offer offer : offers) {
+      rejection =
+          rejection == null
               ? pricer.addReturned(soldLine(offer), sellerOrder(offer).currency())
-              : refused;
+              : rejection;
     }
     quote = pricer.quote();
-    return refused;
+    return rejection;
   }
 
   private boolean hasTiers(List<OrderItem> items) {
@@ -232,21 +232,21 @@ public final class CheckoutPricer {
    * @param beforeUnsold whether they are taken although an area has unsold places
    */
   private List<Offer> returnsFor(List<OrderItem> items, boolean beforeUnsold) {
-    List<Offer> taken = new ArrayList<>();
+    List<Offer> takenOffers = new ArrayList<>();
     for (OrderItem item : items) {
       Collection<Offer> offers = event(item.event()).returnOffers(item.object(), false);
-      if (!offers.isEmpty() && !taken.contains(offers.iterator().next())) {
+      if (!offers.isEmpty() && !takenOffers.contains(offers.iterator().next())) {
         int quantity =
             items.stream()
-                .filter(each -> each.event() == item.event() && each.object() == item.object())
+                .filter(other -> other.event() == item.event() && other.object() == item.object())
                 .mapToInt(OrderItem::quantity)
                 .sum();
         offers.stream()
             .limit(Math.min(quantity, claimableCount(item, offers.size(), beforeUnsold)))
-            .forEach(taken::add);
+            .forEach(takenOffers::add);
       }
     }
-    return taken;
+    return takenOffers;
   }
 
   private int claimableCount(OrderItem item, int offers, boolean beforeUnsold) {
@@ -256,31 +256,31 @@ public final class CheckoutPricer {
     }
     int unpromised = new TierBudget(view, event, command.token()).availableReturns(item.object());
     int taking = pending.applyAsInt(item);
-    int wanted =
+    int wantedCount =
         !beforeUnsold
             ? unpromised - (event.freeToPublic(item.object()) - taking)
             : ofOffer ? offers : unpromised;
-    return Math.clamp(wanted, 0, event.heldInGeneral(item.object(), command.token()) + taking);
+    return Math.clamp(wantedCount, 0, event.heldInGeneral(item.object(), command.token()) + taking);
   }
 
   /**
    * The first claim whose refund no ticket of the quote covers. Each ticket covers one claim.
    *
-   * @param returned the tickets that the quote has at their sellers' prices
+   * @param offers the tickets that the quote has at their sellers' prices
    */
-  private @Nullable Offer findUnderpaidClaim(List<Offer> returned) {
+  private @Nullable Offer findUnderpaidClaim(List<Offer> offers) {
     if (claims.isEmpty()) {
       return null;
     }
-    List<OrderLine> refunded =
-        Stream.concat(claims.stream(), returned.stream())
+    List<OrderLine> refundedLines =
+        Stream.concat(claims.stream(), offers.stream())
             .distinct()
             .map(offer -> soldLine(offer).withQuantity(1))
             .toList();
-    for (int at = 0; at < claims.size(); at++) {
-      OrderLine sold = refunded.get(at);
-      if (countCostingAtLeast(sold, quote.lines()) < countCostingAtLeast(sold, refunded)) {
-        return claims.get(at);
+    for (int i = 0; i < claims.size(); i++) {
+      OrderLine sold = refundedLines.get(i);
+      if (countCostingAtLeast(sold, quote.lines()) < countCostingAtLeast(sold, refundedLines)) {
+        return claims.get(i);
       }
     }
     return null;
@@ -307,9 +307,9 @@ public final class CheckoutPricer {
     if (tiered.isEmpty()) {
       return null;
     }
-    TicketCounts added = new TicketCounts();
-    added.add(tiered);
-    return TierBudget.checkOffers(view, command.token(), tiered, added);
+    TicketCounts addedTickets = new TicketCounts();
+    addedTickets.add(tiered);
+    return TierBudget.checkOffers(view, command.token(), tiered, addedTickets);
   }
 
   private OrderLine soldLine(Offer offer) {

@@ -48,33 +48,33 @@ public final class OrderPricer {
   public @Nullable Refused addItems(List<OrderItem> items) {
     for (OrderItem item : items) {
       EventView event = Objects.requireNonNull(view.event(item.event()));
-      Refused refused =
+      Refused rejection =
           event.prices().isFree() ? addFreeItem(event, item) : addPricedItem(event, item);
-      if (refused != null) {
-        return refused;
+      if (rejection != null) {
+        return rejection;
       }
     }
     return null;
   }
 
   /** Adds one returned ticket with its seller's type and price, to which no code applies. */
-  @Nullable Refused addReturned(OrderLine sold, String itsCurrency) {
-    EventView event = Objects.requireNonNull(view.event(sold.event()));
+  @Nullable Refused addReturned(OrderLine soldLine, String itsCurrency) {
+    EventView event = Objects.requireNonNull(view.event(soldLine.event()));
     if (!itsCurrency.equals(event.prices().currency())
         || (!currency.isEmpty() && !currency.equals(itsCurrency))) {
       return new Refused(Rejection.CURRENCIES_DIFFER, event.key());
     }
     currency = itsCurrency;
-    boolean fees = hasFees(sold.price());
+    boolean fees = hasFees(soldLine.price());
     OrderLine line =
         new OrderLine(
-            sold.event(),
-            sold.object(),
+            soldLine.event(),
+            soldLine.object(),
             1,
-            sold.ticketType(),
-            sold.price(),
-            fees ? sold.fee() : 0,
-            sold.typeName());
+            soldLine.ticketType(),
+            soldLine.price(),
+            fees ? soldLine.fee() : 0,
+            soldLine.typeName());
     line.appendTo(lines);
     total += line.amount();
     totalWithoutCode += line.amount();
@@ -84,8 +84,8 @@ public final class OrderPricer {
   }
 
   public Quote quote() {
-    long saved = totalWithoutCode + orderFeeWithoutCode - total - orderFee;
-    return new Quote(currency, lines, orderFee, total + orderFee, saved);
+    long discount = totalWithoutCode + orderFeeWithoutCode - total - orderFee;
+    return new Quote(currency, lines, orderFee, total + orderFee, discount);
   }
 
   private @Nullable Refused addFreeItem(EventView event, OrderItem item) {

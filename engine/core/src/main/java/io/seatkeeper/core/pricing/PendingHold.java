@@ -17,10 +17,10 @@ public record PendingHold(List<Selection> selections, ChannelAccess access) {
   public List<OrderItem> toItems(String ticketType) {
     List<OrderItem> items = new ArrayList<>();
     for (Selection selection : selections) {
-      for (int at = 0; at < selection.size(); at++) {
+      for (int i = 0; i < selection.size(); i++) {
         items.add(
             new OrderItem(
-                selection.event(), selection.object(at), selection.quantity(at), ticketType));
+                selection.event(), selection.object(i), selection.quantity(i), ticketType));
       }
     }
     return items;
@@ -29,9 +29,9 @@ public record PendingHold(List<Selection> selections, ChannelAccess access) {
   /** The quantity that it takes of an item's object. */
   public int quantityOf(OrderItem item) {
     for (Selection selection : selections) {
-      for (int at = 0; selection.event() == item.event() && at < selection.size(); at++) {
-        if (selection.object(at) == item.object()) {
-          return selection.quantity(at);
+      for (int i = 0; selection.event() == item.event() && i < selection.size(); i++) {
+        if (selection.object(i) == item.object()) {
+          return selection.quantity(i);
         }
       }
     }

@@ -17,14 +17,14 @@ public record Quote(
   public static boolean matchesItems(List<OrderLine> lines, List<OrderItem> items, boolean split) {
     int at = 0;
     for (OrderItem item : items) {
-      int missing = item.quantity();
+      int shortfall = item.quantity();
       do {
         if (at == lines.size() || !matches(lines.get(at), item)) {
           return false;
         }
-        missing -= lines.get(at++).quantity();
-      } while (missing > 0 && split && item.ticketType().isEmpty());
-      if (missing != 0) {
+        shortfall -= lines.get(at++).quantity();
+      } while (shortfall > 0 && split && item.ticketType().isEmpty());
+      if (shortfall != 0) {
         return false;
       }
     }

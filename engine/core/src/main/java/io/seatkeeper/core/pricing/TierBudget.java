@@ -69,11 +69,11 @@ public final class TierBudget {
         || promisedByObject().getOrDefault(object, 0) <= event.returnOffers(object, false).size()) {
       return false;
     }
-    List<TicketType> own = typesOnSale(category);
-    return own.isEmpty()
+    List<TicketType> types = typesOnSale(category);
+    return types.isEmpty()
         || promisedByCategory().keySet().stream()
             .map(this::typesOnSale)
-            .anyMatch(pool -> pool.containsAll(own) && spareTickets(pool) < 0);
+            .anyMatch(pool -> pool.containsAll(types) && spareTickets(pool) < 0);
   }
 
   /**
@@ -83,13 +83,13 @@ public final class TierBudget {
    */
   public static @Nullable Refused checkOffers(
       ShardView view, long ownToken, List<OrderLine> lines, TicketCounts added) {
-    Map<Integer, List<String>> exhausted = new TreeMap<>();
+    Map<Integer, List<String>> exhaustedTiers = new TreeMap<>();
     for (OrderLine line : lines) {
       EventView event = Objects.requireNonNull(view.event(line.event()));
       if (event.prices().hasTiers()
           && event.waitingList().header().joins() > 0
           && added.count(line.event(), line.ticketType()) > 0
-          && exhausted
+          && exhaustedTiers
               .computeIfAbsent(
                   line.event(), _ -> new TierBudget(view, event, ownToken).typesExhaustedBy(added))
               .contains(line.ticketType())) {
@@ -100,14 +100,14 @@ public final class TierBudget {
   }
 
   /** The types of the categories whose offers would lack tickets, alone or together. */
-  private List<String> typesExhaustedBy(TicketCounts added) {
+  private List<String> typesExhaustedBy(TicketCounts addedTickets) {
     List<List<TicketType>> pools =
         new ArrayList<>(promisedByCategory().keySet().stream().map(this::typesOnSale).toList());
     pools.add(pools.stream().flatMap(List::stream).distinct().toList());
     return pools.stream()
         .filter(
             pool ->
-                pool.stream().mapToInt(type -> added.count(event.event(), type.key())).sum()
+                pool.stream().mapToInt(type -> addedTickets.count(event.event(), type.key())).sum()
                     > spareTickets(pool))
         .flatMap(List::stream)
         .map(TicketType::key)
@@ -168,13 +168,13 @@ public final class TierBudget {
 
   /** The unsold places of offers in all categories that share a ticket type with this one. */
   private int promisedIn(int category) {
-    List<TicketType> own = typesOnSale(category);
-    return promisedWith(types -> !Collections.disjoint(own, types));
+    List<TicketType> categoryTypes = typesOnSale(category);
+    return promisedWith(types -> !Collections.disjoint(categoryTypes, types));
   }
 
   private int promisedWith(Predicate<List<TicketType>> matches) {
     return promisedByCategory().entrySet().stream()
-        .filter(each -> matches.test(typesOnSale(each.getKey())))
+        .filter(entry -> matches.test(typesOnSale(entry.getKey())))
         .mapToInt(Map.Entry::getValue)
         .sum();
   }
@@ -205,9 +205,9 @@ public final class TierBudget {
             entry.token() == ownToken || !view.openOrders(entry.token()).isEmpty()
                 ? null
                 : view.token(entry.token());
-        for (Selection held : token == null ? List.<Selection>of() : token.selections()) {
-          for (int at = 0; held.event() == event.event() && at < held.size(); at++) {
-            promise(held.object(at), held.quantity(at));
+        for (Selection selection : token == null ? List.<Selection>of() : token.selections()) {
+          for (int i = 0; selection.event() == event.event() && i < selection.size(); i++) {
+            promise(selection.object(i), selection.quantity(i));
           }
         }
       }

@@ -30,8 +30,8 @@ public record ArchiveContent(
   /** Whether the content has the hash that the archive states. Rebuilds all of it. */
   public boolean matchesHash() {
     long sum = 0;
-    for (int at = 0; at < events.size(); at++) {
-      sum += events.get(at).toDetachedState(charts.get(at)).sumHashTerms();
+    for (int i = 0; i < events.size(); i++) {
+      sum += events.get(i).toDetachedState(charts.get(i)).sumHashTerms();
     }
     sum += orders.stream().mapToLong(OrderHashTerms::order).sum();
     sum += documents.stream().mapToLong(StateHashTerms::document).sum();

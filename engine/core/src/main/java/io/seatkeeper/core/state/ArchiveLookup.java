@@ -108,16 +108,16 @@ final class ArchiveLookup {
   }
 
   List<StoredDocument> documents(String workspace, String beginning) {
-    List<StoredDocument> found = new ArrayList<>();
+    List<StoredDocument> documents = new ArrayList<>();
     for (ArchivedDocuments archive : state.archives().findByDocumentPrefix(workspace, beginning)) {
       for (ArchivedDocuments.Prefix prefix : archive.prefixes()) {
         if (prefix.name().startsWith(beginning) || beginning.startsWith(prefix.name())) {
           source().documents(archive, prefix.name()).stream()
               .filter(document -> document.name().startsWith(beginning))
-              .forEach(found::add);
+              .forEach(documents::add);
         }
       }
     }
-    return found;
+    return documents;
   }
 }

@@ -48,13 +48,13 @@ public final class ArchiveTable {
 
   public @Nullable Archive findByName(String name) {
     String[] words = name.split("/", -1);
-    Archive found =
+    Archive archive =
         switch (words.length) {
           case 2 -> group(words[1]);
           case 3 -> documents(words[1], words[2]);
           default -> null;
         };
-    return found != null && found.name().equals(name) ? found : null;
+    return archive != null && archive.name().equals(name) ? archive : null;
   }
 
   /** By name. */
@@ -68,8 +68,8 @@ public final class ArchiveTable {
 
   /** The archives that may have orders of a basket. */
   List<ArchivedGroup> findByBasket(String basket) {
-    List<ArchivedGroup> found = groupsByBasket.get(ArchivedGroup.basketHash(basket));
-    return found == null ? List.of() : found;
+    List<ArchivedGroup> candidates = groupsByBasket.get(ArchivedGroup.basketHash(basket));
+    return candidates == null ? List.of() : candidates;
   }
 
   /** The archives that may have documents whose names begin with a text. */
@@ -94,9 +94,9 @@ public final class ArchiveTable {
 
   /** Groups by name, then documents by workspace and subject. */
   List<Archive> all() {
-    List<Archive> all = new ArrayList<>(groups.values());
-    documents.values().forEach(ofWorkspace -> all.addAll(ofWorkspace.values()));
-    return all;
+    List<Archive> archives = new ArrayList<>(groups.values());
+    documents.values().forEach(ofWorkspace -> archives.addAll(ofWorkspace.values()));
+    return archives;
   }
 
   ShardView.ArchiveTotals totals() {

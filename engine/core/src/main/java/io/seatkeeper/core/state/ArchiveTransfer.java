@@ -71,14 +71,14 @@ public final class ArchiveTransfer {
   }
 
   /** A copy of a subject's documents; null if it has none. */
-  public @Nullable ArchiveContent copyDocuments(ArchiveDocuments wanted) {
+  public @Nullable ArchiveContent copyDocuments(ArchiveDocuments command) {
     List<StoredDocument> documents = new ArrayList<>();
     List<ArchivedDocuments.Prefix> prefixes = new ArrayList<>();
-    for (String prefix : new TreeSet<>(wanted.folders())) {
-      List<StoredDocument> found =
-          state.view().documentWithParts(wanted.workspace(), prefix + wanted.subject());
-      if (documents.addAll(found)) {
-        prefixes.add(new ArchivedDocuments.Prefix(prefix, found.size()));
+    for (String prefix : new TreeSet<>(command.folders())) {
+      List<StoredDocument> parts =
+          state.view().documentWithParts(command.workspace(), prefix + command.subject());
+      if (documents.addAll(parts)) {
+        prefixes.add(new ArchivedDocuments.Prefix(prefix, parts.size()));
       }
     }
     if (documents.isEmpty()) {
@@ -86,8 +86,8 @@ public final class ArchiveTransfer {
     }
     ArchivedDocuments archive =
         new ArchivedDocuments(
-            wanted.workspace(),
-            wanted.subject(),
+            command.workspace(),
+            command.subject(),
             documents.stream().mapToLong(state.documents()::hashTermOf).sum(),
             documents.stream().mapToLong(StoredDocument::revision).max().orElseThrow(),
             prefixes);

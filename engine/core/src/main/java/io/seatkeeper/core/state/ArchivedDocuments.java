@@ -28,9 +28,9 @@ public record ArchivedDocuments(
   }
 
   public int documentsIn(String prefix) {
-    for (Prefix each : prefixes) {
-      if (each.name.equals(prefix)) {
-        return each.documents;
+    for (Prefix candidate : prefixes) {
+      if (candidate.name.equals(prefix)) {
+        return candidate.documents;
       }
     }
     return 0;

@@ -111,8 +111,8 @@ final class AreaShares {
   }
 
   void restore(StandingAreaSnapshot.Shares image) {
-    for (int at = 0; at < image.size(); at++) {
-      add(image.owners()[at], image.channels()[at], image.buyers()[at], image.quantities()[at]);
+    for (int i = 0; i < image.size(); i++) {
+      add(image.owners()[i], image.channels()[i], image.buyers()[i], image.quantities()[i]);
     }
   }
 
@@ -132,7 +132,7 @@ final class AreaShares {
   }
 
   private long hashTerm(long owner, Share share) {
-    long owned = ownerHash.hashOf(owner, share.buyer);
-    return EventHashTerms.share(salt, object, share.channel, owned, share.quantity);
+    long ownerTerm = ownerHash.hashOf(owner, share.buyer);
+    return EventHashTerms.share(salt, object, share.channel, ownerTerm, share.quantity);
   }
 }

@@ -150,21 +150,21 @@ public final class AreaState {
   void releaseHeld(long token, int quantity) {
     for (int left = quantity; left > 0; ) {
       Share share = firstShare(holds.sharesOf(token));
-      int taken = Math.min(left, share.quantity());
-      adjustCounts(allotmentOf(share.channel), -taken, 0);
-      holds.remove(token, share, taken);
-      left -= taken;
+      int count = Math.min(left, share.quantity());
+      adjustCounts(allotmentOf(share.channel), -count, 0);
+      holds.remove(token, share, count);
+      left -= count;
     }
   }
 
   void bookHeld(long token, int order, int buyer, int quantity) {
     for (int left = quantity; left > 0; ) {
       Share share = firstShare(holds.sharesOf(token));
-      int taken = Math.min(left, share.quantity());
-      adjustCounts(allotmentOf(share.channel), -taken, taken);
-      holds.remove(token, share, taken);
-      bookings.add(order, share.channel, buyer, taken);
-      left -= taken;
+      int count = Math.min(left, share.quantity());
+      adjustCounts(allotmentOf(share.channel), -count, count);
+      holds.remove(token, share, count);
+      bookings.add(order, share.channel, buyer, count);
+      left -= count;
     }
   }
 
@@ -172,11 +172,11 @@ public final class AreaState {
   void releaseBooked(int order, int quantity) {
     for (int left = quantity; left > 0; ) {
       Share share = firstShare(bookings.sharesOf(order));
-      int taken = Math.min(left, share.quantity());
-      adjustCounts(allotmentOf(share.channel), 0, -taken);
-      bookings.remove(order, share, taken);
-      buyers.remove(share.buyer, taken);
-      left -= taken;
+      int count = Math.min(left, share.quantity());
+      adjustCounts(allotmentOf(share.channel), 0, -count);
+      bookings.remove(order, share, count);
+      buyers.remove(share.buyer, count);
+      left -= count;
     }
   }
 
@@ -227,16 +227,16 @@ public final class AreaState {
   List<AreaShareView> shares(InternedNames names) {
     List<AreaShareView> views = new ArrayList<>();
     for (int channel : channels) {
-      List<AreaShareView> here = new ArrayList<>();
+      List<AreaShareView> result = new ArrayList<>();
       holds.forEach(
-          (token, shares) -> addView(here, names.name(channel), token, "", shares, channel));
+          (token, shares) -> addView(result, names.name(channel), token, "", shares, channel));
       bookings.forEach(
           (order, shares) ->
-              addView(here, names.name(channel), 0, orders.name((int) order), shares, channel));
-      here.sort(
+              addView(result, names.name(channel), 0, orders.name((int) order), shares, channel));
+      result.sort(
           Comparator.comparing(AreaShareView::order)
               .thenComparing(AreaShareView::token, Long::compareUnsigned));
-      views.addAll(here);
+      views.addAll(result);
     }
     return views;
   }

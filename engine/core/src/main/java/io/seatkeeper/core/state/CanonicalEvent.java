@@ -34,19 +34,19 @@ final class CanonicalEvent {
     private final int[] newNumbers;
 
     Renumbering(String[] oldNames, int[] oldCounts) {
-      List<Integer> used = new ArrayList<>();
+      List<Integer> usedNumbers = new ArrayList<>();
       for (int number = 1; number < oldNames.length; number++) {
         if (!oldNames[number].isEmpty()) {
-          used.add(number);
+          usedNumbers.add(number);
         }
       }
-      used.sort(Comparator.comparing(number -> oldNames[number]));
-      names = new String[used.size() + 1];
-      counts = new int[used.size() + 1];
+      usedNumbers.sort(Comparator.comparing(number -> oldNames[number]));
+      names = new String[usedNumbers.size() + 1];
+      counts = new int[usedNumbers.size() + 1];
       newNumbers = new int[oldNames.length];
       names[0] = "";
       for (int number = 1; number < names.length; number++) {
-        int old = used.get(number - 1);
+        int old = usedNumbers.get(number - 1);
         names[number] = oldNames[old];
         counts[number] = oldCounts[old];
         newNumbers[old] = number;
@@ -88,10 +88,10 @@ final class CanonicalEvent {
 
   private long[] renumberCells() {
     long[] cells = image.cells().clone();
-    for (int at = 0; at < cells.length; at += 2) {
-      if ((cells[at] & STATUS_MASK) == EventView.BOOKED) {
-        long owner = cells[at + 1];
-        cells[at + 1] =
+    for (int i = 0; i < cells.length; i += 2) {
+      if ((cells[i] & STATUS_MASK) == EventView.BOOKED) {
+        long owner = cells[i + 1];
+        cells[i + 1] =
             EventInventoryTable.packOwner(
                 orders.newNumberOf(EventInventoryTable.orderOf(owner)),
                 buyers.newNumberOf(EventInventoryTable.buyerOf(owner)));
@@ -122,16 +122,16 @@ final class CanonicalEvent {
         Comparator.<Integer, Long>comparing(share -> owners[share], Long::compareUnsigned)
             .thenComparingInt(share -> shares.channels()[share])
             .thenComparingInt(share -> buyers.newNumberOf(shares.buyers()[share])));
-    Shares sorted = Shares.ofSize(shares.size());
-    for (int at = 0; at < order.size(); at++) {
-      int share = order.get(at);
-      sorted.set(
-          at,
+    Shares result = Shares.ofSize(shares.size());
+    for (int i = 0; i < order.size(); i++) {
+      int share = order.get(i);
+      result.set(
+          i,
           owners[share],
           shares.channels()[share],
           buyers.newNumberOf(shares.buyers()[share]),
           shares.quantities()[share]);
     }
-    return sorted;
+    return result;
   }
 }

@@ -65,8 +65,8 @@ public final class CatalogueState {
 
   /** Like {@link #storedChart}, with the venue decoded. */
   public @Nullable ChartVersion chart(String workspace, String chart, int version) {
-    StoredChart kept = storedChart(workspace, chart, version);
-    return kept == null ? null : kept.open();
+    StoredChart storedChart = storedChart(workspace, chart, version);
+    return storedChart == null ? null : storedChart.open();
   }
 
   /** A version of a chart, the newest for 0; null if there is none. */
@@ -137,9 +137,9 @@ public final class CatalogueState {
     ChartName name = ChartName.of(piece);
     if (piece.chunk() == 0) {
       removeUpload(name);
-      ChunkedUpload fresh = new ChunkedUpload(piece.upload(), piece.chunks());
-      uploads.put(name, fresh);
-      hash.add(hashTerm(name, fresh));
+      ChunkedUpload newUpload = new ChunkedUpload(piece.upload(), piece.chunks());
+      uploads.put(name, newUpload);
+      hash.add(hashTerm(name, newUpload));
     }
     ChunkedUpload upload = uploads.get(name);
     if (upload == null) {
@@ -209,7 +209,7 @@ public final class CatalogueState {
   long sumHashTerms() {
     long[] sum = new long[1];
     workspaces.values().forEach(workspace -> sum[0] += StateHashTerms.workspace(workspace));
-    charts.values().forEach(all -> all.forEach(version -> sum[0] += hashTerm(version)));
+    charts.values().forEach(versions -> versions.forEach(version -> sum[0] += hashTerm(version)));
     uploads.forEach((name, upload) -> sum[0] += hashTerm(name, upload.recomputedCopy()));
     return sum[0];
   }

@@ -71,25 +71,25 @@ final class ChunkedUpload {
   static byte[] join(List<Bytes> first, Bytes last) {
     List<Bytes> pieces = new ArrayList<>(first);
     pieces.add(last);
-    byte[] joined = new byte[pieces.stream().mapToInt(Bytes::length).sum()];
+    byte[] bytes = new byte[pieces.stream().mapToInt(Bytes::length).sum()];
     int at = 0;
     for (Bytes piece : pieces) {
-      System.arraycopy(piece.toArray(), 0, joined, at, piece.length());
+      System.arraycopy(piece.toArray(), 0, bytes, at, piece.length());
       at += piece.length();
     }
-    return joined;
+    return bytes;
   }
 
   static long hashChunk(long hash, Bytes piece) {
     byte[] bytes = piece.toArray();
-    long folded = StateHash.fold(hash, bytes.length);
+    long result = StateHash.fold(hash, bytes.length);
     int at = 0;
     for (; at + Long.BYTES <= bytes.length; at += Long.BYTES) {
-      folded = StateHash.fold(folded, (long) LONGS.get(bytes, at));
+      result = StateHash.fold(result, (long) LONGS.get(bytes, at));
     }
     for (; at < bytes.length; at++) {
-      folded = StateHash.fold(folded, bytes[at]);
+      result = StateHash.fold(result, bytes[at]);
     }
-    return folded;
+    return result;
   }
 }

@@ -28,14 +28,14 @@ final class CorrectedOrderBalance {
       payments.add(new FurtherPayment(order.payment(), corrections.charged()));
     }
     payments.addAll(corrections.payments());
-    long back = 0;
-    long taken = 0;
+    long refundedTotal = 0;
+    long paidTotal = 0;
     for (FurtherPayment payment : payments) {
-      back += order.ledger().refundedOf(payment.payment());
-      taken += payment.amount();
+      refundedTotal += order.ledger().refundedOf(payment.payment());
+      paidTotal += payment.amount();
     }
-    this.returned = back;
-    this.left = taken - back;
+    this.returned = refundedTotal;
+    this.left = paidTotal - refundedTotal;
   }
 
   long refundDue() {
@@ -44,13 +44,13 @@ final class CorrectedOrderBalance {
 
   /** The refund due on one payment; earlier payments are refunded first. */
   long refundDueOf(String payment) {
-    long due = refundDue();
+    long amountDue = refundDue();
     for (FurtherPayment each : payments) {
-      long share = Math.min(due, each.amount() - order.ledger().refundedOf(each.payment()));
+      long share = Math.min(amountDue, each.amount() - order.ledger().refundedOf(each.payment()));
       if (each.payment().equals(payment)) {
         return share;
       }
-      due -= share;
+      amountDue -= share;
     }
     return 0;
   }
@@ -61,33 +61,33 @@ final class CorrectedOrderBalance {
 
   /** The amount retained from returned places. */
   long retained() {
-    long kept = 0;
+    long total = 0;
     for (int event : order.events()) {
-      kept += revenueIn(event).retained();
+      total += revenueIn(event).retained();
     }
-    return kept;
+    return total;
   }
 
   /** The order's share in one event; the shares of all events add up to its totals. */
   EventRevenueView revenueIn(int event) {
     long worthLeft = Math.min(entitlement(), left);
     long out = returned + refundDue();
-    long back = returned;
+    long refundLeft = returned;
     EventRevenueView money = EventRevenueView.NONE;
     List<Integer> events = order.events();
-    for (int each : events) {
-      boolean last = each == events.getLast();
-      long stays = Math.min(entitlementIn(each), worthLeft);
-      long leaves = last ? out : Math.min(out, returnedValueIn(each));
-      long gone = Math.min(back, leaves);
-      if (each == event) {
-        long kept = Math.min(stays, retainedIn(each));
-        long owed = order.state().isBooked() ? entitlementIn(each) - stays : 0;
-        money = new EventRevenueView(0, 0, stays - kept, leaves - gone, gone, kept, owed);
+    for (int eventNumber : events) {
+      boolean last = eventNumber == events.getLast();
+      long keptValue = Math.min(entitlementIn(eventNumber), worthLeft);
+      long leaves = last ? out : Math.min(out, returnedValueIn(eventNumber));
+      long gone = Math.min(refundLeft, leaves);
+      if (eventNumber == event) {
+        long kept = Math.min(keptValue, retainedIn(eventNumber));
+        long amountOwed = order.state().isBooked() ? entitlementIn(eventNumber) - keptValue : 0;
+        money = new EventRevenueView(0, 0, keptValue - kept, leaves - gone, gone, kept, amountOwed);
       }
-      worthLeft -= stays;
+      worthLeft -= keptValue;
       out -= leaves;
-      back -= gone;
+      refundLeft -= gone;
     }
     return money;
   }
@@ -112,13 +112,13 @@ final class CorrectedOrderBalance {
 
   /** The value that the order returned in an event. */
   private long returnedValueIn(int event) {
-    long given = -corrections.adjustmentIn(event);
+    long value = -corrections.adjustmentIn(event);
     for (OrderLine line : corrections.returned()) {
-      given += line.event() == event ? line.amount() : 0;
+      value += line.event() == event ? line.amount() : 0;
     }
     if (order.state() == OrderState.REFUND_DUE || order.state() == OrderState.REFUNDED) {
-      given += order.amountIn(event) - retainedIn(event);
+      value += order.amountIn(event) - retainedIn(event);
     }
-    return Math.max(0, given);
+    return Math.max(0, value);
   }
 }

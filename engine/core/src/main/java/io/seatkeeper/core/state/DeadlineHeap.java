@@ -62,8 +62,8 @@ final class DeadlineHeap {
 
   /** Restores the heap order after several deadlines have changed. */
   void heapify() {
-    for (int at = size / 2 - 1; at >= 0; at--) {
-      siftDown(at, heap[at]);
+    for (int i = size / 2 - 1; i >= 0; i--) {
+      siftDown(i, heap[i]);
     }
   }
 

@@ -63,17 +63,17 @@ public record DeletedEvent(
 
   /** A part, with the orders that follow those of the part before it. */
   public ShardStateSnapshot partSnapshot(int part) {
-    ShardState alone = new ShardState();
-    alone.switchBehaviour(behaviourVersion);
-    alone.advance(index, logMillis, wallMillis);
-    alone.catalogue().addChart(chart.stored());
-    alone.events().restore(event);
+    ShardState scratchState = new ShardState();
+    scratchState.switchBehaviour(behaviourVersion);
+    scratchState.advance(index, logMillis, wallMillis);
+    scratchState.catalogue().addChart(chart.stored());
+    scratchState.events().restore(event);
     int from = part * PART_ORDERS;
     for (OrderView order : orders.subList(from, Math.min(from + PART_ORDERS, orders.size()))) {
       // An event with an open order is not deleted: its time was over by then.
       boolean open = order.state() == OrderState.OPEN;
-      alone.orders().put(open ? order.withState(OrderState.EXPIRED, wallMillis) : order);
+      scratchState.orders().put(open ? order.withState(OrderState.EXPIRED, wallMillis) : order);
     }
-    return ShardStateSnapshot.of(alone);
+    return ShardStateSnapshot.of(scratchState);
   }
 }

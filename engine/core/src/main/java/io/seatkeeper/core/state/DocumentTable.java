@@ -85,15 +85,15 @@ public final class DocumentTable {
 
   /** A workspace's documents whose names have a prefix, by name. */
   List<StoredDocument> documents(String workspace, String prefix) {
-    List<StoredDocument> found = new ArrayList<>();
+    List<StoredDocument> result = new ArrayList<>();
     for (Entry entry : documents.tailMap(new DocumentKey(workspace, prefix)).values()) {
       StoredDocument view = entry.view;
       if (!view.workspace().equals(workspace) || !view.name().startsWith(prefix)) {
         break;
       }
-      found.add(view);
+      result.add(view);
     }
-    return found;
+    return result;
   }
 
   List<StoredDocument> snapshot() {

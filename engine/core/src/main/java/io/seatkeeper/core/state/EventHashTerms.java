@@ -171,11 +171,11 @@ final class EventHashTerms {
   }
 
   static long allotment(
-      long salt, int object, int place, int channel, int capacity, int held, int booked) {
+      long salt, int object, int place, int channel, int capacity, int heldCount, int bookedCount) {
     long term = StateHash.fold(salt ^ ALLOTMENT, object);
     term = StateHash.fold(term, ((long) place << 32) | channel);
     term = StateHash.fold(term, capacity);
-    return StateHash.mix(StateHash.fold(term, ((long) held << 32) | booked));
+    return StateHash.mix(StateHash.fold(term, ((long) heldCount << 32) | bookedCount));
   }
 
   static long share(long salt, int object, int channel, long ownerHash, int quantity) {

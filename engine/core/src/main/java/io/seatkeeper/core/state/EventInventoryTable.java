@@ -64,14 +64,14 @@ public final class EventInventoryTable {
    * Copies the objects to a newer venue that preserves their indexes. Objects that it removes must
    * be in their initial state.
    */
-  EventInventoryTable migrateTo(Venue newer) {
-    EventInventoryTable renewed = new EventInventoryTable(hash, salt, orders, buyers, newer);
+  EventInventoryTable migrateTo(Venue newVenue) {
+    EventInventoryTable table = new EventInventoryTable(hash, salt, orders, buyers, newVenue);
     for (int object = 0; object < size; object++) {
-      if (!isRemoved(object) && !renewed.isRemoved(object)) {
-        renewed.initCell(object, propertyBits(object), owner(object));
+      if (!isRemoved(object) && !table.isRemoved(object)) {
+        table.initCell(object, propertyBits(object), owner(object));
       }
     }
-    return renewed;
+    return table;
   }
 
   /** Sets the cell of an object that is in its initial state. */
@@ -174,14 +174,14 @@ public final class EventInventoryTable {
 
   /** The number of open objects that belong to a channel, excluding areas. */
   int openInChannelsCount() {
-    int open = 0;
+    int count = 0;
     for (int word = 0; word < channelled.length; word++) {
       for (long left = channelled[word]; left != 0; left &= left - 1) {
         int object = venue.objectAt((word << 6) + Long.numberOfTrailingZeros(left));
-        open += isOpen(object) && !isArea(object) ? 1 : 0;
+        count += isOpen(object) && !isArea(object) ? 1 : 0;
       }
     }
-    return open;
+    return count;
   }
 
   /** Changes an object's status and owner, which must have the expected values. */
@@ -245,17 +245,17 @@ public final class EventInventoryTable {
    *
    * @throws InvariantBrokenException when the cells are of other objects
    */
-  void restore(long[] restored) {
-    if (restored.length != cells.length) {
+  void restore(long[] savedCells) {
+    if (savedCells.length != cells.length) {
       throw new InvariantBrokenException("cells match the venue");
     }
     Arrays.fill(statusCounts, 0);
     for (int object = 0; object < size; object++) {
-      long word = restored[2 * object];
+      long word = savedCells[2 * object];
       if (word >>> KIND_SHIFT != propertyBits(object) >>> KIND_SHIFT) {
         throw new InvariantBrokenException("cells match the venue");
       }
-      writeCell(object, word, restored[2 * object + 1]);
+      writeCell(object, word, savedCells[2 * object + 1]);
       setBit(channelled, object, channel(object) != 0);
       if (isCounted(object)) {
         statusCounts[status(object)]++;

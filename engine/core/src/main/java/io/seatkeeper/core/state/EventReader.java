@@ -123,12 +123,12 @@ final class EventReader implements EventView {
   @Override
   public InventoryCounts counts() {
     EventInventoryTable objects = event.objects();
-    int free = objects.countInStatus(FREE);
+    int freeCount = objects.countInStatus(FREE);
     int held = objects.countInStatus(HELD);
     int booked = objects.countInStatus(BOOKED);
     int blocked = objects.freeOffSaleCount();
-    int other = objects.nonAreaCount() - free - held - booked;
-    InventoryCounts counts = new InventoryCounts(free - blocked, held, booked, blocked, other);
+    int other = objects.nonAreaCount() - freeCount - held - booked;
+    InventoryCounts counts = new InventoryCounts(freeCount - blocked, held, booked, blocked, other);
     AreaState[] areas = event.areas();
     for (int area = 0; area < areas.length; area++) {
       int object = venue().objectOfArea(area);
@@ -145,15 +145,15 @@ final class EventReader implements EventView {
   @Override
   public long freeToPublic() {
     EventInventoryTable objects = event.objects();
-    int withdrawn = objects.freeOffSaleCount() + objects.openInChannelsCount();
-    int free = objects.countInStatus(FREE) - withdrawn;
+    int withdrawnCount = objects.freeOffSaleCount() + objects.openInChannelsCount();
+    int freeCount = objects.countInStatus(FREE) - withdrawnCount;
     AreaState[] areas = event.areas();
     for (int area = 0; area < areas.length; area++) {
       if (objects.isOpen(venue().objectOfArea(area))) {
-        free += areas[area].freeCapacity(areas[area].allotmentOf(AreaState.GENERAL));
+        freeCount += areas[area].freeCapacity(areas[area].allotmentOf(AreaState.GENERAL));
       }
     }
-    return free;
+    return freeCount;
   }
 
   @Override

@@ -85,9 +85,9 @@ public record EventRevenueView(
   /** An event's share of a refunded amount; earlier events are refunded first. */
   private static long shareIn(OrderView order, int event, long amount) {
     long left = amount;
-    for (int each : order.events()) {
-      long share = Math.min(left, order.amountIn(each));
-      if (each == event) {
+    for (int eventNumber : order.events()) {
+      long share = Math.min(left, order.amountIn(eventNumber));
+      if (eventNumber == event) {
         return share;
       }
       left -= share;

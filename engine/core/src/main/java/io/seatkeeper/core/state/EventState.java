@@ -127,22 +127,22 @@ public final class EventState {
    * lose their properties.
    */
   void setChart(ChartVersion next) {
-    Venue newer = next.venue();
+    Venue newVenue = next.venue();
     for (int object = 0; object < objects.size(); object++) {
-      if (newer.object(object).isRemoved() && !objects.isRemoved(object)) {
+      if (newVenue.object(object).isRemoved() && !objects.isRemoved(object)) {
         objects.resetObject(object);
         setBlockReason(object, "");
         setExtraData(object, "");
       }
     }
-    objects = objects.migrateTo(newer);
-    AreaState[] known = areas;
-    areas = Arrays.copyOf(known, newer.areaCount());
+    objects = objects.migrateTo(newVenue);
+    AreaState[] oldAreas = areas;
+    areas = Arrays.copyOf(oldAreas, newVenue.areaCount());
     for (int area = 0; area < areas.length; area++) {
-      if (area < known.length) {
-        areas[area].resize(newer.object(newer.objectOfArea(area)).capacity());
+      if (area < oldAreas.length) {
+        areas[area].resize(newVenue.object(newVenue.objectOfArea(area)).capacity());
       } else {
-        areas[area] = newArea(newer, area);
+        areas[area] = newArea(newVenue, area);
       }
     }
     long before = identityHashTerm();

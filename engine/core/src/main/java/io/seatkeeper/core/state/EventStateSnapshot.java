@@ -54,8 +54,8 @@ public record EventStateSnapshot(
   /** The kind of a removed object. */
   static final long REMOVED = 4;
 
-  public static long initialProperties(VenueObject drawn) {
-    return (drawn.isRemoved() ? REMOVED : drawn.kind().number()) << KIND_SHIFT;
+  public static long initialProperties(VenueObject venueObject) {
+    return (venueObject.isRemoved() ? REMOVED : venueObject.kind().number()) << KIND_SHIFT;
   }
 
   /**
@@ -66,14 +66,14 @@ public record EventStateSnapshot(
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Texts(int[] objects, String[] texts) {
-    static Texts of(Int2ObjectHashMap<String> all) {
-      int[] objects = new int[all.size()];
+    static Texts of(Int2ObjectHashMap<String> values) {
+      int[] objects = new int[values.size()];
       int[] count = new int[1];
-      all.forEachInt((object, text) -> objects[count[0]++] = object);
+      values.forEachInt((object, text) -> objects[count[0]++] = object);
       Arrays.sort(objects);
       String[] texts = new String[objects.length];
-      for (int at = 0; at < texts.length; at++) {
-        texts[at] = all.get(objects[at]);
+      for (int i = 0; i < texts.length; i++) {
+        texts[i] = values.get(objects[i]);
       }
       return new Texts(objects, texts);
     }
@@ -147,15 +147,15 @@ public record EventStateSnapshot(
   }
 
   /** A view of the event on its own, without orders. */
-  public EventView view(ChartVersion pinned) {
-    return toDetachedState(pinned).view();
+  public EventView view(ChartVersion version) {
+    return toDetachedState(version).view();
   }
 
   /** The event as part of no shard. */
-  EventState toDetachedState(ChartVersion pinned) {
+  EventState toDetachedState(ChartVersion version) {
     StateHash hash = new StateHash();
-    OrderTable none = new OrderTable(hash, new PlacementGroupMoveTable(hash));
-    EventState event = new EventState(hash, none, number, origin, pinned, name, settings);
+    OrderTable emptyOrders = new OrderTable(hash, new PlacementGroupMoveTable(hash));
+    EventState event = new EventState(hash, emptyOrders, number, origin, version, name, settings);
     restoreInto(event);
     return event;
   }
@@ -170,11 +170,11 @@ public record EventStateSnapshot(
     for (int area = 0; area < areas.size(); area++) {
       event.areas()[area].restore(areas.get(area));
     }
-    for (int at = 0; at < blockReasons.objects().length; at++) {
-      event.setBlockReason(blockReasons.objects()[at], blockReasons.texts()[at]);
+    for (int i = 0; i < blockReasons.objects().length; i++) {
+      event.setBlockReason(blockReasons.objects()[i], blockReasons.texts()[i]);
     }
-    for (int at = 0; at < extraData.objects().length; at++) {
-      event.setExtraData(extraData.objects()[at], extraData.texts()[at]);
+    for (int i = 0; i < extraData.objects().length; i++) {
+      event.setExtraData(extraData.objects()[i], extraData.texts()[i]);
     }
     event.setSale(sale);
     event.setPrices(prices);

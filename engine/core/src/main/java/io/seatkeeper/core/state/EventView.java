@@ -102,11 +102,11 @@ public interface EventView {
 
   /** The number of places on public sale: free, for sale and in no channel. */
   default long freeToPublic() {
-    long free = 0;
+    long total = 0;
     for (int object = 0; object < venue().objectCount(); object++) {
-      free += freeToPublic(object);
+      total += freeToPublic(object);
     }
-    return free;
+    return total;
   }
 
   /** The number of an object's places on public sale. */
@@ -117,8 +117,8 @@ public interface EventView {
     if (venue().areaOf(object) < 0) {
       return channel(object).isEmpty() ? 1 : 0;
     }
-    AllotmentView general = allotments(object).getFirst();
-    return general.capacity() - general.held() - general.booked();
+    AllotmentView generalAllotment = allotments(object).getFirst();
+    return generalAllotment.capacity() - generalAllotment.held() - generalAllotment.booked();
   }
 
   /** The status code; {@link #FREE} for areas. */

@@ -99,14 +99,14 @@ final class IdempotencyEntryChunk {
   void add(IdempotencyEntryChunk other, int at) {
     int from = KEY * at;
     beginEntry(other.keys[from], other.keys[from + 1], other.keys[from + 2], other.keys[from + 3]);
-    PackedNumbers.Reader read = other.numbers.readerAt(other.offsets[at]);
-    long logMillis = other.sinceLogMillis + read.readNumber();
+    PackedNumbers.Reader reader = other.numbers.readerAt(other.offsets[at]);
+    long logMillis = other.sinceLogMillis + reader.readNumber();
     numbers.add(logMillis - sinceLogMillis);
-    numbers.add(internGroup(other.groups.get(read.readInt())));
-    if (other.outcomes.isPacked(read.offset())) {
-      numbers.add(other.numbers, read.offset(), other.endOffset(at));
+    numbers.add(internGroup(other.groups.get(reader.readInt())));
+    if (other.outcomes.isPacked(reader.offset())) {
+      numbers.add(other.numbers, reader.offset(), other.endOffset(at));
     } else {
-      outcomes.add(other.outcomes.read(read.offset(), logMillis), logMillis);
+      outcomes.add(other.outcomes.read(reader.offset(), logMillis), logMillis);
     }
     finishEntry();
   }
@@ -134,15 +134,15 @@ final class IdempotencyEntryChunk {
   }
 
   private int internGroup(String group) {
-    Object2IntHashMap<String> known = groupNumbers;
-    if (known == null) {
+    Object2IntHashMap<String> cache = groupNumbers;
+    if (cache == null) {
       throw new IllegalStateException("the chunk is full");
     }
-    int number = known.getValue(group);
+    int number = cache.getValue(group);
     if (number == ABSENT) {
       number = groups.size();
       groups.add(group);
-      known.put(group, number);
+      cache.put(group, number);
     }
     return number;
   }
@@ -177,21 +177,21 @@ final class IdempotencyEntryChunk {
   }
 
   int groupNumber(int at) {
-    PackedNumbers.Reader read = numbers.readerAt(offsets[at]);
-    read.readNumber();
-    return read.readInt();
+    PackedNumbers.Reader reader = numbers.readerAt(offsets[at]);
+    reader.readNumber();
+    return reader.readInt();
   }
 
   CachedOutcome get(int at, boolean evictable) {
-    PackedNumbers.Reader read = numbers.readerAt(offsets[at]);
-    long logMillis = sinceLogMillis + read.readNumber();
-    String group = groups.get(read.readInt());
+    PackedNumbers.Reader reader = numbers.readerAt(offsets[at]);
+    long logMillis = sinceLogMillis + reader.readNumber();
+    String group = groups.get(reader.readInt());
     int from = KEY * at;
     return new CachedOutcome(
         new RequestKey(keys[from], keys[from + 1], keys[from + 2], keys[from + 3]),
         logMillis,
         group,
         evictable,
-        outcomes.read(read.offset(), logMillis));
+        outcomes.read(reader.offset(), logMillis));
   }
 }

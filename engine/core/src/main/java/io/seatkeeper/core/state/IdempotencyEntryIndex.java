@@ -62,9 +62,9 @@ final class IdempotencyEntryIndex {
     long hash = hash(identityHigh, identityLow);
     int[] slots = bucket(hash).slots;
     int mask = slots.length - 1;
-    for (int at = (int) hash & mask; slots[at] != FREE; at = (at + 1) & mask) {
-      int number = slots[at] & NUMBER;
-      if ((slots[at] & ~NUMBER) == hashTag(hash)
+    for (int i = (int) hash & mask; slots[i] != FREE; i = (i + 1) & mask) {
+      int number = slots[i] & NUMBER;
+      if ((slots[i] & ~NUMBER) == hashTag(hash)
           && requests.identityLow(number) == identityLow
           && requests.identityHigh(number) == identityHigh) {
         return number;
@@ -98,11 +98,11 @@ final class IdempotencyEntryIndex {
     while ((slots[gap] & NUMBER) != number || slots[gap] == FREE) {
       gap = (gap + 1) & mask;
     }
-    for (int at = (gap + 1) & mask; slots[at] != FREE; at = (at + 1) & mask) {
-      int home = (int) hash(slots[at] & NUMBER) & mask;
-      if (((at - home) & mask) >= ((at - gap) & mask)) {
-        slots[gap] = slots[at];
-        gap = at;
+    for (int i = (gap + 1) & mask; slots[i] != FREE; i = (i + 1) & mask) {
+      int home = (int) hash(slots[i] & NUMBER) & mask;
+      if (((i - home) & mask) >= ((i - gap) & mask)) {
+        slots[gap] = slots[i];
+        gap = i;
       }
     }
     slots[gap] = FREE;
@@ -132,11 +132,11 @@ final class IdempotencyEntryIndex {
   /** Splits a bucket on one more hash bit. */
   private void split(Bucket bucket, long hashInIt) {
     if (bucket.bits == bits) {
-      Bucket[] twice = new Bucket[2 * buckets.length];
-      for (int at = 0; at < twice.length; at++) {
-        twice[at] = buckets[at / 2];
+      Bucket[] newBuckets = new Bucket[2 * buckets.length];
+      for (int i = 0; i < newBuckets.length; i++) {
+        newBuckets[i] = buckets[i / 2];
       }
-      buckets = twice;
+      buckets = newBuckets;
       bits++;
     }
     Bucket zero = new Bucket(bucket.bits + 1, MAX_SLOTS);

@@ -89,11 +89,11 @@ final class IdempotencyEntrySequence {
   IdempotencyEntrySequence copy() {
     @Nullable IdempotencyEntryChunk[] chunkCopies = chunks.clone();
     @Nullable BitSet[] emptyCopies = empty.clone();
-    for (int at = 0; at < chunks.length; at++) {
-      IdempotencyEntryChunk chunk = chunks[at];
-      chunkCopies[at] = chunk == null ? null : chunk.copy();
-      BitSet places = empty[at];
-      emptyCopies[at] = places == null ? null : (BitSet) places.clone();
+    for (int i = 0; i < chunks.length; i++) {
+      IdempotencyEntryChunk chunk = chunks[i];
+      chunkCopies[i] = chunk == null ? null : chunk.copy();
+      BitSet places = empty[i];
+      emptyCopies[i] = places == null ? null : (BitSet) places.clone();
     }
     IdempotencyEntrySequence copy = new IdempotencyEntrySequence(chunkCopies, emptyCopies);
     copy.first = first;
@@ -150,16 +150,16 @@ final class IdempotencyEntrySequence {
   /** Visits the positions of a group's entries. */
   void forEachOfGroup(String group, IntConsumer consumer) {
     IdempotencyEntryChunk chunk = null;
-    int wanted = IdempotencyEntryChunk.ABSENT;
+    int groupNumber = IdempotencyEntryChunk.ABSENT;
     for (long offset = first; offset < end; offset = nextOffset(offset)) {
       int position = position(offset);
       if (chunk != chunk(position)) {
         chunk = chunk(position);
-        wanted = chunk.groupNumber(group);
+        groupNumber = chunk.groupNumber(group);
       }
-      if (wanted == IdempotencyEntryChunk.ABSENT) {
+      if (groupNumber == IdempotencyEntryChunk.ABSENT) {
         offset |= IN_CHUNK;
-      } else if (chunk.groupNumber(indexInChunk(position)) == wanted) {
+      } else if (chunk.groupNumber(indexInChunk(position)) == groupNumber) {
         consumer.accept(position);
       }
     }

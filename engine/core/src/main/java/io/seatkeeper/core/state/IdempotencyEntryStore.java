@@ -50,11 +50,11 @@ final class IdempotencyEntryStore {
 
   /** The number of removed entries that still take memory. */
   int removedCount() {
-    int emptied = 0;
+    int count = 0;
     for (IdempotencyEntrySequence row : rows) {
-      emptied += row.removedCount();
+      count += row.removedCount();
     }
-    return emptied;
+    return count;
   }
 
   /** An independent copy. */
@@ -132,26 +132,26 @@ final class IdempotencyEntryStore {
   /**
    * Merges the entries that arrived with a group, each kind in time order.
    *
-   * @param gone receives the old numbers of earlier arrivals, which are renumbered
-   * @param added receives the new numbers of all arrivals
+   * @param onRemoved receives the old numbers of earlier arrivals, which are renumbered
+   * @param onAdded receives the new numbers of all arrivals
    */
-  void mergeArrivals(IdempotencyEntryStore arriving, IntConsumer gone, IntConsumer added) {
+  void mergeArrivals(IdempotencyEntryStore arrivals, IntConsumer onRemoved, IntConsumer onAdded) {
     for (int kind = 0; kind <= EVICTABLE; kind += EVICTABLE) {
       IdempotencyEntrySequence earlier = rows[kind | ARRIVED];
       for (long at = earlier.firstOffset(); at < earlier.endOffset(); at = earlier.nextOffset(at)) {
-        gone.accept(entryNumber(kind | ARRIVED, at));
+        onRemoved.accept(entryNumber(kind | ARRIVED, at));
       }
-      IdempotencyEntrySequence merged = new IdempotencyEntrySequence();
-      IdempotencyEntryStore both = new IdempotencyEntryStore();
-      both.rows[kind] = earlier;
-      both.rows[kind | ARRIVED] = arriving.rows[kind];
-      Cursor cursor = both.cursor(kind != 0);
+      IdempotencyEntrySequence sequence = new IdempotencyEntrySequence();
+      IdempotencyEntryStore result = new IdempotencyEntryStore();
+      result.rows[kind] = earlier;
+      result.rows[kind | ARRIVED] = arrivals.rows[kind];
+      Cursor cursor = result.cursor(kind != 0);
       for (int number = cursor.next(); number != NONE; number = cursor.next()) {
-        add(merged, both, number);
+        add(sequence, result, number);
       }
-      rows[kind | ARRIVED] = merged;
-      for (long at = merged.firstOffset(); at < merged.endOffset(); at++) {
-        added.accept(entryNumber(kind | ARRIVED, at));
+      rows[kind | ARRIVED] = sequence;
+      for (long at = sequence.firstOffset(); at < sequence.endOffset(); at++) {
+        onAdded.accept(entryNumber(kind | ARRIVED, at));
       }
     }
   }

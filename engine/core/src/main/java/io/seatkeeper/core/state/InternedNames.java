@@ -59,8 +59,8 @@ public final class InternedNames {
     return List.copyOf(names);
   }
 
-  void restore(List<String> restored) {
-    for (String name : restored.subList(given, restored.size())) {
+  void restore(List<String> savedNames) {
+    for (String name : savedNames.subList(given, savedNames.size())) {
       intern(name);
     }
   }

@@ -55,12 +55,12 @@ public record InventoryCounts(long free, long held, long booked, long blocked, l
             : new InventoryCounts(places, 0, 0, 0, 0));
   }
 
-  public InventoryCounts plus(InventoryCounts more) {
+  public InventoryCounts plus(InventoryCounts addend) {
     return new InventoryCounts(
-        free + more.free,
-        held + more.held,
-        booked + more.booked,
-        blocked + more.blocked,
-        other + more.other);
+        free + addend.free,
+        held + addend.held,
+        booked + addend.booked,
+        blocked + addend.blocked,
+        other + addend.other);
   }
 }

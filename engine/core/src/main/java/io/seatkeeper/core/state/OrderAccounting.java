@@ -44,11 +44,11 @@ public final class OrderAccounting {
         order.ledger().with(order.corrections().withCharge(amount)));
   }
 
-  static OrderView returnAll(OrderView order, long retained, long wallMillis) {
-    OrderView ended =
+  static OrderView returnAll(OrderView order, long retainedAmount, long wallMillis) {
+    OrderView endedOrder =
         order.withLedger(
-            ledgerWith(order, correctionsSoFar(order).withFinalReturn(retained)), wallMillis);
-    return ended.withState(stateAfterRelease(ended), wallMillis);
+            ledgerWith(order, correctionsSoFar(order).withFinalReturn(retainedAmount)), wallMillis);
+    return endedOrder.withState(stateAfterRelease(endedOrder), wallMillis);
   }
 
   public static OrderState stateAfterRelease(OrderView order) {
@@ -64,9 +64,9 @@ public final class OrderAccounting {
   /** Adds a payment that counts towards the total. */
   public static OrderView addPayment(
       OrderView order, String payment, long amount, long wallMillis) {
-    var added = new OrderCorrectionHistory.FurtherPayment(payment, amount);
+    var furtherPayment = new OrderCorrectionHistory.FurtherPayment(payment, amount);
     return order.withLedger(
-        ledgerWith(order, correctionsSoFar(order).withPayment(added)), wallMillis);
+        ledgerWith(order, correctionsSoFar(order).withPayment(furtherPayment)), wallMillis);
   }
 
   /** Adds a partial refund, or a refund of a payment other than the order's own. */
@@ -81,18 +81,18 @@ public final class OrderAccounting {
 
   /** Records a failed refund, whose amount is due again. */
   public static OrderView failRefund(OrderView order, String failed, long wallMillis) {
-    OrderView marked = order.withAnnotations(order.annotations().withFailedRefund(failed));
+    OrderView markedOrder = order.withAnnotations(order.annotations().withFailedRefund(failed));
     if (order.state() == OrderState.REFUNDED) {
-      OrderView due =
-          marked
+      OrderView updatedOrder =
+          markedOrder
               .withLedger(ledgerWith(order, order.corrections()).withoutRefund(failed), wallMillis)
               .withPayment(OrderState.REFUND_DUE, wallMillis, order.payment(), "");
-      if (ownRefundDue(due) > 0) {
-        return due;
+      if (ownRefundDue(updatedOrder) > 0) {
+        return updatedOrder;
       }
     }
     String settledBy = order.refund().equals(failed) ? "" : order.refund();
-    return marked
+    return markedOrder
         .withLedger(order.ledger().withoutRefund(failed), wallMillis)
         .withPayment(order.state(), wallMillis, order.payment(), settledBy);
   }

@@ -18,30 +18,30 @@ public final class OrderInvariants {
   }
 
   void run() {
-    int open = 0;
-    int opened = 0;
+    int openCount = 0;
+    int indexedCount = 0;
     for (OrderView order : state.orders().all()) {
       check(order);
       boolean frozen = state.groups().group(order.group()).state() == GroupState.FROZEN;
       if (order.state() == OrderState.OPEN && !frozen) {
-        open++;
+        openCount++;
         require(order.payByLogMillis() > state.logMillis(), "open orders have time left");
       }
       for (int event : order.events()) {
         EventRevenueView before = money.get(event);
-        EventRevenueView known = before == null ? EventRevenueView.NONE : before;
-        money.put(event, known.plus(order, event));
+        EventRevenueView previous = before == null ? EventRevenueView.NONE : before;
+        money.put(event, previous.plus(order, event));
       }
     }
     for (OrderView order : state.orders().all()) {
-      opened += state.orders().openOrdersOf(order.token()).contains(order) ? 1 : 0;
+      indexedCount += state.orders().openOrdersOf(order.token()).contains(order) ? 1 : 0;
     }
-    require(open == opened, "open orders are known to their tokens");
+    require(openCount == indexedCount, "open orders are known to their tokens");
     checkCodesAndReceipts();
     for (EventState event : state.events().all()) {
-      EventRevenueView counted = money.get(event.number());
-      EventRevenueView known = counted == null ? EventRevenueView.NONE : counted;
-      require(known.equals(state.orders().revenue(event.number())), "money is counted");
+      EventRevenueView revenue = money.get(event.number());
+      EventRevenueView previous = revenue == null ? EventRevenueView.NONE : revenue;
+      require(previous.equals(state.orders().revenue(event.number())), "money is counted");
     }
   }
 
@@ -114,16 +114,16 @@ public final class OrderInvariants {
               : event.tokenOf(object) == order.token();
       require(held, "an open order's places are held by its token");
     } else if (order.state().isBooked()) {
-      int offered = order.annotations().tickets().offeredCount(event.number(), object);
+      int offeredCount = order.annotations().tickets().offeredCount(event.number(), object);
       require(
-          event.bookedBy(object, order.reference()) + offered >= quantity,
+          event.bookedBy(object, order.reference()) + offeredCount >= quantity,
           "a paid order's places are booked under it");
     }
   }
 
-  private static void require(boolean holds, String what) {
+  private static void require(boolean holds, String message) {
     if (!holds) {
-      throw new InvariantBrokenException(what);
+      throw new InvariantBrokenException(message);
     }
   }
 }

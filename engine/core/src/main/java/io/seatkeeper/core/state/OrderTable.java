@@ -79,19 +79,19 @@ public final class OrderTable {
 
   /** The open orders of a token, by group; those of frozen groups are not among them. */
   public List<OrderView> openOrdersOf(long token) {
-    List<OrderView> open = openByToken.get(token);
-    return open == null ? List.of() : open;
+    List<OrderView> openOrders = openByToken.get(token);
+    return openOrders == null ? List.of() : openOrders;
   }
 
   /** The quantity of an object in a token's open orders. */
   public int quantityInOpenOrders(long token, int event, int object) {
-    int kept = 0;
+    int total = 0;
     if (!openByToken.isEmpty()) {
       for (OrderView order : openOrdersOf(token)) {
-        kept += order.quantityOf(event, object);
+        total += order.quantityOf(event, object);
       }
     }
-    return kept;
+    return total;
   }
 
   /** The earliest deadline of an open order; {@link Long#MAX_VALUE} for none. */
@@ -134,19 +134,19 @@ public final class OrderTable {
   }
 
   List<OrderView> ofBasket(String basket) {
-    TreeSet<OrderView> found = baskets.get(basket);
-    return found == null ? List.of() : List.copyOf(found);
+    TreeSet<OrderView> basketOrders = baskets.get(basket);
+    return basketOrders == null ? List.of() : List.copyOf(basketOrders);
   }
 
   /** The orders of an event, by reference. */
   List<OrderView> ofEvent(int event, String group) {
-    List<OrderView> found = new ArrayList<>();
+    List<OrderView> result = new ArrayList<>();
     for (OrderView order : ofGroup(group)) {
       if (order.hasEvent(event)) {
-        found.add(order);
+        result.add(order);
       }
     }
-    return found;
+    return result;
   }
 
   /** The orders with a refund due, by group and reference. */
@@ -208,8 +208,8 @@ public final class OrderTable {
   }
 
   EventRevenueView revenue(int event) {
-    EventRevenueView known = money.get(event);
-    return known == null ? EventRevenueView.NONE : known;
+    EventRevenueView previous = money.get(event);
+    return previous == null ? EventRevenueView.NONE : previous;
   }
 
   public boolean anyMatch(int event, String group, Predicate<OrderView> kind) {
@@ -251,8 +251,8 @@ public final class OrderTable {
   void unfreeze(String group, long stoodMillis) {
     for (OrderView order : ofGroup(group)) {
       if (order.state() == OrderState.OPEN) {
-        OrderView later = order.withDeadline(order.payByLogMillis() + stoodMillis);
-        put(later);
+        OrderView extendedOrder = order.withDeadline(order.payByLogMillis() + stoodMillis);
+        put(extendedOrder);
       }
     }
   }
@@ -283,9 +283,9 @@ public final class OrderTable {
 
   /** All orders, by group and reference. */
   List<OrderView> all() {
-    List<OrderView> all = new ArrayList<>(size);
-    orders.values().forEach(ofGroup -> all.addAll(ofGroup.list()));
-    return all;
+    List<OrderView> result = new ArrayList<>(size);
+    orders.values().forEach(ofGroup -> result.addAll(ofGroup.list()));
+    return result;
   }
 
   long sumHashTerms() {
@@ -378,20 +378,20 @@ public final class OrderTable {
 
   private void trackOpen(OrderView order) {
     deadlines.add(order);
-    List<OrderView> open = new ArrayList<>(openOrdersOf(order.token()));
-    open.add(order);
-    open.sort(byReference);
-    openByToken.put(order.token(), open);
+    List<OrderView> openOrders = new ArrayList<>(openOrdersOf(order.token()));
+    openOrders.add(order);
+    openOrders.sort(byReference);
+    openByToken.put(order.token(), openOrders);
   }
 
   private void untrackOpen(OrderView order) {
     if (deadlines.remove(order)) {
-      List<OrderView> open = new ArrayList<>(openOrdersOf(order.token()));
-      open.remove(order);
-      if (open.isEmpty()) {
+      List<OrderView> openOrders = new ArrayList<>(openOrdersOf(order.token()));
+      openOrders.remove(order);
+      if (openOrders.isEmpty()) {
         openByToken.remove(order.token());
       } else {
-        openByToken.put(order.token(), open);
+        openByToken.put(order.token(), openOrders);
       }
     }
   }
@@ -409,14 +409,14 @@ public final class OrderTable {
 
     /** The highest number of a series; 0 when it has none. */
     public int lastNumber(int event, int series) {
-      Series found = find(event, series);
-      return found == null ? 0 : found.last;
+      Series counter = find(event, series);
+      return counter == null ? 0 : counter.last;
     }
 
     /** Whether any order has the number of this order's receipt. */
     public boolean isUsed(OrderView order) {
-      Series found = find(order.event(), order.annotations().receiptSeries());
-      return found != null && found.numbers.contains(order.receipt());
+      Series counter = find(order.event(), order.annotations().receiptSeries());
+      return counter != null && counter.numbers.contains(order.receipt());
     }
 
     /** An order keeps its number for as long as its event exists. */

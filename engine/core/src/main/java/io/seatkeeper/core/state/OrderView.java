@@ -196,11 +196,11 @@ public record OrderView(
 
   /** The sum of all captured payments before refunds, in minor units. */
   public long totalPaid() {
-    long paid = charged() * (ledger.secondPayments().size() + (wasCaptured() ? 1 : 0));
+    long total = charged() * (ledger.secondPayments().size() + (wasCaptured() ? 1 : 0));
     for (OrderCorrectionHistory.FurtherPayment further : corrections().payments()) {
-      paid += further.amount();
+      total += further.amount();
     }
-    return paid;
+    return total;
   }
 
   /** The amount still to be paid after corrections, in minor units. */
@@ -219,13 +219,13 @@ public record OrderView(
   }
 
   /** The amount of a payment other than the order's own; 0 if it is unknown. */
-  public long extraPaymentAmount(String further) {
-    for (OrderCorrectionHistory.FurtherPayment each : corrections().payments()) {
-      if (each.payment().equals(further)) {
-        return each.amount();
+  public long extraPaymentAmount(String extraPayment) {
+    for (OrderCorrectionHistory.FurtherPayment furtherPayment : corrections().payments()) {
+      if (furtherPayment.payment().equals(extraPayment)) {
+        return furtherPayment.amount();
       }
     }
-    return ledger.secondPayments().contains(further) ? charged() : 0;
+    return ledger.secondPayments().contains(extraPayment) ? charged() : 0;
   }
 
   public long refundDueOf(String ofPayment) {
@@ -241,12 +241,12 @@ public record OrderView(
 
   /** The payments with a refund due, the order's own first. */
   public List<String> paymentsToRefund() {
-    Stream<String> counted =
+    Stream<String> payments =
         Stream.concat(
             Stream.of(payment),
             corrections().payments().stream().map(OrderCorrectionHistory.FurtherPayment::payment));
-    return Stream.concat(counted, ledger.secondPayments().stream())
-        .filter(each -> refundDueOf(each) > 0)
+    return Stream.concat(payments, ledger.secondPayments().stream())
+        .filter(candidate -> refundDueOf(candidate) > 0)
         .toList();
   }
 
@@ -308,13 +308,13 @@ public record OrderView(
     return withAnnotations(annotations.withReceipt(series, number));
   }
 
-  public OrderView withDiscount(long saved) {
-    return withAnnotations(annotations.withDiscount(saved));
+  public OrderView withDiscount(long discount) {
+    return withAnnotations(annotations.withDiscount(discount));
   }
 
   /** The order after a correction that returned all its places. */
-  public OrderView withAllReturned(long kept, long wallMillis) {
-    return OrderAccounting.returnAll(this, kept, wallMillis);
+  public OrderView withAllReturned(long keptAmount, long wallMillis) {
+    return OrderAccounting.returnAll(this, keptAmount, wallMillis);
   }
 
   private OrderView copyWith(

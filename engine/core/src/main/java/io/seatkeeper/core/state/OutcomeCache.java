@@ -139,11 +139,11 @@ public final class OutcomeCache {
 
   private void addToExport(
       String group, long sinceLogMillis, boolean evictable, IdempotencyCacheSnapshot export) {
-    int skipped = evictable ? rows.evictableCount() - MAX_EXPORTED_EVICTABLE : 0;
+    int skipCount = evictable ? rows.evictableCount() - MAX_EXPORTED_EVICTABLE : 0;
     IdempotencyEntryStore.Cursor cursor = rows.cursor(evictable);
     for (int number = cursor.next(); number != IdempotencyEntryStore.NONE; number = cursor.next()) {
       String other = rows.group(number);
-      if (skipped-- <= 0 && (other.isEmpty() || other.equals(group))) {
+      if (skipCount-- <= 0 && (other.isEmpty() || other.equals(group))) {
         CachedOutcome request = rows.get(number);
         export.add(
             new CachedOutcome(
@@ -160,10 +160,10 @@ public final class OutcomeCache {
     if (group.isEmpty()) {
       return;
     }
-    IntArrayList leaving = new IntArrayList();
-    rows.forEachOfGroup(group, leaving::addInt);
-    if (leaving.size() + rows.removedCount() <= rows.size() - leaving.size()) {
-      leaving.forEachInt(this::evict);
+    IntArrayList evictedEntries = new IntArrayList();
+    rows.forEachOfGroup(group, evictedEntries::addInt);
+    if (evictedEntries.size() + rows.removedCount() <= rows.size() - evictedEntries.size()) {
+      evictedEntries.forEachInt(this::evict);
     } else {
       rebuildWithout(group);
     }
@@ -171,28 +171,28 @@ public final class OutcomeCache {
 
   /** Rebuilds the cache without a group, which is cheaper when most entries leave. */
   private void rebuildWithout(String group) {
-    IdempotencyEntryStore staying = new IdempotencyEntryStore();
+    IdempotencyEntryStore survivors = new IdempotencyEntryStore();
     for (boolean evictable : new boolean[] {false, true}) {
       IdempotencyEntryStore.Cursor cursor = rows.cursor(evictable);
       for (int number = cursor.next();
           number != IdempotencyEntryStore.NONE;
           number = cursor.next()) {
         if (!rows.group(number).equals(group)) {
-          staying.add(rows, number);
+          survivors.add(rows, number);
         }
       }
     }
-    restore(staying);
+    restore(survivors);
   }
 
   /** The number of pinned entries that merging an export would add. */
   public int countNewPinned(IdempotencyCacheSnapshot others) {
-    int more = 0;
+    int count = 0;
     for (CachedOutcome request : others) {
-      int known = request.evictable() ? IdempotencyEntryStore.NONE : find(request.key());
-      more += !request.evictable() && (known < 0 || rows.isEvictable(known)) ? 1 : 0;
+      int entry = request.evictable() ? IdempotencyEntryStore.NONE : find(request.key());
+      count += !request.evictable() && (entry < 0 || rows.isEvictable(entry)) ? 1 : 0;
     }
-    return more;
+    return count;
   }
 
   /**
@@ -203,28 +203,28 @@ public final class OutcomeCache {
    *     copy, and a retry on this shard must get this shard's first outcome
    */
   void merge(IdempotencyCacheSnapshot others, long nowLogMillis, boolean keepOwn) {
-    IdempotencyCacheSnapshot arriving = new IdempotencyCacheSnapshot();
-    for (CachedOutcome exported : others) {
-      long logMillis = nowLogMillis - Math.max(0, exported.logMillis());
-      int known = find(exported.key());
-      boolean mayReplace = !keepOwn || !exported.group().isEmpty();
-      if (known >= 0 && mayReplace && rows.logMillis(known) < logMillis) {
-        evict(known);
-        known = IdempotencyEntryStore.NONE;
+    IdempotencyCacheSnapshot arrivals = new IdempotencyCacheSnapshot();
+    for (CachedOutcome outcome : others) {
+      long logMillis = nowLogMillis - Math.max(0, outcome.logMillis());
+      int entry = find(outcome.key());
+      boolean mayReplace = !keepOwn || !outcome.group().isEmpty();
+      if (entry >= 0 && mayReplace && rows.logMillis(entry) < logMillis) {
+        evict(entry);
+        entry = IdempotencyEntryStore.NONE;
       }
-      if (known < 0) {
-        arriving.add(
+      if (entry < 0) {
+        arrivals.add(
             new CachedOutcome(
-                exported.key(),
+                outcome.key(),
                 logMillis,
-                exported.group(),
-                exported.evictable(),
-                shiftDeadline(exported.outcome(), nowLogMillis)));
+                outcome.group(),
+                outcome.evictable(),
+                shiftDeadline(outcome.outcome(), nowLogMillis)));
       }
     }
-    if (arriving.size() > 0) {
-      rows.mergeArrivals(arriving.rows(), index::remove, index::add);
-      setHashSum(sum + sumHashTerms(arriving.rows()));
+    if (arrivals.size() > 0) {
+      rows.mergeArrivals(arrivals.rows(), index::remove, index::add);
+      setHashSum(sum + sumHashTerms(arrivals.rows()));
     }
   }
 
@@ -232,8 +232,8 @@ public final class OutcomeCache {
     restore(image.rows().copy());
   }
 
-  private void restore(IdempotencyEntryStore restored) {
-    rows = restored;
+  private void restore(IdempotencyEntryStore savedRows) {
+    rows = savedRows;
     setHashSum(sumHashTerms(rows));
     index.clear();
     for (boolean evictable : new boolean[] {false, true}) {
@@ -249,12 +249,12 @@ public final class OutcomeCache {
   /** Translates an outcome's deadline to another shard's log time. */
   private static Outcome shiftDeadline(Outcome outcome, long millis) {
     return switch (outcome) {
-      case ObjectsHeld held ->
-          new ObjectsHeld(held.token(), held.deadlineLogMillis() + millis, held.selections());
-      case Entered entered ->
-          new Entered(entered.event(), entered.token(), entered.deadlineLogMillis() + millis);
-      case TokenExtended extended ->
-          new TokenExtended(extended.token(), extended.deadlineLogMillis() + millis);
+      case ObjectsHeld hold ->
+          new ObjectsHeld(hold.token(), hold.deadlineLogMillis() + millis, hold.selections());
+      case Entered entry ->
+          new Entered(entry.event(), entry.token(), entry.deadlineLogMillis() + millis);
+      case TokenExtended extension ->
+          new TokenExtended(extension.token(), extension.deadlineLogMillis() + millis);
       case OrderOpened opened ->
           new OrderOpened(
               opened.order(), opened.payByLogMillis() + millis, opened.currency(), opened.total());

@@ -37,8 +37,8 @@ final class PackedNumbers {
 
   void add(String text) {
     addVarint(text.length());
-    for (int at = 0; at < text.length(); at++) {
-      addVarint(text.charAt(at));
+    for (int i = 0; i < text.length(); i++) {
+      addVarint(text.charAt(i));
     }
   }
 
@@ -59,9 +59,9 @@ final class PackedNumbers {
     bytes[end++] = (byte) left;
   }
 
-  private void ensureCapacity(int more) {
-    if (end + more > bytes.length) {
-      bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, end + more));
+  private void ensureCapacity(int extraBytes) {
+    if (end + extraBytes > bytes.length) {
+      bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, end + extraBytes));
     }
   }
 

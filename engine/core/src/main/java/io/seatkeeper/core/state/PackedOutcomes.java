@@ -40,40 +40,40 @@ final class PackedOutcomes {
   /** Adds an outcome, with its deadline relative to {@code logMillis}. */
   void add(Outcome outcome, long logMillis) {
     switch (outcome) {
-      case ObjectsHeld held -> {
+      case ObjectsHeld hold -> {
         numbers.add(1);
-        numbers.addLong(held.token());
-        numbers.add(held.deadlineLogMillis() - logMillis);
-        numbers.add(held.selections().size());
-        held.selections().forEach(this::add);
+        numbers.addLong(hold.token());
+        numbers.add(hold.deadlineLogMillis() - logMillis);
+        numbers.add(hold.selections().size());
+        hold.selections().forEach(this::add);
       }
-      case ObjectsBooked booked -> add(2, booked.order(), booked.objects());
-      case ObjectsReleased released -> add(3, released.objects());
-      case StatusChanged changed -> add(4, changed.objects());
-      case TokenEnded ended -> add(5, ended.objects());
-      case TokenExtended extended -> {
-        add(6, extended.deadlineLogMillis() - logMillis);
-        numbers.addLong(extended.token());
+      case ObjectsBooked booking -> add(2, booking.order(), booking.objects());
+      case ObjectsReleased release -> add(3, release.objects());
+      case StatusChanged change -> add(4, change.objects());
+      case TokenEnded end -> add(5, end.objects());
+      case TokenExtended extension -> {
+        add(6, extension.deadlineLogMillis() - logMillis);
+        numbers.addLong(extension.token());
       }
-      case ObjectsUpdated updated -> {
-        add(7, updated.event());
-        numbers.add(updated.objects());
+      case ObjectsUpdated update -> {
+        add(7, update.event());
+        numbers.add(update.objects());
       }
-      case OrderOpened opened -> {
-        add(8, opened.order(), opened.payByLogMillis() - logMillis);
-        numbers.add(opened.currency());
-        numbers.add(opened.total());
+      case OrderOpened opening -> {
+        add(8, opening.order(), opening.payByLogMillis() - logMillis);
+        numbers.add(opening.currency());
+        numbers.add(opening.total());
       }
-      case OrderConfirmed confirmed -> add(9, confirmed.order(), confirmed.objects());
-      case OrderFailed failed -> add(10, failed.order(), 0);
-      case OrderCancelled cancelled -> {
-        add(11, cancelled.order(), cancelled.objects());
-        numbers.add(OutcomeHash.stateNumber(cancelled.state()));
+      case OrderConfirmed confirmation -> add(9, confirmation.order(), confirmation.objects());
+      case OrderFailed failure -> add(10, failure.order(), 0);
+      case OrderCancelled cancellation -> {
+        add(11, cancellation.order(), cancellation.objects());
+        numbers.add(OutcomeHash.stateNumber(cancellation.state()));
       }
-      case OrderVoided voided -> add(12, voided.order(), voided.objects());
-      case PaymentRecorded recorded ->
-          add(13, recorded.order(), OutcomeHash.stateNumber(recorded.state()));
-      case RefundRecorded recorded -> add(14, recorded.order(), 0);
+      case OrderVoided voiding -> add(12, voiding.order(), voiding.objects());
+      case PaymentRecorded payment ->
+          add(13, payment.order(), OutcomeHash.stateNumber(payment.state()));
+      case RefundRecorded refund -> add(14, refund.order(), 0);
       default -> {
         add(0, others.size());
         others.add(outcome);
@@ -95,17 +95,17 @@ final class PackedOutcomes {
   /** Objects are often neighbours, and most have the quantity 1, which is left out. */
   private void add(Selection selection) {
     boolean single = true;
-    for (int at = 0; at < selection.size(); at++) {
-      single &= selection.quantity(at) == 1;
+    for (int i = 0; i < selection.size(); i++) {
+      single &= selection.quantity(i) == 1;
     }
     numbers.add(selection.event());
     numbers.add(single ? selection.size() : ~selection.size());
     long before = 0;
-    for (int at = 0; at < selection.size(); at++) {
-      numbers.add(selection.object(at) - before);
-      before = selection.object(at);
+    for (int i = 0; i < selection.size(); i++) {
+      numbers.add(selection.object(i) - before);
+      before = selection.object(i);
       if (!single) {
-        numbers.add(selection.quantity(at));
+        numbers.add(selection.quantity(i));
       }
     }
   }
@@ -125,7 +125,7 @@ final class PackedOutcomes {
         long deadline = logMillis + from.readNumber();
         int count = from.readInt();
         List<Selection> selections = new ArrayList<>(count);
-        for (int at = 0; at < count; at++) {
+        for (int i = 0; i < count; i++) {
           selections.add(readSelection(from));
         }
         yield new ObjectsHeld(token, deadline, selections);
@@ -175,10 +175,10 @@ final class PackedOutcomes {
     int[] objects = new int[single ? size : ~size];
     int[] quantities = new int[objects.length];
     long before = 0;
-    for (int at = 0; at < objects.length; at++) {
+    for (int i = 0; i < objects.length; i++) {
       before += from.readNumber();
-      objects[at] = (int) before;
-      quantities[at] = single ? 1 : from.readInt();
+      objects[i] = (int) before;
+      quantities[i] = single ? 1 : from.readInt();
     }
     return Selection.withQuantities(event, objects, quantities);
   }

@@ -41,7 +41,7 @@ public record PlacementGroupMoveRecord(
       long moveEpoch,
       String toShard,
       long logMillis,
-      List<ParkedToken> parked) {
+      List<ParkedToken> parkedTokens) {
     return new PlacementGroupMoveRecord(
         before.group(),
         GroupState.FROZEN,
@@ -49,7 +49,7 @@ public record PlacementGroupMoveRecord(
         moveEpoch,
         toShard,
         logMillis,
-        parked,
+        parkedTokens,
         NONE);
   }
 
@@ -59,9 +59,9 @@ public record PlacementGroupMoveRecord(
   }
 
   /** Marks the moves up to an epoch as abandoned. */
-  PlacementGroupMoveRecord withAbandonedEpoch(long abandoned) {
+  PlacementGroupMoveRecord withAbandonedEpoch(long newEpoch) {
     return new PlacementGroupMoveRecord(
-        group, state, epoch, abandoned, toShard, frozenLogMillis, parked, movedEvents);
+        group, state, epoch, newEpoch, toShard, frozenLogMillis, parked, movedEvents);
   }
 
   /** Null if the token has no parked holds. */

@@ -32,8 +32,8 @@ public final class PlacementGroupMoveTable {
 
   /** A group's record; an unknown group is active at epoch 1. */
   public PlacementGroupMoveRecord group(String group) {
-    PlacementGroupMoveRecord known = groups.get(group);
-    return known == null ? PlacementGroupMoveRecord.active(group, 1, 1) : known;
+    PlacementGroupMoveRecord record = groups.get(group);
+    return record == null ? PlacementGroupMoveRecord.active(group, 1, 1) : record;
   }
 
   public boolean contains(String group) {

@@ -49,8 +49,8 @@ public final class PlacementGroupStateTransfer {
    * @return the tokens whose holds were resumed
    */
   public long[] unfreeze(String group, long epoch) {
-    PlacementGroupMoveRecord frozen = state.groups().group(group);
-    long frozenMillis = state.logMillis() - frozen.frozenLogMillis();
+    PlacementGroupMoveRecord record = state.groups().group(group);
+    long frozenMillis = state.logMillis() - record.frozenLogMillis();
     for (EventState event : events(group)) {
       state.events().setDeletion(event, event.deletion().delayedBy(frozenMillis));
       state.events().setFrozen(event, false);
@@ -59,9 +59,9 @@ public final class PlacementGroupStateTransfer {
         room.delayDeadlines(frozenMillis);
       }
     }
-    state.groups().put(PlacementGroupMoveRecord.active(group, frozen.epoch(), epoch));
+    state.groups().put(PlacementGroupMoveRecord.active(group, record.epoch(), epoch));
     state.orders().unfreeze(group, frozenMillis);
-    return resumeHolds(frozen.parked());
+    return resumeHolds(record.parked());
   }
 
   /** Rejects any later freeze or activation with this epoch. */
@@ -71,26 +71,26 @@ public final class PlacementGroupStateTransfer {
 
   /** Everything of a group that is frozen for a move; null when it is not. */
   public @Nullable PlacementGroupContent exportContent(String group, long epoch) {
-    PlacementGroupMoveRecord frozen = state.groups().group(group);
-    if (frozen.state() != GroupState.FROZEN || frozen.moveEpoch() != epoch) {
+    PlacementGroupMoveRecord record = state.groups().group(group);
+    if (record.state() != GroupState.FROZEN || record.moveEpoch() != epoch) {
       return null;
     }
-    List<EventState> leaving = events(group);
+    List<EventState> groupEvents = events(group);
     List<EventStateSnapshot> events = new ArrayList<>();
-    for (EventState event : leaving) {
+    for (EventState event : groupEvents) {
       events.add(
-          CanonicalEvent.of(EventStateSnapshot.of(event)).delayedBy(-frozen.frozenLogMillis()));
+          CanonicalEvent.of(EventStateSnapshot.of(event)).delayedBy(-record.frozenLogMillis()));
     }
     return new PlacementGroupContent(
         group,
         epoch,
-        charts(leaving),
+        charts(groupEvents),
         events,
-        frozen.parked(),
-        endedTokens(frozen.frozenLogMillis()),
-        state.orders().exportGroup(group, frozen.frozenLogMillis()),
+        record.parked(),
+        endedTokens(record.frozenLogMillis()),
+        state.orders().exportGroup(group, record.frozenLogMillis()),
         state.latestWallMillis(),
-        state.outcomeCache().exportGroup(group, frozen.frozenLogMillis()));
+        state.outcomeCache().exportGroup(group, record.frozenLogMillis()));
   }
 
   /**
@@ -114,8 +114,8 @@ public final class PlacementGroupStateTransfer {
     List<ParkedToken> all = new ArrayList<>(content.parked());
     all.addAll(content.ended());
     long[] tokens = resumeHolds(all);
-    for (ParkedToken ended : content.ended()) {
-      state.tokens().markEnded(state.tokens().slotOf(ended.token()));
+    for (ParkedToken endedToken : content.ended()) {
+      state.tokens().markEnded(state.tokens().slotOf(endedToken.token()));
     }
     boolean keepOwn = VersionedFeature.TOKEN_RETRIES.isEnabledAt(state.behaviourVersion());
     state.outcomeCache().merge(content.requests(), state.logMillis(), keepOwn);
@@ -138,11 +138,11 @@ public final class PlacementGroupStateTransfer {
    * @throws InvariantBrokenException when it is not
    */
   public static void verify(PlacementGroupContent content, List<ChartVersion> charts) {
-    ShardState alone = new ShardState();
-    charts.forEach(chart -> alone.catalogue().addChart(chart.stored()));
-    content.events().forEach(alone.events()::restore);
-    content.orders().forEach(alone.orders()::put);
-    alone
+    ShardState scratchState = new ShardState();
+    charts.forEach(chart -> scratchState.catalogue().addChart(chart.stored()));
+    content.events().forEach(scratchState.events()::restore);
+    content.orders().forEach(scratchState.orders()::put);
+    scratchState
         .moves()
         .restore(
             PlacementGroupMoveRecord.frozen(
@@ -151,7 +151,7 @@ public final class PlacementGroupStateTransfer {
                 "elsewhere",
                 0,
                 content.parked()));
-    alone.verify();
+    scratchState.verify();
   }
 
   void restore(PlacementGroupMoveRecord group) {
@@ -174,17 +174,17 @@ public final class PlacementGroupStateTransfer {
   }
 
   private List<ParkedToken> parkHolds() {
-    List<ParkedToken> parked = new ArrayList<>();
+    List<ParkedToken> parkedTokens = new ArrayList<>();
     TokenTable tokens = state.tokens();
     tokens.forEach(
         slot -> {
-          int[] taken = tokens.takeHoldings(slot, this::isFrozen);
-          if (taken.length > 0) {
-            parked.add(toParkedToken(slot, state.logMillis(), taken));
+          int[] holdings = tokens.takeHoldings(slot, this::isFrozen);
+          if (holdings.length > 0) {
+            parkedTokens.add(toParkedToken(slot, state.logMillis(), holdings));
           }
         });
-    sortByToken(parked);
-    return parked;
+    sortByToken(parkedTokens);
+    return parkedTokens;
   }
 
   private static void sortByToken(List<ParkedToken> tokens) {
@@ -197,17 +197,17 @@ public final class PlacementGroupStateTransfer {
   }
 
   private List<ParkedToken> endedTokens(long sinceLogMillis) {
-    List<ParkedToken> ended = new ArrayList<>();
+    List<ParkedToken> result = new ArrayList<>();
     state
         .tokens()
         .forEach(
             slot -> {
               if (state.tokens().isEnded(slot)) {
-                ended.add(toParkedToken(slot, sinceLogMillis, NOTHING));
+                result.add(toParkedToken(slot, sinceLogMillis, NOTHING));
               }
             });
-    sortByToken(ended);
-    return ended;
+    sortByToken(result);
+    return result;
   }
 
   private ParkedToken toParkedToken(int slot, long sinceLogMillis, int[] holdings) {
@@ -221,22 +221,22 @@ public final class PlacementGroupStateTransfer {
         holdings);
   }
 
-  private long[] resumeHolds(List<ParkedToken> parked) {
+  private long[] resumeHolds(List<ParkedToken> parkedTokens) {
     TokenTable tokens = state.tokens();
-    long[] given = new long[parked.size()];
-    int[] slots = new int[parked.size()];
-    long[] deadlines = new long[parked.size()];
-    for (int at = 0; at < given.length; at++) {
-      ParkedToken token = parked.get(at);
-      given[at] = token.token();
-      deadlines[at] = state.logMillis() + token.remainingMillis();
-      int known = tokens.slotOf(token.token());
-      slots[at] =
-          known == TokenTable.UNKNOWN
-              ? tokens.register(token.token(), token.workspace(), token.buyer(), deadlines[at])
-              : known;
-      tokens.appendHoldings(slots[at], token.holdings());
-      tokens.mergeLifecycle(slots[at], token.lifecycle());
+    long[] given = new long[parkedTokens.size()];
+    int[] slots = new int[parkedTokens.size()];
+    long[] deadlines = new long[parkedTokens.size()];
+    for (int i = 0; i < given.length; i++) {
+      ParkedToken token = parkedTokens.get(i);
+      given[i] = token.token();
+      deadlines[i] = state.logMillis() + token.remainingMillis();
+      int knownSlot = tokens.slotOf(token.token());
+      slots[i] =
+          knownSlot == TokenTable.UNKNOWN
+              ? tokens.register(token.token(), token.workspace(), token.buyer(), deadlines[i])
+              : knownSlot;
+      tokens.appendHoldings(slots[i], token.holdings());
+      tokens.mergeLifecycle(slots[i], token.lifecycle());
     }
     tokens.prolong(slots, deadlines);
     return given;

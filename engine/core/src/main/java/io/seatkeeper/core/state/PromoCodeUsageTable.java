@@ -30,14 +30,14 @@ final class PromoCodeUsageTable {
           .merge(
               order.code(),
               new PromoCodeUsage(order.code(), 1, order.discount()),
-              (all, one) -> adjustUsage(all, 1, one.saved()));
+              (total, use) -> adjustUsage(total, 1, use.saved()));
     }
   }
 
   void removeOrder(OrderView order) {
     TreeMap<String, PromoCodeUsage> codes = events.get(order.annotations().codeEvent());
     if (order.usesCode() && codes != null) {
-      codes.computeIfPresent(order.code(), (_, all) -> adjustUsage(all, -1, -order.discount()));
+      codes.computeIfPresent(order.code(), (_, total) -> adjustUsage(total, -1, -order.discount()));
       if (codes.isEmpty()) {
         events.remove(order.annotations().codeEvent());
       }

@@ -41,8 +41,8 @@ final class RefCountedNames {
     nameHashes[NONE] = StateHash.of("");
   }
 
-  /** Counts {@code more} for a name and returns its number. */
-  int add(String name, int more) {
+  /** Counts {@code delta} for a name and returns its number. */
+  int add(String name, int delta) {
     if (name.isEmpty()) {
       return NONE;
     }
@@ -54,19 +54,19 @@ final class RefCountedNames {
       nameHashes[number] = StateHash.of(name);
       numbers.put(name, number);
     }
-    setCount(number, Math.addExact(counts[number], more));
+    setCount(number, Math.addExact(counts[number], delta));
     return number;
   }
 
   /** Decrements the count of a name; at zero its number is freed. */
-  void remove(int number, int fewer) {
+  void remove(int number, int delta) {
     if (number == NONE) {
       return;
     }
-    if (number >= end || counts[number] < fewer) {
+    if (number >= end || counts[number] < delta) {
       throw new InvariantBrokenException(invariant);
     }
-    setCount(number, counts[number] - fewer);
+    setCount(number, counts[number] - delta);
     if (counts[number] == 0) {
       numbers.removeKey(names[number]);
       names[number] = "";
@@ -76,13 +76,13 @@ final class RefCountedNames {
     }
   }
 
-  void remove(String name, int fewer) {
+  void remove(String name, int delta) {
     if (!name.isEmpty()) {
       int number = numbers.getValue(name);
       if (number == ABSENT) {
         throw new InvariantBrokenException(invariant);
       }
-      remove(number, fewer);
+      remove(number, delta);
     }
   }
 

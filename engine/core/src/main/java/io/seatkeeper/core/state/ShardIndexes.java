@@ -30,10 +30,10 @@ record ShardIndexes(ShardState state, ArchiveLookup archived) implements ShardVi
 
   @Override
   public @Nullable OrderView order(OrderKey key) {
-    OrderView found = state.orders().find(key.group(), key.reference());
-    return found == null
+    OrderView order = state.orders().find(key.group(), key.reference());
+    return order == null
         ? archived.order(state.archives().group(key.group()), key.reference())
-        : found;
+        : order;
   }
 
   @Override
@@ -44,10 +44,10 @@ record ShardIndexes(ShardState state, ArchiveLookup archived) implements ShardVi
 
   @Override
   public List<OrderView> ordersOfBasket(String basket) {
-    List<OrderView> found = new ArrayList<>(state.orders().ofBasket(basket));
-    found.addAll(archived.ordersOfBasket(basket));
-    found.sort(Comparator.comparing(OrderView::group).thenComparing(OrderView::reference));
-    return found;
+    List<OrderView> orders = new ArrayList<>(state.orders().ofBasket(basket));
+    orders.addAll(archived.ordersOfBasket(basket));
+    orders.sort(Comparator.comparing(OrderView::group).thenComparing(OrderView::reference));
+    return orders;
   }
 
   @Override

@@ -74,8 +74,8 @@ final class ShardReader implements ShardView {
 
   @Override
   public @Nullable StoredDocument document(String workspace, String name) {
-    StoredDocument found = state.documents().document(workspace, name);
-    return found == null ? archive.document(workspace, name) : found;
+    StoredDocument document = state.documents().document(workspace, name);
+    return document == null ? archive.document(workspace, name) : document;
   }
 
   @Override
@@ -85,11 +85,11 @@ final class ShardReader implements ShardView {
 
   @Override
   public List<StoredDocument> documents(String workspace, String prefix) {
-    List<StoredDocument> found = state.documents().documents(workspace, prefix);
-    if (found.addAll(archive.documents(workspace, prefix))) {
-      found.sort(Comparator.comparing(StoredDocument::name));
+    List<StoredDocument> documents = state.documents().documents(workspace, prefix);
+    if (documents.addAll(archive.documents(workspace, prefix))) {
+      documents.sort(Comparator.comparing(StoredDocument::name));
     }
-    return found;
+    return documents;
   }
 
   @Override
@@ -99,8 +99,8 @@ final class ShardReader implements ShardView {
 
   @Override
   public @Nullable ChartView chart(String workspace, String chart, int version) {
-    StoredChart found = state.catalogue().storedChart(workspace, chart, version);
-    return found == null ? null : found.view();
+    StoredChart storedChart = state.catalogue().storedChart(workspace, chart, version);
+    return storedChart == null ? null : storedChart.view();
   }
 
   @Override
@@ -115,14 +115,14 @@ final class ShardReader implements ShardView {
 
   @Override
   public @Nullable EventView event(int event) {
-    EventState found = state.event(event);
-    return found == null ? archive.event(event) : found.view();
+    EventState eventState = state.event(event);
+    return eventState == null ? archive.event(event) : eventState.view();
   }
 
   @Override
   public @Nullable EventView eventByKey(String key) {
-    EventState found = state.events().findByKey(key);
-    return found == null ? archive.eventByKey(key) : found.view();
+    EventState eventState = state.events().findByKey(key);
+    return eventState == null ? archive.eventByKey(key) : eventState.view();
   }
 
   @Override
@@ -144,15 +144,15 @@ final class ShardReader implements ShardView {
 
   @Override
   public int activeBuyers(int event) {
-    EventView found = event(event);
-    WaitingRoomView room = found == null ? null : found.room();
-    int choosing = 0;
-    if (found != null && room != null) {
+    EventView eventView = event(event);
+    WaitingRoomView room = eventView == null ? null : eventView.room();
+    int count = 0;
+    if (eventView != null && room != null) {
       for (int entry = 0; entry < room.admissionCount(); entry++) {
-        choosing += isActiveBuyer(found, room.admission(entry)) ? 1 : 0;
+        count += isActiveBuyer(eventView, room.admission(entry)) ? 1 : 0;
       }
     }
-    return choosing;
+    return count;
   }
 
   /** A token that has held nothing yet may not be registered. */
@@ -203,20 +203,20 @@ final class ShardReader implements ShardView {
 
   @Override
   public @Nullable OrderView order(int event, String reference) {
-    EventState found = state.event(event);
+    EventState eventState = state.event(event);
     OrderView order =
-        found == null
+        eventState == null
             ? archive.order(state.archives().findByEvent(event), reference)
-            : state.orders().find(found.group(), reference);
+            : state.orders().find(eventState.group(), reference);
     return order != null && order.hasEvent(event) ? order : null;
   }
 
   @Override
   public List<OrderView> orders(int event) {
-    EventState found = state.event(event);
-    return found == null
+    EventState eventState = state.event(event);
+    return eventState == null
         ? archive.ordersOfEvent(event)
-        : state.orders().ofEvent(event, found.group());
+        : state.orders().ofEvent(event, eventState.group());
   }
 
   @Override
@@ -324,14 +324,14 @@ final class ShardReader implements ShardView {
       if (!listed[first]) {
         int event = tokens.holdingEvent(slot, first);
         int[] positions = new int[count];
-        int found = 0;
+        int size = 0;
         for (int position = first; position < count; position++) {
           if (tokens.holdingEvent(slot, position) == event) {
             listed[position] = true;
-            positions[found++] = position;
+            positions[size++] = position;
           }
         }
-        selections.add(toSelection(slot, event, Arrays.copyOf(positions, found)));
+        selections.add(toSelection(slot, event, Arrays.copyOf(positions, size)));
       }
     }
     return selections;
@@ -339,13 +339,13 @@ final class ShardReader implements ShardView {
 
   private Selection toSelection(int slot, int event, int[] positions) {
     TokenTable tokens = state.tokens();
-    EventState held = state.event(event);
+    EventState eventState = state.event(event);
     int[] objects = new int[positions.length];
     int[] quantities = new int[positions.length];
-    for (int at = 0; at < positions.length; at++) {
-      objects[at] = tokens.holdingObject(slot, positions[at]);
-      boolean area = held != null && held.objects().isArea(objects[at]);
-      quantities[at] = area ? tokens.holdingQuantity(slot, positions[at]) : 1;
+    for (int i = 0; i < positions.length; i++) {
+      objects[i] = tokens.holdingObject(slot, positions[i]);
+      boolean area = eventState != null && eventState.objects().isArea(objects[i]);
+      quantities[i] = area ? tokens.holdingQuantity(slot, positions[i]) : 1;
     }
     return Selection.withQuantities(event, objects, quantities);
   }

@@ -106,17 +106,17 @@ public interface ShardView extends StateMachineProgressView {
 
   /** The offered tickets that end if an order is paid. */
   default List<ReturnIndex.Offer> returnsClaimedBy(OrderView order) {
-    List<ReturnIndex.Offer> claimed = new ArrayList<>();
+    List<ReturnIndex.Offer> offers = new ArrayList<>();
     for (OrderLine line : order.lines()) {
       EventView event = event(line.event());
       for (ReturnIndex.Offer offer :
           event == null ? List.<ReturnIndex.Offer>of() : event.returnOffers(line.object(), true)) {
-        if (offer.ticket().buyerOrder().equals(order.reference()) && !claimed.contains(offer)) {
-          claimed.add(offer);
+        if (offer.ticket().buyerOrder().equals(order.reference()) && !offers.contains(offer)) {
+          offers.add(offer);
         }
       }
     }
-    return claimed;
+    return offers;
   }
 
   EventRevenueView revenue(int event);

@@ -44,12 +44,12 @@ final class StateInvariants {
   }
 
   private void checkGroups() {
-    int frozen = 0;
-    int parked = 0;
+    int frozenCount = 0;
+    int parkedCount = 0;
     for (PlacementGroupMoveRecord group : state.groups().records()) {
       if (group.state() == GroupState.FROZEN) {
-        frozen += state.moves().events(group.group()).size();
-        parked += group.parked().size();
+        frozenCount += state.moves().events(group.group()).size();
+        parkedCount += group.parked().size();
         long before = 0;
         for (ParkedToken token : group.parked()) {
           require(Long.compareUnsigned(before, token.token()) < 0, "parked tokens are in order");
@@ -63,13 +63,13 @@ final class StateInvariants {
         require(group.group().equals(state.groups().groupOfMovedEvent(event)), "events that left");
       }
     }
-    require(parked == state.groups().parkedTokens(), "parked tokens are counted");
+    require(parkedCount == state.groups().parkedTokens(), "parked tokens are counted");
     for (EventState event : state.events().all()) {
       boolean stopped = state.groups().group(event.group()).state() == GroupState.FROZEN;
       require(event.isFrozen() == stopped, "events are frozen with their group");
-      frozen -= event.isFrozen() ? 1 : 0;
+      frozenCount -= event.isFrozen() ? 1 : 0;
     }
-    require(frozen == 0, "groups have their events");
+    require(frozenCount == 0, "groups have their events");
   }
 
   private void checkArchives() {
@@ -103,17 +103,17 @@ final class StateInvariants {
     }
     PlacementGroupMoveRecord group = state.groups().group(event.group());
     return (token, number, object, people) -> {
-      ParkedToken parked = group.findParkedToken(token);
-      if (parked == null) {
+      ParkedToken parkedToken = group.findParkedToken(token);
+      if (parkedToken == null) {
         throw new InvariantBrokenException("held objects have a token");
       }
       boolean listed = false;
-      int[] held = parked.holdings();
-      for (int at = 0; at < held.length; at += 3) {
-        listed |= held[at] == number && held[at + 1] == object && held[at + 2] == people;
+      int[] held = parkedToken.holdings();
+      for (int i = 0; i < held.length; i += 3) {
+        listed |= held[i] == number && held[i + 1] == object && held[i + 2] == people;
       }
       require(listed, "token's list");
-      return parked.buyer();
+      return parkedToken.buyer();
     };
   }
 
@@ -188,15 +188,15 @@ final class StateInvariants {
   }
 
   private void checkHoldings(long token, int[] holdings, boolean parked) {
-    for (int at = 0; at < holdings.length; at += 3) {
-      EventState event = state.event(holdings[at]);
+    for (int i = 0; i < holdings.length; i += 3) {
+      EventState event = state.event(holdings[i]);
       if (event == null) {
         throw new InvariantBrokenException("tokens hold in events that exist");
       }
       require(event.isFrozen() == parked, "only what is held of frozen events is parked");
       if (!event.isFenced()) {
-        int object = holdings[at + 1];
-        int people = holdings[at + 2];
+        int object = holdings[i + 1];
+        int people = holdings[i + 2];
         boolean held =
             event.objects().isArea(object)
                 ? event.area(object).heldBy(token) == people
@@ -216,9 +216,9 @@ final class StateInvariants {
     return (bits[spot >>> 6] >>> spot & 1) != 0;
   }
 
-  private static void require(boolean holds, String what) {
+  private static void require(boolean holds, String message) {
     if (!holds) {
-      throw new InvariantBrokenException(what);
+      throw new InvariantBrokenException(message);
     }
   }
 }

@@ -100,9 +100,9 @@ public final class TokenTable {
 
   public int quantityIn(int slot, int event) {
     int quantity = 0;
-    int[] held = holdings[slot];
-    for (int at = 0; at < HOLDING * holdingCounts[slot]; at += HOLDING) {
-      quantity += held[at] == event ? held[at + 2] : 0;
+    int[] entries = holdings[slot];
+    for (int i = 0; i < HOLDING * holdingCounts[slot]; i += HOLDING) {
+      quantity += entries[i] == event ? entries[i + 2] : 0;
     }
     return quantity;
   }
@@ -156,14 +156,14 @@ public final class TokenTable {
 
   public void release(int slot, int event, int object, int quantity) {
     int at = findHolding(slot, event, object);
-    int[] held = holdings[slot];
-    if (at < 0 || held[at + 2] < quantity) {
+    int[] entries = holdings[slot];
+    if (at < 0 || entries[at + 2] < quantity) {
       throw new InvariantBrokenException(HOLDINGS_KNOWN);
     }
-    held[at + 2] -= quantity;
-    if (held[at + 2] == 0) {
-      int used = HOLDING * holdingCounts[slot]--;
-      System.arraycopy(held, at + HOLDING, held, at, used - at - HOLDING);
+    entries[at + 2] -= quantity;
+    if (entries[at + 2] == 0) {
+      int length = HOLDING * holdingCounts[slot]--;
+      System.arraycopy(entries, at + HOLDING, entries, at, length - at - HOLDING);
     }
     rehash(slot);
   }
@@ -210,17 +210,17 @@ public final class TokenTable {
   /** Removes all holdings in a purged event. */
   public void purgeEvent(int event) {
     for (int slot = 0; slot < end; slot++) {
-      int kept = 0;
-      int[] held = holdings[slot];
-      int used = HOLDING * holdingCounts[slot];
-      for (int at = 0; at < used; at += HOLDING) {
-        if (held[at] != event) {
-          System.arraycopy(held, at, held, kept, HOLDING);
-          kept += HOLDING;
+      int keptLength = 0;
+      int[] entries = holdings[slot];
+      int length = HOLDING * holdingCounts[slot];
+      for (int i = 0; i < length; i += HOLDING) {
+        if (entries[i] != event) {
+          System.arraycopy(entries, i, entries, keptLength, HOLDING);
+          keptLength += HOLDING;
         }
       }
-      if (kept != used) {
-        holdingCounts[slot] = kept / HOLDING;
+      if (keptLength != length) {
+        holdingCounts[slot] = keptLength / HOLDING;
         rehash(slot);
       }
     }
@@ -232,25 +232,25 @@ public final class TokenTable {
    * @return event, object and quantity of each holding, in order
    */
   int[] takeHoldings(int slot, IntPredicate events) {
-    int[] held = holdings[slot];
-    int used = HOLDING * holdingCounts[slot];
-    int[] taken = new int[used];
+    int[] entries = holdings[slot];
+    int length = HOLDING * holdingCounts[slot];
+    int[] takenEntries = new int[length];
     int takenEnd = 0;
-    int kept = 0;
-    for (int at = 0; at < used; at += HOLDING) {
-      if (events.test(held[at])) {
-        System.arraycopy(held, at, taken, takenEnd, HOLDING);
+    int keptLength = 0;
+    for (int i = 0; i < length; i += HOLDING) {
+      if (events.test(entries[i])) {
+        System.arraycopy(entries, i, takenEntries, takenEnd, HOLDING);
         takenEnd += HOLDING;
       } else {
-        System.arraycopy(held, at, held, kept, HOLDING);
-        kept += HOLDING;
+        System.arraycopy(entries, i, entries, keptLength, HOLDING);
+        keptLength += HOLDING;
       }
     }
     if (takenEnd > 0) {
-      holdingCounts[slot] = kept / HOLDING;
+      holdingCounts[slot] = keptLength / HOLDING;
       rehash(slot);
     }
-    return Arrays.copyOf(taken, takenEnd);
+    return Arrays.copyOf(takenEntries, takenEnd);
   }
 
   /** Event, object and quantity of each of a token's holdings, in order. */
@@ -259,20 +259,20 @@ public final class TokenTable {
   }
 
   /** Appends the result of {@link #takeHoldings} to a token's holdings. */
-  void appendHoldings(int slot, int[] taken) {
-    int used = HOLDING * holdingCounts[slot];
-    holdings[slot] = Arrays.copyOf(holdings[slot], used + taken.length);
-    System.arraycopy(taken, 0, holdings[slot], used, taken.length);
-    holdingCounts[slot] = (used + taken.length) / HOLDING;
+  void appendHoldings(int slot, int[] entries) {
+    int length = HOLDING * holdingCounts[slot];
+    holdings[slot] = Arrays.copyOf(holdings[slot], length + entries.length);
+    System.arraycopy(entries, 0, holdings[slot], length, entries.length);
+    holdingCounts[slot] = (length + entries.length) / HOLDING;
     rehash(slot);
   }
 
   /** Sets each token's deadline, if the new one is later. */
   void prolong(int[] slots, long[] newDeadlines) {
-    for (int at = 0; at < slots.length; at++) {
-      int slot = slots[at];
-      if (newDeadlines[at] > deadlines[slot]) {
-        deadlines[slot] = newDeadlines[at];
+    for (int i = 0; i < slots.length; i++) {
+      int slot = slots[i];
+      if (newDeadlines[i] > deadlines[slot]) {
+        deadlines[slot] = newDeadlines[i];
         ownHashes[slot] = ownHash(slot);
         rehash(slot);
       }
@@ -331,18 +331,18 @@ public final class TokenTable {
 
   void restore(HoldTokenTableSnapshot image) {
     int from = 0;
-    for (int at = 0; at < image.tokens().length; at++) {
+    for (int i = 0; i < image.tokens().length; i++) {
       int slot =
           register(
-              image.tokens()[at],
-              image.workspaces()[at],
-              image.buyers()[at],
-              image.deadlines()[at]);
-      int length = HOLDING * image.holdingCounts()[at];
+              image.tokens()[i],
+              image.workspaces()[i],
+              image.buyers()[i],
+              image.deadlines()[i]);
+      int length = HOLDING * image.holdingCounts()[i];
       holdings[slot] = Arrays.copyOfRange(image.holdings(), from, from + length);
-      holdingCounts[slot] = image.holdingCounts()[at];
-      ended[slot] = image.ended()[at];
-      lifecycles[slot] = image.uses()[at];
+      holdingCounts[slot] = image.holdingCounts()[i];
+      ended[slot] = image.ended()[i];
+      lifecycles[slot] = image.uses()[i];
       ownHashes[slot] = ownHash(slot);
       rehash(slot);
       from += length;
@@ -358,10 +358,10 @@ public final class TokenTable {
   }
 
   private int findHolding(int slot, int event, int object) {
-    int[] held = holdings[slot];
-    for (int at = 0; at < HOLDING * holdingCounts[slot]; at += HOLDING) {
-      if (held[at + 1] == object && held[at] == event) {
-        return at;
+    int[] entries = holdings[slot];
+    for (int i = 0; i < HOLDING * holdingCounts[slot]; i += HOLDING) {
+      if (entries[i + 1] == object && entries[i] == event) {
+        return i;
       }
     }
     return -1;
@@ -375,9 +375,9 @@ public final class TokenTable {
 
   private long hashTerm(int slot, long ownHash) {
     long hash = ownHash;
-    int[] held = holdings[slot];
-    for (int at = 0; at < HOLDING * holdingCounts[slot]; at += HOLDING) {
-      hash = StateHashTerms.foldHolding(hash, held[at], held[at + 1], held[at + 2]);
+    int[] entries = holdings[slot];
+    for (int i = 0; i < HOLDING * holdingCounts[slot]; i += HOLDING) {
+      hash = StateHashTerms.foldHolding(hash, entries[i], entries[i + 1], entries[i + 2]);
     }
     return StateHash.mix(hash);
   }

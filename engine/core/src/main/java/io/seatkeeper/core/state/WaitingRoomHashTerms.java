@@ -36,8 +36,8 @@ final class WaitingRoomHashTerms {
       term = StateHash.fold(term, StateHash.of(plan.beacon()));
     }
     if (room.draws().size() > 1 || !draw.isLegacy()) {
-      for (QueueDraw each : room.draws()) {
-        term = foldDrawExtensions(foldLegacyDraw(term, each), each);
+      for (QueueDraw queueDraw : room.draws()) {
+        term = foldDrawExtensions(foldLegacyDraw(term, queueDraw), queueDraw);
       }
     }
     return StateHash.mix(term);
@@ -78,8 +78,8 @@ final class WaitingRoomHashTerms {
 
   private static long hashBytes(Bytes bytes) {
     long hash = StateHash.fold(BYTES, bytes.length());
-    for (byte one : bytes.toArray()) {
-      hash = StateHash.fold(hash, one);
+    for (byte b : bytes.toArray()) {
+      hash = StateHash.fold(hash, b);
     }
     return StateHash.mix(hash);
   }

@@ -117,13 +117,13 @@ public final class WaitingRoomState {
 
   /** Replaces a draw, or adds one after the last. */
   void setDraw(int number, QueueDraw draw) {
-    List<QueueDraw> changed = new ArrayList<>(draws);
-    if (number == changed.size()) {
-      changed.add(draw);
+    List<QueueDraw> newDraws = new ArrayList<>(draws);
+    if (number == newDraws.size()) {
+      newDraws.add(draw);
     } else {
-      changed.set(number, draw);
+      newDraws.set(number, draw);
     }
-    changeAndRehash(() -> draws = List.copyOf(changed));
+    changeAndRehash(() -> draws = List.copyOf(newDraws));
   }
 
   public void advanceAdmission(long newCalled, long newAdmitted) {
@@ -150,8 +150,8 @@ public final class WaitingRoomState {
 
   /** Shifts every admission deadline. */
   void delayDeadlines(long millis) {
-    for (int at = 0; at < entries.size(); at++) {
-      setDeadline(at, entries.get(at).deadlineLogMillis() + millis);
+    for (int i = 0; i < entries.size(); i++) {
+      setDeadline(i, entries.get(i).deadlineLogMillis() + millis);
     }
   }
 
@@ -180,11 +180,11 @@ public final class WaitingRoomState {
 
   long sumHashTerms() {
     long sum = ownHashTerm();
-    for (int at = 0; at < batches.size(); at++) {
-      sum += WaitingRoomHashTerms.batch(salt, at, batches.get(at));
+    for (int i = 0; i < batches.size(); i++) {
+      sum += WaitingRoomHashTerms.batch(salt, i, batches.get(i));
     }
-    for (int at = 0; at < entries.size(); at++) {
-      sum += WaitingRoomHashTerms.entry(salt, at, entries.get(at));
+    for (int i = 0; i < entries.size(); i++) {
+      sum += WaitingRoomHashTerms.entry(salt, i, entries.get(i));
     }
     return sum;
   }
@@ -197,11 +197,11 @@ public final class WaitingRoomState {
   }
 
   /** The first batch or admission makes even a disabled room used, which adds its hash term. */
-  private <T> void appendAndMarkUsed(List<T> list, T one) {
+  private <T> void appendAndMarkUsed(List<T> list, T element) {
     if (unused) {
-      changeAndRehash(() -> list.add(one));
+      changeAndRehash(() -> list.add(element));
     } else {
-      list.add(one);
+      list.add(element);
     }
   }
 

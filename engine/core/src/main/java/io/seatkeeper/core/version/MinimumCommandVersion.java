@@ -224,8 +224,8 @@ public final class MinimumCommandVersion {
           withoutFees || !note.isNone()
               ? SHOP_NOTES.sinceVersion()
               : code.isNone() ? SELLING.sinceVersion() : ORDER_ANNOTATIONS.sinceVersion();
-      case OrderCommand.StartPurchase(var hold, var open, _) ->
-          Math.max(PURCHASES.sinceVersion(), Math.max(ofSale(hold), ofOrder(open)));
+      case OrderCommand.StartPurchase(var hold, var order, _) ->
+          Math.max(PURCHASES.sinceVersion(), Math.max(ofSale(hold), ofOrder(order)));
       case ProlongOrder(_, _, _) -> ORDER_ANNOTATIONS.sinceVersion();
       case OrderCommand.ChangeTicket(_, _, var action, _, _, _, _, _) ->
           switch (action) {

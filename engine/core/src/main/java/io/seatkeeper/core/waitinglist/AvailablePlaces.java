@@ -39,19 +39,19 @@ public final class AvailablePlaces {
 
   /** The next party to serve, or null. */
   public @Nullable Match match(List<WaitingListEntry> firstInLine) {
-    NavigableSet<Group> unsaved = groups;
+    NavigableSet<Group> candidates = groups;
     boolean largestSaved = false;
     for (WaitingListEntry entry : firstInLine) {
-      List<Group> chosen = choose(entry.demand(), unsaved);
-      if (!chosen.isEmpty()) {
-        return new Match(entry, chosen);
+      List<Group> chosenGroups = choose(entry.demand(), candidates);
+      if (!chosenGroups.isEmpty()) {
+        return new Match(entry, chosenGroups);
       }
       if (entry.passed() >= WaitingListEntry.MAX_SKIPS) {
-        if (entry.demand().split() || unsaved.isEmpty()) {
+        if (entry.demand().split() || candidates.isEmpty()) {
           return null;
         }
         if (!largestSaved) {
-          unsaved = groups.headSet(groups.last(), false);
+          candidates = groups.headSet(groups.last(), false);
           largestSaved = true;
         }
       }
@@ -60,17 +60,17 @@ public final class AvailablePlaces {
   }
 
   private static List<Group> choose(Demand demand, NavigableSet<Group> from) {
-    Group smallest = from.ceiling(new Group(-1, demand.quantity(), false));
-    if (smallest != null) {
-      return List.of(smallest);
+    Group bestFit = from.ceiling(new Group(-1, demand.quantity(), false));
+    if (bestFit != null) {
+      return List.of(bestFit);
     }
-    List<Group> chosen = new ArrayList<>();
-    int missing = demand.quantity();
+    List<Group> chosenGroups = new ArrayList<>();
+    int shortfall = demand.quantity();
     for (Group group : demand.split() ? from.descendingSet() : List.<Group>of()) {
-      chosen.add(group);
-      missing -= group.size;
-      if (missing <= 0) {
-        return chosen;
+      chosenGroups.add(group);
+      shortfall -= group.size;
+      if (shortfall <= 0) {
+        return chosenGroups;
       }
     }
     return List.of();
@@ -78,15 +78,15 @@ public final class AvailablePlaces {
 
   /** Removes a match's places, and returns them. */
   public List<Group> take(Match match) {
-    List<Group> taken = new ArrayList<>();
-    int missing = match.entry.demand().quantity();
+    List<Group> takenGroups = new ArrayList<>();
+    int shortfall = match.entry.demand().quantity();
     for (Group group : match.groups) {
-      int size = Math.min(missing, group.size);
+      int size = Math.min(shortfall, group.size);
       groups.remove(group);
       add(new Group(group.area ? group.spot : group.spot + size, group.size - size, group.area));
-      taken.add(new Group(group.spot, size, group.area));
-      missing -= size;
+      takenGroups.add(new Group(group.spot, size, group.area));
+      shortfall -= size;
     }
-    return taken;
+    return takenGroups;
   }
 }

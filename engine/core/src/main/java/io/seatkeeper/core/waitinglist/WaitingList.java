@@ -83,11 +83,11 @@ public final class WaitingList implements WaitingListView {
   public int position(WaitingListEntry entry) {
     long block = entry.rank() >> BLOCK_BITS;
     int position = 1;
-    for (NavigableSet<WaitingListEntry> earlier : blocks.headMap(block).values()) {
-      position += earlier.size();
+    for (NavigableSet<WaitingListEntry> earlierBlock : blocks.headMap(block).values()) {
+      position += earlierBlock.size();
     }
-    NavigableSet<WaitingListEntry> own = blocks.get(block);
-    return own == null ? position : position + own.headSet(entry).size();
+    NavigableSet<WaitingListEntry> ownBlock = blocks.get(block);
+    return ownBlock == null ? position : position + ownBlock.headSet(entry).size();
   }
 
   @Override

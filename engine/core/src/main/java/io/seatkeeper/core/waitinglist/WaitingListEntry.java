@@ -21,10 +21,10 @@ public record WaitingListEntry(
   /** Once this many later parties were served first, places are saved up for a party. */
   public static final int MAX_SKIPS = 5;
 
-  public static int compareTurns(WaitingListEntry one, WaitingListEntry other) {
-    return one.rank == other.rank
-        ? Long.compare(one.sequence, other.sequence)
-        : Long.compare(one.rank, other.rank);
+  public static int compareTurns(WaitingListEntry first, WaitingListEntry other) {
+    return first.rank == other.rank
+        ? Long.compare(first.sequence, other.sequence)
+        : Long.compare(first.rank, other.rank);
   }
 
   public enum Status {

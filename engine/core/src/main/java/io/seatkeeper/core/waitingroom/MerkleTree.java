@@ -14,12 +14,12 @@ public final class MerkleTree {
   /** Builds the tree of at least one hashed queue entry. */
   public MerkleTree(QueueDrawHasher hashes, List<byte[]> entries) {
     byte[] level = new byte[entries.size() * QueueDrawHasher.BYTES];
-    for (int at = 0; at < entries.size(); at++) {
+    for (int i = 0; i < entries.size(); i++) {
       System.arraycopy(
-          hashes.hashLeaf(entries.get(at)),
+          hashes.hashLeaf(entries.get(i)),
           0,
           level,
-          at * QueueDrawHasher.BYTES,
+          i * QueueDrawHasher.BYTES,
           QueueDrawHasher.BYTES);
     }
     levels.add(level);
@@ -31,16 +31,16 @@ public final class MerkleTree {
 
   private static byte[] parentLevel(QueueDrawHasher hashes, byte[] level) {
     int width = level.length / QueueDrawHasher.BYTES;
-    byte[] above = new byte[(width + 1) / 2 * QueueDrawHasher.BYTES];
-    for (int at = 0; at + 1 < width; at += 2) {
-      hashes.hashPair(level, at * QueueDrawHasher.BYTES, above, at / 2 * QueueDrawHasher.BYTES);
+    byte[] parents = new byte[(width + 1) / 2 * QueueDrawHasher.BYTES];
+    for (int i = 0; i + 1 < width; i += 2) {
+      hashes.hashPair(level, i * QueueDrawHasher.BYTES, parents, i / 2 * QueueDrawHasher.BYTES);
     }
     if (width % 2 == 1) {
       int last = (width - 1) * QueueDrawHasher.BYTES;
       System.arraycopy(
-          level, last, above, above.length - QueueDrawHasher.BYTES, QueueDrawHasher.BYTES);
+          level, last, parents, parents.length - QueueDrawHasher.BYTES, QueueDrawHasher.BYTES);
     }
-    return above;
+    return parents;
   }
 
   public byte[] root() {
@@ -50,16 +50,16 @@ public final class MerkleTree {
   /** The sibling hashes from a leaf to the root, for {@link QueueDrawHasher#rootFromProof}. */
   public byte[] path(int leaf) {
     byte[] path = new byte[(levels.size() - 1) * QueueDrawHasher.BYTES];
-    int used = 0;
+    int length = 0;
     int at = leaf;
     for (byte[] level : levels.subList(0, levels.size() - 1)) {
       int neighbour = (at ^ 1) * QueueDrawHasher.BYTES;
       if (neighbour < level.length) {
-        System.arraycopy(level, neighbour, path, used, QueueDrawHasher.BYTES);
-        used += QueueDrawHasher.BYTES;
+        System.arraycopy(level, neighbour, path, length, QueueDrawHasher.BYTES);
+        length += QueueDrawHasher.BYTES;
       }
       at /= 2;
     }
-    return used == path.length ? path : Arrays.copyOf(path, used);
+    return length == path.length ? path : Arrays.copyOf(path, length);
   }
 }

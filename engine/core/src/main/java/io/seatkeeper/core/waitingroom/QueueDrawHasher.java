@@ -52,8 +52,8 @@ public final class QueueDrawHasher {
   /** The drawn position of an entry, uniformly distributed from 0 to {@code people - 1}. */
   public long drawPosition(byte[] seed, byte[] entry, long people) {
     sha.update(seed);
-    long drawn = ByteBuffer.wrap(sha.digest(entry)).getLong();
-    return Math.unsignedMultiplyHigh(drawn, people);
+    long value = ByteBuffer.wrap(sha.digest(entry)).getLong();
+    return Math.unsignedMultiplyHigh(value, people);
   }
 
   /**
@@ -70,18 +70,18 @@ public final class QueueDrawHasher {
     }
     byte[] hash = hashLeaf(entry);
     int at = leaf;
-    int used = 0;
+    int offset = 0;
     for (int width = people; width > 1; width = (width + 1) / 2) {
       if ((at ^ 1) < width) {
-        if (used + BYTES > path.length) {
+        if (offset + BYTES > path.length) {
           return null;
         }
-        hashPair(hash, path, used, at % 2 == 0);
-        used += BYTES;
+        hashPair(hash, path, offset, at % 2 == 0);
+        offset += BYTES;
       }
       at /= 2;
     }
-    return used == path.length ? hash : null;
+    return offset == path.length ? hash : null;
   }
 
   byte[] hashConcatenation(byte[] first, byte[] second) {
@@ -128,8 +128,8 @@ public final class QueueDrawHasher {
     }
   }
 
-  private MessageDigest startDigest(String what, String event) {
-    sha.update(what.getBytes(UTF_8));
+  private MessageDigest startDigest(String domain, String event) {
+    sha.update(domain.getBytes(UTF_8));
     sha.update(event.getBytes(UTF_8));
     sha.update((byte) '\n');
     return sha;

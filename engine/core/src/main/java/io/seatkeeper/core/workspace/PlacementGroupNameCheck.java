@@ -20,7 +20,7 @@ public final class PlacementGroupNameCheck {
     return SHARD.matcher(shard).matches() ? null : malformed("shard");
   }
 
-  private static Refused malformed(String what) {
-    return new Refused(Rejection.MALFORMED_COMMAND, what);
+  private static Refused malformed(String subject) {
+    return new Refused(Rejection.MALFORMED_COMMAND, subject);
   }
 }

@@ -52,12 +52,12 @@ public record WorkspaceView(
   }
 
   public WorkspaceView withKey(WorkspaceKey key) {
-    List<WorkspaceKey> more = new ArrayList<>(keys);
-    more.add(key);
-    return withKeys(more);
+    List<WorkspaceKey> newKeys = new ArrayList<>(keys);
+    newKeys.add(key);
+    return withKeys(newKeys);
   }
 
   public WorkspaceView withoutKey(String key) {
-    return withKeys(keys.stream().filter(each -> !each.name().equals(key)).toList());
+    return withKeys(keys.stream().filter(other -> !other.name().equals(key)).toList());
   }
 }

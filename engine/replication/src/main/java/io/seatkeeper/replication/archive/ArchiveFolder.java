@@ -69,8 +69,8 @@ public final class ArchiveFolder {
 
   /** Not through a channel, which an interrupt would close as if the file were damaged. */
   static <T> T read(Path file, Function<ArchiveIndex.File, T> reader) throws IOException {
-    try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "r")) {
-      return reader.apply(new OpenFile(open, open.length()));
+    try (RandomAccessFile input = new RandomAccessFile(file.toFile(), "r")) {
+      return reader.apply(new OpenFile(input, input.length()));
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }

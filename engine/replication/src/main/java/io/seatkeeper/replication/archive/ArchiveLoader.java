@@ -58,8 +58,8 @@ public final class ArchiveLoader {
 
   /** The name of the archive that a command was rejected for; null for any other outcome. */
   public static @Nullable String archiveNeededBy(@Nullable Outcome outcome) {
-    return outcome instanceof Refused refused && refused.rejection() == Rejection.ARCHIVED
-        ? refused.subject()
+    return outcome instanceof Refused rejection && rejection.rejection() == Rejection.ARCHIVED
+        ? rejection.subject()
         : null;
   }
 
@@ -95,8 +95,8 @@ public final class ArchiveLoader {
 
   /** Loads an archive, or joins the load in progress. Fails with a {@link ShardException}. */
   public CompletableFuture<Void> load(String archive, boolean anonymous) {
-    CompletableFuture<Void> own = new CompletableFuture<>();
-    CompletableFuture<Void> other = running.putIfAbsent(archive, own);
+    CompletableFuture<Void> future = new CompletableFuture<>();
+    CompletableFuture<Void> other = running.putIfAbsent(archive, future);
     if (other != null) {
       return other;
     }
@@ -105,19 +105,19 @@ public final class ArchiveLoader {
           try {
             submitChunks(archive, anonymous);
             running.remove(archive);
-            own.complete(null);
+            future.complete(null);
           } catch (RuntimeException | ExecutionException | InterruptedException e) {
             running.remove(archive);
-            own.completeExceptionally(loadFailure(archive, e));
+            future.completeExceptionally(loadFailure(archive, e));
           }
         });
-    return own;
+    return future;
   }
 
   /** Whatever happened to a chunk, the waiting command was not executed. */
   private static ShardException loadFailure(String archive, Exception cause) {
-    return cause instanceof ShardException known
-        ? known
+    return cause instanceof ShardException shardFailure
+        ? shardFailure
         : new ShardUnavailableException(
             "The archive %s could not be loaded: %s"
                 .formatted(archive, NodeHealth.rootMessage(cause)));
@@ -138,8 +138,8 @@ public final class ArchiveLoader {
       Reply reply = shard.submit(Request.unkeyed(chunk)).get();
       if (!(reply.outcome() instanceof Outcome.GroupChunkStored)) {
         shard.await(reply.token(), CATCH_UP).get();
-        if (reply.outcome() instanceof Refused refused
-            && refused.rejection() == Rejection.ARCHIVE_UNREADABLE) {
+        if (reply.outcome() instanceof Refused outcome
+            && outcome.rejection() == Rejection.ARCHIVE_UNREADABLE) {
           throw new ArchiveDamagedException(name);
         }
         // Loaded, or in conflict with another node's upload: the next attempt shows which.

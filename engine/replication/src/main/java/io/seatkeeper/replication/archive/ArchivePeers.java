@@ -56,22 +56,22 @@ public final class ArchivePeers implements ArchiveStore.CopySource {
             .bytes(CommandCodec.encode(Request.unkeyed(command)))
             .toBytes();
     List<Member> voters = members.get().stream().filter(Member::voter).toList();
-    BlockingQueue<Boolean> answers = new LinkedBlockingQueue<>();
+    BlockingQueue<Boolean> responses = new LinkedBlockingQueue<>();
     for (Member voter : voters) {
       if (voter.self) {
-        answers.add(true);
+        responses.add(true);
       } else {
         var _ =
             channels
                 .call(voter.address, PeerMethod.STORE_ARCHIVE, request, STORE_MILLIS)
-                .whenComplete((_, failure) -> answers.add(failure == null));
+                .whenComplete((_, failure) -> responses.add(failure == null));
       }
     }
-    int missing = voters.size() / 2 + 1;
-    for (int left = voters.size(); missing > 0 && left >= missing; left--) {
-      missing -= answers.take() ? 1 : 0;
+    int acksNeeded = voters.size() / 2 + 1;
+    for (int left = voters.size(); acksNeeded > 0 && left >= acksNeeded; left--) {
+      acksNeeded -= responses.take() ? 1 : 0;
     }
-    return missing == 0;
+    return acksNeeded == 0;
   }
 
   @Override

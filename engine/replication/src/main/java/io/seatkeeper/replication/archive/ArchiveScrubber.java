@@ -103,9 +103,9 @@ final class ArchiveScrubber {
     }
     if (unverified.isEmpty()) {
       // A node that restarts often still gets to every file.
-      List<Archive> shuffled = new ArrayList<>(archives);
-      Collections.shuffle(shuffled);
-      unverified.addAll(shuffled);
+      List<Archive> order = new ArrayList<>(archives);
+      Collections.shuffle(order);
+      unverified.addAll(order);
       filesPerRun = MIN_FILES_PER_RUN + (int) (archives.size() / PASS.dividedBy(INTERVAL));
     }
     expireUnusedFiles(files, index);

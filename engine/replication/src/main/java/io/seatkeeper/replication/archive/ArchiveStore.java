@@ -80,14 +80,14 @@ public final class ArchiveStore implements ArchiveDecoder.Storage {
     if (!writable || unwritten.isEmpty()) {
       return;
     }
-    Map<String, ArchiveContent> taken = Map.copyOf(unwritten);
-    for (ArchiveContent content : taken.values()) {
+    Map<String, ArchiveContent> batch = Map.copyOf(unwritten);
+    for (ArchiveContent content : batch.values()) {
       if (!Files.exists(folder.file(content.archive()))) {
         folder.write(content.archive(), ArchiveCodec.encode(content));
       }
     }
     folder.sync();
-    unwritten.keySet().removeAll(taken.keySet());
+    unwritten.keySet().removeAll(batch.keySet());
   }
 
   /** Writes the file of content that is still in memory, after decoding it once as a check. */
@@ -120,13 +120,13 @@ public final class ArchiveStore implements ArchiveDecoder.Storage {
    */
   @Override
   public <T> T load(Archive archive, String part, Function<ArchiveIndex.File, Decoded<T>> decoder) {
-    T known = cachedPart(archive, part);
-    if (known != null) {
-      return known;
+    T cachedValue = cachedPart(archive, part);
+    if (cachedValue != null) {
+      return cachedValue;
     }
-    Decoded<T> decoded = read(archive, decoder);
-    cache.put(DecodedCache.Key.of(archive, part), decoded);
-    return decoded.value();
+    Decoded<T> result = read(archive, decoder);
+    cache.put(DecodedCache.Key.of(archive, part), result);
+    return result.value();
   }
 
   /**

@@ -50,8 +50,8 @@ public final class ArchiveWriter {
   }
 
   /** See {@link Shard#archive}. */
-  public boolean archive(Drop wanted) throws InterruptedException {
-    Drop command = writeOnMajority(wanted);
+  public boolean archive(Drop drop) throws InterruptedException {
+    Drop command = writeOnMajority(drop);
     if (command == null) {
       return false;
     }
@@ -65,13 +65,13 @@ public final class ArchiveWriter {
   }
 
   /** The first step. Gives the command for the second, or null if there is nothing to archive. */
-  public @Nullable Drop writeOnMajority(Drop wanted) throws InterruptedException {
-    ArchiveContent content = contents.apply(wanted);
+  public @Nullable Drop writeOnMajority(Drop drop) throws InterruptedException {
+    ArchiveContent content = contents.apply(drop);
     if (content == null) {
       return null;
     }
     long index = shard.status().index();
-    Drop command = wanted.withContentHash(content.archive().contentHash());
+    Drop command = drop.withContentHash(content.archive().contentHash());
     write(content);
     if (!peers.storeOnMajority(index, command)) {
       throw new ShardUnavailableException("No majority has stored " + command.archive() + ".");

@@ -27,18 +27,18 @@ record AuditBlock(
 
   /** The block's bytes, sealed after {@code previous}. */
   SealedBlock seal(HashChainLink previous) {
-    List<byte[]> encoded = new ArrayList<>(changes.size());
+    List<byte[]> records = new ArrayList<>(changes.size());
     int length = FIXED_BYTES;
     for (Change change : changes) {
       byte[] bytes = ChangeCodec.encode(change);
-      encoded.add(bytes);
+      records.add(bytes);
       length += 4 + bytes.length;
     }
     ByteBuffer block = ByteBuffer.allocate(4 + length + HashChainLink.BYTES);
     block.putInt(length);
     block.putLong(index).putLong(logMillis).putLong(wallMillis).putLong(versionBefore);
     block.putInt(changes.size());
-    for (byte[] bytes : encoded) {
+    for (byte[] bytes : records) {
       block.putInt(bytes.length).put(bytes);
     }
     HashChainLink link = previous.nextLink(block.duplicate().flip());

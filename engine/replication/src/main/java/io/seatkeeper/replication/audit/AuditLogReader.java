@@ -70,14 +70,14 @@ final class AuditLogReader implements AuditReader {
   private AuditPage readOldestFirst(AuditQuery query, AuditHead head) throws IOException {
     List<AuditRecord> records = new ArrayList<>();
     int segment = firstSegment(query, head);
-    long seen = query.from();
+    long position = query.from();
     HashChainLink link = null;
-    for (int walked = 0; segment <= head.segment(); segment++, walked++) {
-      if (walked == MAX_SEGMENTS) {
-        return new AuditPage(records, seen);
+    for (int segmentCount = 0; segment <= head.segment(); segment++, segmentCount++) {
+      if (segmentCount == MAX_SEGMENTS) {
+        return new AuditPage(records, position);
       }
       AuditSegment.BlockReader walk = openSegment(head, segment, link);
-      if (walked == 0) {
+      if (segmentCount == 0) {
         walk.skipTo(query.from(), query.afterIndex());
       }
       AuditBlock block;
@@ -85,10 +85,10 @@ final class AuditLogReader implements AuditReader {
         for (Change change : block.changes()) {
           if (change.eventVersion() > query.from() && block.index() > query.afterIndex()) {
             if (records.size() == query.limit()) {
-              return new AuditPage(records, seen);
+              return new AuditPage(records, position);
             }
             addIfMatching(records, query, block, change);
-            seen = change.eventVersion();
+            position = change.eventVersion();
           }
         }
       }
@@ -103,14 +103,14 @@ final class AuditLogReader implements AuditReader {
     int oldest = oldestSegment(head);
     int segment = lastSegment(before, oldest, head);
     HashChainLink end = null;
-    for (int walked = 0; segment >= oldest; segment--, walked++) {
+    for (int segmentCount = 0; segment >= oldest; segment--, segmentCount++) {
       AuditSegment.BlockReader walk = openSegment(head, segment, null);
-      List<AuditRecord> found = new ArrayList<>();
+      List<AuditRecord> matches = new ArrayList<>();
       AuditBlock block;
       while ((block = walk.nextBlock()) != null) {
         for (Change change : block.changes()) {
           if (change.eventVersion() < before && block.index() > query.afterIndex()) {
-            addIfMatching(found, query, block, change);
+            addIfMatching(matches, query, block, change);
           }
         }
       }
@@ -118,8 +118,8 @@ final class AuditLogReader implements AuditReader {
         throw brokenChainError(head, segment + 1);
       }
       end = walk.header().previous();
-      Collections.reverse(found);
-      for (AuditRecord record : found) {
+      Collections.reverse(matches);
+      for (AuditRecord record : matches) {
         if (records.size() == query.limit()) {
           return new AuditPage(records, records.getLast().change().eventVersion());
         }
@@ -129,7 +129,7 @@ final class AuditLogReader implements AuditReader {
       if (header.indexBefore() <= query.afterIndex() || header.versionBefore() == 0) {
         return new AuditPage(records, 0);
       }
-      if (walked == MAX_SEGMENTS) {
+      if (segmentCount == MAX_SEGMENTS) {
         return new AuditPage(records, header.versionBefore() + 1);
       }
     }

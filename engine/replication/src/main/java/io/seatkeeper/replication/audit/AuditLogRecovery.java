@@ -44,24 +44,24 @@ final class AuditLogRecovery {
    */
   Result recover(List<AuditHead> heads, IntPredicate archived) throws IOException {
     DurableFiles.createDirectories(root);
-    List<AuditHead> open =
+    List<AuditHead> openHeads =
         heads.stream().filter(head -> !(archived.test(head.event()) && endsAtHead(head))).toList();
-    open.parallelStream().forEach(this::verify);
+    openHeads.parallelStream().forEach(this::verify);
     Set<Integer> givenUp = new HashSet<>();
-    for (AuditHead head : open) {
+    for (AuditHead head : openHeads) {
       truncateToHead(head);
       if (isFullySetAside(head.event())) {
         givenUp.add(head.event());
       }
     }
-    Set<Integer> known = new HashSet<>();
+    Set<Integer> knownEvents = new HashSet<>();
     for (AuditHead head : heads) {
-      known.add(head.event());
+      knownEvents.add(head.event());
       lastIndex = Math.max(lastIndex, head.index());
     }
     for (Path directory : DurableFiles.list(root)) {
       String name = String.valueOf(directory.getFileName());
-      if (NUMBER.matcher(name).matches() && !known.contains((int) Long.parseLong(name))) {
+      if (NUMBER.matcher(name).matches() && !knownEvents.contains((int) Long.parseLong(name))) {
         for (Path file : DurableFiles.list(directory)) {
           scanLastIndex(file, AuditSegment.HEADER_BYTES);
         }

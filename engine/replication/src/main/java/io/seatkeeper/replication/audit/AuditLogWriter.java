@@ -39,9 +39,9 @@ final class AuditLogWriter {
   private final Set<Path> unsyncedFiles = new LinkedHashSet<>();
   private final Set<Path> unsyncedDirectories = new LinkedHashSet<>();
 
-  AuditLogWriter(Path root, List<AuditHead> recovered) {
+  AuditLogWriter(Path root, List<AuditHead> recoveredHeads) {
     this.root = root;
-    recovered.forEach(this::updateHead);
+    recoveredHeads.forEach(this::updateHead);
   }
 
   /** Adds before it removes, so that a concurrent reader misses no event. */
@@ -90,9 +90,9 @@ final class AuditLogWriter {
     if (head == null || head.length() >= SEGMENT_BYTES) {
       head = startSegment(event, head, block);
     }
-    AuditBlock.SealedBlock sealed = block.seal(head.chain());
-    int length = sealed.bytes().remaining();
-    DurableFiles.writeFully(channel(head), sealed.bytes());
+    AuditBlock.SealedBlock sealedBlock = block.seal(head.chain());
+    int length = sealedBlock.bytes().remaining();
+    DurableFiles.writeFully(channel(head), sealedBlock.bytes());
     unsyncedFiles.add(AuditSegment.file(root, event, head.segment()));
     updateHead(
         new AuditHead(
@@ -100,8 +100,8 @@ final class AuditLogWriter {
             head.segment(),
             head.length() + length,
             block.index(),
-            sealed.lastVersion(),
-            sealed.link()));
+            sealedBlock.lastVersion(),
+            sealedBlock.link()));
   }
 
   private AuditHead startSegment(int event, @Nullable AuditHead previous, AuditBlock first)

@@ -90,12 +90,12 @@ final class AuditSegment {
             bytes.getLong(),
             bytes.getLong(),
             HashChainLink.read(bytes));
-    HashChainLink written = HashChainLink.read(bytes);
+    HashChainLink link = HashChainLink.read(bytes);
     HashChainLink expected =
         HashChainLink.START.nextLink(
             bytes.duplicate().position(0).limit(HEADER_BYTES - HashChainLink.BYTES));
     if (!Arrays.equals(magic, MAGIC)
-        || !written.equals(expected)
+        || !link.equals(expected)
         || header.event() != event
         || header.segment() != segment) {
       throw new AuditDamagedException(file + " is damaged at byte 0: its header is corrupt.");
@@ -181,13 +181,13 @@ final class AuditSegment {
       }
       int end = blockEnd(start);
       HashChainLink expected = link.nextLink(bytes.duplicate().limit(end));
-      HashChainLink written = HashChainLink.read(bytes.duplicate().position(end));
-      if (!written.equals(expected)) {
+      HashChainLink storedLink = HashChainLink.read(bytes.duplicate().position(end));
+      if (!storedLink.equals(expected)) {
         throw corruptionError(start);
       }
       AuditBlock block = read(start);
       bytes.position(end + HashChainLink.BYTES);
-      link = written;
+      link = storedLink;
       return block;
     }
 

@@ -34,10 +34,10 @@ public final class AuditVerifier {
       Path root, List<AuditHead> heads, IntPredicate exists, List<String> expected)
       throws IOException {
     List<String> damage = new ArrayList<>();
-    Set<Integer> gone = new HashSet<>();
+    Set<Integer> goneEvents = new HashSet<>();
     for (AuditHead head : heads) {
       if (!exists.test(head.event())) {
-        gone.add(head.event());
+        goneEvents.add(head.event());
       }
       try {
         if (!AuditLogRecovery.wasSetAside(root, head.event())) {
@@ -47,7 +47,7 @@ public final class AuditVerifier {
         damage.add(String.valueOf(e.getMessage()));
       }
     }
-    for (Path file : new DeletedEventFiles(root).files(gone::contains, expected)) {
+    for (Path file : new DeletedEventFiles(root).files(goneEvents::contains, expected)) {
       try {
         SnapshotFile.verify(file);
       } catch (NoSuchFileException _) {

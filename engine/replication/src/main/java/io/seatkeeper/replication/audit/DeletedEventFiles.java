@@ -52,10 +52,10 @@ final class DeletedEventFiles {
   }
 
   /** The files of some events: those that exist, and those with the given names. */
-  List<Path> files(IntPredicate wanted, List<String> expected) throws IOException {
+  List<Path> files(IntPredicate filter, List<String> expected) throws IOException {
     return Stream.concat(
             listParts().stream(), expected.stream().map(root::resolve).flatMap(Part::of))
-        .filter(part -> wanted.test(part.event.number()))
+        .filter(part -> filter.test(part.event.number()))
         .map(Part::file)
         .distinct()
         .toList();
@@ -68,9 +68,9 @@ final class DeletedEventFiles {
       try {
         var snapshot = SnapshotCodec.of(event, part);
         SnapshotFile.write(file(name, part), sink -> snapshot.writeFrames(sink::frame));
-      } catch (RuntimeException broken) {
+      } catch (RuntimeException e) {
         // A fenced event may not hang together; every node would stop at its deletion for ever.
-        LOG.error("Could not archive orders of the deleted event {}", event.key(), broken);
+        LOG.error("Could not archive orders of the deleted event {}", event.key(), e);
       }
     }
     DurableFiles.syncDirectory(root);
@@ -79,9 +79,9 @@ final class DeletedEventFiles {
     }
   }
 
-  void deleteIf(IntPredicate unwanted) throws IOException {
+  void deleteIf(IntPredicate filter) throws IOException {
     for (Part part : listParts()) {
-      if (unwanted.test(part.event().number())) {
+      if (filter.test(part.event().number())) {
         names.remove(part.event().number());
         Files.delete(part.file());
       }
@@ -119,9 +119,9 @@ final class DeletedEventFiles {
     }
 
     @Override
-    public List<Name> matching(Predicate<Name> wanted) {
+    public List<Name> matching(Predicate<Name> filter) {
       awaitWritten.run();
-      return names.values().stream().filter(wanted).toList();
+      return names.values().stream().filter(filter).toList();
     }
 
     @Override

@@ -29,11 +29,11 @@ final class HashChainLink {
   }
 
   /** The link that seals a buffer's remaining bytes. */
-  HashChainLink nextLink(ByteBuffer sealed) {
+  HashChainLink nextLink(ByteBuffer block) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       digest.update(hash);
-      digest.update(sealed.duplicate());
+      digest.update(block.duplicate());
       return new HashChainLink(digest.digest());
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JDK has SHA-256", e);

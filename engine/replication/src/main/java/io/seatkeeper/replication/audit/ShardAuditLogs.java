@@ -55,12 +55,12 @@ public final class ShardAuditLogs implements AutoCloseable {
   private record End() implements Work {}
 
   private ShardAuditLogs(
-      Path root, AuditLogRecovery.Result recovered, long index, Consumer<IOException> onFailure)
+      Path root, AuditLogRecovery.Result recovery, long index, Consumer<IOException> onFailure)
       throws IOException {
     this.deleted = new DeletedEventFiles(root);
     this.root = root;
-    this.lastIndexBefore = recovered.lastIndex();
-    this.writer = new AuditLogWriter(root, recovered.heads());
+    this.lastIndexBefore = recovery.lastIndex();
+    this.writer = new AuditLogWriter(root, recovery.heads());
     this.onFailure = onFailure;
     this.enqueuedIndex = index;
     this.writtenIndex = index;
@@ -71,21 +71,21 @@ public final class ShardAuditLogs implements AutoCloseable {
    * Opens the audit logs as a snapshot saw them; the log's later entries must be appended again.
    *
    * @param heads the snapshot's heads; none without a snapshot
-   * @param archived the events whose audit logs are verified only when they are read
+   * @param isArchived the events whose audit logs are verified only when they are read
    * @param index the log index of the snapshot
-   * @param broken called when an audit log cannot be written
+   * @param onFailure called when an audit log cannot be written
    * @throws io.seatkeeper.replication.AuditDamagedException when an audit log is corrupt
    */
   public static ShardAuditLogs open(
       Path root,
       List<AuditHead> heads,
-      IntPredicate archived,
+      IntPredicate isArchived,
       long index,
-      Consumer<IOException> broken)
+      Consumer<IOException> onFailure)
       throws IOException {
     ShardAuditLogs logs =
         new ShardAuditLogs(
-            root, new AuditLogRecovery(root).recover(heads, archived), index, broken);
+            root, new AuditLogRecovery(root).recover(heads, isArchived), index, onFailure);
     logs.thread.start();
     return logs;
   }

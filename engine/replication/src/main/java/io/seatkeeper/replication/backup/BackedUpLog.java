@@ -93,16 +93,16 @@ record BackedUpLog(NodeLogBackup node, @Nullable State state, List<EntryRange> r
 
   /** Its state at a wall time; each entry up to then is reported as it is applied. */
   StateMachineProgressView stateAt(
-      ReplicatedState.Factory states, long wallMillis, Consumer<AppliedShard.Entry> applied)
+      ReplicatedState.Factory states, long wallMillis, Consumer<AppliedShard.Entry> onApplied)
       throws IOException, InterruptedException {
     try (OfflineState offlineState = openState(states, null)) {
       forEachEntry(
           entry -> {
             boolean wanted = entry.wallMillis() <= wallMillis;
-            AppliedShard.Entry done =
+            AppliedShard.Entry appliedEntry =
                 wanted ? offlineState.apply(entry.position(), entry.bytes()) : null;
-            if (done != null) {
-              applied.accept(done);
+            if (appliedEntry != null) {
+              onApplied.accept(appliedEntry);
             }
             return wanted;
           });

@@ -98,9 +98,9 @@ public final class BackupDecryption {
     if (!isWhole && !BackupSegment.isEncrypted(copy)) {
       return;
     }
-    Path plain = copy.resolveSibling("plain" + LogBackupWriter.UNFINISHED);
+    Path plainFile = copy.resolveSibling("plain" + LogBackupWriter.UNFINISHED);
     try (InputStream in = Files.newInputStream(copy);
-        OutputStream out = new BufferedOutputStream(Files.newOutputStream(plain))) {
+        OutputStream out = new BufferedOutputStream(Files.newOutputStream(plainFile))) {
       if (isWhole) {
         decrypt(original, in, out);
       } else {
@@ -109,10 +109,10 @@ public final class BackupDecryption {
       }
     } catch (StorageException e) {
       firstFailure = Objects.requireNonNullElse(firstFailure, e);
-      Files.delete(plain);
+      Files.delete(plainFile);
       return;
     }
-    Files.move(plain, copy, StandardCopyOption.REPLACE_EXISTING);
+    Files.move(plainFile, copy, StandardCopyOption.REPLACE_EXISTING);
   }
 
   /**
@@ -127,11 +127,11 @@ public final class BackupDecryption {
   }
 
   private void decrypt(Path file, InputStream in, OutputStream out) throws IOException {
-    try (InputStream plain =
+    try (InputStream plaintext =
         Channels.newInputStream(
             new StandardDecryptingChannelFactory()
                 .newDecryptingChannel(Channels.newChannel(in), identities))) {
-      plain.transferTo(out);
+      plaintext.transferTo(out);
       decryptedAny = true;
     } catch (UnsupportedRecipientStanzaException e) {
       throw new StorageException(

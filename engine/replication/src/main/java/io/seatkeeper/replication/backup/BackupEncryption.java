@@ -75,25 +75,25 @@ public record BackupEncryption(List<String> recipients) implements FullBackupWri
     return isEnabled() ? FOLDER_MARK + keys.substring(0, 8) : "";
   }
 
-  byte[] encrypt(byte[] plain) throws IOException {
-    ByteArrayOutputStream encrypted = new ByteArrayOutputStream(plain.length + 1024);
-    try (OutputStream out = encrypting(encrypted)) {
-      out.write(plain);
+  byte[] encrypt(byte[] plaintext) throws IOException {
+    ByteArrayOutputStream ciphertext = new ByteArrayOutputStream(plaintext.length + 1024);
+    try (OutputStream out = encrypting(ciphertext)) {
+      out.write(plaintext);
     }
-    return encrypted.toByteArray();
+    return ciphertext.toByteArray();
   }
 
   @Override
-  public OutputStream encrypting(OutputStream stored) throws IOException {
+  public OutputStream encrypting(OutputStream out) throws IOException {
     if (!isEnabled()) {
-      return stored;
+      return out;
     }
     List<RecipientStanzaWriter> writers =
         recipients.stream().map(BackupEncryption::recipientWriter).toList();
     try {
       return Channels.newOutputStream(
           new StandardEncryptingChannelFactory()
-              .newEncryptingChannel(Channels.newChannel(stored), writers));
+              .newEncryptingChannel(Channels.newChannel(out), writers));
     } catch (GeneralSecurityException e) {
       throw new IOException("encryption failed", e);
     }
@@ -104,9 +104,9 @@ public record BackupEncryption(List<String> recipients) implements FullBackupWri
     MessageDigest digest = BackupKeys.newDigest();
     Files.deleteIfExists(to);
     try (InputStream in = Files.newInputStream(from);
-        OutputStream stored = Files.newOutputStream(to, StandardOpenOption.CREATE_NEW);
-        OutputStream plain = encrypting(new DigestOutputStream(stored, digest))) {
-      in.transferTo(plain);
+        OutputStream out = Files.newOutputStream(to, StandardOpenOption.CREATE_NEW);
+        OutputStream plaintext = encrypting(new DigestOutputStream(out, digest))) {
+      in.transferTo(plaintext);
     }
     DurableFiles.syncFile(to);
     return digest.digest();

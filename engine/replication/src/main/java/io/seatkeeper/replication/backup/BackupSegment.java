@@ -118,10 +118,10 @@ final class BackupSegment {
     void force() throws IOException {
       Entry last = lastOfBatch;
       if (last != null) {
-        ByteArrayOutputStream sealed = new ByteArrayOutputStream();
-        sealed.writeBytes(last.timestampBytes());
-        sealed.writeBytes(encryption.encrypt(batch.toByteArray()));
-        write(new Entry(last.position(), sealed.toByteArray()));
+        ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+        buffer.writeBytes(last.timestampBytes());
+        buffer.writeBytes(encryption.encrypt(batch.toByteArray()));
+        write(new Entry(last.position(), buffer.toByteArray()));
         batch.reset();
         lastOfBatch = null;
       }
@@ -129,9 +129,9 @@ final class BackupSegment {
       unwritten = new ByteArrayOutputStream();
       signer.sign(size, bytes);
       // In pieces, because the JDK keeps a native buffer as large as the largest write.
-      for (int at = 0; at < bytes.length; at += BUFFER_BYTES) {
+      for (int i = 0; i < bytes.length; i += BUFFER_BYTES) {
         DurableFiles.writeFully(
-            channel, ByteBuffer.wrap(bytes, at, Math.min(BUFFER_BYTES, bytes.length - at)));
+            channel, ByteBuffer.wrap(bytes, i, Math.min(BUFFER_BYTES, bytes.length - i)));
       }
       size += bytes.length;
       channel.force(true);

@@ -43,13 +43,13 @@ public record ClusterBackupFolder(Path path, String cluster, long incarnation, i
 
   /** Lists the clusters in the configured backup folder. Also accepts one cluster's folder. */
   static List<ClusterBackupFolder> listIn(Path folder) throws IOException {
-    List<ClusterBackupFolder> found = new ArrayList<>();
+    List<ClusterBackupFolder> folders = new ArrayList<>();
     List<Path> places = new ArrayList<>(List.of(folder.toAbsolutePath().normalize()));
     places.addAll(listSubfolders(folder));
     for (Path place : places) {
       Matcher name = NAME.matcher(String.valueOf(place.getFileName()));
       if (name.matches()) {
-        found.add(
+        folders.add(
             new ClusterBackupFolder(
                 place,
                 name.group(1),
@@ -57,7 +57,7 @@ public record ClusterBackupFolder(Path path, String cluster, long incarnation, i
                 Integer.parseInt(name.group(3))));
       }
     }
-    return found;
+    return folders;
   }
 
   static boolean isName(String name) {
@@ -106,10 +106,10 @@ public record ClusterBackupFolder(Path path, String cluster, long incarnation, i
   }
 
   /** Records that this cluster sells in place of another, unless this node has done so. */
-  void recordPromotion(Path own, UUID replaced, Instant now) throws IOException {
-    Path file = own.resolve(PROMOTED + replaced);
+  void recordPromotion(Path ownFolder, UUID replacedCluster, Instant now) throws IOException {
+    Path file = ownFolder.resolve(PROMOTED + replacedCluster);
     if (!Files.exists(file)) {
-      Instant first = promotions().getOrDefault(replaced.toString(), now);
+      Instant first = promotions().getOrDefault(replacedCluster.toString(), now);
       DurableFiles.replace(file, (first + "\n").getBytes(StandardCharsets.US_ASCII));
     }
   }
@@ -128,8 +128,8 @@ public record ClusterBackupFolder(Path path, String cluster, long incarnation, i
     List<Instant> times = new ArrayList<>();
     for (ClusterBackupFolder other : listIn(Objects.requireNonNull(path.getParent()))) {
       if (!other.cluster.equals(cluster)) {
-        Map<String, Instant> its = other.promotions();
-        origins.stream().filter(its::containsKey).map(its::get).forEach(times::add);
+        Map<String, Instant> promotions = other.promotions();
+        origins.stream().filter(promotions::containsKey).map(promotions::get).forEach(times::add);
       }
     }
     return times.stream()

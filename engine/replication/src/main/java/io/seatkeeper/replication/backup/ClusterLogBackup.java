@@ -130,13 +130,13 @@ final class ClusterLogBackup {
   private static List<String> verifyAudit(BackedUpLog copy, OfflineState state) throws IOException {
     Path root = copy.folder().auditFolder();
     IntPredicate exists = event -> state.read(view -> view.event(event) != null);
-    List<String> found =
+    List<String> damage =
         new ArrayList<>(
             AuditVerifier.findDamage(root, state.auditHeads(), exists, copy.node().inventory()));
     for (String archive : state.damagedArchives()) {
-      found.add("%s has no intact file of the archive %s.".formatted(root, archive));
+      damage.add("%s has no intact file of the archive %s.".formatted(root, archive));
     }
-    return found;
+    return damage;
   }
 
   /** The first copy whose audit logs and archives are intact, or else the first. */

@@ -156,25 +156,25 @@ public final class ContinuousBackup implements AutoCloseable {
   }
 
   /** Gives every log a writer, including a shard that was added since the last round. */
-  private void openWriters(Map<Replica, LogBackupWriter> open) {
-    Map<Replica, LogBackupWriter> all = new LinkedHashMap<>(open);
+  private void openWriters(Map<Replica, LogBackupWriter> openWriters) {
+    Map<Replica, LogBackupWriter> result = new LinkedHashMap<>(openWriters);
     for (Replica replica : node.logs()) {
-      if (!replica.isPending() && !all.containsKey(replica)) {
+      if (!replica.isPending() && !result.containsKey(replica)) {
         LogBackupFolder folder =
             clusterBackupFolder.logFolder(ownFolder(generation), replica.group());
-        all.put(
+        result.put(
             replica,
             new LogBackupWriter(
                 replica, folder, clusterBackupFolder.incarnation(), settings, keys, time));
       }
     }
-    writers = all;
+    writers = result;
   }
 
   private Path ownFolder(int ofGeneration) {
-    Path plain = clusterBackupFolder.nodeFolder(name, node.identity(), ofGeneration);
-    return plain.resolveSibling(
-        plain.getFileName() + settings.encryption().folderSuffix() + keys.folderSuffix());
+    Path folder = clusterBackupFolder.nodeFolder(name, node.identity(), ofGeneration);
+    return folder.resolveSibling(
+        folder.getFileName() + settings.encryption().folderSuffix() + keys.folderSuffix());
   }
 
   private void runFinalRound() {
@@ -216,14 +216,14 @@ public final class ContinuousBackup implements AutoCloseable {
       lastError = "";
       recordBackupTime();
     } catch (IOException | RuntimeException e) {
-      String why = NodeHealth.rootMessage(e);
-      if (!why.equals(lastError)) {
+      String reason = NodeHealth.rootMessage(e);
+      if (!reason.equals(lastError)) {
         LOGGER.warn(
             "Continuous backup to {} failed: {}. Sales continue; will retry.",
             settings.folder(),
-            why);
+            reason);
       }
-      lastError = why;
+      lastError = reason;
     }
   }
 
@@ -242,9 +242,9 @@ public final class ContinuousBackup implements AutoCloseable {
       cleanedNanos = time.nanos();
       cleaner.deleteStale(ownFolder(generation));
     }
-    UUID replaces = node.identity().replaces();
-    if (!promotionRecorded && replaces != null && released.getAsBoolean()) {
-      clusterBackupFolder.recordPromotion(ownFolder(generation), replaces, time.instant());
+    UUID replacedCluster = node.identity().replaces();
+    if (!promotionRecorded && replacedCluster != null && released.getAsBoolean()) {
+      clusterBackupFolder.recordPromotion(ownFolder(generation), replacedCluster, time.instant());
       promotionRecorded = true;
     }
     if (time.nanos() - replacedNanos >= REPLACED_NANOS) {

@@ -42,15 +42,15 @@ record LogBackupFolder(Path root, Path path) {
    * write to another disk.
    */
   void create(Path folder) throws IOException {
-    Path above = Objects.requireNonNull(folder.getParent());
+    Path parent = Objects.requireNonNull(folder.getParent());
     if (Files.isDirectory(folder)) {
       return;
     }
-    if (!above.equals(root)) {
-      create(above);
+    if (!parent.equals(root)) {
+      create(parent);
     }
     Files.createDirectory(folder);
-    DurableFiles.syncDirectory(above);
+    DurableFiles.syncDirectory(parent);
   }
 
   /** The states, the oldest first. */
@@ -121,15 +121,15 @@ record LogBackupFolder(Path root, Path path) {
 
   /** Lists the files of deleted events. No state names them, so their loss would go unnoticed. */
   void writeInventory(List<String> names) throws IOException {
-    Path aside = path.resolve(INVENTORY + LogBackupWriter.UNFINISHED);
+    Path tempFile = path.resolve(INVENTORY + LogBackupWriter.UNFINISHED);
     SnapshotFile.write(
-        aside,
+        tempFile,
         sink -> {
           for (String name : names) {
             sink.frame(name.getBytes(UTF_8));
           }
         });
-    DurableFiles.rename(aside, inventoryFile());
+    DurableFiles.rename(tempFile, inventoryFile());
   }
 
   /** The listed names; none in a backup of {@code c1721f29} or {@code 566d684f}. */

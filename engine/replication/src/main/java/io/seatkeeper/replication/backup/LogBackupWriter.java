@@ -104,8 +104,8 @@ final class LogBackupWriter {
    * @throws HistoryMismatchException when the folder holds another history
    */
   void catchUp() throws IOException, InterruptedException {
-    BackupSegment.Writer open = writer;
-    if (open == null || !open.isFileUnchanged()) {
+    BackupSegment.Writer openWriter = writer;
+    if (openWriter == null || !openWriter.isFileUnchanged()) {
       rescanFolder();
     }
     long knownState = stateIndex;
@@ -133,7 +133,7 @@ final class LogBackupWriter {
     folder.create(folder.path());
     List<State> states = folder.states();
     stateIndex = states.isEmpty() ? -1 : states.getLast().after().index();
-    long found = stateIndex;
+    long lastIndex = stateIndex;
     stateWallMillis = states.isEmpty() ? 0 : states.getLast().wallMillis();
     Entry last = null;
     for (Path file : folder.entryFiles().descendingMap().values()) {
@@ -141,19 +141,19 @@ final class LogBackupWriter {
     }
     if (last != null) {
       requireSameHistory(last);
-      found = Math.max(found, last.position().index());
+      lastIndex = Math.max(lastIndex, last.position().index());
       copiedWallMillis = Math.max(copiedWallMillis, last.wallMillis());
     }
-    copied = Math.min(found, durable);
+    copied = Math.min(lastIndex, durable);
   }
 
   /** A restore rejects a batch that a crash has cut short, so none of its entries counts. */
   private @Nullable Entry lastEntryOf(Path file) throws IOException {
-    long signed =
+    long signedLength =
         keys.isEmpty()
             ? Long.MAX_VALUE
             : folder.signaturesOf(file).verify(keys, file).intactLength();
-    try (BackupSegmentReader reader = new BackupSegmentReader(file, incarnation, signed)) {
+    try (BackupSegmentReader reader = new BackupSegmentReader(file, incarnation, signedLength)) {
       return reader.lastIntactEntry();
     }
   }
@@ -220,13 +220,13 @@ final class LogBackupWriter {
   }
 
   private BackupSegment.Writer segmentWriter() throws IOException {
-    BackupSegment.Writer open = writer;
-    if (open != null && open.size() < FILE_BYTES) {
-      return open;
+    BackupSegment.Writer openWriter = writer;
+    if (openWriter != null && openWriter.size() < FILE_BYTES) {
+      return openWriter;
     }
     closeSegment();
     Path file = folder.entryFile(copied + 1);
-    open =
+    openWriter =
         new BackupSegment.Writer(
             file,
             incarnation,
@@ -236,11 +236,11 @@ final class LogBackupWriter {
                     file,
                     new Range(offset, offset + bytes.length),
                     BackupKeys.newDigest().digest(bytes)));
-    writer = open;
+    writer = openWriter;
     Files.deleteIfExists(folder.signaturesOf(file).path());
-    open.force();
+    openWriter.force();
     DurableFiles.syncDirectory(folder.path());
-    return open;
+    return openWriter;
   }
 
   /** Signs bytes that are about to appear in a file. */
@@ -253,10 +253,10 @@ final class LogBackupWriter {
   }
 
   private void closeSegment() throws IOException {
-    BackupSegment.Writer open = writer;
+    BackupSegment.Writer openWriter = writer;
     writer = null;
-    if (open != null) {
-      open.close();
+    if (openWriter != null) {
+      openWriter.close();
     }
   }
 
@@ -286,11 +286,11 @@ final class LogBackupWriter {
     Path target = folder.stateFile(newest, wallMillis);
     if (!Files.exists(target)) {
       copyAuditLogs();
-      Path aside = folder.path().resolve("state" + UNFINISHED);
-      byte[] digest = encryption.copy(file, aside);
-      SnapshotFile.verify(encryption.isEnabled() ? file : aside);
-      sign(target, new Range(0, Files.size(aside)), digest);
-      DurableFiles.rename(aside, target);
+      Path tempFile = folder.path().resolve("state" + UNFINISHED);
+      byte[] digest = encryption.copy(file, tempFile);
+      SnapshotFile.verify(encryption.isEnabled() ? file : tempFile);
+      sign(target, new Range(0, Files.size(tempFile)), digest);
+      DurableFiles.rename(tempFile, target);
     }
     stateIndex = newest.index();
     stateWallMillis = wallMillis;
@@ -312,8 +312,8 @@ final class LogBackupWriter {
       return;
     }
     List<Path> files;
-    try (Stream<Path> all = Files.walk(auditRoot)) {
-      files = all.filter(Files::isRegularFile).toList();
+    try (Stream<Path> paths = Files.walk(auditRoot)) {
+      files = paths.filter(Files::isRegularFile).toList();
     }
     Path aside = folder.path().resolve("trail" + UNFINISHED);
     ArchiveFolder archives = new ArchiveFolder(auditRoot);
@@ -359,9 +359,9 @@ final class LogBackupWriter {
         folder.delete(state.file());
       }
     }
-    Map.Entry<Long, Path> needed = folder.entryFiles().floorEntry(oldest.after().index() + 1);
-    if (needed != null) {
-      for (Path file : folder.entryFiles().headMap(needed.getKey()).values()) {
+    Map.Entry<Long, Path> firstNeeded = folder.entryFiles().floorEntry(oldest.after().index() + 1);
+    if (firstNeeded != null) {
+      for (Path file : folder.entryFiles().headMap(firstNeeded.getKey()).values()) {
         folder.delete(file);
       }
     }

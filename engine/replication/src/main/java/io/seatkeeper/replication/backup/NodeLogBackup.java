@@ -40,9 +40,9 @@ final class NodeLogBackup {
   NodeLogBackup(LogBackupFolder folder, long incarnation) throws IOException {
     this.folder = folder;
     this.incarnation = incarnation;
-    List<State> listed = folder.states();
+    List<State> listedStates = folder.states();
     TreeMap<Long, Path> files = folder.entryFiles();
-    for (State state : listed) {
+    for (State state : listedStates) {
       knownIndex = Math.max(knownIndex, state.after().index());
       try {
         SnapshotFile.verify(state.file());
@@ -56,8 +56,8 @@ final class NodeLogBackup {
       knownIndex = Math.max(knownIndex, before);
       // A node leaves a gap only by continuing from a snapshot, or by expiring what precedes one.
       if (before > lastIndex
-          && listed.stream().noneMatch(state -> state.after().index() == before)
-          && (listed.isEmpty() || listed.getFirst().after().index() < before)) {
+          && listedStates.stream().noneMatch(state -> state.after().index() == before)
+          && (listedStates.isEmpty() || listedStates.getFirst().after().index() < before)) {
         damage.add("The entries or the snapshot before %s are missing.".formatted(file.getValue()));
       }
       try {
@@ -94,7 +94,7 @@ final class NodeLogBackup {
 
   private void scanSegment(Path file, long before, @Nullable Long nextFile) throws IOException {
     try (BackupSegmentReader reader = new BackupSegmentReader(file, incarnation)) {
-      List<EntryRange> found = new ArrayList<>();
+      List<EntryRange> result = new ArrayList<>();
       LogPosition last = new LogPosition(0, before, lastTimed.wallMillis());
       for (Entry entry = reader.nextEntry(); entry != null; entry = reader.nextEntry()) {
         boolean follows = entry.position().index() == last.index() + 1;
@@ -102,8 +102,8 @@ final class NodeLogBackup {
           damage.add("%s is damaged at entry %d.".formatted(file, last.index() + 1));
         }
         last = last.advanceTo(entry);
-        LogPosition first = follows && !found.isEmpty() ? found.removeLast().first() : last;
-        found.add(new EntryRange(file, incarnation, first, last));
+        LogPosition first = follows && !result.isEmpty() ? result.removeLast().first() : last;
+        result.add(new EntryRange(file, incarnation, first, last));
         lastIndex = Math.max(lastIndex, last.index());
         lastTimed = entry.wallMillis() != 0 && last.index() > lastTimed.index() ? last : lastTimed;
       }
@@ -113,7 +113,7 @@ final class NodeLogBackup {
         knownIndex = Math.max(knownIndex, last.index() + 1);
       }
       switch (reader.kind()) {
-        case PLAIN -> ranges.addAll(found);
+        case PLAIN -> ranges.addAll(result);
         case ENCRYPTED ->
             damage.add(
                 file + " is encrypted for another key. Add that private key to the identity file.");

@@ -100,8 +100,8 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
    */
   public static RestorePoint find(Path folder, @Nullable Long untilWallMillis, boolean acceptLoss)
       throws IOException, InterruptedException {
-    long needed = Objects.requireNonNullElse(untilWallMillis, Long.MAX_VALUE);
-    List<RestorePoint> found = new ArrayList<>();
+    long targetMillis = Objects.requireNonNullElse(untilWallMillis, Long.MAX_VALUE);
+    List<RestorePoint> points = new ArrayList<>();
     List<String> newest = new ArrayList<>();
     List<ClusterBackupFolder> clusters = ClusterBackupFolder.listIn(folder);
     for (ClusterBackupFolder cluster : clusters) {
@@ -110,11 +110,11 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
       if (untilWallMillis == null
           && clusters.size() > 1
           && cluster.replacedAfter(backup.restorableUntil()).isPresent()
-          && !backup.isCutShortBefore(needed)) {
+          && !backup.isCutShortBefore(targetMillis)) {
         continue;
       }
-      long wanted = untilWallMillis == null ? backup.restorableUntil() : untilWallMillis;
-      Map<String, BackedUpLog> copies = backup.copiesAt(wanted);
+      long untilMillis = untilWallMillis == null ? backup.restorableUntil() : untilWallMillis;
+      Map<String, BackedUpLog> copies = backup.copiesAt(untilMillis);
       List<String> damage = backup.condition(List.of()).damage();
       newest.add(
           cluster.path()
@@ -122,13 +122,13 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
               + Instant.ofEpochMilli(backup.restorableUntil())
               + (damage.isEmpty() ? "" : " (" + damage.getFirst() + ")"));
       // A damaged backup counts, so that an older cluster's is never restored in its place.
-      if (!copies.isEmpty() || backup.isCutShortBefore(needed)) {
-        found.add(new RestorePoint(backup, wanted, copies));
+      if (!copies.isEmpty() || backup.isCutShortBefore(targetMillis)) {
+        points.add(new RestorePoint(backup, untilMillis, copies));
       }
     }
-    if (found.size() == 1) {
-      RestorePoint point = found.getFirst();
-      if (point.copies.isEmpty() || (!acceptLoss && point.backup.isCutShortBefore(needed))) {
+    if (points.size() == 1) {
+      RestorePoint point = points.getFirst();
+      if (point.copies.isEmpty() || (!acceptLoss && point.backup.isCutShortBefore(targetMillis))) {
         throw new DamagedBackupException(point.backup.condition(List.of()));
       }
       return point.backup.salesLogs(point.wallMillis).size() > 1
@@ -136,7 +136,7 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
           : point;
     }
     throw new StorageException(
-        (found.isEmpty()
+        (points.isEmpty()
                 ? folder + " does not cover this point in time: "
                 : "The backups of several clusters cover this point in time, or are damaged before"
                     + " it. Specify the folder of one: ")
@@ -188,12 +188,12 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
   public BackupContents contentsAtEnd() throws IOException, InterruptedException {
     Map<String, ShardView> logs = new TreeMap<>();
     List<AuditRecord> changes = new ArrayList<>();
-    List<DeletedEvent> purged = new ArrayList<>();
+    List<DeletedEvent> purgedEvents = new ArrayList<>();
     for (String log : logsAtEnd()) {
       Consumer<AppliedShard.Entry> collect =
           entry -> {
             if (entry.wallMillis() > wallMillis) {
-              purged.addAll(entry.deleted());
+              purgedEvents.addAll(entry.deleted());
               entry.changes().stream()
                   .filter(RestorePoint::isOrderChange)
                   .forEach(
@@ -209,7 +209,7 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
     }
     // A group that has moved has changes in several logs.
     changes.sort(Comparator.comparingLong(AuditRecord::wallMillis));
-    return new BackupContents(logs, backup.restorableUntil(), changes, purged);
+    return new BackupContents(logs, backup.restorableUntil(), changes, purgedEvents);
   }
 
   private List<String> logsAtEnd() {

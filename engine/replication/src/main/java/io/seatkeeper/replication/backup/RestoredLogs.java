@@ -100,8 +100,8 @@ public final class RestoredLogs implements AutoCloseable {
       return outcome;
     }
     for (UnarchiveChunk chunk : state.unarchiveCommands(archive)) {
-      if (apply(state, Request.unkeyed(chunk)) instanceof Outcome.Refused refused) {
-        return refused;
+      if (apply(state, Request.unkeyed(chunk)) instanceof Outcome.Refused rejection) {
+        return rejection;
       }
     }
     return apply(log, request);

@@ -49,16 +49,16 @@ final class StaleBackupCleaner {
    * Checks the folders of all of the cluster's nodes. Personal data is deleted first, as it is
    * restored from the newest backup only.
    *
-   * @param own the one that is being written
+   * @param ownFolder the one that is being written
    */
-  void deleteStale(Path own) throws IOException {
-    long now = Files.getLastModifiedTime(newestFile(own)).toMillis();
+  void deleteStale(Path ownFolder) throws IOException {
+    long now = Files.getLastModifiedTime(newestFile(ownFolder)).toMillis();
     for (Path node : cluster.nodeFolders()) {
       long silentMillis = now - Files.getLastModifiedTime(newestFile(node)).toMillis();
-      if (!node.equals(own) && silentMillis > GONE_MILLIS) {
+      if (!node.equals(ownFolder) && silentMillis > GONE_MILLIS) {
         DurableFiles.deleteTree(node.resolve(NodeIdentity.PEOPLE));
       }
-      if (!node.equals(own) && silentMillis > keepMillis) {
+      if (!node.equals(ownFolder) && silentMillis > keepMillis) {
         DurableFiles.deleteTree(node);
       }
     }
@@ -93,13 +93,13 @@ final class StaleBackupCleaner {
     }
     Map<Path, Long> writes = new HashMap<>();
     for (ClusterBackupFolder other : others) {
-      long written = lastWriteMillis(other);
-      writes.put(other.path(), written);
+      long writtenMillis = lastWriteMillis(other);
+      writes.put(other.path(), writtenMillis);
       // Clocks may be wrong, so the folder must also be seen to stand still.
       if (ready
-          && Objects.equals(lastSeenWrites.get(other.path()), written)
-          && nowMillis - written > keepMillis
-          && isReplaced(other, written, lineage)) {
+          && Objects.equals(lastSeenWrites.get(other.path()), writtenMillis)
+          && nowMillis - writtenMillis > keepMillis
+          && isReplaced(other, writtenMillis, lineage)) {
         DurableFiles.rename(
             other.path(), other.path().resolveSibling(other.path().getFileName() + EXPIRED));
         LOGGER.info("Deleting {}, the expired backup of an earlier cluster", other.path());
@@ -122,10 +122,10 @@ final class StaleBackupCleaner {
       // Its last nodes may have been stopped only after the restore.
       return writtenMillis <= own.sinceMillis + GONE_MILLIS;
     }
-    Lineage its = readLineage(other);
-    return its != null
+    Lineage otherLineage = readLineage(other);
+    return otherLineage != null
         && writtenMillis <= own.sinceMillis
-        && !Collections.disjoint(its.ancestors, own.ancestors);
+        && !Collections.disjoint(otherLineage.ancestors, own.ancestors);
   }
 
   /** Each node's folder has it, because any may be deleted. Null while nothing is backed up. */

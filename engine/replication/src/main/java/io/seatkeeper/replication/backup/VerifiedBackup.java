@@ -25,20 +25,20 @@ record VerifiedBackup(
     ClusterLogBackup main = new ClusterLogBackup(cluster, DataDirectory.MAIN);
     BackedUpLog latest = main.copyToEndSince(Long.MAX_VALUE);
     ShardView catalogue = latest == null ? null : latest.lastReadableState();
-    Map<String, Long> activated =
+    Map<String, Long> activations =
         catalogue == null ? Map.of() : AddedShards.readFrom(catalogue).activated();
     boolean hadPersonalData = catalogue != null && PersonalDataBootstrap.isRecordedIn(catalogue);
     Map<String, ClusterLogBackup> logs = new TreeMap<>();
-    for (String name : NodeIdentity.founder(cluster.shards()).logs(activated::containsKey)) {
+    for (String name : NodeIdentity.founder(cluster.shards()).logs(activations::containsKey)) {
       ClusterLogBackup log =
           name.equals(DataDirectory.MAIN) ? main : new ClusterLogBackup(cluster, name);
       if (log.isEmpty()
-          && (name.equals(NodeIdentity.PEOPLE) ? hadPersonalData : activated.containsKey(name))) {
+          && (name.equals(NodeIdentity.PEOPLE) ? hadPersonalData : activations.containsKey(name))) {
         log.reportMissing();
       }
       logs.put(name, log);
     }
-    return new VerifiedBackup(cluster, logs, activated);
+    return new VerifiedBackup(cluster, logs, activations);
   }
 
   ClusterLogBackup log(String name) {

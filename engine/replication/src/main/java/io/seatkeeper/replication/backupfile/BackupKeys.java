@@ -36,9 +36,9 @@ public final class BackupKeys {
   }
 
   public static BackupKeys derivedFrom(Map<String, byte[]> sealingKeys) {
-    TreeMap<String, byte[]> derived = new TreeMap<>();
-    sealingKeys.forEach((id, key) -> derived.put(id, hmac(key, "seatkeeper backup signature 1")));
-    return new BackupKeys(derived);
+    TreeMap<String, byte[]> keys = new TreeMap<>();
+    sealingKeys.forEach((id, key) -> keys.put(id, hmac(key, "seatkeeper backup signature 1")));
+    return new BackupKeys(keys);
   }
 
   public boolean isEmpty() {

@@ -26,7 +26,7 @@ public final class FullBackupWriter {
   @FunctionalInterface
   public interface Encryption {
     /** A stream for the plain text. Closing it closes the other. */
-    OutputStream encrypting(OutputStream stored) throws IOException;
+    OutputStream encrypting(OutputStream out) throws IOException;
   }
 
   @FunctionalInterface
@@ -40,7 +40,7 @@ public final class FullBackupWriter {
   }
 
   public static FullBackupWriter unencrypted(Path root) {
-    return new FullBackupWriter(root, stored -> stored);
+    return new FullBackupWriter(root, out -> out);
   }
 
   public Path root() {
@@ -51,9 +51,9 @@ public final class FullBackupWriter {
   public void write(Path file, Content content) throws IOException {
     DurableFiles.createDirectories(Objects.requireNonNull(file.getParent()));
     MessageDigest digest = BackupKeys.newDigest();
-    try (OutputStream stored = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
-        OutputStream plain = encryption.encrypting(stored)) {
-      content.writeTo(new DigestOutputStream(plain, digest));
+    try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
+        OutputStream plaintext = encryption.encrypting(out)) {
+      content.writeTo(new DigestOutputStream(plaintext, digest));
     }
     DurableFiles.syncFile(file);
     hashes.put(root.relativize(file).toString(), HexFormat.of().formatHex(digest.digest()));
@@ -67,10 +67,10 @@ public final class FullBackupWriter {
   /** Writes the last file, which appears only once all others are durable. */
   public void finish(Path file, byte[] content) throws IOException {
     DurableFiles.syncDirectories(root);
-    ByteArrayOutputStream stored = new ByteArrayOutputStream();
-    try (OutputStream plain = encryption.encrypting(stored)) {
-      plain.write(content);
+    ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+    try (OutputStream plaintext = encryption.encrypting(buffer)) {
+      plaintext.write(content);
     }
-    DurableFiles.replace(file, stored.toByteArray());
+    DurableFiles.replace(file, buffer.toByteArray());
   }
 }

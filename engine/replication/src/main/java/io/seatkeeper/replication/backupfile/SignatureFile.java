@@ -110,9 +110,9 @@ public record SignatureFile(Path root, Path file) {
         }
         signature = line.group(5);
         Range range = new Range(Long.parseLong(line.group(2)), Long.parseLong(line.group(3)));
-        long reached = intact.isEmpty() ? -1 : intact.getLast().end;
+        long intactEnd = intact.isEmpty() ? -1 : intact.getLast().end;
         Set<String> ids = keys.signers(statement(line.group(1)), signature);
-        if (ids.isEmpty() || range.end <= reached) {
+        if (ids.isEmpty() || range.end <= intactEnd) {
           continue;
         }
         signedLength = Math.max(signedLength, range.end);
@@ -121,7 +121,7 @@ public record SignatureFile(Path root, Path file) {
         } else if (digestOf(content, range).equals(line.group(4))) {
           signers.retainAll(ids);
           intact.add(
-              range.start <= reached ? new Range(intact.removeLast().start, range.end) : range);
+              range.start <= intactEnd ? new Range(intact.removeLast().start, range.end) : range);
         }
       }
       String rejection =

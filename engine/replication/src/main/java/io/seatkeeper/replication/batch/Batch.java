@@ -163,10 +163,10 @@ final class Batch {
     respondToCallers(
         queue,
         (position, caller) -> {
-          ApplyResult applied = entry.results().get(position);
+          ApplyResult result = entry.results().get(position);
           caller.complete(
               new Reply(
-                  entry.index(), entry.logMillis(), applied.outcome(), applied.repeated(), token));
+                  entry.index(), entry.logMillis(), result.outcome(), result.repeated(), token));
         });
   }
 
@@ -191,8 +191,8 @@ final class Batch {
             executor.execute(
                 () -> {
                   queue.releaseSlots(positions.size());
-                  for (int at = 0; at < positions.size(); at++) {
-                    int position = positions.getInt(at);
+                  for (int i = 0; i < positions.size(); i++) {
+                    int position = positions.getInt(i);
                     responder.respond(
                         position, Objects.requireNonNull(commands.get(position).caller()));
                   }

@@ -87,10 +87,10 @@ final class BatchLinger {
 
   /** Reports a queued request; returns whether a lingering thread will submit it. */
   boolean signalArrival() {
-    Thread waiting = waiter;
-    if (waiting != null && queued.getAsInt() >= expected) {
-      LockSupport.unpark(waiting);
+    Thread thread = waiter;
+    if (thread != null && queued.getAsInt() >= expected) {
+      LockSupport.unpark(thread);
     }
-    return waiting != null;
+    return thread != null;
   }
 }

@@ -338,12 +338,12 @@ public final class CommandBatcher implements AutoCloseable {
     }
     List<QueuedCommand> commands = takeUncancelled();
     long logMillis = clock.logMillis();
-    byte[] own = internalCommands.checkpointIfDue(logMillis);
-    if (own == null && commands.isEmpty()) {
-      own = internalCommands.tickIfDue(logMillis);
+    byte[] checkpoint = internalCommands.checkpointIfDue(logMillis);
+    if (checkpoint == null && commands.isEmpty()) {
+      checkpoint = internalCommands.tickIfDue(logMillis);
     }
-    if (own != null) {
-      commands.addFirst(QueuedCommand.internal(own, now));
+    if (checkpoint != null) {
+      commands.addFirst(QueuedCommand.internal(checkpoint, now));
     }
     return commands.isEmpty() ? null : new Batch(nextCallId++, now, commands, time);
   }
@@ -374,9 +374,9 @@ public final class CommandBatcher implements AutoCloseable {
   private void failTimedOut(long now) {
     long oldest = now - Duration.ofMillis(bounds.answerMillis()).toNanos();
     inFlight.failOlderThan(oldest);
-    QueuedCommand late;
-    while ((late = queue.takeOlderThan(oldest)) != null) {
-      replyDispatcher.reject(late, queue.rejectOverloaded());
+    QueuedCommand lateCommand;
+    while ((lateCommand = queue.takeOlderThan(oldest)) != null) {
+      replyDispatcher.reject(lateCommand, queue.rejectOverloaded());
     }
   }
 

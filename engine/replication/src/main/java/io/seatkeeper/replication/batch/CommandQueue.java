@@ -69,14 +69,14 @@ public final class CommandQueue {
 
   /** Takes what fits into one entry, starting with requests that complete a purchase. */
   List<QueuedCommand> takeBatch() {
-    List<QueuedCommand> taken = new ArrayList<>();
+    List<QueuedCommand> batch = new ArrayList<>();
     long left = (long) bounds.batchBytes() - EntryFormat.HEADER_BYTES;
     QueuedCommand next;
     while ((next = takeUpTo(left)) != null) {
       left -= entryBytes(next);
-      taken.add(next);
+      batch.add(next);
     }
-    return taken;
+    return batch;
   }
 
   private @Nullable QueuedCommand takeUpTo(long bytes) {

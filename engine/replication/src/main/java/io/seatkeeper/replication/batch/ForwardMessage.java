@@ -62,9 +62,9 @@ public final class ForwardMessage {
       List<String> contexts = new ArrayList<>(Collections.nCopies(commands, ""));
       try {
         if (reader.hasMore()) {
-          reader.list(one -> {
-            long position = one.number();
-            String context = one.text();
+          reader.list(in -> {
+            long position = in.number();
+            String context = in.text();
             if (position >= 0 && position < commands) {
               contexts.set((int) position, context);
             }
@@ -78,12 +78,12 @@ public final class ForwardMessage {
     }
   }
 
-  public static byte[] encodeResponses(List<LeaderForwarder.Response> answers) {
-    return new PeerWriter().list(answers, ForwardMessage::write).toBytes();
+  public static byte[] encodeResponses(List<LeaderForwarder.Response> responses) {
+    return new PeerWriter().list(responses, ForwardMessage::write).toBytes();
   }
 
-  private static void write(PeerWriter writer, LeaderForwarder.Response answer) {
-    switch (answer) {
+  private static void write(PeerWriter writer, LeaderForwarder.Response response) {
+    switch (response) {
       case LeaderForwarder.Success(Reply reply) ->
           writer
               .number(REPLIED)
@@ -92,19 +92,19 @@ public final class ForwardMessage {
               .bytes(OutcomeCodec.encode(reply.outcome()))
               .bool(reply.repeated())
               .text(reply.token().toString());
-      case LeaderForwarder.Failure(ShardOverloadedException why) ->
-          writer.number(OVERLOADED).text(messageOf(why)).number(why.retryAfterMillis());
-      case LeaderForwarder.Failure(ShardUnavailableException why) ->
-          writer.number(UNAVAILABLE).text(messageOf(why));
-      case LeaderForwarder.Failure(CommandTooLargeException why) ->
-          writer.number(TOO_LARGE).text(messageOf(why));
-      case LeaderForwarder.Failure(ShardException why) ->
-          writer.number(UNKNOWN).text(messageOf(why));
+      case LeaderForwarder.Failure(ShardOverloadedException e) ->
+          writer.number(OVERLOADED).text(messageOf(e)).number(e.retryAfterMillis());
+      case LeaderForwarder.Failure(ShardUnavailableException e) ->
+          writer.number(UNAVAILABLE).text(messageOf(e));
+      case LeaderForwarder.Failure(CommandTooLargeException e) ->
+          writer.number(TOO_LARGE).text(messageOf(e));
+      case LeaderForwarder.Failure(ShardException cause) ->
+          writer.number(UNKNOWN).text(messageOf(cause));
     }
   }
 
-  private static String messageOf(ShardException why) {
-    return String.valueOf(why.getMessage());
+  private static String messageOf(ShardException cause) {
+    return String.valueOf(cause.getMessage());
   }
 
   /**
@@ -113,23 +113,23 @@ public final class ForwardMessage {
    */
   public static List<LeaderForwarder.Response> decodeResponses(byte[] message, int commands) {
     try {
-      List<LeaderForwarder.Response> answers = new PeerReader(message).list(ForwardMessage::read);
-      if (answers.size() == commands) {
-        return answers;
+      List<LeaderForwarder.Response> responses = new PeerReader(message).list(ForwardMessage::read);
+      if (responses.size() == commands) {
+        return responses;
       }
-    } catch (PeerRefusedException | UnreadableException | CausalTokenException unreadable) {
-      return unknownOutcomes(commands, String.valueOf(unreadable.getMessage()));
+    } catch (PeerRefusedException | UnreadableException | CausalTokenException e) {
+      return unknownOutcomes(commands, String.valueOf(e.getMessage()));
     }
     return unknownOutcomes(commands, "it does not have one part per request");
   }
 
-  private static List<LeaderForwarder.Response> unknownOutcomes(int commands, String why) {
+  private static List<LeaderForwarder.Response> unknownOutcomes(int commands, String reason) {
     return Collections.nCopies(
         commands,
         new LeaderForwarder.Failure(
             new OutcomeUnknownException(
                 "The leader's response cannot be read ("
-                    + why
+                    + reason
                     + "). The nodes' builds may be incompatible. Retry with the same idempotency"
                     + " key.")));
   }

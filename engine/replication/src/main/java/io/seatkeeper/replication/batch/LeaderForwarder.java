@@ -143,7 +143,7 @@ public final class LeaderForwarder implements AutoCloseable {
    *
    * @param repeatable whether it is idempotent
    * @param uncertain whether it may have been executed already
-   * @param wanted checked before sending, unless the command may have been executed
+   * @param cancellation checked before sending, unless the command may have been executed
    * @param executor completes the future, and must not block; null for a virtual thread
    */
   public CompletableFuture<Reply> submit(
@@ -151,38 +151,38 @@ public final class LeaderForwarder implements AutoCloseable {
       boolean repeatable,
       boolean uncertain,
       CommandTrace trace,
-      CancellationCheck wanted,
+      CancellationCheck cancellation,
       @Nullable Executor executor) {
     Executor replies = executor == null ? Thread::startVirtualThread : executor;
     CommandTrace.Hop hop = trace.startForwarding(shard);
-    PendingCommand pending =
+    PendingCommand pendingCommand =
         new PendingCommand(
-            command, repeatable, uncertain, wanted, hop, replies, nanoTime.getAsLong());
+            command, repeatable, uncertain, cancellation, hop, replies, nanoTime.getAsLong());
     int commands = pendingCount.incrementAndGet();
     long bytes = pendingBytes.addAndGet(command.length);
     int max =
-        pending.begins
+        pendingCommand.begins
             ? CommandQueue.newPurchaseLimit(bounds.queueCommands())
             : bounds.queueCommands();
     if (commands > max || bytes > bounds.queueBytes()) {
       rejected.increment();
-      releaseSlot(pending, false);
-      pending.caller.completeExceptionally(
+      releaseSlot(pendingCommand, false);
+      pendingCommand.caller.completeExceptionally(
           uncertain
               ? outcomeUnknown()
               : new ShardOverloadedException(
                   "Too many requests are waiting. Retry in a second with the same idempotency key.",
                   1000));
-      return pending.caller;
+      return pendingCommand.caller;
     }
-    enqueue(pending);
+    enqueue(pendingCommand);
     if (executor == null || !running) {
       sendOrWake();
     } else {
       // Behind all other requests that have come to an event loop together with this one.
       executor.execute(this::sendOrWake);
     }
-    return pending.caller;
+    return pendingCommand.caller;
   }
 
   public int pendingCount() {
@@ -266,26 +266,26 @@ public final class LeaderForwarder implements AutoCloseable {
   }
 
   private List<PendingCommand> takeBatch() {
-    List<PendingCommand> taken = new ArrayList<>();
+    List<PendingCommand> batch = new ArrayList<>();
     long left = bounds.batchBytes();
     PendingCommand next;
-    while ((next = takeUpTo(taken.isEmpty() ? Long.MAX_VALUE : left)) != null) {
+    while ((next = takeUpTo(batch.isEmpty() ? Long.MAX_VALUE : left)) != null) {
       if (next.uncertain || next.wanted.isWanted()) {
         left -= next.command.length;
-        taken.add(next);
+        batch.add(next);
       } else {
         fail(next, new LapsedException());
       }
     }
-    return taken;
+    return batch;
   }
 
   private @Nullable PendingCommand takeUpTo(long bytes) {
     return waiting.takeIf(head -> head.command.length <= bytes);
   }
 
-  private void enqueue(PendingCommand pending) {
-    waiting.add(pending, pending.begins);
+  private void enqueue(PendingCommand pendingCommand) {
+    waiting.add(pendingCommand, pendingCommand.begins);
   }
 
   private void send(Leader leader, List<PendingCommand> batch) {
@@ -293,10 +293,10 @@ public final class LeaderForwarder implements AutoCloseable {
     calls.add(call);
     List<byte[]> commands = new ArrayList<>(batch.size());
     List<String> contexts = new ArrayList<>(batch.size());
-    for (PendingCommand pending : batch) {
-      pending.hop.onSent(leader.id());
-      commands.add(pending.command);
-      contexts.add(pending.hop.context());
+    for (PendingCommand pendingCommand : batch) {
+      pendingCommand.hop.onSent(leader.id());
+      commands.add(pendingCommand.command);
+      contexts.add(pendingCommand.hop.context());
     }
     var _ =
         leader
@@ -323,13 +323,13 @@ public final class LeaderForwarder implements AutoCloseable {
 
   private void handleResponses(List<PendingCommand> batch, List<Response> responses) {
     for (int position = 0; position < batch.size(); position++) {
-      PendingCommand pending = batch.get(position);
+      PendingCommand pendingCommand = batch.get(position);
       switch (responses.get(position)) {
-        case Success replied -> {
-          releaseSlot(pending, true);
-          pending.executor.execute(() -> pending.caller.complete(replied.reply()));
+        case Success success -> {
+          releaseSlot(pendingCommand, true);
+          pendingCommand.executor.execute(() -> pendingCommand.caller.complete(success.reply()));
         }
-        case Failure refused -> retryOrFail(pending, refused.error());
+        case Failure failure -> retryOrFail(pendingCommand, failure.error());
       }
     }
   }
@@ -355,12 +355,12 @@ public final class LeaderForwarder implements AutoCloseable {
         failure instanceof java.util.concurrent.CompletionException ? failure.getCause() : failure;
     boolean certain =
         cause instanceof PeerUnreachableException silent ? !silent.wasSent() : cause != null;
-    for (PendingCommand pending : batch) {
-      pending.uncertain |= !certain;
-      if (pending.uncertain && !pending.repeatable) {
-        fail(pending, outcomeUnknown());
+    for (PendingCommand pendingCommand : batch) {
+      pendingCommand.uncertain |= !certain;
+      if (pendingCommand.uncertain && !pendingCommand.repeatable) {
+        fail(pendingCommand, outcomeUnknown());
       } else {
-        enqueue(pending);
+        enqueue(pendingCommand);
       }
     }
   }
@@ -377,9 +377,9 @@ public final class LeaderForwarder implements AutoCloseable {
   }
 
   private void failTimedOut(long now) {
-    PendingCommand late;
-    while ((late = waiting.takeIf(head -> isTimedOut(head, now))) != null) {
-      fail(late, late.uncertain ? outcomeUnknown() : noLeaderError());
+    PendingCommand lateCommand;
+    while ((lateCommand = waiting.takeIf(head -> isTimedOut(head, now))) != null) {
+      fail(lateCommand, lateCommand.uncertain ? outcomeUnknown() : noLeaderError());
     }
   }
 
@@ -396,15 +396,15 @@ public final class LeaderForwarder implements AutoCloseable {
     return leaderless > Duration.ofMillis(timeout).toNanos();
   }
 
-  private void fail(PendingCommand pending, ShardException why) {
-    releaseSlot(pending, false);
-    pending.executor.execute(() -> pending.caller.completeExceptionally(why));
+  private void fail(PendingCommand pendingCommand, ShardException cause) {
+    releaseSlot(pendingCommand, false);
+    pendingCommand.executor.execute(() -> pendingCommand.caller.completeExceptionally(cause));
   }
 
-  private void releaseSlot(PendingCommand pending, boolean replied) {
-    pending.hop.onEnded(replied);
+  private void releaseSlot(PendingCommand pendingCommand, boolean replied) {
+    pendingCommand.hop.onEnded(replied);
     pendingCount.decrementAndGet();
-    pendingBytes.addAndGet(-pending.command.length);
+    pendingBytes.addAndGet(-pendingCommand.command.length);
   }
 
   private void backOff() {
@@ -424,7 +424,7 @@ public final class LeaderForwarder implements AutoCloseable {
   private void failAll() {
     for (Call call : calls) {
       if (trySettle(call)) {
-        call.batch().forEach(pending -> fail(pending, outcomeUnknown()));
+        call.batch().forEach(command -> fail(command, outcomeUnknown()));
       }
     }
     PendingCommand left;

@@ -54,11 +54,11 @@ final class ReplyDispatcher implements AutoCloseable {
   }
 
   /** Tracing may be slow, so it stays off the log's thread. */
-  private void dispatch(Batch batch, Runnable answers) {
+  private void dispatch(Batch batch, Runnable task) {
     if (batch.isTraced()) {
-      replyThread.execute(answers);
+      replyThread.execute(task);
     } else {
-      answers.run();
+      task.run();
     }
   }
 

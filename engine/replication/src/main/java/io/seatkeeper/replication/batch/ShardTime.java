@@ -49,8 +49,8 @@ public final class ShardTime {
     }
     // Until it hears of the next leader, a node that has led goes by its own time: the next one's
     // runs on from what is applied, and so from no more than that.
-    LeaderReport own = ownLastTime;
-    LeaderReport last = own == null ? lastReport : own;
+    LeaderReport ownReport = ownLastTime;
+    LeaderReport last = ownReport == null ? lastReport : ownReport;
     return Math.max(last == null ? 0 : last.maxLogMillisAt(time.nanos()), applied.logMillis());
   }
 
@@ -72,12 +72,12 @@ public final class ShardTime {
    * Records the leader's periodic report on a follower.
    *
    * @param askedNanos the time of the request, on this process's monotonic clock
-   * @param valid for how long the response counts as recent
+   * @param window for how long the response counts as recent
    */
   public void onLeaderReport(
-      long logMillis, long appliedIndex, long askedNanos, PeerLivenessWindow valid) {
+      long logMillis, long appliedIndex, long askedNanos, PeerLivenessWindow window) {
     lastReport = new LeaderReport(logMillis, appliedIndex, askedNanos, time.nanos());
-    fresh = valid;
+    fresh = window;
     ownLastTime = null;
   }
 

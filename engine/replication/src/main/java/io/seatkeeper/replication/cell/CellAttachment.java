@@ -74,20 +74,20 @@ public final class CellAttachment {
     }
     data.requirePromoted();
     Cell own = registry.describeOwnCell();
-    List<Cell> introduced = new ArrayList<>();
+    List<Cell> introducedCells = new ArrayList<>();
     for (Cell other :
         directory.isPrimary() ? directory.without(own).active() : List.of(directory.primary())) {
       Cell current = introduce(own, other);
       registry.replace(current);
-      introduced.add(current);
+      introducedCells.add(current);
     }
-    List<String> missing = acceptLoss ? List.of() : update.findMissingGroups();
-    if (!missing.isEmpty()) {
+    List<String> missingGroups = acceptLoss ? List.of() : update.findMissingGroups();
+    if (!missingGroups.isEmpty()) {
       throw new PeerRefusedException(
           "The events of %s came into this cell after its restore point, and would be lost. Restore a later backup, or add --accept-loss."
-              .formatted(String.join(", ", missing)));
+              .formatted(String.join(", ", missingGroups)));
     }
-    for (Cell current : introduced) {
+    for (Cell current : introducedCells) {
       update.learnFrom(current);
       if (directory.isPrimary()) {
         data.recoverFrom(current);
@@ -98,11 +98,11 @@ public final class CellAttachment {
     return new byte[0];
   }
 
-  private Cell introduce(Cell own, Cell other) throws InterruptedException {
+  private Cell introduce(Cell ownCell, Cell other) throws InterruptedException {
     byte[] message =
         registry
             .channels()
-            .introduce(other, new PeerWriter().text(other.name()).text(own.toLine()).toBytes());
+            .introduce(other, new PeerWriter().text(other.name()).text(ownCell.toLine()).toBytes());
     if (message == null) {
       throw new PeerRefusedException(
           "The cell "
@@ -124,20 +124,20 @@ public final class CellAttachment {
         || !router.catalogue().isLedHere()) {
       throw new PeerRefusedException("This node does not lead that cell.");
     }
-    Cell restored = Cell.parse(request.text());
+    Cell restoredCell = Cell.parse(request.text());
     Cell known =
         directory
-            .find(restored.number())
-            .filter(cell -> !Collections.disjoint(cell.incarnations(), restored.incarnations()))
+            .find(restoredCell.number())
+            .filter(cell -> !Collections.disjoint(cell.incarnations(), restoredCell.incarnations()))
             .orElse(null);
     if (known == null) {
       return rejection(
-          "The cell " + restored.name() + " was removed, or belongs to another cluster.");
+          "The cell " + restoredCell.name() + " was removed, or belongs to another cluster.");
     }
-    if (!known.cluster().equals(restored.cluster()) && registry.channels().isLed(known)) {
+    if (!known.cluster().equals(restoredCell.cluster()) && registry.channels().isLed(known)) {
       return rejection("The original cell " + known.name() + " is still running. Stop it first.");
     }
-    registry.replace(restored);
+    registry.replace(restoredCell);
     return new PeerWriter().bool(true).text(registry.describeOwnCell().toLine()).toBytes();
   }
 

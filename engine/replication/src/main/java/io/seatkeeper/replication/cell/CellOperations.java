@@ -69,11 +69,11 @@ public final class CellOperations {
   }
 
   private Moves requireMoves() {
-    Moves known = moves;
-    if (known == null) {
+    Moves current = moves;
+    if (current == null) {
       throw new PeerRefusedException("The node is starting. Try again in a second.");
     }
-    return known;
+    return current;
   }
 
   /** Whether this cell gives its events away, and takes no new ones. */
@@ -97,7 +97,7 @@ public final class CellOperations {
 
   private boolean isMovingTo(String shard) {
     return router.catalogue().read(view -> view.indexes().movingPlacements()).stream()
-        .anyMatch(placed -> shard.equals(placed.movingTo()));
+        .anyMatch(placement -> shard.equals(placement.movingTo()));
   }
 
   private boolean ask(Cell cell, String call, String subject) throws InterruptedException {

@@ -130,9 +130,9 @@ public final class CellRegistry implements AutoCloseable {
   /** Publishes the stored directory on this node. */
   public void refresh() {
     synchronized (refreshLock) {
-      CellDirectory stored = stored();
-      if (!stored.isEmpty()) {
-        router.setCells(stored);
+      CellDirectory storedDirectory = stored();
+      if (!storedDirectory.isEmpty()) {
+        router.setCells(storedDirectory);
       }
     }
   }
@@ -150,13 +150,13 @@ public final class CellRegistry implements AutoCloseable {
 
   /** This cell's current entry for the directory. */
   public Cell describeOwnCell() {
-    Cell known = router.cells().own();
+    Cell knownCell = router.cells().own();
     return describeOwnCell(
-        known.name(),
-        known.incarnations().stream().filter(each -> each != identity.incarnation()).toList());
+        knownCell.name(),
+        knownCell.incarnations().stream().filter(each -> each != identity.incarnation()).toList());
   }
 
-  private Cell describeOwnCell(String name, List<Long> former) {
+  private Cell describeOwnCell(String name, List<Long> incarnations) {
 
     // A founder's own entry in its log may predate its address.
     List<String> addresses =
@@ -173,7 +173,7 @@ public final class CellRegistry implements AutoCloseable {
         isInitialised(),
         regions(),
         addresses,
-        former);
+        incarnations);
   }
 
   /** The regions of this cell's nodes. */
@@ -182,14 +182,14 @@ public final class CellRegistry implements AutoCloseable {
   }
 
   /** In the primary cell: records the current nodes of another cell and of this one. */
-  public synchronized CellDirectory update(Cell reported) {
+  public synchronized CellDirectory update(Cell reportedCell) {
     CellDirectory directory = latest();
-    Cell known =
+    Cell knownCell =
         directory
-            .find(reported.cluster())
+            .find(reportedCell.cluster())
             .orElseThrow(() -> new PeerRefusedException("The cell was removed."));
     // A delayed report must not deactivate it.
-    store(directory.with(reported.active() ? reported : known).with(describeOwnCell()));
+    store(directory.with(reportedCell.active() ? reportedCell : knownCell).with(describeOwnCell()));
     return router.cells();
   }
 
@@ -200,9 +200,9 @@ public final class CellRegistry implements AutoCloseable {
 
   /** Stores a directory as this cell's. */
   public synchronized void store(CellDirectory directory) {
-    CellDirectory own = new CellDirectory(router.cells().self(), directory.all());
-    if (!own.equals(stored())) {
-      new ClusterDocuments(catalogue.shard()).store(CellDirectory.DOCUMENT, own.toText());
+    CellDirectory newDirectory = new CellDirectory(router.cells().self(), directory.all());
+    if (!newDirectory.equals(stored())) {
+      new ClusterDocuments(catalogue.shard()).store(CellDirectory.DOCUMENT, newDirectory.toText());
     }
     refresh();
   }
@@ -239,25 +239,25 @@ public final class CellRegistry implements AutoCloseable {
     }
     Cell cell = directory.find(name).orElse(null);
     if (cell == null) {
-      Set<String> removed = new ClusterDocuments(catalogue.shard()).read(REMOVED).keySet();
+      Set<String> removedCells = new ClusterDocuments(catalogue.shard()).read(REMOVED).keySet();
       int number =
           IntStream.range(1, Cell.MAX_CELLS)
-              .filter(each ->
-                  directory.find(each).isEmpty()
-                      && !hasGroups(each)
-                      && !removed.contains(Integer.toString(each)))
+              .filter(candidate ->
+                  directory.find(candidate).isEmpty()
+                      && !hasGroups(candidate)
+                      && !removedCells.contains(Integer.toString(candidate)))
               .findFirst()
               .orElseThrow(() ->
                   new PeerRefusedException(
                       "A cluster can have up to " + Cell.MAX_CELLS + " cells."));
-      NodeIdentity fresh = NodeIdentity.founder(identity.shards());
+      NodeIdentity newIdentity = NodeIdentity.founder(identity.shards());
       cell =
           new Cell(
               number,
               name,
-              fresh.cluster(),
-              fresh.incarnation(),
-              fresh.shards(),
+              newIdentity.cluster(),
+              newIdentity.incarnation(),
+              newIdentity.shards(),
               false,
               List.of(request.text()),
               List.of(request.text()),

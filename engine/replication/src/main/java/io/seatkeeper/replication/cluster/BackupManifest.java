@@ -80,9 +80,9 @@ public record BackupManifest(
   /** Only the last line counts as a signature, so that no line can be added after it. */
   public static Signed readSignature(Path root) throws IOException {
     String text = readText(root);
-    Matcher signed = SIGNED.matcher(text);
-    return signed.matches()
-        ? new Signed(sha256(signed.group(1)), signed.group(2))
+    Matcher matcher = SIGNED.matcher(text);
+    return matcher.matches()
+        ? new Signed(sha256(matcher.group(1)), matcher.group(2))
         : new Signed(sha256(text), "");
   }
 
@@ -115,9 +115,9 @@ public record BackupManifest(
    */
   public static BackupManifest readAndVerify(Path root) throws IOException {
     BackupManifest manifest = parse(file(root), readText(root));
-    Map<String, String> found = hashFiles(root);
+    Map<String, String> hashes = hashFiles(root);
     for (Map.Entry<String, String> entry : manifest.files().entrySet()) {
-      String hash = found.remove(entry.getKey());
+      String hash = hashes.remove(entry.getKey());
       if (hash == null || !hash.equals(entry.getValue())) {
         throw new StorageException(
             root.resolve(entry.getKey())
@@ -125,9 +125,9 @@ public record BackupManifest(
                 + ": the backup is damaged or mixed with another. Use an intact backup.");
       }
     }
-    if (!found.isEmpty()) {
+    if (!hashes.isEmpty()) {
       throw new StorageException(
-          root.resolve(found.keySet().iterator().next())
+          root.resolve(hashes.keySet().iterator().next())
               + " does not belong to the backup: it is mixed with another. Use an intact backup.");
     }
     return manifest;
@@ -187,8 +187,8 @@ public record BackupManifest(
     MessageDigest digest = BackupKeys.newDigest();
     try (InputStream in = Files.newInputStream(file)) {
       byte[] buffer = new byte[64 * 1024];
-      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-        digest.update(buffer, 0, read);
+      for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+        digest.update(buffer, 0, count);
       }
     }
     return HexFormat.of().formatHex(digest.digest());

@@ -84,31 +84,31 @@ public final class ClusterAdminClient {
 
   /** This node and every other that is a member or reachable, with its latest status. */
   public List<KnownNode> nodes() {
-    List<KnownNode> seen = new ArrayList<>();
-    seen.add(new KnownNode(own.get(), true, true, 0));
-    List<String> known = members.get().stream().map(PeerStatus.Peer::id).toList();
+    List<KnownNode> knownNodes = new ArrayList<>();
+    knownNodes.add(new KnownNode(own.get(), true, true, 0));
+    List<String> memberIds = members.get().stream().map(PeerStatus.Peer::id).toList();
 
     for (Neighbour neighbour : peerMonitor.knownPeers()) {
       PeerStatus hello = neighbour.status();
       boolean ours = hello.cluster().equals(cluster);
-      if (ours && (neighbour.isFresh() || known.contains(hello.node()))) {
+      if (ours && (neighbour.isFresh() || memberIds.contains(hello.node()))) {
         long silentMillis = neighbour.liveness().ageNanos() / 1_000_000;
-        seen.add(new KnownNode(hello, false, neighbour.isFresh(), silentMillis));
+        knownNodes.add(new KnownNode(hello, false, neighbour.isFresh(), silentMillis));
       }
     }
-    return seen;
+    return knownNodes;
   }
 
   /** Members that this process has never heard of. */
   public List<PeerStatus.Peer> neverSeenMembers() {
-    List<String> heard = nodes().stream().map(seen -> seen.status().node()).toList();
-    Map<String, PeerStatus.Peer> unheard = new HashMap<>();
+    List<String> seenIds = nodes().stream().map(node -> node.status().node()).toList();
+    Map<String, PeerStatus.Peer> unseenMembers = new HashMap<>();
     for (PeerStatus.Peer member : members.get()) {
-      if (!heard.contains(member.id())) {
-        unheard.put(member.id(), member);
+      if (!seenIds.contains(member.id())) {
+        unseenMembers.put(member.id(), member);
       }
     }
-    return List.copyOf(unheard.values());
+    return List.copyOf(unseenMembers.values());
   }
 
   /**
@@ -119,19 +119,19 @@ public final class ClusterAdminClient {
    */
   public Map<String, byte[]> fetchReports(String subject, int amount, long deadlineMillis) {
     byte[] request = new PeerWriter().text(subject).number(amount).toBytes();
-    Map<String, CompletableFuture<byte[]>> asked = new HashMap<>();
+    Map<String, CompletableFuture<byte[]>> calls = new HashMap<>();
     for (KnownNode node : nodes()) {
       if (!node.self() && node.reachable()) {
-        asked.put(
+        calls.put(
             node.status().node(),
             peers.call(node.status().address(), PeerMethod.REPORT, request, deadlineMillis));
       }
     }
     Map<String, byte[]> reports = new HashMap<>();
-    asked.forEach(
-        (node, answer) -> {
+    calls.forEach(
+        (node, response) -> {
           try {
-            byte[] report = answer.join();
+            byte[] report = response.join();
             if (report.length <= MAX_REPORT_BYTES) {
               reports.put(node, report);
             }
@@ -192,9 +192,9 @@ public final class ClusterAdminClient {
     if (makesReports == null) {
       throw new PeerRefusedException("The node is starting. Try again in a second.");
     }
-    PeerReader wanted = new PeerReader(request);
-    String subject = wanted.text();
-    int amount = Math.clamp(wanted.number(), 0, Integer.MAX_VALUE);
+    PeerReader reader = new PeerReader(request);
+    String subject = reader.text();
+    int amount = Math.clamp(reader.number(), 0, Integer.MAX_VALUE);
     return CompletableFuture.supplyAsync(
         () -> makesReports.report(subject, amount), Thread::startVirtualThread);
   }

@@ -170,13 +170,13 @@ public final class ClusterBackup {
   private static void requireNoMoves(
       List<ShardPlacementView> before, List<ShardPlacementView> after) {
     Map<String, Long> epochs = new TreeMap<>();
-    before.forEach(each -> epochs.put(each.group(), each.lastEpoch()));
-    for (ShardPlacementView each : after) {
-      if (each.movingTo() != null
-          || each.lastEpoch() != epochs.getOrDefault(each.group(), NEVER_MOVED)) {
+    before.forEach(placement -> epochs.put(placement.group(), placement.lastEpoch()));
+    for (ShardPlacementView placement : after) {
+      if (placement.movingTo() != null
+          || placement.lastEpoch() != epochs.getOrDefault(placement.group(), NEVER_MOVED)) {
         throw new PeerRefusedException(
             "Group "
-                + each.group()
+                + placement.group()
                 + " is moving. The backup was not finished; try again when the move is complete.");
       }
     }
@@ -206,16 +206,16 @@ public final class ClusterBackup {
    * Copies a single-node cluster that runs on this machine.
    *
    * @param data its data directory
-   * @param wanted a manifest with the node's identity and the result of {@link #takeSnapshots}, but
+   * @param manifest a manifest with the node's identity and the result of {@link #takeSnapshots}, but
    *     no files
    * @param target an empty directory, or none yet
    */
   public static BackupManifest copyDirectory(
-      Path data, BackupManifest wanted, FullBackupWriter target, BackupKeys keys)
+      Path data, BackupManifest manifest, FullBackupWriter target, BackupKeys keys)
       throws IOException {
     requireEmpty(target.root());
     createTarget(target.root());
-    for (Map.Entry<String, SnapshotId> log : wanted.snapshots().entrySet()) {
+    for (Map.Entry<String, SnapshotId> log : manifest.snapshots().entrySet()) {
       Path from = DataDirectory.groupFolder(data, log.getKey());
       Path snapshot = from.resolve("snapshots").resolve(log.getValue().fileName());
       target.write(snapshotFile(target.root(), log.getKey()), out -> Files.copy(snapshot, out));
@@ -223,7 +223,7 @@ public final class ClusterBackup {
       // snapshot. A restore truncates them to the lengths that the snapshot has recorded.
       copyTree(from.resolve(AUDIT), auditFolder(target.root(), log.getKey()), target);
     }
-    return wanted.write(target, keys::signManifest);
+    return manifest.write(target, keys::signManifest);
   }
 
   private static void copyTree(Path from, Path to, FullBackupWriter target) throws IOException {
@@ -277,7 +277,7 @@ public final class ClusterBackup {
               leader, PeerMethod.SNAPSHOT, new PeerWriter().text(group).toBytes(), SNAPSHOT_MILLIS)
           .join();
     } catch (CompletionException e) {
-      throw e.getCause() instanceof RuntimeException refused ? refused : e;
+      throw e.getCause() instanceof RuntimeException failure ? failure : e;
     }
     SnapshotDownload download = SnapshotDownload.of(peers, leader, group);
     if (download == null) {
@@ -308,8 +308,8 @@ public final class ClusterBackup {
         throw new StorageException(backup + " has no data for the log " + group + ".");
       }
     }
-    Predicate<String> copied = manifest.snapshots()::containsKey;
-    List<String> logs = identity.logs(copied).stream().filter(copied).toList();
+    Predicate<String> isCopied = manifest.snapshots()::containsKey;
+    List<String> logs = identity.logs(isCopied).stream().filter(isCopied).toList();
     DataDirectory.initialise(
         dataDirectory,
         identity,

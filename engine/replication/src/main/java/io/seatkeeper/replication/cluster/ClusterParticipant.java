@@ -165,7 +165,7 @@ public final class ClusterParticipant implements AutoCloseable {
     return hello(PeerStatus.Ages.UNKNOWN);
   }
 
-  private PeerStatus hello(PeerStatus.Ages said) {
+  private PeerStatus hello(PeerStatus.Ages ages) {
     List<PeerStatus.Log> logs = new ArrayList<>();
     for (Replica replica : replicas.get()) {
       if (!replica.hasLog()) {
@@ -174,14 +174,14 @@ public final class ClusterParticipant implements AutoCloseable {
       try {
         RaftServer.Division division = replica.member().division();
         DivisionInfo info = division.getInfo();
-        AppliedShard.IndexAndHash reached = replica.appliedState().indexAndHash();
+        AppliedShard.IndexAndHash position = replica.appliedState().indexAndHash();
         logs.add(
             new PeerStatus.Log(
                 replica.group(),
                 replica.member().role(),
                 info.getCurrentTerm(),
-                reached.index(),
-                reached.stateHash(),
+                position.index(),
+                position.stateHash(),
                 replica.shard().logMillis(),
                 info.getLeaderId() == null ? "" : info.getLeaderId().toString(),
                 replica.member().peers(),
@@ -205,7 +205,7 @@ public final class ClusterParticipant implements AutoCloseable {
         logs,
         NodeBuildInfo.current(),
         disk.isTrusted(),
-        said,
+        ages,
         openMillis(),
         new PeerStatus.Profile(
             cluster.locality().zone(),
@@ -221,8 +221,8 @@ public final class ClusterParticipant implements AutoCloseable {
   }
 
   private long openMillis() {
-    Long opened = openedNanos;
-    return opened == null ? 0 : 1 + (time.nanos() - opened) / 1_000_000;
+    Long startNanos = openedNanos;
+    return startNanos == null ? 0 : 1 + (time.nanos() - startNanos) / 1_000_000;
   }
 
   private List<PeerStatus.Clock> peerClocks() {
@@ -244,16 +244,16 @@ public final class ClusterParticipant implements AutoCloseable {
   public Map<String, Long> clockOffsets() {
     Map<String, Long> offsets = new TreeMap<>();
     for (PeerStatus.Clock clock : peerClocks()) {
-      long sure = Math.max(0, Math.abs(clock.offsetMillis()) - clock.errorMillis());
-      offsets.put(clock.node(), clock.offsetMillis() < 0 ? -sure : sure);
+      long minOffset = Math.max(0, Math.abs(clock.offsetMillis()) - clock.errorMillis());
+      offsets.put(clock.node(), clock.offsetMillis() < 0 ? -minOffset : minOffset);
     }
     return offsets;
   }
 
   /** The name of a node by its id; the id itself if the name is unknown. */
   public String nameOf(String node) {
-    String own = identity.node().toString();
-    String name = node.equals(own) ? cluster.name() : rollbackDetector.nameOf(node);
+    String ownId = identity.node().toString();
+    String name = node.equals(ownId) ? cluster.name() : rollbackDetector.nameOf(node);
     return name.isEmpty() ? node : name;
   }
 
@@ -304,9 +304,9 @@ public final class ClusterParticipant implements AutoCloseable {
         .get()
         .forEach(
             replica -> replica.member().peers().forEach(peer -> addresses.add(peer.address())));
-    for (Neighbour known : peerMonitor.knownPeers()) {
-      addresses.add(known.status().address());
-      known
+    for (Neighbour neighbour : peerMonitor.knownPeers()) {
+      addresses.add(neighbour.status().address());
+      neighbour
           .status()
           .groups()
           .forEach(log -> log.peers().forEach(peer -> addresses.add(peer.address())));
@@ -354,19 +354,19 @@ public final class ClusterParticipant implements AutoCloseable {
   }
 
   private VoterClocks voterClocks(Replica replica) {
-    List<VoterClocks.Reading> heard = new ArrayList<>();
-    int unheard = 0;
+    List<VoterClocks.Reading> readings = new ArrayList<>();
+    int unknownCount = 0;
     for (PeerStatus.Peer peer : replica.member().peers()) {
       if (peer.voter() && !peer.id().equals(identity.node().toString())) {
         Neighbour voter = peerMonitor.byId(peer.id());
         if (voter == null) {
-          unheard++;
+          unknownCount++;
         } else {
-          heard.add(voter.clock());
+          readings.add(voter.clock());
         }
       }
     }
-    return new VoterClocks(heard, unheard);
+    return new VoterClocks(readings, unknownCount);
   }
 
   private boolean isSameCluster(PeerStatus status) {

@@ -151,9 +151,9 @@ public final class ClusterSetup implements AutoCloseable {
   }
 
   private NodeIdentity identityAmong(List<PeerStatus> nodes) {
-    List<PeerStatus> answers = SupersededClusterCheck.withoutSuperseded(peers, nodes);
-    PeerStatus first = answers.getFirst();
-    for (PeerStatus other : answers) {
+    List<PeerStatus> statuses = SupersededClusterCheck.withoutSuperseded(peers, nodes);
+    PeerStatus first = statuses.getFirst();
+    for (PeerStatus other : statuses) {
       if (!other.cluster().equals(first.cluster()) || other.incarnation() != first.incarnation()) {
         throw new PeerRefusedException(
             "The seeds %s and %s belong to different clusters. List the seeds of one cluster only."
@@ -249,7 +249,7 @@ public final class ClusterSetup implements AutoCloseable {
    */
   public void moveToCell(String group, String cell) {
     String home = cluster.locality().cell();
-    for (int asked = 0; asked < Cell.MAX_CELLS; asked++) {
+    for (int attempt = 0; attempt < Cell.MAX_CELLS; attempt++) {
       home =
           callCell(home, PeerMethod.MOVE_TO_CELL, new PeerWriter().text(group).text(cell)).text();
       if (home.isEmpty()) {

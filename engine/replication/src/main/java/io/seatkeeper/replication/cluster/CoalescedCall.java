@@ -39,9 +39,9 @@ final class CoalescedCall<T> {
             .get()
             .whenComplete(
                 (value, failure) -> {
-                  CompletableFuture<T> following = promoteNextCall();
-                  if (following != null) {
-                    startCall(following);
+                  CompletableFuture<T> nextCall = promoteNextCall();
+                  if (nextCall != null) {
+                    startCall(nextCall);
                   }
                   if (failure == null) {
                     result.complete(value);

@@ -129,10 +129,10 @@ public final class DiskRollbackDetector implements VoteSendPreconditions.Step {
 
   @Override
   public void beforeVote(RaftGroupId log) throws IOException {
-    List<String> all = voters.apply(log);
+    List<String> voterIds = voters.apply(log);
     long deadline = time.nanos() + TIMEOUT_NANOS;
     synchronized (responded) {
-      while (all.stream().filter(responded::contains).count() < all.size() / 2) {
+      while (voterIds.stream().filter(responded::contains).count() < voterIds.size() / 2) {
         long left = Duration.ofNanos(deadline - time.nanos()).toMillis();
         if (left <= 0) {
           throw new IOException("too few peers have confirmed this node's state");

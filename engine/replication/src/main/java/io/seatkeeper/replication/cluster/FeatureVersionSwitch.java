@@ -51,15 +51,15 @@ final class FeatureVersionSwitch {
    */
   void switchTo(Replica replica, List<PeerStatus.Peer> members, int version) {
     String group = replica.group();
-    Map<PeerStatus.Peer, CompletableFuture<byte[]>> asked = new HashMap<>();
+    Map<PeerStatus.Peer, CompletableFuture<byte[]>> calls = new HashMap<>();
     String self = own.get().node();
     for (PeerStatus.Peer member : members) {
       if (!member.id().equals(self)) {
-        asked.put(member, peers.call(member.address(), PeerMethod.HELLO, new byte[0], ASK_MILLIS));
+        calls.put(member, peers.call(member.address(), PeerMethod.HELLO, new byte[0], ASK_MILLIS));
       }
     }
     requireSupport(own.get(), version);
-    asked.forEach((member, answer) -> requireSupport(awaitStatus(group, member, answer), version));
+    calls.forEach((member, answer) -> requireSupport(awaitStatus(group, member, answer), version));
     submit(replica, version);
     LOGGER.info("{} is now at feature version {}", group, version);
   }
@@ -77,9 +77,9 @@ final class FeatureVersionSwitch {
   }
 
   private static PeerStatus awaitStatus(
-      String group, PeerStatus.Peer member, CompletableFuture<byte[]> answer) {
+      String group, PeerStatus.Peer member, CompletableFuture<byte[]> response) {
     try {
-      PeerStatus status = PeerStatus.decode(answer.join());
+      PeerStatus status = PeerStatus.decode(response.join());
       if (status.node().equals(member.id())) {
         return status;
       }

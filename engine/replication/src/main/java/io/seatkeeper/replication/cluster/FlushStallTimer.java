@@ -10,13 +10,13 @@ final class FlushStallTimer {
   /**
    * Records one check of the log.
    *
-   * @param flushed the last index on disk
-   * @param appended the last index appended
+   * @param flushIndex the last index on disk
+   * @param appendIndex the last index appended
    * @return the length of the current stall; 0 if no write is pending
    */
-  long stalledMillis(long flushed, long appended, long nowNanos) {
-    if (flushed != flushedIndex || flushed >= appended) {
-      flushedIndex = flushed;
+  long stalledMillis(long flushIndex, long appendIndex, long nowNanos) {
+    if (flushIndex != flushedIndex || flushIndex >= appendIndex) {
+      flushedIndex = flushIndex;
       sinceNanos = nowNanos;
     }
     return TimeUnit.NANOSECONDS.toMillis(nowNanos - sinceNanos);

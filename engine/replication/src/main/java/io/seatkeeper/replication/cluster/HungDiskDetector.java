@@ -107,9 +107,9 @@ final class HungDiskDetector implements AutoCloseable {
     }
   }
 
-  private void transferLeadership(RaftGroupMember group, List<RaftPeer> ready) {
+  private void transferLeadership(RaftGroupMember group, List<RaftPeer> candidates) {
     try {
-      RaftPeerId next = bestSuccessor(ready).getId();
+      RaftPeerId next = bestSuccessor(candidates).getId();
       LOGGER
           .atWarn()
           .addKeyValue("shard", group.group())
@@ -137,8 +137,8 @@ final class HungDiskDetector implements AutoCloseable {
   }
 
   /** Prefers a reachable node that has a trusted disk and is not draining. */
-  private RaftPeer bestSuccessor(List<RaftPeer> ready) {
-    return ready.stream().filter(this::canLead).findFirst().orElse(ready.getFirst());
+  private RaftPeer bestSuccessor(List<RaftPeer> candidates) {
+    return candidates.stream().filter(this::canLead).findFirst().orElse(candidates.getFirst());
   }
 
   private boolean canLead(RaftPeer peer) {

@@ -33,8 +33,8 @@ final class IndexWaiters {
 
   /** Completes once {@link #releaseUpTo} is called with the index or a later one. */
   CompletableFuture<Void> await(long index, Duration bound) {
-    CompletableFuture<Void> reached = new CompletableFuture<>();
-    Waiter waiter = new Waiter(index, reached);
+    CompletableFuture<Void> future = new CompletableFuture<>();
+    Waiter waiter = new Waiter(index, future);
     synchronized (waiters) {
       if (waiters.size() >= maxWaiters) {
         return CompletableFuture.failedFuture(
@@ -45,7 +45,7 @@ final class IndexWaiters {
       updateLowestIndex();
     }
     // The timeout ends when the index is reached, however long the reader then waits for a thread.
-    return reached
+    return future
         .orTimeout(bound.toNanos(), TimeUnit.NANOSECONDS)
         .thenRunAsync(() -> {}, readers)
         .exceptionallyCompose(
@@ -60,15 +60,15 @@ final class IndexWaiters {
     if (index < lowestIndex) {
       return;
     }
-    List<Waiter> released = new ArrayList<>();
+    List<Waiter> dueWaiters = new ArrayList<>();
     synchronized (waiters) {
       Waiter next;
       while ((next = waiters.peek()) != null && next.index() <= index) {
-        released.add(waiters.remove());
+        dueWaiters.add(waiters.remove());
       }
       updateLowestIndex();
     }
-    for (Waiter waiter : released) {
+    for (Waiter waiter : dueWaiters) {
       waiter.reached().complete(null);
     }
   }

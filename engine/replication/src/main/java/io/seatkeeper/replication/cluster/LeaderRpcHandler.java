@@ -81,17 +81,17 @@ final class LeaderRpcHandler {
             PeerMethod.FORWARD,
             new ForwardMessage.ForwardRequest(group, commands, contexts).toBytes(),
             FORWARD_MILLIS)
-        .thenApply(answer -> ForwardMessage.decodeResponses(answer, commands.size()));
+        .thenApply(response -> ForwardMessage.decodeResponses(response, commands.size()));
   }
 
   /** Executes forwarded commands, if this node leads. */
   CompletableFuture<List<LeaderForwarder.Response>> executeCommands(
       List<byte[]> commands, List<String> contexts) {
-    List<CompletableFuture<LeaderForwarder.Response>> answers = new ArrayList<>(commands.size());
+    List<CompletableFuture<LeaderForwarder.Response>> responses = new ArrayList<>(commands.size());
     for (int position = 0; position < commands.size(); position++) {
       String context = contexts.get(position);
       CommandTrace trace = context.isEmpty() ? CommandTrace.NONE : traces.continueTrace(context);
-      answers.add(
+      responses.add(
           batcher
               // Encoding a response is quicker than waking another thread for it.
               .submit(commands.get(position), trace, CancellationCheck.ALWAYS, INLINE)
@@ -101,13 +101,13 @@ final class LeaderRpcHandler {
                           ? new LeaderForwarder.Success(reply)
                           : new LeaderForwarder.Failure(toShardException(failure))));
     }
-    return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-        .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());
+    return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
+        .thenApply(_ -> responses.stream().map(CompletableFuture::join).toList());
   }
 
   private static ShardException toShardException(Throwable failure) {
-    return failure instanceof ShardException known
-        ? known
+    return failure instanceof ShardException shardFailure
+        ? shardFailure
         : new OutcomeUnknownException(
             "The request failed on the leader: "
                 + failure
@@ -130,12 +130,12 @@ final class LeaderRpcHandler {
                 new PeerWriter().text(group).toBytes(),
                 READ_MILLIS)
             .handle(
-                (answer, failure) -> {
+                (response, failure) -> {
                   if (failure != null) {
                     throw new ShardUnavailableException(
                         "The shard's leader is not responding. Try again in a second.");
                   }
-                  return new PeerReader(answer).number();
+                  return new PeerReader(response).number();
                 });
   }
 

@@ -163,10 +163,10 @@ final class LeadershipTransfer {
         || neighbour.status().openMillis() == 0) {
       return false;
     }
-    long applied = appliedIndex(member);
+    long appliedIndex = appliedIndex(member);
     for (PeerStatus.Log log : neighbour.status().groups()) {
       if (log.group().equals(member.group())) {
-        return applied - log.appliedIndex() <= CAUGHT_UP_ENTRIES || applied < 0;
+        return appliedIndex - log.appliedIndex() <= CAUGHT_UP_ENTRIES || appliedIndex < 0;
       }
     }
     return false;

@@ -147,9 +147,9 @@ public final class LocalShard implements Shard {
     if (health.isBroken()) {
       return CompletableFuture.failedFuture(stoppingError());
     }
-    Reply taken = rejectIfTaken(request);
-    if (taken != null) {
-      return CompletableFuture.completedFuture(taken);
+    Reply earlyReply = rejectIfTaken(request);
+    if (earlyReply != null) {
+      return CompletableFuture.completedFuture(earlyReply);
     }
     byte[] command = states.encode(request);
     LeaderForwarder others = forwarder;
@@ -218,10 +218,10 @@ public final class LocalShard implements Shard {
 
   @Override
   public @Nullable Refused findRejection(Command command) {
-    Refused refused = applied.findRejection(command);
-    String archive = ArchiveLoader.archiveNeededBy(refused);
+    Refused rejection = applied.findRejection(command);
+    String archive = ArchiveLoader.archiveNeededBy(rejection);
     if (archive == null) {
-      return refused;
+      return rejection;
     }
     try {
       archives.loader().load(archive, false).join();
@@ -263,9 +263,9 @@ public final class LocalShard implements Shard {
     } catch (CausalTokenException e) {
       return CompletableFuture.failedFuture(e);
     }
-    CompletableFuture<Void> reached = waiters.await(token.index(), bound);
+    CompletableFuture<Void> future = waiters.await(token.index(), bound);
     waiters.releaseUpTo(applied.index());
-    return reached;
+    return future;
   }
 
   @Override
@@ -396,11 +396,11 @@ public final class LocalShard implements Shard {
     if (leaders < 0) {
       return false;
     }
-    long lacking = leaders - applied.index();
-    if (lacking <= 0) {
+    long lag = leaders - applied.index();
+    if (lag <= 0) {
       caughtUp = true;
     }
-    return caughtUp && lacking <= MAX_READY_LAG;
+    return caughtUp && lag <= MAX_READY_LAG;
   }
 
   void close() {

@@ -96,7 +96,7 @@ final class LogEventDispatcher implements ShardStateMachine.LogListener {
   }
 
   private static boolean isTick(AppliedShard.Entry entry) {
-    return entry.results().stream().allMatch(applied -> applied.outcome() instanceof Ticked);
+    return entry.results().stream().allMatch(result -> result.outcome() instanceof Ticked);
   }
 
   @Override

@@ -193,9 +193,9 @@ final class MembershipController implements AutoCloseable {
         members,
         members.isAddressChangePending() ? 0 : 1,
         "updates its members' addresses");
-    RaftMembers moved = RaftMembers.of(member.members());
-    if (moved.isAddressChangePending()) {
-      changeMembers(member, moved, "completes the update of its members' addresses");
+    RaftMembers newMembers = RaftMembers.of(member.members());
+    if (newMembers.isAddressChangePending()) {
+      changeMembers(member, newMembers, "completes the update of its members' addresses");
     }
   }
 
@@ -212,10 +212,10 @@ final class MembershipController implements AutoCloseable {
     steps.onStep(member.group(), MembershipStep.DECIDED);
     Throwable failure;
     try {
-      CompletableFuture<RaftClientReply> changing =
+      CompletableFuture<RaftClientReply> change =
           member.changeMembers(members.baseConfiguration(), members.voters(), members.listeners());
       steps.onStep(member.group(), MembershipStep.ASKED);
-      RaftClientReply reply = changing.get(CHANGE_SECONDS, TimeUnit.SECONDS);
+      RaftClientReply reply = change.get(CHANGE_SECONDS, TimeUnit.SECONDS);
       if (reply.isSuccess()) {
         steps.onStep(member.group(), MembershipStep.CHANGED);
         return;
@@ -261,27 +261,27 @@ final class MembershipController implements AutoCloseable {
    */
   private synchronized void replaceMissingVoter(RaftGroupMember member) throws IOException {
     RaftMembers members = RaftMembers.of(member.members());
-    List<RaftPeer> ready = promotablePeers(member, members);
-    if (ready.isEmpty()) {
+    List<RaftPeer> candidates = promotablePeers(member, members);
+    if (candidates.isEmpty()) {
       return;
     }
     List<SilentVoter> others = measureSilences(member, members.voters());
-    for (RaftPeer follower : ready) {
-      RaftPeer replaced =
+    for (RaftPeer follower : candidates) {
+      RaftPeer replacedVoter =
           SilentVoter.findReplacedBy(others, follower, names.apply(follower.getId().toString()))
               .orElse(null);
-      if (replaced != null) {
-        promote(member, follower, replaced, "which it replaces");
+      if (replacedVoter != null) {
+        promote(member, follower, replacedVoter, "which it replaces");
         return;
       }
     }
-    RaftPeer lost = SilentVoter.findLost(others, cluster.repairAfterMillis()).orElse(null);
+    RaftPeer lostVoter = SilentVoter.findLost(others, cluster.repairAfterMillis()).orElse(null);
     boolean room = members.voters().size() < cluster.voters();
-    if (lost != null || room) {
+    if (lostVoter != null || room) {
       promote(
           member,
-          bestReplacement(member, ready, lost),
-          lost,
+          bestReplacement(member, candidates, lostVoter),
+          lostVoter,
           "which has been unreachable for too long");
     }
   }
@@ -308,16 +308,16 @@ final class MembershipController implements AutoCloseable {
   /** The non-voters that may vote and have caught up. */
   private List<RaftPeer> promotablePeers(RaftGroupMember member, RaftMembers members)
       throws IOException {
-    List<RaftPeer> ready = new ArrayList<>();
+    List<RaftPeer> candidates = new ArrayList<>();
     for (RaftPeer follower : members.listeners()) {
       Neighbour neighbour = peerMonitor.byId(follower.getId().toString());
       if (neighbour != null
           && neighbour.status().votes()
           && leadership.isCaughtUp(member, follower)) {
-        ready.add(follower);
+        candidates.add(follower);
       }
     }
-    return ready;
+    return candidates;
   }
 
   private RaftPeer bestReplacement(
@@ -337,20 +337,20 @@ final class MembershipController implements AutoCloseable {
    * added again.
    */
   private synchronized void promote(
-      RaftGroupMember member, RaftPeer follower, @Nullable RaftPeer lost, String why)
+      RaftGroupMember member, RaftPeer follower, @Nullable RaftPeer lostVoter, String reason)
       throws IOException {
     RaftMembers without = RaftMembers.of(member.members());
     without.remove(follower.getId());
     changeMembers(member, without, "removes " + follower.getId() + " to add it again as a voter");
-    RaftMembers with = RaftMembers.of(member.members());
-    with.remove(follower.getId());
-    with.voters().add(follower);
-    String what = "gives " + follower.getId() + " the vote";
-    if (lost != null) {
-      with.remove(lost.getId());
-      what += " of " + lost.getId() + ", " + why;
+    RaftMembers newMembers = RaftMembers.of(member.members());
+    newMembers.remove(follower.getId());
+    newMembers.voters().add(follower);
+    String description = "gives " + follower.getId() + " the vote";
+    if (lostVoter != null) {
+      newMembers.remove(lostVoter.getId());
+      description += " of " + lostVoter.getId() + ", " + reason;
     }
-    changeMembers(member, with, what);
+    changeMembers(member, newMembers, description);
   }
 
   /**
@@ -362,17 +362,17 @@ final class MembershipController implements AutoCloseable {
       RaftGroupMember member, RaftPeer leaving, @Nullable RaftPeer successor) throws IOException {
     RaftMembers members = RaftMembers.of(member.members());
     if (members.isVoter(leaving.getId())) {
-      List<RaftPeer> ready = promotablePeers(member, members);
+      List<RaftPeer> candidates = promotablePeers(member, members);
       // Where the heir has a vote already, any other node keeps the number of voters up.
       if (successor != null && !members.isVoter(successor.getId())) {
-        ready.removeIf(follower -> !follower.getId().equals(successor.getId()));
-        if (ready.isEmpty()) {
+        candidates.removeIf(follower -> !follower.getId().equals(successor.getId()));
+        if (candidates.isEmpty()) {
           throw new PeerRefusedException(
               "The new node has not caught up with " + member.group() + " yet. Try again later.");
         }
       }
-      if (!ready.isEmpty()) {
-        promote(member, bestReplacement(member, ready, leaving), leaving, "which is leaving");
+      if (!candidates.isEmpty()) {
+        promote(member, bestReplacement(member, candidates, leaving), leaving, "which is leaving");
         return;
       }
     }

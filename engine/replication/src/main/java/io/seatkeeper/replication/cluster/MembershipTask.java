@@ -155,38 +155,38 @@ final class MembershipTask {
 
   /** Describes what the startup is waiting for. */
   String describeStartupWait() {
-    List<String> missing = new ArrayList<>();
+    List<String> waits = new ArrayList<>();
     for (Replica replica : replicas.get()) {
       if (!replica.isServed()) {
         continue;
       }
       if (!isMemberOf(replica)) {
-        missing.add(replica.group() + " to add this node");
+        waits.add(replica.group() + " to add this node");
       } else if (!replica.shard().status().ready()) {
-        missing.add(replica.group() + " to have a leader and to catch up");
+        waits.add(replica.group() + " to have a leader and to catch up");
       }
     }
-    List<PeerStatus> heard =
+    List<PeerStatus> statuses =
         peerMonitor.knownPeers().stream()
             .filter(Neighbour::isFresh)
             .map(Neighbour::status)
             .toList();
-    return String.join(", ", missing)
+    return String.join(", ", waits)
         + "; "
-        + (heard.isEmpty()
+        + (statuses.isEmpty()
             ? "no other node responds. "
                 + others.get().stream()
                     .map(peerMonitor::lastFailure)
                     .collect(Collectors.joining("; "))
                 + ". If their addresses have changed, add one of them to cluster.seeds"
-            : describeResponders(identity, heard));
+            : describeResponders(identity, statuses));
   }
 
   /** Nodes of another cluster never help: after a restore an old directory waits for them. */
-  static String describeResponders(NodeIdentity identity, List<PeerStatus> heard) {
-    long own = heard.stream().filter(hello -> hello.isInClusterOf(identity)).count();
-    return own > 0
-        ? own + " other nodes respond"
+  static String describeResponders(NodeIdentity identity, List<PeerStatus> statuses) {
+    long ownCount = statuses.stream().filter(hello -> hello.isInClusterOf(identity)).count();
+    return ownCount > 0
+        ? ownCount + " other nodes respond"
         : "the nodes that respond belong to another cluster. To join them, start this node with an"
             + " empty data directory, after 'seatkeeper admin join'";
   }

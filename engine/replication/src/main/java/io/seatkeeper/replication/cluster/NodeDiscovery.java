@@ -34,10 +34,10 @@ final class NodeDiscovery {
     NodeDiscovery discovery = new NodeDiscovery(peers, cell);
     cluster.seeds().forEach(discovery::request);
     discovery.request(cluster.address());
-    for (int at = 0; at < discovery.requests.size(); at++) {
+    for (int i = 0; i < discovery.requests.size(); i++) {
       try {
         discovery.follow(
-            PeerStatus.decode(OperatorCommandRouter.awaitResponse(discovery.requests.get(at))));
+            PeerStatus.decode(OperatorCommandRouter.awaitResponse(discovery.requests.get(i))));
       } catch (PeerUnreachableException e) {
         discovery.failures.add(e);
       }
@@ -57,7 +57,7 @@ final class NodeDiscovery {
     if (node.cells().all().size() > directory.all().size()) {
       directory = node.cells();
     }
-    node.cells().find(cell).ifPresent(found -> found.addresses().forEach(this::request));
+    node.cells().find(cell).ifPresent(entry -> entry.addresses().forEach(this::request));
     if (isInCell(node)) {
       node.groups().forEach(log -> log.peers().forEach(peer -> request(peer.address())));
     }

@@ -57,28 +57,28 @@ final class NodeRemoval {
     String node = request.text();
     String successor = request.text();
     boolean dryRun = request.bool();
-    String[] found = {""};
+    String[] nodeId = {""};
     controller.runExclusively(() -> {
       try {
         member.requireLeading();
         RaftMembers members = RaftMembers.of(member.members());
-        RaftPeer leaving = findMember(members.all(), node);
-        if (leaving != null) {
-          found[0] = leaving.getId().toString();
-          remove(member, members, leaving, successor, dryRun);
+        RaftPeer leavingVoter = findMember(members.all(), node);
+        if (leavingVoter != null) {
+          nodeId[0] = leavingVoter.getId().toString();
+          remove(member, members, leavingVoter, successor, dryRun);
         }
       } catch (IOException e) {
         throw new PeerRefusedException(
             "The log " + member.group() + " is not open here: " + e.getMessage());
       }
     });
-    return new PeerWriter().text(found[0]).toBytes();
+    return new PeerWriter().text(nodeId[0]).toBytes();
   }
 
   private void remove(
       RaftGroupMember member,
       RaftMembers members,
-      RaftPeer leaving,
+      RaftPeer leavingVoter,
       String successor,
       boolean dryRun)
       throws IOException {
@@ -90,7 +90,7 @@ final class NodeRemoval {
               + member.group()
               + " yet. Join it, start it, and try again.");
     }
-    requireMajority(member, members, leaving);
+    requireMajority(member, members, leavingVoter);
     // A dead member keeps an old cluster from the minimum version, so removal must work below it.
     if (!VersionedFeature.DOCUMENTS.isEnabledAt(
         catalogue.shard().read(ShardView::behaviourVersion))) {
@@ -99,13 +99,13 @@ final class NodeRemoval {
               + " and let a repair replace this one.");
     }
     if (!dryRun) {
-      if (member.isSelf(leaving)) {
+      if (member.isSelf(leavingVoter)) {
         throw new PeerRefusedException(
             "No other node can lead " + member.group() + " now. Try again later.");
       }
       new ClusterDocuments(catalogue.shard())
-          .store(REMOVED + leaving.getId(), leaving.getAddress());
-      controller.removeMember(member, leaving, next);
+          .store(REMOVED + leavingVoter.getId(), leavingVoter.getAddress());
+      controller.removeMember(member, leavingVoter, next);
     }
   }
 
@@ -113,12 +113,12 @@ final class NodeRemoval {
   private void requireMajority(RaftGroupMember member, RaftMembers members, RaftPeer leaving) {
     List<RaftPeer> others =
         members.voters().stream().filter(voter -> !voter.getId().equals(leaving.getId())).toList();
-    long living =
+    long liveCount =
         others.stream().filter(voter -> member.isSelf(voter) || isReachable(voter)).count();
-    if (2 * living <= others.size()) {
+    if (2 * liveCount <= others.size()) {
       throw new PeerRefusedException(
           "Without this node only %d of %d voters of %s would respond, which is not a majority. Start"
-                  .formatted(living, others.size(), member.group())
+                  .formatted(liveCount, others.size(), member.group())
               + " the others first.");
     }
   }
@@ -135,18 +135,18 @@ final class NodeRemoval {
         return member;
       }
     }
-    List<RaftPeer> called =
+    List<RaftPeer> matches =
         members.stream()
             .filter(member -> names.apply(member.getId().toString()).equals(node))
             .toList();
-    if (called.size() > 1) {
+    if (matches.size() > 1) {
       throw new PeerRefusedException(
           "Several members are named %s. Specify one by its id: %s."
               .formatted(
                   node,
-                  String.join(", ", called.stream().map(NodeRemoval::describePeer).toList())));
+                  String.join(", ", matches.stream().map(NodeRemoval::describePeer).toList())));
     }
-    return called.isEmpty() ? null : called.getFirst();
+    return matches.isEmpty() ? null : matches.getFirst();
   }
 
   private static String describePeer(RaftPeer peer) {

@@ -94,8 +94,8 @@ record OperatorCommandRouter(Transport transport, TimeSource time) {
     boolean answers = nodes.stream().anyMatch(node -> node.name().equals(name));
     String id = "";
     for (String log : logs) {
-      String found = removeNode(statuses, log, name, successor, true);
-      id = found.isEmpty() ? id : found;
+      String nodeId = removeNode(statuses, log, name, successor, true);
+      id = nodeId.isEmpty() ? id : nodeId;
     }
     if (id.isEmpty()) {
       throw new PeerRefusedException(
@@ -132,10 +132,10 @@ record OperatorCommandRouter(Transport transport, TimeSource time) {
 
   /** Waits for a log's leader, because a transfer may be in progress. */
   private PeerStatus awaitLeader(Supplier<List<PeerStatus>> statuses, String log) {
-    long began = time.nanos();
-    while (time.nanos() - began < LEADER_NANOS) {
+    long startNanos = time.nanos();
+    while (time.nanos() - startNanos < LEADER_NANOS) {
       for (PeerStatus node : statuses.get()) {
-        if (node.groups().stream().anyMatch(its -> its.group().equals(log) && its.leads())) {
+        if (node.groups().stream().anyMatch(group -> group.group().equals(log) && group.leads())) {
           return node;
         }
       }
@@ -160,7 +160,7 @@ record OperatorCommandRouter(Transport transport, TimeSource time) {
     } catch (CompletionException e) {
       throw e.getCause() instanceof PeerUnreachableException unreachable
           ? unreachable
-          : e.getCause() instanceof PeerRefusedException refused ? refused : e;
+          : e.getCause() instanceof PeerRefusedException rejection ? rejection : e;
     }
   }
 }

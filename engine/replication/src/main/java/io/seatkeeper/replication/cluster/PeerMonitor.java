@@ -106,7 +106,7 @@ final class PeerMonitor implements AutoCloseable {
   @Nullable Neighbour byId(String node) {
     return byAddress.values().stream()
         .filter(neighbour -> neighbour.status().node().equals(node))
-        .reduce((one, other) -> one.receivedNanos() - other.receivedNanos() > 0 ? one : other)
+        .reduce((first, other) -> first.receivedNanos() - other.receivedNanos() > 0 ? first : other)
         .orElse(null);
   }
 
@@ -140,9 +140,9 @@ final class PeerMonitor implements AutoCloseable {
     return peers
         .call(address, PeerMethod.HELLO, self.toBytes(), DEADLINE_MILLIS)
         .thenAccept(
-            answer ->
+            response ->
                 recordStatus(
-                    address, PeerStatus.decode(answer), askedNanos, askedMillis, sinceAsked))
+                    address, PeerStatus.decode(response), askedNanos, askedMillis, sinceAsked))
         .exceptionally(
             failure -> {
               Throwable cause = failure.getCause() == null ? failure : failure.getCause();
@@ -188,9 +188,9 @@ final class PeerMonitor implements AutoCloseable {
     byAddress
         .values()
         .removeIf(
-            known ->
-                known.status().node().equals(status.node())
-                    && !known.status().address().equals(status.address()));
+            peer ->
+                peer.status().node().equals(status.node())
+                    && !peer.status().address().equals(status.address()));
   }
 
   @Override

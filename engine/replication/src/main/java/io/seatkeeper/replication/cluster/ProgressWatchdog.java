@@ -80,21 +80,21 @@ public final class ProgressWatchdog implements AutoCloseable {
                 () ->
                     replicas
                         .get()
-                        .forEach(each -> checkProgress(all.computeIfAbsent(each, watch))));
+                        .forEach(target -> checkProgress(all.computeIfAbsent(target, watch))));
   }
 
   public void start() {
     task.start();
   }
 
-  private void checkProgress(WatchedLog watched) {
-    Replica replica = watched.replica();
+  private void checkProgress(WatchedLog watchedLog) {
+    Replica replica = watchedLog.replica();
     try {
       Indexes now =
           readIndexes(replica.member().division(), replica.appliedState()::index, replica);
       boolean replacing = replica.isInstallingSnapshot();
       String log = "The log " + replica.group();
-      if (watched
+      if (watchedLog
           .applying()
           .checkStalled(now.applied(), !replacing && now.applied() < now.committed())) {
         health.failNode(
@@ -106,7 +106,7 @@ public final class ProgressWatchdog implements AutoCloseable {
                 + now.committed()
                 + " is committed. Restart the node; report it if it stalls there again.",
             null);
-      } else if (watched.writing().checkStalled(now.flushed(), now.flushed() < now.appended())) {
+      } else if (watchedLog.writing().checkStalled(now.flushed(), now.flushed() < now.appended())) {
         health.failNode(
             StopReason.DISK,
             log
@@ -114,7 +114,7 @@ public final class ProgressWatchdog implements AutoCloseable {
                 + now.flushed()
                 + ": the disk is not responding. Check the disk, then restart the node.",
             null);
-      } else if (watched
+      } else if (watchedLog
           .following()
           .checkStalled(
               now.applied(),
@@ -131,7 +131,7 @@ public final class ProgressWatchdog implements AutoCloseable {
                 + now.leaders()
                 + ". Restart the node, and check that the leader can reach its address.",
             null);
-      } else if (watched
+      } else if (watchedLog
           .electing()
           .checkStalled(
               replica.member().voteRequestCount(),
@@ -155,13 +155,13 @@ public final class ProgressWatchdog implements AutoCloseable {
     RaftLog log = division.getRaftLog();
     // What is applied is read first: it must not seem to be behind what came between.
     long appliedIndex = applied.getAsLong();
-    long flushed = log.getFlushIndex();
+    long flushIndex = log.getFlushIndex();
     TermIndex last = log.getLastEntryTermIndex();
     return new Indexes(
         appliedIndex,
         log.getLastCommittedIndex(),
-        flushed,
-        last == null ? flushed : last.getIndex(),
+        flushIndex,
+        last == null ? flushIndex : last.getIndex(),
         replica.shard().time().leaderAppliedIndex());
   }
 

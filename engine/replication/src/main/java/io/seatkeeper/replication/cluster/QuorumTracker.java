@@ -40,27 +40,27 @@ final class QuorumTracker {
 
   /** Every log that has begun somewhere, as far as this node knows. */
   List<QuorumStatus> statuses() {
-    List<QuorumStatus> all = new ArrayList<>();
+    List<QuorumStatus> statuses = new ArrayList<>();
     for (Replica replica : replicas.get()) {
       if (replica.isPending()) {
         continue;
       }
-      List<PeerStatus.Log> heard = peerReportsOf(replica.group());
+      List<PeerStatus.Log> reports = peerReportsOf(replica.group());
       Optional<PeerStatus.Log> leader =
-          withHighestTerm(heard.stream().filter(PeerStatus.Log::leads));
+          withHighestTerm(reports.stream().filter(PeerStatus.Log::leads));
       if (replica.batcher().isLeading()) {
-        all.add(statusOf(replica, true, replica.member().peers()));
+        statuses.add(statusOf(replica, true, replica.member().peers()));
       } else if (leader.isPresent()) {
-        all.add(statusOf(replica, true, leader.get().peers()));
+        statuses.add(statusOf(replica, true, leader.get().peers()));
       } else if (replica.hasLog()) {
-        all.add(statusOf(replica, false, replica.member().peers()));
+        statuses.add(statusOf(replica, false, replica.member().peers()));
       } else {
         // It has begun elsewhere: this node lacks its vote there, whoever leads.
-        withHighestTerm(heard.stream())
-            .ifPresent(log -> all.add(statusOf(replica, false, log.peers())));
+        withHighestTerm(reports.stream())
+            .ifPresent(log -> statuses.add(statusOf(replica, false, log.peers())));
       }
     }
-    return all;
+    return statuses;
   }
 
   private List<PeerStatus.Log> peerReportsOf(String group) {
@@ -116,7 +116,7 @@ final class QuorumTracker {
     // Only a spare node waits for any lost vote. Otherwise one failure would leave no node ready.
     boolean standsIn =
         !status.missingVoters().isEmpty()
-            && replicas.get().stream().noneMatch(each -> each.member().isCommittedVoter());
+            && replicas.get().stream().noneMatch(other -> other.member().isCommittedVoter());
     if (!cluster.votes() || !(room || replaces || standsIn)) {
       return null;
     }
@@ -135,7 +135,7 @@ final class QuorumTracker {
             + " immediately with 'seatkeeper admin replace'.";
   }
 
-  private boolean isReplacedBySelf(Member missing) {
-    return missing.name().equals(cluster.name()) || missing.address().equals(cluster.address());
+  private boolean isReplacedBySelf(Member member) {
+    return member.name().equals(cluster.name()) || member.address().equals(cluster.address());
   }
 }

@@ -167,19 +167,19 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
 
   /** The members, in the form of status messages; empty if the log is not open. */
   public List<PeerStatus.Peer> peers() {
-    List<PeerStatus.Peer> known = new ArrayList<>();
+    List<PeerStatus.Peer> peers = new ArrayList<>();
     try {
       RaftConfiguration members = members();
       for (RaftPeer voter : members.getCurrentPeers()) {
-        known.add(new PeerStatus.Peer(voter.getId().toString(), voter.getAddress(), true));
+        peers.add(new PeerStatus.Peer(voter.getId().toString(), voter.getAddress(), true));
       }
       for (RaftPeer listener : members.getCurrentPeers(RaftPeerRole.LISTENER)) {
-        known.add(new PeerStatus.Peer(listener.getId().toString(), listener.getAddress(), false));
+        peers.add(new PeerStatus.Peer(listener.getId().toString(), listener.getAddress(), false));
       }
     } catch (IOException e) {
       LOGGER.debug("{} is not open yet", group, e);
     }
-    return known;
+    return peers;
   }
 
   List<ArchivePeers.Member> archiveMembers() {
@@ -206,22 +206,22 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
 
   /** The time since each other member's last Raft response; empty unless this node leads. */
   Map<RaftPeerId, Long> silentMillis() throws IOException {
-    Map<RaftPeerId, Long> silent = new HashMap<>();
+    Map<RaftPeerId, Long> silence = new HashMap<>();
     DivisionInfo info = division().getInfo();
     // While a log begins, the library has no role for it yet, and cannot say so.
     if (info.isLeader()) {
       for (ServerRpcProto other : info.getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
-        silent.put(RaftPeerId.valueOf(other.getId().getId()), other.getLastRpcElapsedTimeMs());
+        silence.put(RaftPeerId.valueOf(other.getId().getId()), other.getLastRpcElapsedTimeMs());
       }
     }
-    return silent;
+    return silence;
   }
 
   /** Whether a node responds to Raft messages; false unless this node leads. */
   boolean isResponsive(String node) {
     try {
-      long silent = silentMillis().getOrDefault(RaftPeerId.valueOf(node), Long.MAX_VALUE);
-      return silent < RaftSettings.UNRESPONSIVE_MILLIS;
+      long silence = silentMillis().getOrDefault(RaftPeerId.valueOf(node), Long.MAX_VALUE);
+      return silence < RaftSettings.UNRESPONSIVE_MILLIS;
     } catch (IOException e) {
       return false;
     }
@@ -232,19 +232,19 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
     DivisionInfo info = division().getInfo();
     List<ServerRpcProto> followers = info.getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
     long[] matches = info.getFollowerMatchIndices();
-    List<RaftPeer> having = new ArrayList<>();
+    List<RaftPeer> voters = new ArrayList<>();
     if (matches == null || matches.length != followers.size()) {
       // The members change, or it no longer leads: the next look shows more.
-      return having;
+      return voters;
     }
     RaftConfiguration members = members();
-    for (int at = 0; at < matches.length; at++) {
-      RaftPeer voter = members.getPeer(RaftPeerId.valueOf(followers.get(at).getId().getId()));
-      if (voter != null && matches[at] >= index) {
-        having.add(voter);
+    for (int i = 0; i < matches.length; i++) {
+      RaftPeer voter = members.getPeer(RaftPeerId.valueOf(followers.get(i).getId().getId()));
+      if (voter != null && matches[i] >= index) {
+        voters.add(voter);
       }
     }
-    return having;
+    return voters;
   }
 
   /** Sets whether this node avoids elections for as long as another node leads. */
@@ -322,13 +322,13 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
    */
   public void restartElectionTimer() throws IOException {
     DivisionInfo info = division().getInfo();
-    Optional<RaftPeer> another =
+    Optional<RaftPeer> otherPeer =
         members().getCurrentPeers().stream().filter(peer -> !isSelf(peer)).findAny();
-    if (info.isCandidate() && another.isPresent()) {
+    if (info.isCandidate() && otherPeer.isPresent()) {
       node.server()
           .requestVote(
               RequestVoteRequestProto.newBuilder()
-                  .setServerRequest(headerToSelf(another.get().getId()))
+                  .setServerRequest(headerToSelf(otherPeer.get().getId()))
                   .setCandidateTerm(info.getCurrentTerm() + 1)
                   .setCandidateLastEntry(TermIndex.INITIAL_VALUE.toProto())
                   .build());
@@ -436,12 +436,12 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
   }
 
   private List<Long> takeRepliedCallIds() {
-    List<Long> taken = new ArrayList<>(4);
+    List<Long> callIds = new ArrayList<>(4);
     Long callId;
     while ((callId = repliedCallIds.poll()) != null) {
-      taken.add(callId);
+      callIds.add(callId);
     }
-    return taken;
+    return callIds;
   }
 
   /** After a loss of leadership, the outcome of submitted entries is unknown. */

@@ -41,15 +41,15 @@ record RaftMembers(
   }
 
   List<RaftPeer> all() {
-    List<RaftPeer> all = new ArrayList<>(voters);
-    all.addAll(listeners);
-    return all;
+    List<RaftPeer> peers = new ArrayList<>(voters);
+    peers.addAll(listeners);
+    return peers;
   }
 
   /** Updates a member's address; returns whether it changed. */
   boolean updateAddress(RaftPeer peer) {
-    RaftPeer known = find(peer.getId());
-    if (known == null || known.getAddress().equals(peer.getAddress())) {
+    RaftPeer knownPeer = find(peer.getId());
+    if (knownPeer == null || knownPeer.getAddress().equals(peer.getAddress())) {
       return false;
     }
     voters.replaceAll(member -> member.getId().equals(peer.getId()) ? peer : member);

@@ -104,14 +104,14 @@ public final class Replica {
     if (newest != null) {
       directory.adoptAudit(newest.index());
     }
-    SnapshotContents.RestoredState restored =
+    SnapshotContents.RestoredState restoredState =
         newest == null
             ? contents.emptyState()
             : StartupIntegrityCheck.loadSnapshot(store, contents, newest, logStart);
     ArchivePeers archivePeers = new ArchivePeers(group, peers, () -> member().archiveMembers());
     ArchiveStore archives = ArchiveStore.open(directory.audit(), archivePeers);
-    this.applied = new AppliedShard(restored, archives, time::nanos);
-    this.audit = new CurrentAuditLogs(directory, health, restored);
+    this.applied = new AppliedShard(restoredState, archives, time::nanos);
+    this.audit = new CurrentAuditLogs(directory, health, restoredState);
     this.snapshots =
         new SnapshotScheduler(store, contents, audit, config.upkeep(), time, health, newest);
     this.transfer = new SnapshotTransfer(directory, store);
@@ -143,9 +143,9 @@ public final class Replica {
             new ShardTime(clock, applied, batcher, time),
             snapshots,
             audit,
-            own ->
+            folder ->
                 new ShardArchives(
-                    own,
+                    folder,
                     applied::archiveContent,
                     archives,
                     archivePeers,
@@ -153,14 +153,14 @@ public final class Replica {
                     config.scheduler()),
             health,
             config.batching().queueCommands());
-    LogTruncationWatcher replaced = new LogTruncationWatcher(directory, health);
-    replaced.setAppliedBeforeStart(directory.recordAppliedIndex(audit.get().lastIndexAtOpen()));
+    LogTruncationWatcher watcher = new LogTruncationWatcher(directory, health);
+    watcher.setAppliedBeforeStart(directory.recordAppliedIndex(audit.get().lastIndexAtOpen()));
     LogEventDispatcher events = shard.eventDispatcher();
     this.installer =
         new SnapshotInstaller(
             this::member, peers, transfer, snapshots, applied, audit, events, health);
     this.stateMachine =
-        new ShardStateMachine(clientId, applied, snapshots, events, health, installer, replaced);
+        new ShardStateMachine(clientId, applied, snapshots, events, health, installer, watcher);
   }
 
   /** Ties the replica to its log, before that is opened. */
@@ -283,10 +283,10 @@ public final class Replica {
     if (!hasLog()) {
       return;
     }
-    long flushed = member().flushedIndex();
+    long flushIndex = member().flushedIndex();
     SnapshotId newest = snapshots.store().newest();
-    long covered = newest == null ? -1 : newest.index();
-    directory.markDurable(Math.min(applied.index(), Math.max(flushed, covered)));
+    long snapshotIndex = newest == null ? -1 : newest.index();
+    directory.markDurable(Math.min(applied.index(), Math.max(flushIndex, snapshotIndex)));
   }
 
   /**

@@ -72,7 +72,7 @@ public final class ReplicationStatusReader {
     RaftServer.Division division = replica.member().division();
     DivisionInfo info = division.getInfo();
     TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-    AppliedShard.IndexAndHash reached = replica.appliedState().indexAndHash();
+    AppliedShard.IndexAndHash position = replica.appliedState().indexAndHash();
     SnapshotId snapshot = replica.snapshotStore().newest();
     return new ReplicaStatus(
         replica.group(),
@@ -80,10 +80,10 @@ public final class ReplicationStatusReader {
         replica.member().isVoter(),
         info.getCurrentTerm(),
         info.getLeaderId() == null ? "" : info.getLeaderId().toString(),
-        last == null ? reached.index() : Math.max(last.getIndex(), reached.index()),
+        last == null ? position.index() : Math.max(last.getIndex(), position.index()),
         division.getRaftLog().getLastCommittedIndex(),
-        reached.index(),
-        reached.stateHash(),
+        position.index(),
+        position.stateHash(),
         snapshot == null ? 0 : snapshot.index(),
         snapshot == null ? 0 : replica.snapshotStore().file(snapshot).toFile().lastModified());
   }
@@ -109,30 +109,30 @@ public final class ReplicationStatusReader {
     if (!division.getInfo().isLeader()) {
       return null;
     }
-    Map<RaftPeerId, Long> silent = member.silentMillis();
+    Map<RaftPeerId, Long> silence = member.silentMillis();
     int voters = 0;
-    int reachable = 0;
+    int reachableCount = 0;
     for (RaftPeer voter : member.members().getCurrentPeers()) {
       voters++;
       long silentMillis =
-          member.isSelf(voter) ? 0 : silent.getOrDefault(voter.getId(), Long.MAX_VALUE);
-      reachable += silentMillis <= REACHABLE_MILLIS ? 1 : 0;
+          member.isSelf(voter) ? 0 : silence.getOrDefault(voter.getId(), Long.MAX_VALUE);
+      reachableCount += silentMillis <= REACHABLE_MILLIS ? 1 : 0;
     }
-    return new Leadership(voters, reachable, lags(division, silent));
+    return new Leadership(voters, reachableCount, lags(division, silence));
   }
 
   private List<Lag> lags(RaftServer.Division division, Map<RaftPeerId, Long> followers) {
-    Map<RaftPeerId, Long> committed = new HashMap<>();
-    long own = 0;
+    Map<RaftPeerId, Long> commitIndexes = new HashMap<>();
+    long ownIndex = 0;
     for (CommitInfoProto info : division.getCommitInfos()) {
       RaftPeerId id = RaftPeerId.valueOf(info.getServer().getId());
-      committed.put(id, info.getCommitIndex());
-      own = id.equals(division.getId()) ? info.getCommitIndex() : own;
+      commitIndexes.put(id, info.getCommitIndex());
+      ownIndex = id.equals(division.getId()) ? info.getCommitIndex() : ownIndex;
     }
     List<Lag> lags = new ArrayList<>();
-    for (Map.Entry<String, RaftPeerId> named : followersByName(followers, names).entrySet()) {
-      long lag = Math.max(0, own - committed.getOrDefault(named.getValue(), 0L));
-      lags.add(new Lag(named.getKey(), lag));
+    for (Map.Entry<String, RaftPeerId> entry : followersByName(followers, names).entrySet()) {
+      long lag = Math.max(0, ownIndex - commitIndexes.getOrDefault(entry.getValue(), 0L));
+      lags.add(new Lag(entry.getKey(), lag));
     }
     return lags;
   }
@@ -149,12 +149,12 @@ public final class ReplicationStatusReader {
     latestFirst.sort(
         Comparator.<RaftPeerId>comparingLong(id -> silentMillis.getOrDefault(id, Long.MAX_VALUE))
             .thenComparing(RaftPeerId::toString));
-    Map<String, RaftPeerId> named = new LinkedHashMap<>();
+    Map<String, RaftPeerId> byName = new LinkedHashMap<>();
     for (RaftPeerId follower : latestFirst) {
-      if (named.putIfAbsent(names.apply(follower.toString()), follower) != null) {
-        named.put(follower.toString(), follower);
+      if (byName.putIfAbsent(names.apply(follower.toString()), follower) != null) {
+        byName.put(follower.toString(), follower);
       }
     }
-    return named;
+    return byName;
   }
 }

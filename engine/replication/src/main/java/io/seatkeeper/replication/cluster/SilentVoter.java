@@ -57,12 +57,12 @@ record SilentVoter(RaftPeer peer, String name, long heardMillis, long logMillis)
    * lost majority needs an operator's decision.
    */
   private static Optional<RaftPeer> longestSilent(
-      List<SilentVoter> others, Predicate<SilentVoter> which) {
-    long present = others.stream().filter(SilentVoter::isReachable).count() + 1;
-    return 2 * present <= others.size() + 1
+      List<SilentVoter> others, Predicate<SilentVoter> filter) {
+    long presentCount = others.stream().filter(SilentVoter::isReachable).count() + 1;
+    return 2 * presentCount <= others.size() + 1
         ? Optional.empty()
         : others.stream()
-            .filter(which)
+            .filter(filter)
             .max(Comparator.comparingLong(SilentVoter::silentMillis))
             .map(SilentVoter::peer);
   }

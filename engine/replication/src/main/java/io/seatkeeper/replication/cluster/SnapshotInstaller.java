@@ -60,13 +60,13 @@ final class SnapshotInstaller implements ShardStateMachine.Restorer {
       // The library forgets what is on its way to the disk when a snapshot takes the log's place:
       // later entries would wait for it for ever.
       member.get().awaitLogIdle();
-      SnapshotId fetched =
+      SnapshotId snapshot =
           transfer.fetch(Objects.requireNonNull(peers), leaderAddress, this::isAlreadyCovered);
-      if (fetched != null) {
-        snapshots.verify(fetched);
-        snapshots.store().adopt(fetched, snapshots.store().incomingFile());
+      if (snapshot != null) {
+        snapshots.verify(snapshot);
+        snapshots.store().adopt(snapshot, snapshots.store().incomingFile());
       }
-      return fetched;
+      return snapshot;
     } finally {
       fetching = false;
     }
@@ -110,10 +110,10 @@ final class SnapshotInstaller implements ShardStateMachine.Restorer {
 
   @Override
   public void restore() throws IOException {
-    SnapshotContents.RestoredState restored = snapshots.reload(applied);
-    if (restored != null) {
-      audit.replace(restored);
-      events.onStateReplaced(restored.after().index());
+    SnapshotContents.RestoredState restoredState = snapshots.reload(applied);
+    if (restoredState != null) {
+      audit.replace(restoredState);
+      events.onStateReplaced(restoredState.after().index());
     }
   }
 }

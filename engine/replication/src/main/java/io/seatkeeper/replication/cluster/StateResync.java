@@ -69,15 +69,15 @@ public final class StateResync {
               leader, PeerMethod.SNAPSHOT, new PeerWriter().text(group).toBytes(), SNAPSHOT_MILLIS)
           .join();
       SnapshotStore store = SnapshotStore.open(directory.group(group).snapshots());
-      SnapshotId fetched =
+      SnapshotId snapshot =
           new SnapshotTransfer(directory.group(group), store).fetch(peers, leader, _ -> false);
-      if (fetched == null) {
+      if (snapshot == null) {
         return false;
       }
       new SnapshotContents(directory.identity().incarnation(), states.apply(group))
-          .verify(store.incomingFile(), fetched);
-      store.adopt(fetched, store.incomingFile());
-      LOGGER.info("{}: copied the state from {}, as of entry {}", group, leader, fetched.index());
+          .verify(store.incomingFile(), snapshot);
+      store.adopt(snapshot, store.incomingFile());
+      LOGGER.info("{}: copied the state from {}, as of entry {}", group, leader, snapshot.index());
       return true;
     } catch (IOException
         | CompletionException

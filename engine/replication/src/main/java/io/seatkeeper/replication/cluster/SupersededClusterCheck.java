@@ -42,9 +42,9 @@ public final class SupersededClusterCheck implements AutoCloseable {
 
   /** Responds with the id of the cluster that this node's cluster replaced. */
   public static CompletableFuture<byte[]> replacedClusterResponse(NodeIdentity identity) {
-    UUID replaces = identity.replaces();
+    UUID replacedCluster = identity.replaces();
     return CompletableFuture.completedFuture(
-        new PeerWriter().text(replaces == null ? "" : replaces.toString()).toBytes());
+        new PeerWriter().text(replacedCluster == null ? "" : replacedCluster.toString()).toBytes());
   }
 
   /** Polls a starting node's seeds until the check is closed. */
@@ -64,10 +64,10 @@ public final class SupersededClusterCheck implements AutoCloseable {
   private void run(NodeConfig config, List<String> others) {
     try (ClusterSetup setup = new ClusterSetup(config)) {
       do {
-        Map<String, CompletableFuture<@Nullable UUID>> answers = new HashMap<>();
-        others.forEach(other -> answers.put(other, fetchReplacedCluster(setup.peers(), other)));
-        answers.forEach(
-            (other, replaced) -> successor = cluster.equals(replaced.join()) ? other : successor);
+        Map<String, CompletableFuture<@Nullable UUID>> responses = new HashMap<>();
+        others.forEach(other -> responses.put(other, fetchReplacedCluster(setup.peers(), other)));
+        responses.forEach(
+            (other, response) -> successor = cluster.equals(response.join()) ? other : successor);
         firstPoll.countDown();
       } while (successor == null && !closed.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS));
     } catch (NodeStartException _) {
@@ -85,14 +85,14 @@ public final class SupersededClusterCheck implements AutoCloseable {
    * @throws NodeStartException when the node's cluster was superseded
    */
   public void throwIfSuperseded() {
-    String found = successor;
-    if (found != null) {
+    String successorName = successor;
+    if (successorName != null) {
       throw NodeStartException.permanent(
           StopReason.LOG,
           "This node's cluster ("
               + cluster
               + ") was superseded: another cluster has taken over its sales, and the node at "
-              + found
+              + successorName
               + " belongs to that one. Move this data directory away and keep it: it may have sales"
               + " that the new cluster lacks. Then join the node with an empty directory.");
     }
@@ -142,9 +142,9 @@ public final class SupersededClusterCheck implements AutoCloseable {
     return peers
         .call(address, PeerMethod.REPLACES, new byte[0], ANSWER_MILLIS)
         .handle(
-            (answer, failure) -> {
+            (response, failure) -> {
               // Builds that do not know the question replace nobody.
-              String cluster = failure == null ? new PeerReader(answer).text() : "";
+              String cluster = failure == null ? new PeerReader(response).text() : "";
               return cluster.isEmpty() ? null : UUID.fromString(cluster);
             });
   }

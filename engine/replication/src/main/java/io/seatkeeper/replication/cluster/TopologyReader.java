@@ -48,8 +48,8 @@ public final class TopologyReader {
   }
 
   private static Predicate<Machine> distinctIds() {
-    Set<String> seen = new HashSet<>();
-    return node -> seen.add(node.id());
+    Set<String> seenIds = new HashSet<>();
+    return node -> seenIds.add(node.id());
   }
 
   private static boolean isMember(PeerStatus node, PeerStatus.Log log) {

@@ -23,25 +23,25 @@ public record AddedShards(Map<String, InitialVoters> announced, Map<String, Long
 
   /** The first record counts where two leaders wrote one each. */
   public static AddedShards readFrom(ShardView catalogue) {
-    Map<String, InitialVoters> announced = new TreeMap<>();
+    Map<String, InitialVoters> announcements = new TreeMap<>();
     for (StoredDocument document : ClusterDocuments.oldestFirst(catalogue, ANNOUNCED)) {
-      announced.putIfAbsent(
+      announcements.putIfAbsent(
           document.name().substring(ANNOUNCED.length()),
           new InitialVoters(ClusterDocuments.textOf(document)));
     }
-    Map<String, Long> activated = new TreeMap<>();
+    Map<String, Long> activations = new TreeMap<>();
     for (StoredDocument document : ClusterDocuments.oldestFirst(catalogue, ACTIVATED)) {
-      activated.putIfAbsent(
+      activations.putIfAbsent(
           document.name().substring(ACTIVATED.length()), document.storedWallMillis());
     }
-    return new AddedShards(announced, activated);
+    return new AddedShards(announcements, activations);
   }
 
   /** The shards on which placement groups may be put. */
   public static List<Shard> acceptingEvents(ShardRouter router) {
     List<Shard> shards = router.eventShards();
-    AddedShards added = router.catalogue().read(AddedShards::readFrom);
-    return shards.stream().filter(shard -> !added.awaitsActivation(shard.name())).toList();
+    AddedShards addedShards = router.catalogue().read(AddedShards::readFrom);
+    return shards.stream().filter(shard -> !addedShards.awaitsActivation(shard.name())).toList();
   }
 
   public boolean awaitsActivation(String shard) {

@@ -174,7 +174,7 @@ public final class PeerWorkerPool implements WorkerPool {
         suspend();
         boolean notBegun =
             e.getCause() instanceof PeerRefusedException
-                || (e.getCause() instanceof PeerUnreachableException lost && !lost.wasSent());
+                || (e.getCause() instanceof PeerUnreachableException failure && !failure.wasSent());
         throw notBegun ? new PeerRefusedException(reason) : new PeerUnreachableException(reason, e);
       }
     }

@@ -27,7 +27,7 @@ record RegionPreferences(Shard catalogue, ClusterAdminClient cluster) {
     String region = request.text();
     List<PeerStatus> nodes =
         cluster.nodes().stream().map(ClusterAdminClient.KnownNode::status).toList();
-    if (TopologyReader.logs(nodes).stream().noneMatch(each -> each.group().equals(log))) {
+    if (TopologyReader.logs(nodes).stream().noneMatch(other -> other.group().equals(log))) {
       throw new PeerRefusedException("There is no shard " + log + ". See 'admin shards'.");
     }
     List<String> regions =

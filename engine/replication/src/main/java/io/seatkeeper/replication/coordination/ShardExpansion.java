@@ -71,18 +71,18 @@ public final class ShardExpansion {
   /** Shards that an interrupted command has announced count towards the number. */
   private synchronized List<String> announce(long count) throws InterruptedException {
     ShardSetup.requireMinimumVersion(catalogue.shard());
-    AddedShards added = catalogue.shard().read(AddedShards::readFrom);
-    int shards = identity.shards() + added.activated().size();
+    AddedShards addedShards = catalogue.shard().read(AddedShards::readFrom);
+    int shards = identity.shards() + addedShards.activated().size();
     if (count < 1 || count > NodeIdentity.MAX_SHARDS - shards) {
       throw new PeerRefusedException(
           "A cluster can have up to %d shards, and this one has %d. Nothing was added."
               .formatted(NodeIdentity.MAX_SHARDS, shards));
     }
-    List<String> absent = nodesNotServing(DataDirectory.MAIN);
-    if (!absent.isEmpty()) {
+    List<String> absentNodes = nodesNotServing(DataDirectory.MAIN);
+    if (!absentNodes.isEmpty()) {
       throw new PeerRefusedException(
           "Adding shards requires every node. Start %s, or use 'admin remove'; then try again."
-              .formatted(String.join(", ", absent)));
+              .formatted(String.join(", ", absentNodes)));
     }
     cluster
         .reachableNodes()
@@ -90,10 +90,10 @@ public final class ShardExpansion {
     if (shards == 1) {
       ShardSetup.prepareSoleShard(catalogue.shard());
     }
-    int active = identity.salesLogs(added.activated()::containsKey).size();
+    int active = identity.salesLogs(addedShards.activated()::containsKey).size();
     List<String> names = identity.salesLogs(_ -> true).subList(active, active + (int) count);
     for (String name : names) {
-      if (!added.announced().containsKey(name)) {
+      if (!addedShards.announced().containsKey(name)) {
         documents.create(
             AddedShards.ANNOUNCED + name, InitialVoters.fromCatalogue(catalogue, identity).text());
       }
@@ -111,10 +111,10 @@ public final class ShardExpansion {
 
   /** A sentence for each shard that is announced and not active. */
   private List<String> describePending() {
-    AddedShards added = catalogue.shard().read(AddedShards::readFrom);
+    AddedShards addedShards = catalogue.shard().read(AddedShards::readFrom);
     List<String> sentences = new ArrayList<>();
-    for (String name : identity.salesLogs(added.announced()::containsKey)) {
-      if (added.awaitsActivation(name)) {
+    for (String name : identity.salesLogs(addedShards.announced()::containsKey)) {
+      if (addedShards.awaitsActivation(name)) {
         List<String> nodes = nodesNotServing(name);
         sentences.add(
             "%s does not accept events yet: it is waiting for %s."
@@ -126,9 +126,9 @@ public final class ShardExpansion {
   }
 
   /** Activates the announced shards that every node serves, in order. */
-  public void activate(AddedShards added) {
-    for (String name : identity.salesLogs(added.announced()::containsKey)) {
-      if (added.awaitsActivation(name)) {
+  public void activate(AddedShards addedShards) {
+    for (String name : identity.salesLogs(addedShards.announced()::containsKey)) {
+      if (addedShards.awaitsActivation(name)) {
         if (!catalogue.shard().isLedHere() || !nodesNotServing(name).isEmpty()) {
           return;
         }

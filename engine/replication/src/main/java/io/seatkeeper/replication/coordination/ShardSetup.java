@@ -80,8 +80,8 @@ public final class ShardSetup {
     return catalogue.read(CellDirectory::readFrom).self();
   }
 
-  public static boolean isInitialised(Shard added) {
-    return added.read(view -> view.indexes().firstEventNumber()) >= EVENTS_PER_SHARD;
+  public static boolean isInitialised(Shard shard) {
+    return shard.read(view -> view.indexes().firstEventNumber()) >= EVENTS_PER_SHARD;
   }
 
   /** A sole shard owns all event numbers, and earlier releases recorded no placements for it. */
@@ -104,9 +104,9 @@ public final class ShardSetup {
         for (CompletableFuture<Reply> reply :
             batch.stream().map(Request::unkeyed).map(shard::submit).toList()) {
           if (reply.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).outcome()
-              instanceof Outcome.Refused refused) {
+              instanceof Outcome.Refused rejection) {
             throw new PeerRefusedException(
-                shard.name() + " could not be prepared: " + refused + ".");
+                shard.name() + " could not be prepared: " + rejection + ".");
           }
         }
       }

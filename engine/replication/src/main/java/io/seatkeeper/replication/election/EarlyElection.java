@@ -135,9 +135,9 @@ public final class EarlyElection implements AutoCloseable {
             .number(followerTerm.term())
             .bool(refused)
             .toBytes();
-    List<CompletableFuture<Optional<LeaderLossWitness>>> answers =
+    List<CompletableFuture<Optional<LeaderLossWitness>>> responses =
         followerTerm.others().stream().map(voter -> queryWitness(voter, question)).toList();
-    return answers.stream().flatMap(answer -> answer.join().stream()).toList();
+    return responses.stream().flatMap(response -> response.join().stream()).toList();
   }
 
   private CompletableFuture<Optional<LeaderLossWitness>> queryWitness(
@@ -145,11 +145,11 @@ public final class EarlyElection implements AutoCloseable {
     return peers
         .call(voter.getAddress(), PeerMethod.LEADER_GONE, question, ANSWER_MILLIS)
         .handle(
-            (answer, failure) ->
-                failure != null || answer.length == 0
+            (response, failure) ->
+                failure != null || response.length == 0
                     ? Optional.empty()
-                    : Optional.of(LeaderLossWitness.decode(new PeerReader(answer)))
-                        .filter(said -> said.node().equals(voter.getId().toString())));
+                    : Optional.of(LeaderLossWitness.decode(new PeerReader(response)))
+                        .filter(witness -> witness.node().equals(voter.getId().toString())));
   }
 
   /** Responds with this node's claim if it also finds that term's leader gone; otherwise empty. */
@@ -158,12 +158,12 @@ public final class EarlyElection implements AutoCloseable {
     long term = question.number();
     // Only a port that refuses is called for the answer: a silent one would hold it up.
     boolean refused = question.bool();
-    for (Map.Entry<RaftGroupMember, LeaderSilenceTimer> watched : watches.entrySet()) {
-      RaftGroupMember member = watched.getKey();
+    for (Map.Entry<RaftGroupMember, LeaderSilenceTimer> entry : watches.entrySet()) {
+      RaftGroupMember member = entry.getKey();
       FollowerTerm followerTerm = member.group().equals(group) ? FollowerTerm.of(member) : null;
       if (followerTerm != null
           && followerTerm.term() == term
-          && (watched.getValue().isSilent(followerTerm)
+          && (entry.getValue().isSilent(followerTerm)
               || (refused && probePort(followerTerm.leader()) == LeaderPortProbe.REFUSES))) {
         return followerTerm.self().toBytes();
       }

@@ -38,8 +38,8 @@ record FollowerTerm(
         return null;
       }
       TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-      RaftPeer own = member.members().getPeer(division.getId());
-      if (last == null || own == null || member.members().getPeer(leader.getId()) == null) {
+      RaftPeer self = member.members().getPeer(division.getId());
+      if (last == null || self == null || member.members().getPeer(leader.getId()) == null) {
         return null;
       }
       return new FollowerTerm(
@@ -47,14 +47,14 @@ record FollowerTerm(
           leader,
           division.getInfo().getCurrentTerm(),
           member.members().getCurrentPeers().stream()
-              .filter(voter -> !voter.equals(own) && !voter.equals(leader))
+              .filter(voter -> !voter.equals(self) && !voter.equals(leader))
               .toList(),
           last,
           new LeaderLossWitness(
-              own.getId().toString(),
+              self.getId().toString(),
               last.getTerm(),
               last.getIndex(),
-              own.getPriority(),
+              self.getPriority(),
               !member.avoidsLeading()));
     }
   }

@@ -30,9 +30,9 @@ public record VoterClocks(List<Reading> others, int unknownCount) {
   public record Reading(long wallMillis, long atNanos, long errorMillis) {
     /** The extrapolated time; this node's own if the difference is within the error. */
     private long wallMillisNow(long ownMillis, long nowNanos) {
-      long ahead = wallMillis + TimeUnit.NANOSECONDS.toMillis(nowNanos - atNanos) - ownMillis;
-      long sure = Math.max(0, Math.abs(ahead) - errorMillis);
-      return ahead < 0 ? ownMillis - sure : ownMillis + sure;
+      long offset = wallMillis + TimeUnit.NANOSECONDS.toMillis(nowNanos - atNanos) - ownMillis;
+      long minOffset = Math.max(0, Math.abs(offset) - errorMillis);
+      return offset < 0 ? ownMillis - minOffset : ownMillis + minOffset;
     }
   }
 
@@ -42,13 +42,13 @@ public record VoterClocks(List<Reading> others, int unknownCount) {
    * until a majority's clocks are known.
    */
   long median(long ownMillis, long nowNanos) {
-    long[] all = new long[others.size() + unknownCount + 1];
-    Arrays.fill(all, Long.MIN_VALUE);
-    all[0] = ownMillis;
-    for (int at = 0; at < others.size(); at++) {
-      all[at + 1] = others.get(at).wallMillisNow(ownMillis, nowNanos);
+    long[] offsets = new long[others.size() + unknownCount + 1];
+    Arrays.fill(offsets, Long.MIN_VALUE);
+    offsets[0] = ownMillis;
+    for (int i = 0; i < others.size(); i++) {
+      offsets[i + 1] = others.get(i).wallMillisNow(ownMillis, nowNanos);
     }
-    Arrays.sort(all);
-    return all[(all.length - 1) / 2];
+    Arrays.sort(offsets);
+    return offsets[(offsets.length - 1) / 2];
   }
 }

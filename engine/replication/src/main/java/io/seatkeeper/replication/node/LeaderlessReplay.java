@@ -34,21 +34,21 @@ final class LeaderlessReplay {
     }
     RaftServer.Division division = replica.member().division();
     RaftLog log = division.getRaftLog();
-    long committed = replica.directory().durableIndex();
+    long commitIndex = replica.directory().durableIndex();
     for (PeerStatus.Log report : reports) {
       // A leader's log contains everything that was committed in its term or earlier.
-      TermIndex own = log.getTermIndex(Math.min(report.appliedIndex(), log.getFlushIndex()));
-      if (own != null && own.getTerm() >= report.term()) {
-        committed = Math.max(committed, own.getIndex());
+      TermIndex ownEntry = log.getTermIndex(Math.min(report.appliedIndex(), log.getFlushIndex()));
+      if (ownEntry != null && ownEntry.getTerm() >= report.term()) {
+        commitIndex = Math.max(commitIndex, ownEntry.getIndex());
       }
     }
-    log.updateCommitIndex(committed, division.getInfo().getCurrentTerm(), false);
+    log.updateCommitIndex(commitIndex, division.getInfo().getCurrentTerm(), false);
 
     // Any entry of the catalogue may revoke a key.
-    long tolerated = replica.group().equals(DataDirectory.MAIN) ? 0 : LocalShard.MAX_READY_LAG;
-    long applied = replica.appliedState().index();
-    if (applied < Math.max(1, committed)
-        || reports.stream().anyMatch(report -> report.appliedIndex() - applied > tolerated)) {
+    long maxLag = replica.group().equals(DataDirectory.MAIN) ? 0 : LocalShard.MAX_READY_LAG;
+    long appliedIndex = replica.appliedState().index();
+    if (appliedIndex < Math.max(1, commitIndex)
+        || reports.stream().anyMatch(report -> report.appliedIndex() - appliedIndex > maxLag)) {
       return false;
     }
     reports.stream()

@@ -63,10 +63,10 @@ final class NodeLogs {
     if (find(shard).isEmpty()) {
       Replica replica = factory.load(directory.createGroup(shard));
       observers.forEach(observer -> observer.accept(replica));
-      List<Replica> more = new ArrayList<>(all);
+      List<Replica> replicas = new ArrayList<>(all);
       // The personal data log stays last.
-      more.add(more.size() - 1, replica);
-      all = List.copyOf(more);
+      replicas.add(replicas.size() - 1, replica);
+      all = List.copyOf(replicas);
     }
     return replicaNamed(shard);
   }

@@ -67,10 +67,10 @@ public final class QuorumLossRecovery implements AutoCloseable {
     Path place = setup.dataDirectory();
     List<OfflineDataDirectory> survivors = new ArrayList<>();
     try {
-      OfflineDataDirectory own = null;
+      OfflineDataDirectory directory = null;
       if (DataDirectory.isInitialised(place)) {
-        own = OfflineDataDirectory.open(place);
-        survivors.add(own);
+        directory = OfflineDataDirectory.open(place);
+        survivors.add(directory);
       }
       for (Path other : others) {
         survivors.add(OfflineDataDirectory.open(other));
@@ -81,7 +81,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
       }
       requireOneCluster(survivors);
       requireClusterStopped(setup, survivors.getFirst().identity());
-      QuorumLossRecovery recovery = new QuorumLossRecovery(place, own, survivors, states);
+      QuorumLossRecovery recovery = new QuorumLossRecovery(place, directory, survivors, states);
       recovery.compareCopies();
       return recovery;
     } catch (IOException | RuntimeException e) {
@@ -105,7 +105,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
   }
 
   /** Two clusters with the same seats would sell them twice. */
-  private static void requireClusterStopped(ClusterSetup setup, NodeIdentity lost) {
+  private static void requireClusterStopped(ClusterSetup setup, NodeIdentity oldIdentity) {
     List<PeerStatus> nodes;
     try {
       nodes = setup.hellos();
@@ -113,7 +113,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
       return;
     }
     for (PeerStatus node : nodes) {
-      if (node.cluster().equals(lost.cluster().toString())) {
+      if (node.cluster().equals(oldIdentity.cluster().toString())) {
         boolean sells = node.groups().stream().anyMatch(log -> !log.leader().isEmpty());
         throw new PeerRefusedException(
             "Node %s of this cluster is running at %s. ".formatted(node.name(), node.address())
@@ -127,7 +127,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
 
   private List<String> logs() {
     return lostIdentity()
-        .logs(log -> survivors.stream().anyMatch(each -> each.logs().contains(log)));
+        .logs(log -> survivors.stream().anyMatch(survivor -> survivor.logs().contains(log)));
   }
 
   private void compareCopies() throws IOException {
@@ -136,16 +136,16 @@ public final class QuorumLossRecovery implements AutoCloseable {
       for (OfflineDataDirectory survivor : survivors) {
         extents.add(replay(survivor, log).extent());
       }
-      int most = 0;
-      for (int at = 1; at < extents.size(); at++) {
-        most = extents.get(at).compareTo(extents.get(most)) > 0 ? at : most;
+      int bestIndex = 0;
+      for (int i = 1; i < extents.size(); i++) {
+        bestIndex = extents.get(i).compareTo(extents.get(bestIndex)) > 0 ? i : bestIndex;
       }
-      List<Copy> found = new ArrayList<>();
-      for (int at = 0; at < extents.size(); at++) {
-        found.add(new Copy(survivors.get(at).root(), extents.get(at), at == most));
+      List<Copy> result = new ArrayList<>();
+      for (int i = 0; i < extents.size(); i++) {
+        result.add(new Copy(survivors.get(i).root(), extents.get(i), i == bestIndex));
       }
-      if (extents.get(most).last().index() >= 0) {
-        copies.put(log, found);
+      if (extents.get(bestIndex).last().index() >= 0) {
+        copies.put(log, result);
       }
     }
   }
@@ -193,15 +193,15 @@ public final class QuorumLossRecovery implements AutoCloseable {
   /** The same with a last step, without which the directory stays as it was. */
   public NodeIdentity bootstrapCluster(DataDirectory.Populator finish) {
     NodeIdentity next = NodeIdentity.recovered(lostIdentity());
-    DataDirectory.Populator filling =
+    DataDirectory.Populator populator =
         directory -> {
           for (String log : logs()) {
             directory.createGroup(log);
           }
           for (Map.Entry<String, List<Copy>> log : copies.entrySet()) {
-            for (int at = 0; at < survivors.size(); at++) {
-              if (log.getValue().get(at).chosen()) {
-                replay(survivors.get(at), log.getKey())
+            for (int i = 0; i < survivors.size(); i++) {
+              if (log.getValue().get(i).chosen()) {
+                replay(survivors.get(i), log.getKey())
                     .writeTo(directory.group(log.getKey()), next);
               }
             }
@@ -209,9 +209,9 @@ public final class QuorumLossRecovery implements AutoCloseable {
           finish.fill(directory);
         };
     if (own == null) {
-      DataDirectory.initialise(dataDirectory, next, filling);
+      DataDirectory.initialise(dataDirectory, next, populator);
     } else {
-      Objects.requireNonNull(own).replace(next, filling);
+      Objects.requireNonNull(own).replace(next, populator);
     }
     return next;
   }

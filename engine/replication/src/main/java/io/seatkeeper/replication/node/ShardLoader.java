@@ -116,14 +116,14 @@ final class ShardLoader implements AutoCloseable {
   }
 
   /** Some requests wait for every served shard, so an empty one is served only once it works. */
-  private void serveWhenReady(Replica replica, int ordinal, AddedShards added)
+  private void serveWhenReady(Replica replica, int ordinal, AddedShards addedShards)
       throws InterruptedException {
     Shard shard = replica.shard();
     if (shard.isLedHere() && !ShardSetup.isInitialised(shard)) {
       ShardSetup.initialise(shard, ordinal, logs.catalogue().shard());
     }
     if (logs.router().shards().size() == ordinal
-        && (!added.awaitsActivation(shard.name())
+        && (!addedShards.awaitsActivation(shard.name())
             || (shard.status().ready() && ShardSetup.isInitialised(shard)))) {
       logs.router().add(shard);
       replica.markServed();

@@ -18,7 +18,7 @@ final class StartFailure {
 
   static NodeStartException of(NodeConfig config, Exception failure) {
     return switch (failure) {
-      case NodeStartException worded -> worded;
+      case NodeStartException startFailure -> startFailure;
       case StorageException storage ->
           new NodeStartException(storage.operatorMessage(config.cluster() != null), storage);
       case AuditDamagedException audit ->
@@ -41,9 +41,9 @@ final class StartFailure {
 
   /** Mentions a nearly full disk, which not every failure reveals. */
   private static String lowSpaceHint(Path directory) {
-    long free = directory.toFile().getUsableSpace();
-    return free > LOW_SPACE_BYTES
+    long freeBytes = directory.toFile().getUsableSpace();
+    return freeBytes > LOW_SPACE_BYTES
         ? ""
-        : "Its disk has only " + free / 1024 + " KiB left: free up space. ";
+        : "Its disk has only " + freeBytes / 1024 + " KiB left: free up space. ";
   }
 }

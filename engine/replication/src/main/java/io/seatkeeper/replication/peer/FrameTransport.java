@@ -22,9 +22,9 @@ final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> {
 
   /** Receives responses, on the connections' thread. */
   interface Listener {
-    void onResponse(PeerFrame answer);
+    void onResponse(PeerFrame response);
 
-    void onClosed(Throwable why);
+    void onClosed(Throwable cause);
   }
 
   private FrameTransport(Channel channel, Listener listener) {
@@ -34,19 +34,19 @@ final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> {
 
   /** Performs the protocol handshake on a new connection. */
   static CompletableFuture<FrameTransport> handshake(Channel channel, Listener listener) {
-    CompletableFuture<FrameTransport> greeted = new CompletableFuture<>();
-    Future<?> late =
+    CompletableFuture<FrameTransport> handshake = new CompletableFuture<>();
+    Future<?> timeout =
         channel
             .eventLoop()
             .schedule(
-                () -> greeted.completeExceptionally(new TimeoutException()),
+                () -> handshake.completeExceptionally(new TimeoutException()),
                 GREETING_SECONDS,
                 TimeUnit.SECONDS);
-    channel.pipeline().addLast(new HandshakeDecoder(greeted, listener));
+    channel.pipeline().addLast(new HandshakeDecoder(handshake, listener));
     var _ = channel.writeAndFlush(ProtocolHandshake.clientGreeting());
-    return greeted.whenComplete(
+    return handshake.whenComplete(
         (transport, _) -> {
-          late.cancel(false);
+          timeout.cancel(false);
           if (transport == null) {
             var _ = channel.close();
           }
@@ -62,8 +62,8 @@ final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> {
   }
 
   @Override
-  protected void channelRead0(ChannelHandlerContext context, PeerFrame answer) {
-    listener.onResponse(answer);
+  protected void channelRead0(ChannelHandlerContext context, PeerFrame response) {
+    listener.onResponse(response);
   }
 
   @Override

@@ -37,9 +37,9 @@ final class HttpRelay extends ChannelInboundHandlerAdapter {
             .connect(InetAddress.getLoopbackAddress(), port);
     var _ =
         attempt.addListener(
-            done -> {
+            future -> {
               Channel server = attempt.channel();
-              if (done.isSuccess() && caller.isActive()) {
+              if (future.isSuccess() && caller.isActive()) {
                 while (!early.isEmpty()) {
                   var _ = server.writeAndFlush(early.remove());
                 }

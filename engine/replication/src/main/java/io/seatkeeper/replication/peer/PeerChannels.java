@@ -93,12 +93,12 @@ public final class PeerChannels implements AutoCloseable {
     }
     current.values().removeIf(PeerConnection::hasEnded);
     all.keySet().removeIf(PeerConnection::hasEnded);
-    PeerConnection fresh =
+    PeerConnection newConnection =
         new PeerConnection(route.address(), threads, nanos -> retireSilent(route.address(), nanos));
-    current.put(route, fresh);
-    all.put(fresh, route);
-    fresh.open(dialler);
-    return fresh;
+    current.put(route, newConnection);
+    all.put(newConnection, route);
+    newConnection.open(dialler);
+    return newConnection;
   }
 
   /** A fault that cuts one connection to a peer has cut them all. */
@@ -107,9 +107,9 @@ public final class PeerChannels implements AutoCloseable {
         .forEach(connection -> connection.retireIfSilentSince(silentSinceNanos));
   }
 
-  private List<PeerConnection> connectionsMatching(Predicate<Route> which) {
+  private List<PeerConnection> connectionsMatching(Predicate<Route> filter) {
     return all.entrySet().stream()
-        .filter(each -> which.test(each.getValue()))
+        .filter(entry -> filter.test(entry.getValue()))
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -121,7 +121,7 @@ public final class PeerChannels implements AutoCloseable {
         () -> {
           closed = true;
           connectionsMatching(_ -> true)
-              .forEach(each -> each.onClosed(new IOException("this node is stopping")));
+              .forEach(connection -> connection.onClosed(new IOException("this node is stopping")));
         });
     threads.close();
   }

@@ -63,9 +63,9 @@ final class PeerConnection implements FrameTransport.Listener {
         dialler
             .dial(address, this)
             .whenComplete(
-                (made, failure) -> {
+                (newTransport, failure) -> {
                   if (failure == null) {
-                    onConnected(made);
+                    onConnected(newTransport);
                   } else {
                     onClosed(failure);
                   }
@@ -80,7 +80,7 @@ final class PeerConnection implements FrameTransport.Listener {
     transport = made;
     receivedNanos = TimeSource.SYSTEM.nanos();
     new LinkedHashMap<>(waiting)
-        .forEach((id, pending) -> made.send(id, pending.call().method(), pending.call().request()));
+        .forEach((id, call) -> made.send(id, call.call().method(), call.call().request()));
   }
 
   boolean acceptsCalls() {
@@ -109,28 +109,28 @@ final class PeerConnection implements FrameTransport.Listener {
   }
 
   @Override
-  public void onResponse(PeerFrame answer) {
+  public void onResponse(PeerFrame response) {
     receivedNanos = TimeSource.SYSTEM.nanos();
-    PendingCall pending = waiting.remove(answer.id());
-    if (pending == null) {
+    PendingCall call = waiting.remove(response.id());
+    if (call == null) {
       return;
     }
-    CompletableFuture<byte[]> caller = pending.call().response();
-    switch (answer.kind()) {
-      case PeerFrame.OK -> completeCall(pending, () -> caller.complete(answer.bytes()));
-      case PeerFrame.REJECTED -> fail(pending, new PeerRefusedException(answer.text()));
-      default -> fail(pending, unreachableError(new IOException(answer.text())));
+    CompletableFuture<byte[]> caller = call.call().response();
+    switch (response.kind()) {
+      case PeerFrame.OK -> completeCall(call, () -> caller.complete(response.bytes()));
+      case PeerFrame.REJECTED -> fail(call, new PeerRefusedException(response.text()));
+      default -> fail(call, unreachableError(new IOException(response.text())));
     }
     closeIfDrained();
   }
 
   private void timeOutCall(int id) {
-    PendingCall pending = waiting.remove(id);
-    if (pending != null) {
-      if (isSilentSince(pending.askedNanos())) {
-        silentSince.accept(pending.askedNanos());
+    PendingCall call = waiting.remove(id);
+    if (call != null) {
+      if (isSilentSince(call.askedNanos())) {
+        silentSince.accept(call.askedNanos());
       }
-      fail(pending, unreachableError(new TimeoutException()));
+      fail(call, unreachableError(new TimeoutException()));
       closeIfDrained();
     }
   }
@@ -183,7 +183,7 @@ final class PeerConnection implements FrameTransport.Listener {
   }
 
   @Override
-  public void onClosed(Throwable why) {
+  public void onClosed(Throwable cause) {
     if (ended) {
       return;
     }
@@ -193,20 +193,20 @@ final class PeerConnection implements FrameTransport.Listener {
     }
     List<PendingCall> left = List.copyOf(waiting.values());
     waiting.clear();
-    left.forEach(pending -> fail(pending, unreachableError(why)));
+    left.forEach(call -> fail(call, unreachableError(cause)));
   }
 
-  private void fail(PendingCall pending, RuntimeException why) {
-    completeCall(pending, () -> pending.call().response().completeExceptionally(why));
+  private void fail(PendingCall call, RuntimeException cause) {
+    completeCall(call, () -> call.call().response().completeExceptionally(cause));
   }
 
   /** Keeps callbacks that may block off the event loop. */
-  private void completeCall(PendingCall pending, Runnable answer) {
-    pending.deadline().cancel(false);
-    if (pending.call().method().isAnsweredInline()) {
-      answer.run();
+  private void completeCall(PendingCall call, Runnable completion) {
+    call.deadline().cancel(false);
+    if (call.call().method().isAnsweredInline()) {
+      completion.run();
     } else {
-      threads.blockingExecutor().execute(answer);
+      threads.blockingExecutor().execute(completion);
     }
   }
 
@@ -214,12 +214,12 @@ final class PeerConnection implements FrameTransport.Listener {
     return threads.eventLoop().schedule(task, millis, TimeUnit.MILLISECONDS);
   }
 
-  private PeerUnreachableException unreachableError(Throwable why) {
+  private PeerUnreachableException unreachableError(Throwable cause) {
     String words =
-        NodeHealth.rootCause(why) instanceof TimeoutException
+        NodeHealth.rootCause(cause) instanceof TimeoutException
             ? " in time: it may be busy"
-            : ": " + NodeHealth.rootMessage(why);
+            : ": " + NodeHealth.rootMessage(cause);
     return new PeerUnreachableException(
-        "The node at " + address + " does not respond" + words, why, transport != null);
+        "The node at " + address + " does not respond" + words, cause, transport != null);
   }
 }

@@ -50,27 +50,27 @@ record PeerDialler(PeerThreads threads, @Nullable SslContext tls) {
   }
 
   /** Tries the addresses of a host one after the other. */
-  private CompletableFuture<Channel> connect(List<InetSocketAddress> found) {
-    CompletableFuture<Channel> connected = new CompletableFuture<>();
+  private CompletableFuture<Channel> connect(List<InetSocketAddress> addresses) {
+    CompletableFuture<Channel> result = new CompletableFuture<>();
     ChannelFuture attempt =
         new Bootstrap()
             .group(threads.eventLoop())
             .channel(NioSocketChannel.class)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
             .handler(new ChannelInboundHandlerAdapter())
-            .connect(found.getFirst());
+            .connect(addresses.getFirst());
     var _ =
         attempt.addListener(
-            done -> {
-              if (done.isSuccess()) {
-                connected.complete(attempt.channel());
+            future -> {
+              if (future.isSuccess()) {
+                result.complete(attempt.channel());
               } else {
-                connected.completeExceptionally(done.cause());
+                result.completeExceptionally(future.cause());
               }
             });
-    return found.size() == 1
-        ? connected
-        : connected.exceptionallyCompose(_ -> connect(found.subList(1, found.size())));
+    return addresses.size() == 1
+        ? result
+        : result.exceptionallyCompose(_ -> connect(addresses.subList(1, addresses.size())));
   }
 
   private CompletableFuture<FrameTransport> handshake(

@@ -79,8 +79,8 @@ public final class PeerPort implements AutoCloseable {
   }
 
   /** Logs only at debug level: rejected certificates are logged where they are checked. */
-  static void closeConnection(ChannelHandlerContext context, Throwable why) {
-    LOGGER.debug("The connection from {} failed", context.channel().remoteAddress(), why);
+  static void closeConnection(ChannelHandlerContext context, Throwable cause) {
+    LOGGER.debug("The connection from {} failed", context.channel().remoteAddress(), cause);
     var _ = context.close();
   }
 
@@ -138,7 +138,7 @@ public final class PeerPort implements AutoCloseable {
     protected void channelRead0(ChannelHandlerContext context, PeerFrame call) {
       PeerMethod method = PeerMethod.of(call.kind());
       ofLeader |= method != null && method.isLeaderAppend();
-      Runnable answer =
+      Runnable task =
           () -> {
             var _ =
                 service
@@ -146,9 +146,9 @@ public final class PeerPort implements AutoCloseable {
                     .thenAccept(frame -> frame.writeTo(context.channel()));
           };
       if (method == null || method.isHandledInline()) {
-        answer.run();
+        task.run();
       } else {
-        threads.blockingExecutor().execute(answer);
+        threads.blockingExecutor().execute(task);
       }
     }
 

@@ -44,11 +44,11 @@ public final class PeerReader {
         });
   }
 
-  public <T> List<T> list(Function<PeerReader, T> one) {
+  public <T> List<T> list(Function<PeerReader, T> elementReader) {
     int length = readLength();
     List<T> values = new ArrayList<>(length);
-    for (int at = 0; at < length; at++) {
-      values.add(one.apply(this));
+    for (int i = 0; i < length; i++) {
+      values.add(elementReader.apply(this));
     }
     return values;
   }

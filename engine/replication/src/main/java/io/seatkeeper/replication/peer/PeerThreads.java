@@ -32,7 +32,7 @@ final class PeerThreads implements AutoCloseable {
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
             Thread.ofPlatform().name(name + "-aside-", 1).daemon().factory(),
-            (late, _) -> Thread.startVirtualThread(late));
+            (task, _) -> Thread.startVirtualThread(task));
   }
 
   /** Submits a task; returns false if the executor has shut down. */

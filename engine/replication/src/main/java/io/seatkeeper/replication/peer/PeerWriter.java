@@ -40,9 +40,9 @@ public final class PeerWriter {
   }
 
   /** Adds a list with its length. */
-  public <T> PeerWriter list(Collection<T> values, BiConsumer<PeerWriter, T> one) {
+  public <T> PeerWriter list(Collection<T> values, BiConsumer<PeerWriter, T> elementWriter) {
     writeUnchecked(() -> out.writeInt(values.size()));
-    values.forEach(value -> one.accept(this, value));
+    values.forEach(value -> elementWriter.accept(this, value));
     return this;
   }
 

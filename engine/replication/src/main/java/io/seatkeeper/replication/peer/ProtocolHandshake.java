@@ -50,20 +50,20 @@ final class ProtocolHandshake {
   }
 
   private static Protocol detect(ByteBuf in, byte[] greeting) {
-    int same = commonPrefixLength(in, greeting);
-    if (same == greeting.length) {
-      in.skipBytes(same);
+    int prefixLength = commonPrefixLength(in, greeting);
+    if (prefixLength == greeting.length) {
+      in.skipBytes(prefixLength);
       return Protocol.FRAMES;
     }
-    return same == in.readableBytes() ? Protocol.NOT_KNOWN_YET : Protocol.OTHER;
+    return prefixLength == in.readableBytes() ? Protocol.NOT_KNOWN_YET : Protocol.OTHER;
   }
 
   private static int commonPrefixLength(ByteBuf in, byte[] expected) {
-    int most = Math.min(in.readableBytes(), expected.length);
-    int same = 0;
-    while (same < most && in.getByte(in.readerIndex() + same) == expected[same]) {
-      same++;
+    int limit = Math.min(in.readableBytes(), expected.length);
+    int length = 0;
+    while (length < limit && in.getByte(in.readerIndex() + length) == expected[length]) {
+      length++;
     }
-    return same;
+    return length;
   }
 }

@@ -14,15 +14,15 @@ public final class ShardPlacementsMessage {
   public static byte[] toBytes(List<ShardPlacementView> placements) {
     int count = Math.min(placements.size(), MAX_PLACEMENTS);
     PeerWriter writer = new PeerWriter().number(count);
-    for (ShardPlacementView each : placements.subList(0, count)) {
-      String movingTo = each.movingTo();
+    for (ShardPlacementView placement : placements.subList(0, count)) {
+      String movingTo = placement.movingTo();
       writer
-          .text(each.group())
-          .text(each.shard())
-          .number(each.epoch())
+          .text(placement.group())
+          .text(placement.shard())
+          .number(placement.epoch())
           .text(movingTo == null ? "" : movingTo)
-          .number(each.movingEpoch())
-          .number(each.lastEpoch());
+          .number(placement.movingEpoch())
+          .number(placement.lastEpoch());
     }
     return writer.toBytes();
   }

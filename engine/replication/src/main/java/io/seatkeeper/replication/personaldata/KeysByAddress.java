@@ -19,13 +19,13 @@ final class KeysByAddress {
 
   /** Follows the change of a record; null stands for its absence. */
   void update(String key, @Nullable PersonalDataRecord before, @Nullable PersonalDataRecord after) {
-    String earlier = addressOf(before);
+    String oldAddress = addressOf(before);
     String address = addressOf(after);
-    if (earlier.equals(address)) {
+    if (oldAddress.equals(address)) {
       return;
     }
-    if (!earlier.isEmpty()) {
-      remove(earlier.hashCode(), key);
+    if (!oldAddress.isEmpty()) {
+      remove(oldAddress.hashCode(), key);
     }
     if (!address.isEmpty() && first.putIfAbsent(address.hashCode(), key) != null) {
       further.computeIfAbsent(address.hashCode(), _ -> new HashSet<>()).add(key);

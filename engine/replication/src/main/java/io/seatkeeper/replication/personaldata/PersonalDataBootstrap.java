@@ -41,7 +41,7 @@ public final class PersonalDataBootstrap {
   /** Whether a catalogue says that its cluster has a personal data log. */
   public static boolean isRecordedIn(ShardView catalogue) {
     return catalogue.workspaces().stream()
-        .anyMatch(each -> catalogue.document(each.workspace(), NAME) != null);
+        .anyMatch(workspace -> catalogue.document(workspace.workspace(), NAME) != null);
   }
 
   /** The catalogue's record of the log's initial voters. */
@@ -53,19 +53,19 @@ public final class PersonalDataBootstrap {
     if (!catalogue.shard().status().ready()) {
       return;
     }
-    VoterRecord found = catalogue.shard().read(this::findVoterRecord);
-    if (found.members != null) {
-      raft.createLog(NodeIdentity.PEOPLE, found.members.membersFor(identity));
-    } else if (found.workspace != null && catalogue.shard().status().leader()) {
+    VoterRecord record = catalogue.shard().read(this::findVoterRecord);
+    if (record.members != null) {
+      raft.createLog(NodeIdentity.PEOPLE, record.members.membersFor(identity));
+    } else if (record.workspace != null && catalogue.shard().status().leader()) {
       String members = InitialVoters.fromCatalogue(catalogue, identity).text();
       catalogue
           .shard()
           .submit(
               Request.unkeyed(
                   new StorePaper(
-                      found.workspace,
+                      record.workspace,
                       NAME,
-                      found.revision,
+                      record.revision,
                       Bytes.copyOf(members.getBytes(UTF_8)))))
           .get();
     }

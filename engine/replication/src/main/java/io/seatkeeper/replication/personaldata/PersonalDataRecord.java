@@ -43,14 +43,14 @@ public record PersonalDataRecord(
   long hashTerm() {
     long term = mixHash(mixHash(revision, endsWallMillis), workspace.hashCode());
     term = mixHash(mixHash(term, kind.hashCode()), key.hashCode());
-    for (byte each : bytes.toArray()) {
-      term = term * 0x100000001B3L ^ each;
+    for (byte b : bytes.toArray()) {
+      term = term * 0x100000001B3L ^ b;
     }
     return mixHash(term, bytes.length());
   }
 
-  static long mixHash(long one, long other) {
-    long mixed = (one ^ Long.rotateLeft(other, 29)) * 0x9E3779B97F4A7C15L;
-    return mixed ^ mixed >>> 32;
+  static long mixHash(long first, long other) {
+    long bits = (first ^ Long.rotateLeft(other, 29)) * 0x9E3779B97F4A7C15L;
+    return bits ^ bits >>> 32;
   }
 }

@@ -53,9 +53,9 @@ public final class PersonalDataSizing {
     if (!cellSupports(VersionedFeature.PERSONAL_DATA_LIMITS)) {
       return Optional.empty();
     }
-    long smallest = heaps.get().min().orElse(UNKNOWN);
-    return smallest == UNKNOWN
+    long minHeap = heaps.get().min().orElse(UNKNOWN);
+    return minHeap == UNKNOWN
         ? Optional.empty()
-        : Optional.of(PersonalDataLimits.forHeap(smallest));
+        : Optional.of(PersonalDataLimits.forHeap(minHeap));
   }
 }

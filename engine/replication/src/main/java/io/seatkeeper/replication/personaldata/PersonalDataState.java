@@ -140,13 +140,13 @@ public final class PersonalDataState implements ReplicatedState {
       case Change(var changes) -> {
         // What is refused is in the log, too.
         progress.markDirty();
-        Refused refused = validate(changes);
-        if (refused == null) {
+        Refused rejection = validate(changes);
+        if (rejection == null) {
           changes.forEach(this::execute);
         }
-        yield refused == null
+        yield rejection == null
             ? new PaperStored(PersonalDataCommand.CARRIER, progress.position)
-            : refused;
+            : rejection;
       }
       case Fill fill -> {
         if (fill.first()) {
@@ -176,16 +176,16 @@ public final class PersonalDataState implements ReplicatedState {
     long bytes = table.totalBytes();
     boolean erases = false;
     for (PersonalDataChange change : changes) {
-      PersonalDataRecord there = table.get(change.name());
-      long revision = there == null ? 0 : there.revision();
+      PersonalDataRecord current = table.get(change.name());
+      long revision = current == null ? 0 : current.revision();
       if (change.revision() != PersonalDataChange.ANY_REVISION && change.revision() != revision) {
         return new Refused(Rejection.PAPER_CHANGED, change.kind());
       }
       if (change.bytes().length() > MAX_RECORD_BYTES) {
         return new Refused(Rejection.MALFORMED_COMMAND, change.kind());
       }
-      bytes += change.bytes().length() - (there == null ? 0 : there.bytes().length());
-      erases |= change.isErasure() && there != null;
+      bytes += change.bytes().length() - (current == null ? 0 : current.bytes().length());
+      erases |= change.isErasure() && current != null;
     }
     // An erasure's trace may be larger than its record, and no limit may prevent an erasure.
     boolean grows = bytes > table.totalBytes() && !(erases && isReviewing());

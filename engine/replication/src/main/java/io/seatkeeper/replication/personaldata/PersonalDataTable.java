@@ -26,10 +26,10 @@ final class PersonalDataTable {
   private record Kind(String workspace, String name) {}
 
   /** An event's buyers share their end, so the revision puts each new one last, which is cheap. */
-  private static int compareByEnd(PersonalDataRecord one, PersonalDataRecord other) {
-    int order = Long.compare(one.endsWallMillis(), other.endsWallMillis());
-    order = order == 0 ? Long.compare(one.revision(), other.revision()) : order;
-    return order == 0 ? one.name().compareTo(other.name()) : order;
+  private static int compareByEnd(PersonalDataRecord first, PersonalDataRecord other) {
+    int order = Long.compare(first.endsWallMillis(), other.endsWallMillis());
+    order = order == 0 ? Long.compare(first.revision(), other.revision()) : order;
+    return order == 0 ? first.name().compareTo(other.name()) : order;
   }
 
   @Nullable PersonalDataRecord get(Name name) {
@@ -113,19 +113,19 @@ final class PersonalDataTable {
 
   /** See {@link PersonalDataView#candidatesForAddress}. */
   List<PersonalDataRecord> candidatesForAddress(
-      String workspace, Predicate<String> wanted, String address) {
+      String workspace, Predicate<String> filter, String address) {
     return kinds.entrySet().stream()
         .filter(kind -> kind.getKey().workspace.equals(workspace))
-        .filter(kind -> wanted.test(kind.getKey().name))
+        .filter(kind -> filter.test(kind.getKey().name))
         .flatMap(kind -> kind.getValue().candidatesForAddress(address))
         .toList();
   }
 
   /** A copy, in no particular order. */
   List<PersonalDataRecord> all() {
-    List<PersonalDataRecord> all = new ArrayList<>(size);
-    kinds.values().forEach(records -> all.addAll(records.all()));
-    return Collections.unmodifiableList(all);
+    List<PersonalDataRecord> result = new ArrayList<>(size);
+    kinds.values().forEach(records -> result.addAll(records.all()));
+    return Collections.unmodifiableList(result);
   }
 
   ChangeJournal<Name> journal() {

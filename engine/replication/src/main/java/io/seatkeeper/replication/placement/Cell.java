@@ -102,7 +102,7 @@ public record Cell(
         Pattern.compile("\\d+")
             .matcher(fields[8])
             .results()
-            .map(each -> Long.valueOf(each.group()))
+            .map(match -> Long.valueOf(match.group()))
             .toList());
   }
 }

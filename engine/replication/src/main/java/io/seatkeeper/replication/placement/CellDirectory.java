@@ -113,6 +113,6 @@ public record CellDirectory(int self, List<Cell> all) {
 
   public CellDirectory without(Cell cell) {
     return new CellDirectory(
-        self, all.stream().filter(each -> each.number() != cell.number()).toList());
+        self, all.stream().filter(other -> other.number() != cell.number()).toList());
   }
 }

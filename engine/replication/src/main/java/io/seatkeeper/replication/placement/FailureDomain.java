@@ -31,10 +31,10 @@ public enum FailureDomain {
   }
 
   /** The largest domain whose loss leaves a majority of all {@code voters}. */
-  static FailureDomain largestSurvivedBy(List<Machine> reachable, int voters) {
-    int spare = reachable.size() - majorityOf(voters);
+  static FailureDomain largestSurvivedBy(List<Machine> machines, int voters) {
+    int spare = machines.size() - majorityOf(voters);
     return Stream.of(REGION, ZONE, NODE)
-        .filter(domain -> spare > 0 && domain.nodeCounts(reachable).allMatch(size -> size <= spare))
+        .filter(domain -> spare > 0 && domain.nodeCounts(machines).allMatch(size -> size <= spare))
         .findFirst()
         .orElse(NONE);
   }

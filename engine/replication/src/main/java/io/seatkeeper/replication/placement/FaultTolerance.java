@@ -37,18 +37,18 @@ public record FaultTolerance(FailureDomain current, FailureDomain attainable) {
   }
 
   private static List<Machine> mostDiverse(List<Machine> candidates, int voters) {
-    List<Machine> chosen = new ArrayList<>();
+    List<Machine> selection = new ArrayList<>();
     List<Machine> left = new ArrayList<>(candidates);
     Comparator<Machine> byDiversity =
         Comparator.comparing(
             node ->
                 PlacementCost.ofConcentration(
-                    Stream.concat(chosen.stream(), Stream.of(node)).toList(), voters));
-    while (chosen.size() < voters && !left.isEmpty()) {
-      chosen.add(Collections.min(left, byDiversity));
-      left.remove(chosen.getLast());
+                    Stream.concat(selection.stream(), Stream.of(node)).toList(), voters));
+    while (selection.size() < voters && !left.isEmpty()) {
+      selection.add(Collections.min(left, byDiversity));
+      left.remove(selection.getLast());
     }
-    return chosen;
+    return selection;
   }
 
   /** Whether the cluster survives less than its nodes would allow. */

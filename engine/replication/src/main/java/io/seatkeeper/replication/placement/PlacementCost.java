@@ -53,14 +53,14 @@ record PlacementCost(List<Long> terms) implements Comparable<PlacementCost> {
   }
 
   /** First the voters that a zone or region has too many to be lost, then any that share one. */
-  static PlacementCost ofConcentration(List<Machine> chosen, int voters) {
+  static PlacementCost ofConcentration(List<Machine> selection, int voters) {
     int spare = voters - FailureDomain.majorityOf(voters);
     return new PlacementCost(
         List.of(
-            FailureDomain.ZONE.nodeCounts(chosen).map(size -> Math.max(0, size - spare)).sum(),
-            FailureDomain.REGION.nodeCounts(chosen).map(size -> Math.max(0, size - spare)).sum(),
-            FailureDomain.REGION.nodeCounts(chosen).map(size -> size * size).sum(),
-            FailureDomain.ZONE.nodeCounts(chosen).map(size -> size * size).sum()));
+            FailureDomain.ZONE.nodeCounts(selection).map(size -> Math.max(0, size - spare)).sum(),
+            FailureDomain.REGION.nodeCounts(selection).map(size -> Math.max(0, size - spare)).sum(),
+            FailureDomain.REGION.nodeCounts(selection).map(size -> size * size).sum(),
+            FailureDomain.ZONE.nodeCounts(selection).map(size -> size * size).sum()));
   }
 
   private static long oneIf(boolean counts) {

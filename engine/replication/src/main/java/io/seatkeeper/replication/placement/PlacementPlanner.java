@@ -50,12 +50,12 @@ public record PlacementPlanner(Topology topology, Map<String, String> preferredR
   /**
    * Orders the ids of non-voters by how well they fill a vacant vote, the best first.
    *
-   * @param leaving the voter to replace; empty if the log has too few
+   * @param leavingNode the voter to replace; empty if the log has too few
    */
-  public Comparator<String> replacementOrder(String log, String leaving) {
+  public Comparator<String> replacementOrder(String log, String leavingNode) {
     Log vacant =
         topology.logs().stream().filter(each -> each.name().equals(log)).findFirst().orElseThrow();
-    return Comparator.comparing(node -> cost(vacant.withVoteMoved(leaving, node)));
+    return Comparator.comparing(node -> cost(vacant.withVoteMoved(leavingNode, node)));
   }
 
   private boolean isHealthy(Log log) {
@@ -65,10 +65,10 @@ public record PlacementPlanner(Topology topology, Map<String, String> preferredR
 
   private Stream<Improvement> improvements(Log log) {
     PlacementCost current = cost(log);
-    Plan unchanged = new Plan(log, List.of());
+    Plan emptyPlan = new Plan(log, List.of());
     Stream<Plan> moves =
-        withAnyLeader(unchanged).flatMap(plan -> withVoteMoved(plan, log.leader()));
-    return Stream.concat(Stream.of(unchanged), moves)
+        withAnyLeader(emptyPlan).flatMap(plan -> withVoteMoved(plan, log.leader()));
+    return Stream.concat(Stream.of(emptyPlan), moves)
         .flatMap(this::withAnyLeader)
         .mapMulti(
             (plan, improvements) -> {
@@ -88,14 +88,14 @@ public record PlacementPlanner(Topology topology, Map<String, String> preferredR
   /** A leader cannot give up its vote. That is the only reason for a transfer before a move. */
   private Stream<Plan> withVoteMoved(Plan plan, String firstLeader) {
     List<String> voters = plan.result.voters();
-    List<String> leaving =
+    List<String> leavingVoters =
         plan.steps.isEmpty()
             ? voters.stream().filter(voter -> !voter.equals(firstLeader)).toList()
             : List.of(firstLeader);
     return topology.nodes().stream()
         .filter(Machine::isEligible)
         .filter(node -> voters.size() >= MIN_VOTERS_TO_MOVE && !voters.contains(node.id()))
-        .flatMap(node -> leaving.stream().map(from -> plan.withVoterMove(from, node.id())));
+        .flatMap(node -> leavingVoters.stream().map(from -> plan.withVoterMove(from, node.id())));
   }
 
   private PlacementCost cost(Log log) {

@@ -46,8 +46,8 @@ public record Topology(List<Machine> nodes, List<Log> logs) {
     }
 
     Log withVoteMoved(String from, String to) {
-      Stream<String> staying = voters.stream().filter(voter -> !voter.equals(from));
-      return new Log(name, hasEvents, Stream.concat(staying, Stream.of(to)).toList(), leader);
+      Stream<String> otherVoters = voters.stream().filter(voter -> !voter.equals(from));
+      return new Log(name, hasEvents, Stream.concat(otherVoters, Stream.of(to)).toList(), leader);
     }
   }
 

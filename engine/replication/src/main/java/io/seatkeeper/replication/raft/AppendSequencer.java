@@ -56,14 +56,14 @@ final class AppendSequencer {
     }
     LogState log =
         stateOf(RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId()));
-    CompletableFuture<Void> written = new CompletableFuture<>();
+    CompletableFuture<Void> future = new CompletableFuture<>();
     CompletableFuture<Void> before;
     boolean comesAgain;
     synchronized (log) {
       before = log.latest;
       comesAgain = !before.isDone() && entries.getFirst().getIndex() <= log.end;
       if (!comesAgain) {
-        log.latest = written;
+        log.latest = future;
         log.end = entries.getLast().getIndex();
       }
     }
@@ -73,7 +73,7 @@ final class AppendSequencer {
             .thenCompose(_ -> append(withPreviousEntry(request, log.division)))
             .thenApply(
                 reply -> acceptIfCommitted(reply, entries.getLast().getIndex(), log.division))
-            .whenComplete((_, _) -> written.complete(null));
+            .whenComplete((_, _) -> future.complete(null));
   }
 
   /**
@@ -114,8 +114,8 @@ final class AppendSequencer {
     RaftServer.Division division = server.getDivision(group);
     return logs.compute(
         group,
-        (_, known) ->
-            known != null && known.division.equals(division) ? known : new LogState(division));
+        (_, state) ->
+            state != null && state.division.equals(division) ? state : new LogState(division));
   }
 
   private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) {

@@ -34,7 +34,7 @@ public final class EmptySeeds implements AutoCloseable {
 
   /** The other seeds that do not confirm right now that they are empty. */
   public List<String> unconfirmed() {
-    List<CompletableFuture<Boolean>> confirmed =
+    List<CompletableFuture<Boolean>> confirmations =
         seeds.stream()
             .map(
                 seed ->
@@ -43,7 +43,7 @@ public final class EmptySeeds implements AutoCloseable {
                         .handle((_, failure) -> failure == null))
             .toList();
     return IntStream.range(0, seeds.size())
-        .filter(index -> !confirmed.get(index).join())
+        .filter(index -> !confirmations.get(index).join())
         .mapToObj(seeds::get)
         .toList();
   }

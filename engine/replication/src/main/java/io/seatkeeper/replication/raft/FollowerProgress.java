@@ -81,12 +81,12 @@ final class FollowerProgress {
     if (request.getEntriesCount() == 0) {
       return new SentRequest(round, RaftLog.INVALID_LOG_INDEX, RaftLog.INVALID_LOG_INDEX);
     }
-    SentRequest sent =
+    SentRequest sentRequest =
         new SentRequest(
             round, request.getEntries(0).getIndex(), request.getEntriesList().getLast().getIndex());
     inFlight++;
-    follower.increaseNextIndex(sent.last() + 1);
-    return sent;
+    follower.increaseNextIndex(sentRequest.last() + 1);
+    return sentRequest;
   }
 
   /**
@@ -94,11 +94,11 @@ final class FollowerProgress {
    *
    * @return whether its match index advanced
    */
-  boolean onAcknowledged(SentRequest sent, long matchIndex) {
-    if (matchIndex < sent.last()) {
+  boolean onAcknowledged(SentRequest sentRequest, long matchIndex) {
+    if (matchIndex < sentRequest.last()) {
       // They came again while their first copy was on its way to the disk.
-      onLost(sent);
-    } else if (sent.hasEntries() && sent.round() == round) {
+      onLost(sentRequest);
+    } else if (sentRequest.hasEntries() && sentRequest.round() == round) {
       inFlight--;
       matches = true;
       nextPauseMillis = 1;
@@ -111,18 +111,18 @@ final class FollowerProgress {
   }
 
   /** The request's outcome is unknown, so its entries are sent again. */
-  void onLost(SentRequest sent) {
-    if (sent.hasEntries() && sent.round() == round) {
-      beginRound(Math.max(sent.first(), follower.getMatchIndex() + 1));
+  void onLost(SentRequest sentRequest) {
+    if (sentRequest.hasEntries() && sentRequest.round() == round) {
+      beginRound(Math.max(sentRequest.first(), follower.getMatchIndex() + 1));
       pause();
     }
   }
 
   /** The follower's log does not match the request's previous entry. */
-  void onMismatch(SentRequest sent, long nextIndex) {
-    if (sent.round() == round) {
+  void onMismatch(SentRequest sentRequest, long nextIndex) {
+    if (sentRequest.round() == round) {
       beginRound(nextIndex);
-      if (sent.hasEntries()) {
+      if (sentRequest.hasEntries()) {
         pause();
       }
     }

@@ -29,8 +29,8 @@ final class JointConsensusGate {
   }
 
   boolean withholds(List<LogEntryProto> entries) {
-    for (int at = entries.size() - 1; at >= 0; at--) {
-      LogEntryProto entry = entries.get(at);
+    for (int i = entries.size() - 1; i >= 0; i--) {
+      LogEntryProto entry = entries.get(i);
       if (entry.hasConfigurationEntry()) {
         return movesVote(entry.getConfigurationEntry()) && isWithinMaxDelay(entry.getIndex());
       }

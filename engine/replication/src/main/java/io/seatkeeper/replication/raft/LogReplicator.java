@@ -146,8 +146,8 @@ final class LogReplicator extends LogAppenderBase {
   }
 
   private void handleResponses() {
-    for (Runnable answer = responses.poll(); answer != null; answer = responses.poll()) {
-      answer.run();
+    for (Runnable response = responses.poll(); response != null; response = responses.poll()) {
+      response.run();
     }
   }
 
@@ -157,14 +157,14 @@ final class LogReplicator extends LogAppenderBase {
       send(newAppendEntriesRequest(callIds.getAndIncrement(), true));
     }
     while (progress.canSend() && isRunning()) {
-      long lacking = getRaftLog().getNextIndex() - getFollower().getNextIndex();
+      long backlog = getRaftLog().getNextIndex() - getFollower().getNextIndex();
       boolean needsSnapshot = shouldInstallSnapshot(true);
-      if (!mayWait && (needsSnapshot || lacking > NEAR_ENTRIES)) {
+      if (!mayWait && (needsSnapshot || backlog > NEAR_ENTRIES)) {
         return false;
       }
       if (needsSnapshot) {
         offerSnapshot();
-      } else if (lacking > 0) {
+      } else if (backlog > 0) {
         send(newAppendEntriesRequest(callIds.getAndIncrement(), false));
       } else {
         break;
@@ -185,7 +185,7 @@ final class LogReplicator extends LogAppenderBase {
       return;
     }
     boolean heartbeat = request.getEntriesCount() == 0;
-    FollowerProgress.SentRequest sent = progress.onSent(request);
+    FollowerProgress.SentRequest sentRequest = progress.onSent(request);
     commitSent = Math.max(commitSent, request.getLeaderCommit());
     resetHeartbeatTrigger();
     getFollower().updateLastRpcSendTime(heartbeat);
@@ -195,8 +195,8 @@ final class LogReplicator extends LogAppenderBase {
             request.getServerRequest(),
             request,
             AppendEntriesReplyProto.parser()),
-        reply -> onAppendReply(sent, reply),
-        () -> progress.onLost(sent));
+        reply -> onAppendReply(sentRequest, reply),
+        () -> progress.onLost(sentRequest));
   }
 
   private void onAppendReply(FollowerProgress.SentRequest sent, AppendEntriesReplyProto reply) {
@@ -263,10 +263,10 @@ final class LogReplicator extends LogAppenderBase {
   private <A> void handleWhenDone(CompletableFuture<A> call, Consumer<A> answered, Runnable lost) {
     var _ =
         call.whenComplete(
-            (answer, failure) -> {
+            (response, failure) -> {
               if (failure == null) {
                 getFollower().updateLastRpcResponseTime();
-                responses.add(() -> answered.accept(answer));
+                responses.add(() -> answered.accept(response));
               } else {
                 LOGGER.debug("{} got no response", this, failure);
                 responses.add(lost);

@@ -73,17 +73,17 @@ final class MemberTransport implements ServerFactory, RaftServerRpc {
 
   @Override
   public RaftServerRpc newRaftServerRpc(RaftServer server) {
-    RaftRpcHandler made = new RaftRpcHandler(server, steps, logs);
-    made.registerWith(network.service());
-    handler = made;
+    RaftRpcHandler rpcHandler = new RaftRpcHandler(server, steps, logs);
+    rpcHandler.registerWith(network.service());
+    handler = rpcHandler;
     return this;
   }
 
   @Override
   public LogAppender newLogAppender(
       RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-    Set<LogReplicator> running = sendersOf(division.getMemberId().getGroupId());
-    return new LogReplicator(division, leader, follower, calls, steps, running);
+    Set<LogReplicator> replicators = sendersOf(division.getMemberId().getGroupId());
+    return new LogReplicator(division, leader, follower, calls, steps, replicators);
   }
 
   @Override

@@ -39,9 +39,9 @@ final class PortReleaseWaiter {
   /**
    * Listens on a port of this machine that was in use a moment ago.
    *
-   * @param refusal thrown if a program responds there, or the port stays in use for ten seconds
+   * @param failure thrown if a program responds there, or the port stays in use for ten seconds
    */
-  static ServerSocket listen(InetSocketAddress address, IOException refusal, Pause pause)
+  static ServerSocket listen(InetSocketAddress address, IOException failure, Pause pause)
       throws IOException {
     for (int tries = 0; tries < MAX_TRIES; tries++) {
       PortState listener = probePort(address);
@@ -63,7 +63,7 @@ final class PortReleaseWaiter {
         }
       }
     }
-    throw refusal;
+    throw failure;
   }
 
   private enum PortState {

@@ -64,7 +64,7 @@ public final class RaftMemberRpcClient {
 
   /** Sends a message to the member that its header names. */
   <A> CompletableFuture<A> call(
-      PeerMethod method, RaftRpcRequestProto head, MessageLite message, Parser<A> answers) {
+      PeerMethod method, RaftRpcRequestProto head, MessageLite message, Parser<A> parser) {
     RaftPeerId member = RaftPeerId.valueOf(head.getReplyId());
     String address = addresses.get(member);
     if (address == null) {
@@ -74,14 +74,14 @@ public final class RaftMemberRpcClient {
     long deadlineMillis = method == PeerMethod.ENTRIES ? ENTRIES_MILLIS : ANSWER_MILLIS;
     return peers
         .call(address, method, message.toByteArray(), deadlineMillis)
-        .thenApply(bytes -> parseMessage(answers, bytes));
+        .thenApply(bytes -> parseMessage(parser, bytes));
   }
 
   <A> A callAndWait(
-      PeerMethod method, RaftRpcRequestProto head, MessageLite message, Parser<A> answers)
+      PeerMethod method, RaftRpcRequestProto head, MessageLite message, Parser<A> parser)
       throws IOException {
     try {
-      return call(method, head, message, answers).get();
+      return call(method, head, message, parser).get();
     } catch (ExecutionException e) {
       throw new IOException(NodeHealth.rootMessage(e), e.getCause());
     } catch (InterruptedException _) {

@@ -107,14 +107,14 @@ public final class RaftMetricsReader {
   private static @Nullable RaftMetric read(String shard, Mapping mapping, @Nullable Metric metric) {
     return switch (metric) {
       case Timer timer -> {
-        Snapshot recent = timer.getSnapshot();
+        Snapshot snapshot = timer.getSnapshot();
         yield new RaftMetric.Timing(
             shard,
             mapping.name(),
             mapping.meaning(),
             timer.getCount(),
-            recent.getMedian() / NANOS,
-            recent.get99thPercentile() / NANOS);
+            snapshot.getMedian() / NANOS,
+            snapshot.get99thPercentile() / NANOS);
       }
       case Counter counter ->
           new RaftMetric.Tally(

@@ -125,10 +125,10 @@ public final class RaftNode implements AutoCloseable {
       requirePort(cluster);
     }
     server.start();
-    Set<RaftGroupId> present = new HashSet<>();
-    server.getGroupIds().forEach(present::add);
+    Set<RaftGroupId> groupIds = new HashSet<>();
+    server.getGroupIds().forEach(groupIds::add);
     for (String name : identity.salesLogs()) {
-      if (!present.contains(groupId(identity, name))) {
+      if (!groupIds.contains(groupId(identity, name))) {
         // A founder begins alone; whoever joins is told by the leader who else there is.
         createLog(name, identity.isFounder() ? List.of(self()) : List.of());
       }

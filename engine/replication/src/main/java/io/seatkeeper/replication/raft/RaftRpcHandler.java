@@ -111,8 +111,8 @@ final class RaftRpcHandler implements AutoCloseable {
   private long nextIndexAfterSnapshot(RaftGroupId group, long index) {
     try {
       RaftLog log = server.getDivision(group).getRaftLog();
-      long covered = log.getSnapshotIndex();
-      return covered < index || log.getTermIndex(index) != null ? index : covered + 1;
+      long snapshotIndex = log.getSnapshotIndex();
+      return snapshotIndex < index || log.getTermIndex(index) != null ? index : snapshotIndex + 1;
     } catch (IOException e) {
       return index;
     }
@@ -167,9 +167,9 @@ final class RaftRpcHandler implements AutoCloseable {
       return null;
     }
     // Read before the term, so that no later leader has committed it.
-    long committed = division.getRaftLog().getLastCommittedIndex();
+    long commitIndex = division.getRaftLog().getLastCommittedIndex();
     if (offer.getLeaderTerm() != division.getInfo().getCurrentTerm()
-        || committed <= offer.getNotification().getFirstAvailableTermIndex().getIndex()) {
+        || commitIndex <= offer.getNotification().getFirstAvailableTermIndex().getIndex()) {
       return null;
     }
     return InstallSnapshotReplyProto.newBuilder()
@@ -181,7 +181,7 @@ final class RaftRpcHandler implements AutoCloseable {
                 .setSuccess(true))
         .setTerm(offer.getLeaderTerm())
         .setResult(InstallSnapshotResult.ALREADY_INSTALLED)
-        .setSnapshotIndex(committed)
+        .setSnapshotIndex(commitIndex)
         .build();
   }
 
@@ -200,9 +200,9 @@ final class RaftRpcHandler implements AutoCloseable {
     }
   }
 
-  private static PeerRefusedException voteNotDurableError(IOException why) {
+  private static PeerRefusedException voteNotDurableError(IOException cause) {
     return new PeerRefusedException(
-        "This node cannot guarantee its vote: " + NodeHealth.rootMessage(why));
+        "This node cannot guarantee its vote: " + NodeHealth.rootMessage(cause));
   }
 
   @Override

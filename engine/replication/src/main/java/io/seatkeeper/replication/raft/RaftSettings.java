@@ -78,9 +78,9 @@ public final class RaftSettings {
   /** Nobody else can lead: there is nothing to wait for, and no pause makes anything unsafe. */
   private static void configureLoneElection(RaftProperties properties) {
     TimeDuration soon = TimeDuration.valueOf(5, TimeUnit.MILLISECONDS);
-    TimeDuration later = TimeDuration.valueOf(10, TimeUnit.MILLISECONDS);
+    TimeDuration maxTimeout = TimeDuration.valueOf(10, TimeUnit.MILLISECONDS);
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, soon);
-    RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, later);
+    RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, maxTimeout);
     RaftServerConfigKeys.LeaderElection.setPreVote(properties, false);
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, NEVER);
     RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
@@ -95,14 +95,14 @@ public final class RaftSettings {
 
   /** Ratis randomises the timeout, between 1 and 1.5 times the configured one. */
   private static void configureElection(RaftProperties properties, long timeoutMillis) {
-    TimeDuration longest = TimeDuration.valueOf(timeoutMillis * 3 / 2, TimeUnit.MILLISECONDS);
+    TimeDuration maxTimeout = TimeDuration.valueOf(timeoutMillis * 3 / 2, TimeUnit.MILLISECONDS);
     RaftServerConfigKeys.Rpc.setTimeoutMin(
         properties, TimeDuration.valueOf(timeoutMillis, TimeUnit.MILLISECONDS));
-    RaftServerConfigKeys.Rpc.setTimeoutMax(properties, longest);
+    RaftServerConfigKeys.Rpc.setTimeoutMax(properties, maxTimeout);
     RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
     // Long enough for the next leader to be heard. By default who has led does not stand for ten
     // seconds, and nobody leads when the next one is lost meanwhile and the third has less.
-    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, longest);
+    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, maxTimeout);
     // A paused process goes on as a follower; it must not close its log because it slept.
     RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
     RaftServerConfigKeys.setStagingTimeout(properties, TimeDuration.valueOf(3, TimeUnit.SECONDS));

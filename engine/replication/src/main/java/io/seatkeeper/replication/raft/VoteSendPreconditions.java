@@ -45,8 +45,8 @@ public final class VoteSendPreconditions {
   }
 
   /** The steps run in order, up to the first failure. */
-  VoteSendPreconditions(Step first, Step... further) {
-    this.steps = Stream.concat(Stream.of(first), Stream.of(further)).toList();
+  VoteSendPreconditions(Step first, Step... rest) {
+    this.steps = Stream.concat(Stream.of(first), Stream.of(rest)).toList();
   }
 
   /**
@@ -54,10 +54,10 @@ public final class VoteSendPreconditions {
    * sending threads, and an interrupt closes the file being written.
    */
   void beforeVote(RaftGroupId log, long term) throws IOException {
-    CompletableFuture<Void> done = new CompletableFuture<>();
-    Thread.ofPlatform().name("vote-steps").daemon().start(() -> runSteps(log, done));
+    CompletableFuture<Void> future = new CompletableFuture<>();
+    Thread.ofPlatform().name("vote-steps").daemon().start(() -> runSteps(log, future));
     try {
-      done.join();
+      future.join();
     } catch (CompletionException e) {
       throw new IOException("A step required before voting failed", e.getCause());
     }
@@ -77,7 +77,7 @@ public final class VoteSendPreconditions {
     return voteRequests.getOrDefault(log, 0L);
   }
 
-  private void runSteps(RaftGroupId log, CompletableFuture<Void> done) {
+  private void runSteps(RaftGroupId log, CompletableFuture<Void> future) {
     running.readLock().lock();
     try {
       for (Step step : steps) {
@@ -86,9 +86,9 @@ public final class VoteSendPreconditions {
         }
         step.beforeVote(log);
       }
-      done.complete(null);
+      future.complete(null);
     } catch (IOException | RuntimeException e) {
-      done.completeExceptionally(e);
+      future.completeExceptionally(e);
     } finally {
       running.readLock().unlock();
     }
@@ -96,8 +96,8 @@ public final class VoteSendPreconditions {
 
   /** Call this before sending a message with the node's term; cheap if it was sent before. */
   void beforeSendingTerm(RaftGroupId log, long term) throws IOException {
-    Long told = sentTerms.get(log);
-    if (told == null || told < term) {
+    Long sentTerm = sentTerms.get(log);
+    if (sentTerm == null || sentTerm < term) {
       beforeVote(log, term);
     }
   }

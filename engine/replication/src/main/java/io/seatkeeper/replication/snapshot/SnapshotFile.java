@@ -167,9 +167,9 @@ public final class SnapshotFile {
       return bytes;
     }
 
-    private DamagedSnapshotException corruptionError(long place, String what) {
+    private DamagedSnapshotException corruptionError(long place, String problem) {
       return new DamagedSnapshotException(
-          file + " is damaged at byte " + place + ": " + what + ".");
+          file + " is damaged at byte " + place + ": " + problem + ".");
     }
 
     @Override

@@ -73,8 +73,8 @@ public final class SnapshotStore {
 
   /** Backups and metrics compare a snapshot's modification time with the node's clock. */
   private void setModifiedTime(Path snapshot) throws IOException {
-    if (time instanceof AdjustableTime adjusted) {
-      Files.setLastModifiedTime(snapshot, FileTime.from(adjusted.instant()));
+    if (time instanceof AdjustableTime adjustableTime) {
+      Files.setLastModifiedTime(snapshot, FileTime.from(adjustableTime.instant()));
     }
   }
 
@@ -115,10 +115,10 @@ public final class SnapshotStore {
       return;
     }
     Path target = file(snapshot);
-    Path aside = target.resolveSibling(target.getFileName() + ".tmp");
-    SnapshotFile.write(aside, content);
-    setModifiedTime(aside);
-    DurableFiles.rename(aside, target);
+    Path tempFile = target.resolveSibling(target.getFileName() + ".tmp");
+    SnapshotFile.write(tempFile, content);
+    setModifiedTime(tempFile);
+    DurableFiles.rename(tempFile, target);
     List<SnapshotId> snapshots = new ArrayList<>(retained);
     snapshots.remove(snapshot);
     snapshots.add(snapshot);
@@ -132,19 +132,19 @@ public final class SnapshotStore {
    * Installs a snapshot from another node as the newest. Until new entries arrive, the log ends
    * before it, which {@link #isAdopted} permits.
    *
-   * @param fetched the downloaded file, which is moved
+   * @param file the downloaded file, which is moved
    */
-  public synchronized void adopt(SnapshotId snapshot, Path fetched) throws IOException {
-    setModifiedTime(fetched);
-    DurableFiles.syncFile(fetched);
+  public synchronized void adopt(SnapshotId snapshot, Path file) throws IOException {
+    setModifiedTime(file);
+    DurableFiles.syncFile(file);
     DurableFiles.replace(
         directory.resolve(ADOPTED), snapshot.fileName().getBytes(StandardCharsets.UTF_8));
-    if (!fetched.equals(file(snapshot))) {
-      DurableFiles.rename(fetched, file(snapshot));
+    if (!file.equals(file(snapshot))) {
+      DurableFiles.rename(file, file(snapshot));
     }
-    for (SnapshotId older : retained) {
-      if (!older.equals(snapshot)) {
-        Files.deleteIfExists(file(older));
+    for (SnapshotId olderSnapshot : retained) {
+      if (!olderSnapshot.equals(snapshot)) {
+        Files.deleteIfExists(file(olderSnapshot));
       }
     }
     setRetained(List.of(snapshot));
@@ -157,9 +157,9 @@ public final class SnapshotStore {
 
   /** Whether a snapshot came from another node. */
   public boolean isAdopted(SnapshotId snapshot) throws IOException {
-    Path adopted = directory.resolve(ADOPTED);
-    return Files.exists(adopted)
-        && Files.readString(adopted, StandardCharsets.UTF_8).equals(snapshot.fileName());
+    Path marker = directory.resolve(ADOPTED);
+    return Files.exists(marker)
+        && Files.readString(marker, StandardCharsets.UTF_8).equals(snapshot.fileName());
   }
 
   /**
@@ -167,18 +167,18 @@ public final class SnapshotStore {
    *
    * @param logStart the first index that the log still has
    */
-  public @Nullable String repairAdvice(SnapshotId damaged, long logStart) {
-    SnapshotId older =
+  public @Nullable String repairAdvice(SnapshotId damagedSnapshot, long logStart) {
+    SnapshotId olderSnapshot =
         retained.stream()
-            .filter(snapshot -> snapshot.index() < damaged.index())
+            .filter(snapshot -> snapshot.index() < damagedSnapshot.index())
             .reduce((first, second) -> second)
             .orElse(null);
-    if (older != null && logStart <= older.index() + 1) {
+    if (olderSnapshot != null && logStart <= olderSnapshot.index() + 1) {
       return "Move it away to start from "
-          + older.fileName()
+          + olderSnapshot.fileName()
           + " and the log after it; nothing is lost.";
     }
-    if (older == null && logStart == 0) {
+    if (olderSnapshot == null && logStart == 0) {
       return "Move it away to start from the log alone; nothing is lost.";
     }
     return null;

@@ -83,16 +83,16 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   public record IndexAndHash(long index, long stateHash) {}
 
   /** A state whose entries are not timed, as in a replay. */
-  public AppliedShard(SnapshotContents.RestoredState restored, ArchiveStore archives) {
-    this(restored, archives, () -> 0);
+  public AppliedShard(SnapshotContents.RestoredState restoredState, ArchiveStore archives) {
+    this(restoredState, archives, () -> 0);
   }
 
   public AppliedShard(
-      SnapshotContents.RestoredState restored, ArchiveStore archives, LongSupplier nanoTime) {
+      SnapshotContents.RestoredState restoredState, ArchiveStore archives, LongSupplier nanoTime) {
     this.archives = archives;
     this.nanoTime = nanoTime;
-    this.state = restored.state();
-    this.appliedEntry = restored.after();
+    this.state = restoredState.state();
+    this.appliedEntry = restoredState.after();
     this.changedIndex = appliedEntry.index();
     publishProgress();
   }
@@ -118,12 +118,12 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   Entry apply(SnapshotId entry, byte[] bytes) {
     long beganNanos = nanoTime.getAsLong();
     EntryFormat.Reader reader = new EntryFormat.Reader(bytes);
-    List<ApplyResult> applied = new ArrayList<>(reader.commandCount());
+    List<ApplyResult> results = new ArrayList<>(reader.commandCount());
     List<Change> changes = new ArrayList<>();
-    List<DeletedEvent> deleted;
+    List<DeletedEvent> deletedEvents;
     lock.lock();
     try {
-      int taken = contention;
+      int score = contention;
       for (int command = 0; command < reader.commandCount(); command++) {
         reader.nextCommand();
         ApplyResult result =
@@ -134,16 +134,16 @@ public final class AppliedShard implements InternalCommands.AppliedState {
                 reader.bytes(),
                 reader.offset(),
                 reader.length());
-        applied.add(result);
-        ArchiveContent archived = state.takeArchived();
-        if (archived != null) {
-          archives.enqueueWrite(archived);
+        results.add(result);
+        ArchiveContent archive = state.takeArchived();
+        if (archive != null) {
+          archives.enqueueWrite(archive);
         }
         changes.addAll(result.changes());
-        taken = isTakenRejection(result) ? taken + TAKEN_WEIGHT : taken - 1;
+        score = isTakenRejection(result) ? score + TAKEN_WEIGHT : score - 1;
       }
-      contention = Math.clamp(taken, 0, MAX_TAKEN);
-      deleted = state.takeDeleted();
+      contention = Math.clamp(score, 0, MAX_TAKEN);
+      deletedEvents = state.takeDeleted();
       if (!changes.isEmpty()) {
         changedIndex = entry.index();
       }
@@ -154,7 +154,7 @@ public final class AppliedShard implements InternalCommands.AppliedState {
     }
     observer.entryApplied(nanoTime.getAsLong() - beganNanos);
     return new Entry(
-        entry.index(), reader.logMillis(), reader.wallMillis(), applied, changes, deleted);
+        entry.index(), reader.logMillis(), reader.wallMillis(), results, changes, deletedEvents);
   }
 
   /** The last entry with changes, or the one after which the state was loaded if that is later. */
@@ -163,7 +163,7 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   }
 
   public static boolean isTakenRejection(ApplyResult result) {
-    return result.outcome() instanceof Refused refused && refused.rejection().isSeatTaken();
+    return result.outcome() instanceof Refused outcome && outcome.rejection().isSeatTaken();
   }
 
   /** See {@link ReplicatedState#findRejection}. */
@@ -187,12 +187,12 @@ public final class AppliedShard implements InternalCommands.AppliedState {
       return null;
     }
     try {
-      Refused refusal = state.rejectIfTaken(nowLogMillis, request);
-      if (refusal == null) {
+      Refused rejection = state.rejectIfTaken(nowLogMillis, request);
+      if (rejection == null) {
         return null;
       }
       contention = Math.min(contention + TAKEN_WEIGHT, MAX_TAKEN);
-      return new EarlyRejection(appliedEntry.index(), logMillis, refusal);
+      return new EarlyRejection(appliedEntry.index(), logMillis, rejection);
     } finally {
       lock.unlock();
     }
@@ -265,9 +265,9 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   /** Releases the lock while reading the file, so that entries can be applied meanwhile. */
   private <T> T loadUnlocked(
       Archive archive, String part, Function<ArchiveIndex.File, Decoded<T>> decoder) {
-    T cached = archives.cachedPart(archive, part);
-    if (cached != null) {
-      return cached;
+    T cachedValue = archives.cachedPart(archive, part);
+    if (cachedValue != null) {
+      return cachedValue;
     }
     int holds = lock.getHoldCount();
     IntStream.range(0, holds).forEach(_ -> lock.unlock());

@@ -39,7 +39,7 @@ public record ClusterDocuments(Shard catalogue) {
   /** The documents whose names have a prefix. Several workspaces may have one of the same name. */
   public static List<StoredDocument> oldestFirst(ShardView view, String prefix) {
     return view.workspaces().stream()
-        .flatMap(each -> view.documents(each.workspace(), prefix).stream())
+        .flatMap(workspace -> view.documents(workspace.workspace(), prefix).stream())
         .sorted(Comparator.comparingLong(StoredDocument::revision))
         .toList();
   }

@@ -14,11 +14,11 @@ public final class CurrentAuditLogs implements Supplier<ShardAuditLogs> {
   private volatile ShardAuditLogs logs;
 
   public CurrentAuditLogs(
-      RaftGroupDirectory directory, NodeHealth health, SnapshotContents.RestoredState restored)
+      RaftGroupDirectory directory, NodeHealth health, SnapshotContents.RestoredState restoredState)
       throws IOException {
     this.directory = directory;
     this.health = health;
-    this.logs = open(restored);
+    this.logs = open(restoredState);
   }
 
   @Override
@@ -27,18 +27,18 @@ public final class CurrentAuditLogs implements Supplier<ShardAuditLogs> {
   }
 
   /** Switches to the audit logs that were downloaded with a snapshot. */
-  public void replace(SnapshotContents.RestoredState restored) throws IOException {
+  public void replace(SnapshotContents.RestoredState restoredState) throws IOException {
     logs.close();
-    directory.adoptAudit(restored.after().index());
-    logs = open(restored);
+    directory.adoptAudit(restoredState.after().index());
+    logs = open(restoredState);
   }
 
-  private ShardAuditLogs open(SnapshotContents.RestoredState restored) throws IOException {
+  private ShardAuditLogs open(SnapshotContents.RestoredState restoredState) throws IOException {
     return ShardAuditLogs.open(
         directory.audit(),
-        restored.auditHeads(),
-        restored::isArchived,
-        restored.after().index(),
+        restoredState.auditHeads(),
+        restoredState::isArchived,
+        restoredState.after().index(),
         this::failNode);
   }
 

@@ -67,19 +67,19 @@ public final class LogReplay {
   }
 
   public Extent extent() throws IOException {
-    LastEntry reached = new LastEntry();
-    StoredLog.read(directory.log(), 0, bytes -> reached.update(LogEntryProto.parseFrom(bytes)));
+    LastEntry lastEntry = new LastEntry();
+    StoredLog.read(directory.log(), 0, bytes -> lastEntry.update(LogEntryProto.parseFrom(bytes)));
     List<SnapshotId> snapshots = SnapshotStore.listIn(directory.snapshots());
-    if (!snapshots.isEmpty() && snapshots.getLast().index() > reached.last.index()) {
+    if (!snapshots.isEmpty() && snapshots.getLast().index() > lastEntry.last.index()) {
       try (OfflineState newest = openNewestState(auditFolder(), false)) {
-        reached.last = newest.lastApplied();
-        reached.wallMillis = newest.readState(StateMachineProgressView::wallMillis);
+        lastEntry.last = newest.lastApplied();
+        lastEntry.wallMillis = newest.readState(StateMachineProgressView::wallMillis);
       }
     }
     return new Extent(
-        reached.last,
-        reached.wallMillis,
-        Math.max(0, directory.durableIndex() - reached.last.index()));
+        lastEntry.last,
+        lastEntry.wallMillis,
+        Math.max(0, directory.durableIndex() - lastEntry.last.index()));
   }
 
   /**
@@ -139,7 +139,7 @@ public final class LogReplay {
   /** Loads the newest readable snapshot from which the log continues. */
   private OfflineState openNewestState(Path auditRoot, boolean writable) throws IOException {
     long first = StoredLog.firstIndex(directory.log());
-    DamagedSnapshotException damaged = null;
+    DamagedSnapshotException damage = null;
     for (SnapshotId snapshot : SnapshotStore.listIn(directory.snapshots()).reversed()) {
       try {
         if (first <= snapshot.index() + 1) {
@@ -147,14 +147,14 @@ public final class LogReplay {
           return OfflineState.load(file, snapshot, incarnation, states, auditRoot, writable);
         }
       } catch (DamagedSnapshotException e) {
-        damaged = e;
+        damage = e;
       }
     }
     if (first > 0) {
       throw new StorageException(
-          (damaged == null
+          (damage == null
                   ? "No snapshot in " + directory.snapshots() + " can be used."
-                  : damaged.getMessage())
+                  : damage.getMessage())
               + " The log begins at index "
               + first
               + ": earlier entries are gone. Specify another node's directory, or restore a"

@@ -33,9 +33,9 @@ public final class LogRetentionHold {
   }
 
   /** Limits the index up to which the snapshots would allow the log to be purged. */
-  long limitPurgeIndex(long wanted) {
+  long limitPurgeIndex(long index) {
     long copied = copiedIndex.getAsLong();
-    return wanted <= copied || !hasFreeSpace() ? wanted : copied;
+    return index <= copied || !hasFreeSpace() ? index : copied;
   }
 
   private boolean hasFreeSpace() {

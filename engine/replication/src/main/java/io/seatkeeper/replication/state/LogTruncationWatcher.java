@@ -48,8 +48,8 @@ public final class LogTruncationWatcher implements StateMachine.DataApi {
           e);
       throw new UncheckedIOException(e);
     }
-    long acknowledged = Math.max(directory.durableIndex(), appliedBefore);
-    if (from > acknowledged) {
+    long acknowledgedIndex = Math.max(directory.durableIndex(), appliedBefore);
+    if (from > acknowledgedIndex) {
       LOGGER
           .atInfo()
           .addKeyValue("shard", directory.group())
@@ -63,7 +63,7 @@ public final class LogTruncationWatcher implements StateMachine.DataApi {
             + " that this node has: entries "
             + from
             + " to "
-            + acknowledged
+            + acknowledgedIndex
             + " were acknowledged, but the leader has different entries at those indexes. Seats may"
             + " have been sold twice. Replaced entries: "
             + kept

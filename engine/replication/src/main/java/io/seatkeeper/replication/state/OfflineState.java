@@ -146,13 +146,13 @@ public final class OfflineState implements AutoCloseable {
       throws IOException, InterruptedException {
     // The new log's terms begin anew, below none of its own.
     SnapshotId after = new SnapshotId(0, last.index());
-    ShardAuditLogs written = Objects.requireNonNull(logs);
+    ShardAuditLogs auditLogs = Objects.requireNonNull(logs);
     try {
       new SnapshotContents(incarnation, states)
           .write(
               store,
               new AppliedShard.Image(after, applied.captureImage().content()),
-              written.syncHeads().get(SYNC_SECONDS, TimeUnit.SECONDS));
+              auditLogs.syncHeads().get(SYNC_SECONDS, TimeUnit.SECONDS));
     } catch (ExecutionException | TimeoutException e) {
       throw new IOException("the audit logs cannot be written", e);
     }

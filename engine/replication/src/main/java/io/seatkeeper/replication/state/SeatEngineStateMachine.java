@@ -51,9 +51,9 @@ public final class SeatEngineStateMachine implements ReplicatedState {
   public ApplyResult apply(
       long index, long logMillis, long wallMillis, byte[] bytes, int offset, int length) {
     Request request = CommandCodec.decode(bytes, offset, length);
-    ApplyResult applied = engine.apply(index, logMillis, wallMillis, request);
+    ApplyResult result = engine.apply(index, logMillis, wallMillis, request);
     deleted.addAll(engine.purgedEvents());
-    return applied;
+    return result;
   }
 
   @Override
@@ -66,9 +66,9 @@ public final class SeatEngineStateMachine implements ReplicatedState {
     if (deleted.isEmpty()) {
       return List.of();
     }
-    List<DeletedEvent> taken = List.copyOf(deleted);
+    List<DeletedEvent> events = List.copyOf(deleted);
     deleted.clear();
-    return taken;
+    return events;
   }
 
   void verify() {

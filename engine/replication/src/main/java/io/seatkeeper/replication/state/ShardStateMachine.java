@@ -157,11 +157,11 @@ public final class ShardStateMachine extends BaseStateMachine {
       if (own) {
         listener.onCommitted(payload.getCallId());
       }
-      AppliedShard.Entry done =
+      AppliedShard.Entry appliedEntry =
           applied.apply(new SnapshotId(entry.getTerm(), entry.getIndex()), bytes);
       updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
       snapshots.addLoggedBytes(bytes.length);
-      listener.onApplied(done, own ? payload.getCallId() : null);
+      listener.onApplied(appliedEntry, own ? payload.getCallId() : null);
       return CompletableFuture.completedFuture(NOTHING);
     } catch (UpgradeNeededException | UnknownFormatException e) {
       return failNode(StopReason.LOG, entry, "cannot be applied: " + e.getMessage(), e);
@@ -173,14 +173,14 @@ public final class ShardStateMachine extends BaseStateMachine {
   }
 
   private CompletableFuture<Message> failNode(
-      StopReason reason, LogEntryProto entry, String what, Throwable cause) {
+      StopReason reason, LogEntryProto entry, String problem, Throwable cause) {
     try (var _ = MDC.putCloseable("index", Long.toString(entry.getIndex()))) {
       health.failNode(
           reason,
           "Log entry "
               + entry.getIndex()
               + " "
-              + what
+              + problem
               + ". The state is not saved; keep the data directory and report this.",
           cause);
     }

@@ -27,11 +27,11 @@ public final class SnapshotContents {
   public record RestoredState(SnapshotId after, ReplicatedState state, List<AuditHead> auditHeads) {
     /** Whether the state has an event in an archive. */
     public boolean isArchived(int event) {
-      EventView seen =
+      EventView view =
           state.view() instanceof ShardView shard && shard.archiveTotals().events() > 0
               ? shard.event(event)
               : null;
-      return seen != null && seen.archived();
+      return view != null && view.archived();
     }
   }
 
@@ -90,10 +90,10 @@ public final class SnapshotContents {
     try (SnapshotFile.Reader reader = new SnapshotFile.Reader(file)) {
       ByteBuffer head = ByteBuffer.wrap(requireFrame(reader, file));
       long writtenIncarnation = head.getLong();
-      SnapshotId written = new SnapshotId(head.getLong(), head.getLong());
-      if (writtenIncarnation != incarnation || !written.equals(snapshot)) {
+      SnapshotId storedId = new SnapshotId(head.getLong(), head.getLong());
+      if (writtenIncarnation != incarnation || !storedId.equals(snapshot)) {
         throw new DamagedSnapshotException(
-            file + " was written as a different snapshot: " + written + ".");
+            file + " was written as a different snapshot: " + storedId + ".");
       }
       List<AuditHead> auditHeads = new ArrayList<>();
       byte[] first = requireFrame(reader, file);

@@ -120,11 +120,11 @@ public final class SnapshotScheduler implements AutoCloseable {
    *
    * @return the index up to which the log may be purged now; -1 for nothing new
    */
-  long snapshotIfDue(AppliedShard applied) {
-    boolean due = requested || hasLogGrown(applied.index() - capturedIndex);
-    Thread writing = writer;
-    if (due && (writing == null || !writing.isAlive()) && !health.isBroken()) {
-      Image image = applied.captureImage();
+  long snapshotIfDue(AppliedShard shard) {
+    boolean due = requested || hasLogGrown(shard.index() - capturedIndex);
+    Thread thread = writer;
+    if (due && (thread == null || !thread.isAlive()) && !health.isBroken()) {
+      Image image = shard.captureImage();
       boolean urgent = requested;
       requested = false;
       capturedIndex = image.after().index();
@@ -158,40 +158,40 @@ public final class SnapshotScheduler implements AutoCloseable {
 
   /** Ends the pauses of a snapshot that is being written, and waits for it. */
   private void awaitWriter() {
-    Thread writing = writer;
-    if (writing != null) {
+    Thread thread = writer;
+    if (thread != null) {
       waiting.incrementAndGet();
-      Threads.join(writing);
+      Threads.join(thread);
       waiting.decrementAndGet();
     }
   }
 
   /** Replaces the state by the newest snapshot's; null when there is none. */
-  public SnapshotContents.@Nullable RestoredState reload(AppliedShard applied) throws IOException {
+  public SnapshotContents.@Nullable RestoredState reload(AppliedShard shard) throws IOException {
     awaitWriter();
     SnapshotId newest = store.newest();
     if (newest == null) {
       return null;
     }
-    SnapshotContents.RestoredState restored = contents.read(store, newest);
-    applied.replace(restored.state(), newest);
+    SnapshotContents.RestoredState restoredState = contents.read(store, newest);
+    shard.replace(restoredState.state(), newest);
     loaded = newest;
     capturedIndex = newest.index();
     bytesSinceCapture = 0;
     purgedIndex = newest.index() - 1;
-    return restored;
+    return restoredState;
   }
 
   /** Verifies a snapshot that was fetched from another node, and waits for one being written. */
-  public void verify(SnapshotId fetched) throws IOException {
-    contents.verify(store.incomingFile(), fetched);
+  public void verify(SnapshotId snapshot) throws IOException {
+    contents.verify(store.incomingFile(), snapshot);
     awaitWriter();
   }
 
   /** Writes a snapshot of the state as it is now, unless the newest one is of it already. */
-  public void writeNow(AppliedShard applied) {
+  public void writeNow(AppliedShard shard) {
     awaitWriter();
-    Image image = applied.captureImage();
+    Image image = shard.captureImage();
     SnapshotId newest = store.newest();
     if (newest == null || image.after().index() > newest.index()) {
       write(image, audit.get().syncHeads(), true);
@@ -199,11 +199,11 @@ public final class SnapshotScheduler implements AutoCloseable {
   }
 
   private void write(Image image, CompletableFuture<List<AuditHead>> auditHeads, boolean urgent) {
-    long started = time.nanos();
+    long startNanos = time.nanos();
     Path file = store.file(image.after());
     try {
       writePaced(image, auditHeads.get(MAX_SYNC_SECONDS, TimeUnit.SECONDS), urgent);
-      long nanos = time.nanos() - started;
+      long nanos = time.nanos() - startNanos;
       observer.snapshotWritten(nanos);
       LOGGER
           .atInfo()
@@ -235,7 +235,7 @@ public final class SnapshotScheduler implements AutoCloseable {
       throws IOException {
     try (SnapshotPacing.Pauses pauses =
         pacing.get().begin(() -> urgent || requested || waiting.get() > 0)) {
-      FrameWriter paced =
+      FrameWriter pacedWriter =
           sink ->
               image
                   .content()
@@ -244,7 +244,7 @@ public final class SnapshotScheduler implements AutoCloseable {
                         sink.frame(frame);
                         pauses.checkpoint();
                       });
-      contents.write(store, new Image(image.after(), paced), auditHeads);
+      contents.write(store, new Image(image.after(), pacedWriter), auditHeads);
     }
   }
 

@@ -94,17 +94,17 @@ public final class SnapshotTransfer {
     }
     SnapshotId newest = store.newest();
     directory.dropIncomingAudits(newest == null ? -1 : newest.index());
-    Path aside = directory.unfinishedAudit();
-    first.downloadAuditLogs(aside);
+    Path tempFolder = directory.unfinishedAudit();
+    first.downloadAuditLogs(tempFolder);
     SnapshotDownload latest = SnapshotDownload.of(peers, address, directory.group());
     if (latest == null) {
       throw new IOException("the snapshot is gone");
     }
     latest.downloadSnapshot(store.incomingFile());
-    latest.downloadAuditLogs(aside);
+    latest.downloadAuditLogs(tempFolder);
     Path audit = directory.incomingAudit(latest.snapshot().index());
     DurableFiles.deleteTree(audit);
-    DurableFiles.rename(aside, audit);
+    DurableFiles.rename(tempFolder, audit);
     return latest.snapshot();
   }
 }

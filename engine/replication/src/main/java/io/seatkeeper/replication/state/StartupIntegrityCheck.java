@@ -111,9 +111,9 @@ public final class StartupIntegrityCheck {
   }
 
   private static StorageException unusableError(
-      String what, @Nullable String remedy, Throwable cause) {
+      String problem, @Nullable String remedy, Throwable cause) {
     return remedy == null
-        ? StorageException.dataLoss(what, cause)
-        : new StorageException(what + " " + remedy, cause);
+        ? StorageException.dataLoss(problem, cause)
+        : new StorageException(problem + " " + remedy, cause);
   }
 }

@@ -227,13 +227,13 @@ public final class DataDirectory implements AutoCloseable {
     requireUninitialised(root);
     checkVersion(root);
     FileIdentity.requireStableFileSystem(root.resolve("version"));
-    Path unfinished = root.resolve(UNFINISHED);
-    if (Files.exists(unfinished)) {
+    Path marker = root.resolve(UNFINISHED);
+    if (Files.exists(marker)) {
       deleteParts(root);
     } else {
       requireNoData(root);
     }
-    identity.write(unfinished);
+    identity.write(marker);
     return new DataDirectory(root, lockChannel, identity, false);
   }
 

@@ -22,13 +22,13 @@ final class DirectoryLock {
             StandardOpenOption.CREATE,
             StandardOpenOption.READ,
             StandardOpenOption.WRITE);
-    FileLock held;
+    FileLock lock;
     try {
-      held = channel.tryLock();
+      lock = channel.tryLock();
     } catch (OverlappingFileLockException e) {
-      held = null;
+      lock = null;
     }
-    if (held == null) {
+    if (lock == null) {
       ByteBuffer owner = ByteBuffer.allocate(32);
       channel.read(owner, 0);
       channel.close();

@@ -20,17 +20,17 @@ public final class DurableFiles {
 
   /** Replaces a file's content as a whole: after a crash it has the old content or the new one. */
   public static void replace(Path file, byte[] content) throws IOException {
-    Path aside = file.resolveSibling(file.getFileName() + ".tmp");
+    Path tempFile = file.resolveSibling(file.getFileName() + ".tmp");
     try (FileChannel channel =
         FileChannel.open(
-            aside,
+            tempFile,
             StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING,
             StandardOpenOption.WRITE)) {
       writeFully(channel, ByteBuffer.wrap(content));
       channel.force(true);
     }
-    rename(aside, file);
+    rename(tempFile, file);
   }
 
   /** Renames within a directory, replacing what has the name. */

@@ -31,11 +31,11 @@ record FileIdentity(long inode, long birthNanos) {
     if (inode == 0) {
       return UNKNOWN;
     }
-    FileTime modified = Files.getLastModifiedTime(file);
+    FileTime modifiedTime = Files.getLastModifiedTime(file);
     Files.setLastModifiedTime(file, LONG_AGO);
     // Where the birth is not kept, Java tells the last change instead.
     boolean keepsBirth = birthNanos(file) != LONG_AGO.to(TimeUnit.NANOSECONDS);
-    Files.setLastModifiedTime(file, modified);
+    Files.setLastModifiedTime(file, modifiedTime);
     return new FileIdentity(inode, keepsBirth ? birthNanos(file) : 0);
   }
 

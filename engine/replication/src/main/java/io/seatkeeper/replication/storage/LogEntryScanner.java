@@ -79,8 +79,8 @@ final class LogEntryScanner {
    */
   boolean isTorn(long index) {
     int last = lastNonZero();
-    for (int later = position + 1; later <= last; later++) {
-      if (beginsLaterEntry(later, index) && isIntact(later)) {
+    for (int candidate = position + 1; candidate <= last; candidate++) {
+      if (beginsLaterEntry(candidate, index) && isIntact(candidate)) {
         return false;
       }
     }

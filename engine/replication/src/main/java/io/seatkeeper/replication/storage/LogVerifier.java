@@ -70,9 +70,9 @@ public final class LogVerifier {
     private boolean complete() throws IOException {
       byte[] bytes = Files.readAllBytes(file);
       LogEntryScanner scanner = new LogEntryScanner(bytes);
-      List<Segment> own = new ArrayList<>();
-      addSegment(own, file);
-      long index = own.getFirst().start();
+      List<Segment> segments = new ArrayList<>();
+      addSegment(segments, file);
+      long index = segments.getFirst().start();
       while (scanner.nextEntry(index) || scanner.nextEntryWithByteRestored(index)) {
         index++;
       }
@@ -85,9 +85,9 @@ public final class LogVerifier {
       try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
         // Part of a further entry may follow.
         channel.truncate(scanner.position());
-        ByteBuffer restored = ByteBuffer.wrap(bytes, start, scanner.position() - start);
-        while (restored.hasRemaining()) {
-          channel.write(restored, restored.position());
+        ByteBuffer entryBytes = ByteBuffer.wrap(bytes, start, scanner.position() - start);
+        while (entryBytes.hasRemaining()) {
+          channel.write(entryBytes, entryBytes.position());
         }
         channel.force(true);
       }
@@ -173,12 +173,12 @@ public final class LogVerifier {
   private static void addSegment(List<Segment> segments, Path file) {
     String name = String.valueOf(file.getFileName());
     Matcher closed = CLOSED.matcher(name);
-    Matcher open = OPEN.matcher(name);
+    Matcher openMatch = OPEN.matcher(name);
     if (closed.matches()) {
       segments.add(
           new Segment(file, Long.parseLong(closed.group(1)), Long.parseLong(closed.group(2))));
-    } else if (open.matches()) {
-      segments.add(new Segment(file, Long.parseLong(open.group(1)), -1));
+    } else if (openMatch.matches()) {
+      segments.add(new Segment(file, Long.parseLong(openMatch.group(1)), -1));
     }
   }
 

@@ -79,8 +79,8 @@ public record NodeIdentity(
   }
 
   /** The first node of a new cluster that continues from a surviving node of a lost one. */
-  public static NodeIdentity recovered(NodeIdentity lost) {
-    return restored(lost.shards(), lost.cluster());
+  public static NodeIdentity recovered(NodeIdentity oldIdentity) {
+    return restored(oldIdentity.shards(), oldIdentity.cluster());
   }
 
   private static NodeIdentity newCluster(int shards, Origin origin, @Nullable UUID replaces) {
@@ -101,9 +101,9 @@ public record NodeIdentity(
 
   /** A further node of a cluster that took the place of another one. */
   public static NodeIdentity joining(
-      UUID cluster, long incarnation, int shards, @Nullable UUID replaces) {
+      UUID cluster, long incarnation, int shards, @Nullable UUID replacedCluster) {
     return new NodeIdentity(
-        UUID.randomUUID(), cluster, incarnation, shards, Origin.JOINED, replaces);
+        UUID.randomUUID(), cluster, incarnation, shards, Origin.JOINED, replacedCluster);
   }
 
   /**

@@ -74,13 +74,13 @@ public final class OfflineDataDirectory implements AutoCloseable {
   }
 
   /** Sets the contents aside, and initialises the directory for another node. */
-  public void replace(NodeIdentity next, DataDirectory.Populator filling) {
+  public void replace(NodeIdentity next, DataDirectory.Populator populator) {
     Path heir = root.resolve(RetiredNodeData.SUCCESSOR);
     RetiredNodeData data = new RetiredNodeData(root);
     try {
       DurableFiles.deleteTree(heir);
       try {
-        DataDirectory.initialise(heir, next, filling);
+        DataDirectory.initialise(heir, next, populator);
       } catch (RuntimeException e) {
         // What was written may be what fills the disk.
         DurableFiles.deleteTree(heir);

@@ -65,11 +65,11 @@ public final class PeerAgesFile {
   }
 
   private void read(String node, long age) {
-    int called = node.indexOf(NAME_SEPARATOR);
-    if (called < 0) {
+    int separator = node.indexOf(NAME_SEPARATOR);
+    if (separator < 0) {
       byNode.put(node, age);
     } else {
-      names.put(node.substring(0, called), node.substring(called + NAME_SEPARATOR.length()));
+      names.put(node.substring(0, separator), node.substring(separator + NAME_SEPARATOR.length()));
     }
   }
 

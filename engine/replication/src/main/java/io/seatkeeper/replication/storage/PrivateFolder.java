@@ -55,11 +55,11 @@ public final class PrivateFolder {
       DurableFiles.createDirectories(folder);
       return;
     }
-    int above = mode(folder.toAbsolutePath().resolveSibling(""));
-    boolean meant = (above & EVERYBODY) == 0 && (above & READING_GROUP) == READING_GROUP;
-    int wanted = meant ? OWNER | READING_GROUP : OWNER;
-    if (!createIfMissing(folder, wanted)) {
-      restrictAccess(folder, wanted);
+    int parentMode = mode(folder.toAbsolutePath().resolveSibling(""));
+    boolean meant = (parentMode & EVERYBODY) == 0 && (parentMode & READING_GROUP) == READING_GROUP;
+    int permissions = meant ? OWNER | READING_GROUP : OWNER;
+    if (!createIfMissing(folder, permissions)) {
+      restrictAccess(folder, permissions);
     }
   }
 
@@ -92,28 +92,28 @@ public final class PrivateFolder {
   }
 
   /** Only its owner can change a folder's mode, and some file systems have one mode for all. */
-  private static void restrictAccess(Path folder, int wanted) throws IOException {
+  private static void restrictAccess(Path folder, int permissions) throws IOException {
     int mode = mode(folder);
     if ((mode & EVERYBODY) == 0) {
       return;
     }
-    String why = "it is a shared directory";
+    String reason = "it is a shared directory";
     if ((mode & STICKY) == 0) {
       try {
-        Files.setAttribute(folder, MODE, (mode & SETGID) | wanted);
+        Files.setAttribute(folder, MODE, (mode & SETGID) | permissions);
         if ((mode(folder) & EVERYBODY) == 0) {
           return;
         }
-        why = "its file system does not store modes";
+        reason = "its file system does not store modes";
       } catch (FileSystemException e) {
-        why = Objects.requireNonNullElse(e.getReason(), "refused");
+        reason = Objects.requireNonNullElse(e.getReason(), "refused");
       }
     }
     LOGGER.warn(
         "Could not protect {} from other users of this machine ({}; mode {}): they may be able to"
             + " read the personal data in it. Only this node's user needs access.",
         folder,
-        why,
+        reason,
         Integer.toOctalString(mode));
   }
 }

@@ -72,11 +72,11 @@ public final class RaftGroupDirectory {
   }
 
   /** Deletes all staged audit logs, complete or not, except those for the snapshot at an index. */
-  public void dropIncomingAudits(long kept) throws IOException {
+  public void dropIncomingAudits(long keptIndex) throws IOException {
     if (!Files.isDirectory(root)) {
       return;
     }
-    Path keep = incomingAudit(kept);
+    Path keep = incomingAudit(keptIndex);
     try (Stream<Path> files = Files.list(root)) {
       for (Path file : files.toList()) {
         if (file.getFileName().toString().startsWith(INCOMING_AUDIT) && !file.equals(keep)) {
@@ -121,15 +121,15 @@ public final class RaftGroupDirectory {
   /**
    * Records and returns the last index that this or an earlier process is known to have applied.
    *
-   * @param shown the last index in the audit logs, or 0; they are truncated at each start
+   * @param index the last index in the audit logs, or 0; they are truncated at each start
    */
-  public long recordAppliedIndex(long shown) throws IOException {
+  public long recordAppliedIndex(long index) throws IOException {
     Path file = root.resolve("applied");
     long noted = Files.exists(file) ? Long.parseLong(Files.readString(file, UTF_8).strip()) : 0;
-    if (shown > Math.max(noted, promisedIndex)) {
-      DurableFiles.replace(file, (shown + "\n").getBytes(UTF_8));
+    if (index > Math.max(noted, promisedIndex)) {
+      DurableFiles.replace(file, (index + "\n").getBytes(UTF_8));
     }
-    return Math.max(shown, noted);
+    return Math.max(index, noted);
   }
 
   /**

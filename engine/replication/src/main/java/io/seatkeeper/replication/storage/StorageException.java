@@ -32,12 +32,12 @@ public final class StorageException extends RuntimeException {
   }
 
   /** Data is missing or corrupt, and nothing else in the directory replaces it. */
-  public static StorageException dataLoss(String what) {
-    return dataLoss(what, null);
+  public static StorageException dataLoss(String problem) {
+    return dataLoss(problem, null);
   }
 
-  public static StorageException dataLoss(String what, @Nullable Throwable cause) {
-    return new StorageException(what, ALONE, cause);
+  public static StorageException dataLoss(String problem, @Nullable Throwable cause) {
+    return new StorageException(problem, ALONE, cause);
   }
 
   /**

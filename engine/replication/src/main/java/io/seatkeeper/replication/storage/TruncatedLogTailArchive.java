@@ -27,8 +27,8 @@ final class TruncatedLogTailArchive {
    * @return the copy
    */
   static Path save(Path log, long from, Path folder) throws IOException {
-    ByteArrayOutputStream kept = new ByteArrayOutputStream();
-    kept.writeBytes(LogEntryScanner.HEADER);
+    ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+    buffer.writeBytes(LogEntryScanner.HEADER);
     for (Segment segment : segmentsFrom(log, from)) {
       byte[] bytes = Files.readAllBytes(segment.file());
       LogEntryScanner scanner = new LogEntryScanner(bytes);
@@ -41,34 +41,34 @@ final class TruncatedLogTailArchive {
           begin = scanner.position();
         }
       }
-      kept.write(bytes, begin, scanner.position() - begin);
+      buffer.write(bytes, begin, scanner.position() - begin);
     }
     DurableFiles.createDirectories(folder);
     String time =
         TimeSource.SYSTEM.instant().truncatedTo(ChronoUnit.MILLIS).toString().replace(':', '-');
     Path copy = folder.resolve("log_" + from + "_" + time);
-    DurableFiles.replace(copy, kept.toByteArray());
+    DurableFiles.replace(copy, buffer.toByteArray());
     return copy;
   }
 
   /** The files that have entries from an index on, in order. */
   private static List<Segment> segmentsFrom(Path log, long index) throws IOException {
-    List<Segment> all = segments(log);
+    List<Segment> segments = segments(log);
     int first = 0;
-    while (first + 1 < all.size() && all.get(first + 1).start() <= index) {
+    while (first + 1 < segments.size() && segments.get(first + 1).start() <= index) {
       first++;
     }
-    return all.subList(first, all.size());
+    return segments.subList(first, segments.size());
   }
 
   private static List<Segment> segments(Path log) throws IOException {
     try (Stream<Path> files = Files.list(log)) {
       return files
           .<Segment>mapMulti(
-              (file, each) -> {
+              (file, sink) -> {
                 Matcher name = SEGMENT.matcher(String.valueOf(file.getFileName()));
                 if (name.matches()) {
-                  each.accept(new Segment(Long.parseLong(name.group(1)), file));
+                  sink.accept(new Segment(Long.parseLong(name.group(1)), file));
                 }
               })
           .sorted(Comparator.comparingLong(Segment::start))

@@ -117,9 +117,9 @@ public final class ScheduledTask implements AutoCloseable {
 
   /** The type and stack trace only: a message may contain a buyer's name or address. */
   public static Exception withoutMessage(RuntimeException failure) {
-    Exception logged = new Exception(failure.getClass().getName());
-    logged.setStackTrace(failure.getStackTrace());
-    return logged;
+    Exception copy = new Exception(failure.getClass().getName());
+    copy.setStackTrace(failure.getStackTrace());
+    return copy;
   }
 
   /**

@@ -34,8 +34,8 @@ final class CertificateHost {
 
   private static boolean matchesHost(X509Certificate certificate, String host) {
     try {
-      Collection<List<?>> all = certificate.getSubjectAlternativeNames();
-      Collection<List<?>> names = all == null ? List.of() : all;
+      Collection<List<?>> altNames = certificate.getSubjectAlternativeNames();
+      Collection<List<?>> names = altNames == null ? List.of() : altNames;
       // Java then looks at the subject, as the other nodes will.
       boolean old = !isIpLiteral(host) && names.stream().noneMatch(CertificateHost::isDns);
       return old || names.stream().anyMatch(name -> matchesHost(name, host));

@@ -23,13 +23,13 @@ final class NativeTlsLibrary {
   }
 
   static String explainLoadFailure(Throwable failure) {
-    Optional<String> missing =
+    Optional<String> missingLibrary =
         causeMessages(failure)
             .map(SYSTEM_LIBRARY::matcher)
             .filter(Matcher::find)
             .map(match -> match.group(1))
             .findFirst();
-    return missing
+    return missingLibrary
         .map(
             library ->
                 "'cluster.tls' needs the system library "

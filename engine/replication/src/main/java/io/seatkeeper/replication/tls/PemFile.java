@@ -95,11 +95,11 @@ record PemFile(String name, Path path, ByteBuffer bytes) {
     return certificates;
   }
 
-  private X509Certificate certificate(byte[] encoded) throws TlsFileException {
+  private X509Certificate certificate(byte[] der) throws TlsFileException {
     try {
       return (X509Certificate)
           CertificateFactory.getInstance("X.509")
-              .generateCertificate(new ByteArrayInputStream(encoded));
+              .generateCertificate(new ByteArrayInputStream(der));
     } catch (CertificateException e) {
       throw new TlsFileException(name + " holds a block that is not an X.509 certificate.", e);
     }

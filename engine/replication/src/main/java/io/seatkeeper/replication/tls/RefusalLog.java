@@ -26,7 +26,7 @@ final class RefusalLog {
   }
 
   /** Logs a rejection, after truncating and sanitising the peer's text. */
-  synchronized void logRejection(String who, String why) {
+  synchronized void logRejection(String peer, String reason) {
     long now = nanoTime.getAsLong();
     if (now - windowNanos >= WINDOW_NANOS) {
       if (suppressed > 0) {
@@ -38,14 +38,14 @@ final class RefusalLog {
     }
     if (lines < MAX_LINES) {
       lines++;
-      logger.warn("Rejected the certificate of {}: {}", sanitise(who), sanitise(why));
+      logger.warn("Rejected the certificate of {}: {}", sanitise(peer), sanitise(reason));
     } else {
       suppressed++;
     }
   }
 
   private static String sanitise(String text) {
-    String cut = text.length() > MAX_CHARACTERS ? text.substring(0, MAX_CHARACTERS) : text;
-    return cut.replaceAll("\\p{Cntrl}", "?");
+    String excerpt = text.length() > MAX_CHARACTERS ? text.substring(0, MAX_CHARACTERS) : text;
+    return excerpt.replaceAll("\\p{Cntrl}", "?");
   }
 }

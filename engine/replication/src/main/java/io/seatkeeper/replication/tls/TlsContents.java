@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  */
 record TlsContents(PemFile certificate, PemFile key, @Nullable PemFile authorities) {
   static TlsContents read(TlsFiles files) throws TlsFileException {
-    TlsContents own = read(files.certificate(), files.key());
+    TlsContents contents = read(files.certificate(), files.key());
     return new TlsContents(
-        own.certificate, own.key, PemFile.read("The CA file", files.authorities()));
+        contents.certificate, contents.key, PemFile.read("The CA file", files.authorities()));
   }
 
   static TlsContents read(Path certificate, Path key) throws TlsFileException {

@@ -40,24 +40,24 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
   static TlsMaterial of(TlsContents contents, Instant now) throws TlsFileException {
     PemFile certificateFile = contents.certificate();
     List<X509Certificate> chain = certificateFile.certificates();
-    X509Certificate own = chain.getFirst();
-    PrivateKey key = parseKey(contents.key(), certificateFile, own.getPublicKey());
-    if (!isKeyPair(key, own.getPublicKey())) {
+    X509Certificate leaf = chain.getFirst();
+    PrivateKey key = parseKey(contents.key(), certificateFile, leaf.getPublicKey());
+    if (!isKeyPair(key, leaf.getPublicKey())) {
       throw new TlsFileException(
           contents.key().name()
               + " does not match the certificate in "
               + certificateFile.path()
               + ".");
     }
-    if (own.getNotAfter().toInstant().isBefore(now)) {
+    if (leaf.getNotAfter().toInstant().isBefore(now)) {
       throw new TlsFileException(
-          certificateFile.name() + " expired at " + own.getNotAfter().toInstant() + ". Renew it.");
+          certificateFile.name() + " expired at " + leaf.getNotAfter().toInstant() + ". Renew it.");
     }
-    if (own.getNotBefore().toInstant().isAfter(now)) {
+    if (leaf.getNotBefore().toInstant().isAfter(now)) {
       throw new TlsFileException(
           certificateFile.name()
               + " is not valid before "
-              + own.getNotBefore().toInstant()
+              + leaf.getNotBefore().toInstant()
               + ". Check this machine's clock, or wait.");
     }
     PemFile authorities = contents.authorities();
@@ -122,10 +122,10 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
     String algorithm = key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256withRSA";
     byte[] probe = new byte[PROBE_BYTES];
     try {
-      Signature signing = Signature.getInstance(algorithm);
-      signing.initSign(key);
-      signing.update(probe);
-      byte[] signature = signing.sign();
+      Signature signer = Signature.getInstance(algorithm);
+      signer.initSign(key);
+      signer.update(probe);
+      byte[] signature = signer.sign();
       Signature verifying = Signature.getInstance(algorithm);
       verifying.initVerify(publicKey);
       verifying.update(probe);

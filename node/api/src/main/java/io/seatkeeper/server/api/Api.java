@@ -122,8 +122,8 @@ public final class Api implements AutoCloseable {
 
   /** Whether buyers come to an event's page through a waiting room. Does not block. */
   public boolean hasWaitingRoom(String event) {
-    EventMetadata known = events().findCached(WorkspaceScope.any(), event);
-    return known != null && known.hasWaitingRoom();
+    EventMetadata metadata = events().findCached(WorkspaceScope.any(), event);
+    return metadata != null && metadata.hasWaitingRoom();
   }
 
   /** Returns the number that keys an event's metrics; 0 for none. Does not block. */

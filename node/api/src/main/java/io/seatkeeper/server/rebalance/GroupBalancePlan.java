@@ -30,8 +30,8 @@ record GroupBalancePlan(int shards, List<Group> groups) {
     List<Move> moves = new ArrayList<>();
     for (Group group : groups) {
       int to = group.shard;
-      for (int later = to + 1; later < shards; later++) {
-        to = load[later] < load[to] ? later : to;
+      for (int other = to + 1; other < shards; other++) {
+        to = load[other] < load[to] ? other : to;
       }
       long gain = group.events * (load[group.shard] - load[to] - group.events);
       if (gain > 0) {

@@ -76,9 +76,9 @@ public final class GroupBalancer {
   }
 
   private synchronized void pin(String group) {
-    Set<String> pinned = pinnedGroups();
-    if (isRebalancing() && pinned.add(group)) {
-      documents.store(PINNED + lastShard(), String.join("\n", pinned));
+    Set<String> groups = pinnedGroups();
+    if (isRebalancing() && groups.add(group)) {
+      documents.store(PINNED + lastShard(), String.join("\n", groups));
     }
   }
 
@@ -112,7 +112,7 @@ public final class GroupBalancer {
   public static boolean isStable(Node node) {
     List<Shard> shards = node.router().eventShards();
     List<PeerStatus> nodes =
-        node.cluster().map(each -> each.adminClient().reachableNodes()).orElse(List.of());
+        node.cluster().map(cluster -> cluster.adminClient().reachableNodes()).orElse(List.of());
     return !node.isBackingUp()
         && nodes.stream().map(PeerStatus::build).distinct().count() == 1
         && nodes.stream().noneMatch(PeerStatus::draining)
@@ -125,10 +125,10 @@ public final class GroupBalancer {
   private boolean moveOne(List<Shard> shards) throws InterruptedException {
     Map<Group, GroupActivity> groups = observeActivity(shards);
     skipped.addAll(pinnedGroups());
-    Set<Integer> reserved =
+    Set<Integer> reservedShards =
         groups.entrySet().stream()
-            .filter(each -> each.getValue().expectsBuyers())
-            .map(each -> each.getKey().shard())
+            .filter(entry -> entry.getValue().expectsBuyers())
+            .map(entry -> entry.getKey().shard())
             .collect(Collectors.toSet());
     List<Move> moves =
         new GroupBalancePlan(shards.size(), List.copyOf(groups.keySet()))
@@ -139,7 +139,7 @@ public final class GroupBalancer {
       GroupActivity activity = Objects.requireNonNull(groups.get(move.group()));
       long since = Objects.requireNonNull(unchangedSinceNanos.get(activity));
       if (!activity.expectsBuyers()
-          && !reserved.contains(move.to())
+          && !reservedShards.contains(move.to())
           && time.nanos() - since >= QUIET.toNanos()) {
         move(activity, shards.get(move.group().shard()), shards.get(move.to()));
         break;
@@ -155,12 +155,12 @@ public final class GroupBalancer {
       LOG.info("Group {} is too large to move automatically; use 'admin move'", group);
       return;
     }
-    long rejected = mover.abortedMoves();
+    long abortCount = mover.abortedMoves();
     try {
       mover.move(group, to.name());
     } catch (PeerRefusedException e) {
       LOG.info("Could not rebalance group {}: {}", group, e.getMessage());
-      if (mover.abortedMoves() > rejected) {
+      if (mover.abortedMoves() > abortCount) {
         skipped.add(group);
       }
     }

@@ -57,13 +57,13 @@ record PlacementGroupMove(
     if (!isActiveAtDestination()) {
       try {
         transferGroup();
-      } catch (ShardMoveRejectedException refused) {
-        if (refused.isTransient()) {
+      } catch (ShardMoveRejectedException e) {
+        if (e.isTransient()) {
           throw new ShardUnavailableException(
-              "Conflict with another move driver: " + refused.getMessage());
+              "Conflict with another move driver: " + e.getMessage());
         }
         if (abort()) {
-          throw refused;
+          throw e;
         }
       }
     }
@@ -72,10 +72,10 @@ record PlacementGroupMove(
   }
 
   private void transferGroup() throws InterruptedException {
-    PlacementGroupView there = to.read(view -> view.group(group));
-    if (there.state() == GroupState.FROZEN && there.epoch() < epoch) {
+    PlacementGroupView groupView = to.read(view -> view.group(group));
+    if (groupView.state() == GroupState.FROZEN && groupView.epoch() < epoch) {
       // An earlier move left a frozen copy at the destination.
-      sender.send(to, new ForgetGroup(group, there.epoch()));
+      sender.send(to, new ForgetGroup(group, groupView.epoch()));
     }
     ShardProvisioner provisioner = new ShardProvisioner(sender);
     copyBeforeFreeze(provisioner);
@@ -139,7 +139,7 @@ record PlacementGroupMove(
   private boolean abort() throws InterruptedException {
     try {
       sender.send(to, new UnfreezeGroup(group, epoch));
-    } catch (ShardMoveRejectedException refused) {
+    } catch (ShardMoveRejectedException e) {
       catchUp(to);
       if (isActiveAtDestination()) {
         return false;
@@ -150,7 +150,7 @@ record PlacementGroupMove(
             latest > epoch
                 ? "Move " + epoch + " of group " + group + " was ended by another driver."
                 : "Could not fence group %s out of %s: %s"
-                    .formatted(group, to.name(), refused.getMessage()));
+                    .formatted(group, to.name(), e.getMessage()));
       }
     }
     steps.onStepDone(PlacementGroupMoveStep.KEPT_OUT);
@@ -161,8 +161,8 @@ record PlacementGroupMove(
   }
 
   private boolean isActiveAtDestination() {
-    PlacementGroupView there = to.read(view -> view.group(group));
-    return there.state() == GroupState.ACTIVE && there.epoch() == epoch;
+    PlacementGroupView groupView = to.read(view -> view.group(group));
+    return groupView.state() == GroupState.ACTIVE && groupView.epoch() == epoch;
   }
 
   private static void catchUp(Shard shard) throws InterruptedException {
@@ -175,10 +175,10 @@ record PlacementGroupMove(
   }
 
   /** Whether a frozen copy is obsolete: the group is placed elsewhere, and is not moving back. */
-  static boolean isLeftover(PlacementGroupView frozen, Shard shard, ShardPlacementView placed) {
+  static boolean isLeftover(PlacementGroupView frozen, Shard shard, ShardPlacementView placement) {
     return frozen.state() == GroupState.FROZEN
-        && placed.epoch() >= frozen.epoch()
-        && !placed.shard().equals(shard.name())
-        && !shard.name().equals(placed.movingTo());
+        && placement.epoch() >= frozen.epoch()
+        && !placement.shard().equals(shard.name())
+        && !shard.name().equals(placement.movingTo());
   }
 }

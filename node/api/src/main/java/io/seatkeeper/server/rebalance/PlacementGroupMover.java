@@ -93,9 +93,9 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
     wake.release();
     long deadline = time.nanos() + MOVE_TIMEOUT_NANOS;
     while (time.nanos() - deadline < 0 && !closed) {
-      ShardPlacementView placed = placement(group);
-      if (placed != null && (placed.movingTo() == null || placed.movingEpoch() > epoch)) {
-        if (placed.epoch() >= epoch) {
+      ShardPlacementView placement = placement(group);
+      if (placement != null && (placement.movingTo() == null || placement.movingEpoch() > epoch)) {
+        if (placement.epoch() >= epoch) {
           return;
         }
         String reason = rejections.remove(group);
@@ -121,8 +121,8 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
     if (to == null || !shards.eventShards().contains(to)) {
       throw new PeerRefusedException("There is no shard " + toShard + ". See admin shards.");
     }
-    ShardPlacementView placed = placement(group);
-    if (Cell.ofPlacement(placed).isPresent()) {
+    ShardPlacementView placement = placement(group);
+    if (Cell.ofPlacement(placement).isPresent()) {
       throw new PeerRefusedException(
           "Group "
               + group
@@ -160,11 +160,11 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
     try {
       shards.catalogue().awaitLatest(CATCH_UP).get();
       removeLeftovers();
-      List<ShardPlacementView> moving =
+      List<ShardPlacementView> placements =
           shards.catalogue().read(view -> view.indexes().movingPlacements());
-      for (ShardPlacementView each : moving) {
-        if (Cell.ofShard(each.movingTo()).isEmpty()) {
-          driveMove(each);
+      for (ShardPlacementView placement : placements) {
+        if (Cell.ofShard(placement.movingTo()).isEmpty()) {
+          driveMove(placement);
         }
       }
     } catch (ShardException e) {
@@ -202,10 +202,10 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
           from.name(),
           to.name(),
           lastFrozenMillis.get());
-    } catch (ShardMoveRejectedException refused) {
+    } catch (ShardMoveRejectedException rejection) {
       aborted.incrementAndGet();
-      rejections.put(group, String.valueOf(refused.getMessage()));
-      LOG.warn("Group {} stays on {}: {}", group, from.name(), refused.getMessage());
+      rejections.put(group, String.valueOf(rejection.getMessage()));
+      LOG.warn("Group {} stays on {}: {}", group, from.name(), rejection.getMessage());
     } catch (ShardException e) {
       LOG.info("Could not advance the move of group {}; will retry: {}", group, e.getMessage());
     }
@@ -217,12 +217,12 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
    */
   private void removeLeftovers() throws InterruptedException {
     for (Shard shard : shards.eventShards()) {
-      for (PlacementGroupView known : shard.read(ShardView::groups)) {
-        ShardPlacementView placed = placement(known.group());
-        if (placed != null
-            && Cell.ofShard(known.toShard()).isEmpty()
-            && PlacementGroupMove.isLeftover(known, shard, placed)) {
-          submit(shard, new ForgetGroup(known.group(), known.epoch()));
+      for (PlacementGroupView group : shard.read(ShardView::groups)) {
+        ShardPlacementView placement = placement(group.group());
+        if (placement != null
+            && Cell.ofShard(group.toShard()).isEmpty()
+            && PlacementGroupMove.isLeftover(group, shard, placement)) {
+          submit(shard, new ForgetGroup(group.group(), group.epoch()));
           steps.onStepDone(PlacementGroupMoveStep.FORGOTTEN);
         }
       }
@@ -235,14 +235,14 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
     }
     try {
       Reply reply = shard.submit(Request.unkeyed(command)).get();
-      if (reply.outcome() instanceof Refused refused) {
-        throw new ShardMoveRejectedException(refused);
+      if (reply.outcome() instanceof Refused rejection) {
+        throw new ShardMoveRejectedException(rejection);
       }
       shard.await(reply.token(), CATCH_UP).get();
       return reply;
     } catch (ExecutionException e) {
-      throw e.getCause() instanceof ShardException known
-          ? known
+      throw e.getCause() instanceof ShardException shardFailure
+          ? shardFailure
           : new IllegalStateException("a move step failed", e.getCause());
     }
   }

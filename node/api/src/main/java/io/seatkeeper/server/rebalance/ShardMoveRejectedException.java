@@ -9,9 +9,9 @@ final class ShardMoveRejectedException extends RuntimeException {
 
   private final Rejection rejection;
 
-  ShardMoveRejectedException(Refused refused) {
-    super(refused.rejection().explain(refused.subject()));
-    this.rejection = refused.rejection();
+  ShardMoveRejectedException(Refused outcome) {
+    super(outcome.rejection().explain(outcome.subject()));
+    this.rejection = outcome.rejection();
   }
 
   /** Whether the step only conflicted with another driver, and may be retried. */

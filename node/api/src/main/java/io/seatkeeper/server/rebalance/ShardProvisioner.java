@@ -31,22 +31,22 @@ public record ShardProvisioner(IdempotentCommandSender sender) {
     if (to.read(view -> Workspaces.findOrNull(view, workspace)) != null) {
       return;
     }
-    WorkspaceView known = from.read(view -> Workspaces.findOrNull(view, workspace));
-    if (known == null) {
+    WorkspaceView source = from.read(view -> Workspaces.findOrNull(view, workspace));
+    if (source == null) {
       throw new IllegalStateException("no workspace " + workspace + " on " + from.name());
     }
     sendToleratingDuplicate(
-        to, workspaceCopyCommand(known), view -> Workspaces.findOrNull(view, workspace) != null);
+        to, workspaceCopyCommand(source), view -> Workspaces.findOrNull(view, workspace) != null);
   }
 
   /** The command that copies a workspace to a shard. */
-  public static CreateWorkspace workspaceCopyCommand(WorkspaceView known) {
+  public static CreateWorkspace workspaceCopyCommand(WorkspaceView source) {
     return new CreateWorkspace(
-        known.workspace(),
-        known.mode(),
-        known.secretKeyHash(),
-        known.publicKeyHash(),
-        known.tokenSecret());
+        source.workspace(),
+        source.mode(),
+        source.secretKeyHash(),
+        source.publicKeyHash(),
+        source.tokenSecret());
   }
 
   /** Copies a version of a chart, unless it is there. */
@@ -95,14 +95,14 @@ public record ShardProvisioner(IdempotentCommandSender sender) {
       throws InterruptedException {
     try {
       sender.send(shard, command);
-    } catch (RuntimeException refused) {
+    } catch (RuntimeException e) {
       try {
         shard.awaitLatest(CATCH_UP).get();
       } catch (ExecutionException _) {
-        throw refused;
+        throw e;
       }
       if (!shard.read(isThere::test)) {
-        throw refused;
+        throw e;
       }
     }
   }

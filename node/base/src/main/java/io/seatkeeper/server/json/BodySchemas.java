@@ -40,11 +40,11 @@ public final class BodySchemas {
   private static void collectRecords(Type type, Set<Class<? extends Record>> records) {
     if (type instanceof ParameterizedType container) {
       Stream.of(container.getActualTypeArguments()).forEach(each -> collectRecords(each, records));
-    } else if (type instanceof Class<?> plain
-        && plain.isRecord()
-        && records.add(plain.asSubclass(Record.class))) {
-      Stream.of(plain.getRecordComponents())
-          .forEach(each -> collectRecords(each.getGenericType(), records));
+    } else if (type instanceof Class<?> rawType
+        && rawType.isRecord()
+        && records.add(rawType.asSubclass(Record.class))) {
+      Stream.of(rawType.getRecordComponents())
+          .forEach(component -> collectRecords(component.getGenericType(), records));
     }
   }
 
@@ -75,28 +75,28 @@ public final class BodySchemas {
   private static Map<String, Object> requestSchema(Class<? extends Record> type) {
     JsonShape.Fields shape = JsonShape.of(type);
     Map<String, Object> properties = new LinkedHashMap<>();
-    List<String> required = new ArrayList<>();
+    List<String> requiredNames = new ArrayList<>();
     RecordComponent[] components = type.getRecordComponents();
     for (int index = 0; index < components.length; index++) {
       JsonShape.Field field = shape.fields().get(index);
       properties.put(field.name(), propertySchema(components[index], field));
       if (field.required()) {
-        required.add(field.name());
+        requiredNames.add(field.name());
       }
     }
     Map<String, Object> schema = new LinkedHashMap<>();
     schema.put("type", "object");
     schema.put("properties", properties);
-    schema.put("required", required);
+    schema.put("required", requiredNames);
     schema.put("additionalProperties", false);
     StringShorthand text = type.getAnnotation(StringShorthand.class);
-    Map<String, Object> whole = text == null ? schema : new LinkedHashMap<>();
+    Map<String, Object> fullSchema = text == null ? schema : new LinkedHashMap<>();
     if (text != null) {
       JsonShape alone = new JsonShape.Text(1, text.max(), List.of());
-      whole.put("oneOf", List.of(valueSchema(alone, text.description(), "", false), schema));
+      fullSchema.put("oneOf", List.of(valueSchema(alone, text.description(), "", false), schema));
     }
-    putDescription(whole, type.getAnnotation(ApiDoc.class));
-    return whole;
+    putDescription(fullSchema, type.getAnnotation(ApiDoc.class));
+    return fullSchema;
   }
 
   private static Map<String, Object> propertySchema(
@@ -138,7 +138,7 @@ public final class BodySchemas {
   }
 
   private static Map<String, Object> valueSchema(
-      JsonShape shape, String doc, String each, boolean nullable) {
+      JsonShape shape, String doc, String itemDoc, boolean nullable) {
     String type =
         switch (shape) {
           case JsonShape.Text _ -> "string";
@@ -158,17 +158,17 @@ public final class BodySchemas {
         schema.put("maxLength", text.max());
       }
       case JsonShape.Text text -> schema.put("enum", text.allowed());
-      case JsonShape.WholeNumber whole -> {
-        schema.put("minimum", whole.min());
-        putLimit(schema, "maximum", whole.max(), Long.MAX_VALUE);
+      case JsonShape.WholeNumber number -> {
+        schema.put("minimum", number.min());
+        putLimit(schema, "maximum", number.max(), Long.MAX_VALUE);
       }
       case JsonShape.Items items -> {
-        schema.put("items", valueSchema(items.item(), each, "", false));
+        schema.put("items", valueSchema(items.item(), itemDoc, "", false));
         putLimit(schema, "minItems", items.min(), 0);
         schema.put("maxItems", items.max());
       }
       case JsonShape.Pairs pairs -> {
-        schema.put("additionalProperties", valueSchema(pairs.value(), each, "", false));
+        schema.put("additionalProperties", valueSchema(pairs.value(), itemDoc, "", false));
         schema.put("maxProperties", pairs.max());
       }
       case JsonShape.Flag _, JsonShape.Fields _, JsonShape.TextOrFields _ -> {}

@@ -59,24 +59,24 @@ public sealed interface JsonShape {
   static Fields of(Class<? extends Record> type) {
     List<Field> fields = new ArrayList<>();
     for (RecordComponent component : type.getRecordComponents()) {
-      AnnotatedType annotated = component.getAnnotatedType();
+      AnnotatedType annotatedType = component.getAnnotatedType();
       fields.add(
           new Field(
               component.getName(),
-              shapeOf(annotated, component.getAnnotation(FieldLimits.class)),
-              !annotated.isAnnotationPresent(Nullable.class)));
+              shapeOf(annotatedType, component.getAnnotation(FieldLimits.class)),
+              !annotatedType.isAnnotationPresent(Nullable.class)));
     }
     return new Fields(fields);
   }
 
-  private static JsonShape shapeOf(AnnotatedType annotated, @Nullable FieldLimits fieldLimits) {
-    if (annotated instanceof AnnotatedParameterizedType map
+  private static JsonShape shapeOf(AnnotatedType annotatedType, @Nullable FieldLimits fieldLimits) {
+    if (annotatedType instanceof AnnotatedParameterizedType map
         && map.getAnnotatedActualTypeArguments().length == 2
         && fieldLimits != null) {
       return new Pairs(
           new Text(0, fieldLimits.maxItemLength(), List.of()), (int) fieldLimits.max());
     }
-    if (annotated instanceof AnnotatedParameterizedType list) {
+    if (annotatedType instanceof AnnotatedParameterizedType list) {
       JsonShape item = itemShape(list.getAnnotatedActualTypeArguments()[0], fieldLimits);
       if (fieldLimits == null) {
         return new Items(item, 0, FieldLimits.MAX_ITEMS, FieldLimits.MAX_ITEMS);
@@ -85,7 +85,7 @@ public sealed interface JsonShape {
       return new Items(
           item, (int) fieldLimits.min(), max, fieldLimits.deferMax() ? FieldLimits.MAX_ITEMS : max);
     }
-    Class<?> type = (Class<?>) annotated.getType();
+    Class<?> type = (Class<?>) annotatedType.getType();
     if (type == String.class) {
       return textShape(fieldLimits);
     }
@@ -117,9 +117,9 @@ public sealed interface JsonShape {
             fieldLimits.language() ? Languages.SUPPORTED : List.of(fieldLimits.allowed()));
   }
 
-  private static JsonShape itemShape(AnnotatedType annotated, @Nullable FieldLimits ofList) {
-    return annotated.getType() == String.class && ofList != null
+  private static JsonShape itemShape(AnnotatedType annotatedType, @Nullable FieldLimits ofList) {
+    return annotatedType.getType() == String.class && ofList != null
         ? new Text(0, ofList.maxItemLength(), List.of(ofList.allowed()))
-        : shapeOf(annotated, null);
+        : shapeOf(annotatedType, null);
   }
 }

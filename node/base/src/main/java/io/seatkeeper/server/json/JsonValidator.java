@@ -136,13 +136,13 @@ final class JsonValidator {
 
   private void checkObject(Fields shape) throws IOException {
     requireType(parser.isExpectedStartObjectToken(), "an object");
-    long seen = 0;
+    long seenBits = 0;
     while (nextField()) {
-      seen |= checkField(shape.fields(), seen);
+      seenBits |= checkField(shape.fields(), seenBits);
     }
     for (int index = 0; index < shape.fields().size(); index++) {
       Field field = shape.fields().get(index);
-      if (field.required() && (seen & 1L << index) == 0) {
+      if (field.required() && (seenBits & 1L << index) == 0) {
         throw new InvalidJsonException(
             Kind.FIELD_MISSING,
             pointer(parser.getParsingContext()).appendProperty(field.name()).toString(),
@@ -173,14 +173,14 @@ final class JsonValidator {
     return true;
   }
 
-  private long checkField(List<Field> fields, long seen) throws IOException {
+  private long checkField(List<Field> fields, long seenBits) throws IOException {
     String name = parser.currentName();
     int index = indexOf(fields, name);
     if (index < 0) {
       throw error(Kind.FIELD_UNKNOWN, "Unknown field " + shorten(name) + ". Remove or rename it.");
     }
     long bit = 1L << index;
-    if ((seen & bit) != 0) {
+    if ((seenBits & bit) != 0) {
       throw error(
           Kind.FIELD_REPEATED, "The field " + name + " is given twice. Give each field once.");
     }
@@ -196,9 +196,9 @@ final class JsonValidator {
   private void checkPairs(Pairs shape) throws IOException {
     requireType(parser.isExpectedStartObjectToken(), "an object");
     JsonStreamContext owner = parser.getParsingContext().getParent();
-    Set<String> seen = new HashSet<>();
+    Set<String> seenKeys = new HashSet<>();
     while (nextField()) {
-      if (seen.size() == shape.max()) {
+      if (seenKeys.size() == shape.max()) {
         throw error(
             Kind.OUT_OF_RANGE, owner, "At most " + shape.max() + " names are allowed here.");
       }
@@ -207,7 +207,7 @@ final class JsonValidator {
             Kind.OUT_OF_RANGE,
             "A name here must have 1 to 40 characters: A to Z, a to z, digits, dots, _ and -.");
       }
-      if (!seen.add(parser.currentName())) {
+      if (!seenKeys.add(parser.currentName())) {
         throw error(Kind.FIELD_REPEATED, "This name is given twice. Give each name once.");
       }
       parser.nextToken();

@@ -21,16 +21,16 @@ final class ResponseSchemas {
    */
   static Map<String, Object> of(Class<? extends Record> type, String description, boolean nulls) {
     Map<String, Object> properties = new LinkedHashMap<>();
-    List<String> required = new ArrayList<>();
+    List<String> requiredNames = new ArrayList<>();
     for (RecordComponent component : type.getRecordComponents()) {
-      AnnotatedType annotated = component.getAnnotatedType();
-      Map<String, Object> property = propertySchema(component, annotated);
-      boolean nullable = annotated.isAnnotationPresent(Nullable.class);
+      AnnotatedType annotatedType = component.getAnnotatedType();
+      Map<String, Object> property = propertySchema(component, annotatedType);
+      boolean nullable = annotatedType.isAnnotationPresent(Nullable.class);
       if (nullable && nulls) {
         property.computeIfPresent("type", (_, word) -> List.of(word, "null"));
       }
       if (!nullable || nulls) {
-        required.add(component.getName());
+        requiredNames.add(component.getName());
       }
       properties.put(component.getName(), property);
     }
@@ -38,17 +38,17 @@ final class ResponseSchemas {
     schema.put("type", "object");
     putIfNotEmpty(schema, "description", description);
     schema.put("properties", properties);
-    schema.put("required", required);
+    schema.put("required", requiredNames);
     schema.put("additionalProperties", false);
     return schema;
   }
 
   private static Map<String, Object> propertySchema(
-      RecordComponent component, AnnotatedType annotated) {
+      RecordComponent component, AnnotatedType annotatedType) {
     ApiDoc apiDoc = component.getAnnotation(ApiDoc.class);
     FieldLimits fieldLimits = component.getAnnotation(FieldLimits.class);
     Map<String, Object> schema =
-        valueSchema(annotated, apiDoc == null ? "" : apiDoc.itemDescription());
+        valueSchema(annotatedType, apiDoc == null ? "" : apiDoc.itemDescription());
     if (apiDoc != null && !schema.containsKey("$ref")) {
       putIfNotEmpty(schema, "description", apiDoc.value());
       putIfNotEmpty(schema, "format", apiDoc.format());
@@ -61,18 +61,18 @@ final class ResponseSchemas {
     return schema;
   }
 
-  private static Map<String, Object> valueSchema(AnnotatedType annotated, String each) {
+  private static Map<String, Object> valueSchema(AnnotatedType annotatedType, String itemDoc) {
     Map<String, Object> schema = new LinkedHashMap<>();
-    if (annotated instanceof AnnotatedParameterizedType several) {
-      AnnotatedType[] of = several.getAnnotatedActualTypeArguments();
-      Map<String, Object> item = valueSchema(of[of.length - 1], "");
-      putIfNotEmpty(item, "description", each);
-      boolean list = of.length == 1;
+    if (annotatedType instanceof AnnotatedParameterizedType genericType) {
+      AnnotatedType[] arguments = genericType.getAnnotatedActualTypeArguments();
+      Map<String, Object> item = valueSchema(arguments[arguments.length - 1], "");
+      putIfNotEmpty(item, "description", itemDoc);
+      boolean list = arguments.length == 1;
       schema.put("type", list ? "array" : "object");
       schema.put(list ? "items" : "additionalProperties", item);
       return schema;
     }
-    Class<?> type = (Class<?>) annotated.getType();
+    Class<?> type = (Class<?>) annotatedType.getType();
     if (!type.isRecord()) {
       schema.put("type", jsonTypeName(type));
     } else if (BodySchemas.hasNamedSchema(type)) {

@@ -13,35 +13,35 @@ public final class ChunkInputStream extends InputStream {
 
   public ChunkInputStream(List<byte[]> pieces) {
     this.pieces = pieces;
-    this.left = pieces.stream().mapToLong(each -> each.length).sum();
+    this.left = pieces.stream().mapToLong(piece -> piece.length).sum();
   }
 
   @Override
   public int read() {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+    byte[] buffer = new byte[1];
+    return read(buffer, 0, 1) < 0 ? -1 : buffer[0] & 0xFF;
   }
 
   @Override
-  public int read(byte[] bytes, int from, int most) {
-    Objects.checkFromIndexSize(from, most, bytes.length);
+  public int read(byte[] bytes, int from, int length) {
+    Objects.checkFromIndexSize(from, length, bytes.length);
     if (left == 0) {
-      return most == 0 ? 0 : -1;
+      return length == 0 ? 0 : -1;
     }
-    int read = 0;
-    while (read < most && left > 0) {
+    int total = 0;
+    while (total < length && left > 0) {
       byte[] now = pieces.get(piece);
-      int some = Math.min(most - read, now.length - at);
-      System.arraycopy(now, at, bytes, from + read, some);
-      read += some;
-      at += some;
-      left -= some;
+      int count = Math.min(length - total, now.length - at);
+      System.arraycopy(now, at, bytes, from + total, count);
+      total += count;
+      at += count;
+      left -= count;
       if (at == now.length) {
         piece++;
         at = 0;
       }
     }
-    return read;
+    return total;
   }
 
   /** Counts all chunks, because the gzip decoder uses this to detect a further member. */

@@ -28,7 +28,7 @@ public record CidrRange(InetAddress address, int bits) {
   /** Returns null if invalid. Rejects short forms such as 10.1, which Java reads as 10.0.0.1. */
   public static @Nullable InetAddress parseAddress(String text) {
     int zone = text.indexOf('%');
-    if (text.indexOf(':') < 0 && text.chars().filter(each -> each == '.').count() != 3) {
+    if (text.indexOf(':') < 0 && text.chars().filter(c -> c == '.').count() != 3) {
       return null;
     }
     try {
@@ -43,14 +43,14 @@ public record CidrRange(InetAddress address, int bits) {
   }
 
   public boolean contains(InetAddress other) {
-    byte[] own = address.getAddress();
-    byte[] its = other.getAddress();
-    if (its.length != own.length) {
+    byte[] ownBytes = address.getAddress();
+    byte[] otherBytes = other.getAddress();
+    if (otherBytes.length != ownBytes.length) {
       return false;
     }
     for (int bit = 0; bit < bits; bit++) {
       int mask = 0x80 >> (bit & 7);
-      if (((own[bit >> 3] ^ its[bit >> 3]) & mask) != 0) {
+      if (((ownBytes[bit >> 3] ^ otherBytes[bit >> 3]) & mask) != 0) {
         return false;
       }
     }

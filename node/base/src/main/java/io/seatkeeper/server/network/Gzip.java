@@ -31,8 +31,8 @@ public final class Gzip {
     return bytes.toByteArray();
   }
 
-  public static byte[] decompress(byte[] compressed) {
-    try (GZIPInputStream gzip = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
+  public static byte[] decompress(byte[] bytes) {
+    try (GZIPInputStream gzip = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
       return gzip.readAllBytes();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -12,16 +12,16 @@ public final class AmountInput {
   private AmountInput() {}
 
   /** The amounts that a text can stand for: none, one, or two as with 1.234. */
-  public static List<BigDecimal> parseCandidates(String typed) {
-    Matcher parts = FORM.matcher(typed.strip());
+  public static List<BigDecimal> parseCandidates(String input) {
+    Matcher parts = FORM.matcher(input.strip());
     if (!parts.matches()) {
       return List.of();
     }
-    String whole = parts.group(1).replaceAll("\\D", "");
+    String wholePart = parts.group(1).replaceAll("\\D", "");
     String fraction = parts.group(2) == null ? "" : parts.group(2);
-    BigDecimal asFraction = new BigDecimal(whole + "." + fraction + "0");
+    BigDecimal asFraction = new BigDecimal(wholePart + "." + fraction + "0");
     return fraction.length() == 3
-        ? List.of(asFraction, new BigDecimal(whole + fraction))
+        ? List.of(asFraction, new BigDecimal(wholePart + fraction))
         : List.of(asFraction);
   }
 }

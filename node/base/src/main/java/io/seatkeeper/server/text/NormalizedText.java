@@ -16,8 +16,8 @@ public final class NormalizedText {
   private NormalizedText() {}
 
   /** Strips surrounding whitespace and the invisible characters that pasted text often contains. */
-  public static String stripInvisible(String typed) {
-    return INVISIBLE.matcher(typed).replaceAll("").strip();
+  public static String stripInvisible(String input) {
+    return INVISIBLE.matcher(input).replaceAll("").strip();
   }
 
   /** Whether a text contains non-printing characters other than joiners. */
@@ -31,12 +31,12 @@ public final class NormalizedText {
    * text and around dashes do not count, nor do characters that nobody sees.
    */
   public static String fold(String text) {
-    String plain = toUpperCase(Normalizer.normalize(text, Form.NFKC));
-    StringBuilder folded = new StringBuilder(plain.length());
+    String upperCase = toUpperCase(Normalizer.normalize(text, Form.NFKC));
+    StringBuilder result = new StringBuilder(upperCase.length());
     boolean blank = false;
     int next;
-    for (int at = 0; at < plain.length(); at += Character.charCount(next)) {
-      next = plain.codePointAt(at);
+    for (int i = 0; i < upperCase.length(); i += Character.charCount(next)) {
+      next = upperCase.codePointAt(i);
       if (Character.getType(next) == Character.FORMAT) {
         continue;
       }
@@ -44,24 +44,24 @@ public final class NormalizedText {
         blank = true;
         continue;
       }
-      int seen = toAsciiPunctuation(next);
-      boolean afterDash = !folded.isEmpty() && folded.charAt(folded.length() - 1) == '-';
-      if (blank && seen != '-' && !afterDash && !folded.isEmpty()) {
-        folded.append(' ');
+      int codePoint = toAsciiPunctuation(next);
+      boolean afterDash = !result.isEmpty() && result.charAt(result.length() - 1) == '-';
+      if (blank && codePoint != '-' && !afterDash && !result.isEmpty()) {
+        result.append(' ');
       }
       blank = false;
       // Phones make one long dash of two short ones.
-      if (seen != '-' || !afterDash) {
-        folded.appendCodePoint(seen);
+      if (codePoint != '-' || !afterDash) {
+        result.appendCodePoint(codePoint);
       }
     }
-    return folded.toString();
+    return result.toString();
   }
 
   /** Converts via lower case, because there is a capital ß, and drops the dot of a dotted I. */
   private static String toUpperCase(String text) {
-    String small = text.toLowerCase(Locale.ROOT).replace("i\u0307", "i");
-    return Normalizer.normalize(small.toUpperCase(Locale.ROOT), Form.NFKC);
+    String lowerCase = text.toLowerCase(Locale.ROOT).replace("i\u0307", "i");
+    return Normalizer.normalize(lowerCase.toUpperCase(Locale.ROOT), Form.NFKC);
   }
 
   /** Maps the dashes and quotes that phones and word processors substitute to ASCII. */

@@ -32,34 +32,34 @@ public record OrderSource(Map<String, String> parameters) {
   /**
    * Keeps what the log may store permanently. Rejects nothing, because a buyer cannot mend a link.
    */
-  public static OrderSource sanitise(@Nullable Map<String, String> given) {
-    if (given == null) {
+  public static OrderSource sanitise(@Nullable Map<String, String> parameters) {
+    if (parameters == null) {
       return NONE;
     }
-    Map<String, String> kept = new LinkedHashMap<>();
+    Map<String, String> result = new LinkedHashMap<>();
     for (String name : NAMES) {
-      String value = NormalizedText.stripInvisible(given.getOrDefault(name, ""));
+      String value = NormalizedText.stripInvisible(parameters.getOrDefault(name, ""));
       if (!value.isEmpty() && !NormalizedText.hasControls(value) && !EMAIL.matcher(value).find()) {
         int length = Math.min(MAX_CHARACTERS, value.codePointCount(0, value.length()));
-        kept.put(name, value.substring(0, value.offsetByCodePoints(0, length)));
+        result.put(name, value.substring(0, value.offsetByCodePoints(0, length)));
       }
     }
-    return new OrderSource(Collections.unmodifiableMap(kept));
+    return new OrderSource(Collections.unmodifiableMap(result));
   }
 
   /** The form that orders store: a line for each parameter. */
   public String encode() {
     return parameters.entrySet().stream()
-        .map(each -> each.getKey() + "=" + each.getValue())
+        .map(entry -> entry.getKey() + "=" + entry.getValue())
         .collect(Collectors.joining("\n"));
   }
 
-  public static OrderSource decode(String stored) {
-    if (stored.isEmpty()) {
+  public static OrderSource decode(String text) {
+    if (text.isEmpty()) {
       return NONE;
     }
     Map<String, String> parameters = new LinkedHashMap<>();
-    stored
+    text
         .lines()
         .map(line -> line.split("=", 2))
         .forEach(pair -> parameters.put(pair[0], pair[1]));

@@ -17,7 +17,7 @@ public record SearchText(String plain, String shortened) {
   private static final Pattern UMLAUT = Pattern.compile("([aou])e");
 
   public static SearchText of(String text) {
-    String plain =
+    String plainText =
         MARKS
             .matcher(Normalizer.normalize(text, Normalizer.Form.NFKD))
             .replaceAll("")
@@ -29,7 +29,7 @@ public record SearchText(String plain, String shortened) {
             .replace("ł", "l")
             .replace("đ", "d")
             .replace("ı", "i");
-    return new SearchText(plain, UMLAUT.matcher(plain).replaceAll("$1"));
+    return new SearchText(plainText, UMLAUT.matcher(plainText).replaceAll("$1"));
   }
 
   /** The words of a text, each to be looked for by itself. */

@@ -65,13 +65,13 @@ final class CatchUpFeed {
     if (!parser.isBetweenMessages() || parser.version() < 0) {
       return false;
     }
-    SharedFeed shared = feedMultiplexer.sharedFeedOf(event);
-    if (shared != null && !shared.join(gatewayWatcher, parser.version())) {
+    SharedFeed sharedFeed = feedMultiplexer.sharedFeedOf(event);
+    if (sharedFeed != null && !sharedFeed.join(gatewayWatcher, parser.version())) {
       return false;
     }
     finished = true;
     pump.stop();
-    if (shared == null) {
+    if (sharedFeed == null) {
       feedMultiplexer.startSharedFeed(event, upstreamStream, parser, gatewayWatcher);
     } else {
       upstreamStream.cancel();

@@ -131,9 +131,9 @@ public final class CellProxy implements AutoCloseable {
     boolean admitted = budget.tryAcquire(1, priority);
     if (!admitted || !bodyKibibytes.tryAcquire(size)) {
       budget.release(admitted ? 1 : 0);
-      Problem overloaded = Problems.overloaded(1);
-      onStatus.accept(overloaded.status());
-      writer.reject(request, overloaded);
+      Problem problem = Problems.overloaded(1);
+      onStatus.accept(problem.status());
+      writer.reject(request, problem);
       return;
     }
     if (feed) {
@@ -167,27 +167,27 @@ public final class CellProxy implements AutoCloseable {
     return fetch(new Target(cell, received.gzip), received, new HashSet<>());
   }
 
-  private Future<Part> fetch(Target target, Received received, Set<DataNode> tried) {
-    DataNode node = target.nodes().chooseLeastBusy(TrafficClass.REQUESTS, tried);
+  private Future<Part> fetch(Target target, Received received, Set<DataNode> triedNodes) {
+    DataNode node = target.nodes().chooseLeastBusy(TrafficClass.REQUESTS, triedNodes);
     if (node == null) {
       return Future.failedFuture(target.unavailable().toException());
     }
-    tried.add(node);
+    triedNodes.add(node);
     return send(target, node, tls, received)
         .transform(
             result ->
                 result.failed()
                         || (result.result().status == 503
                             && ForwardedRequest.shouldRetryElsewhere(result.result().body))
-                    ? fetch(target, received, tried)
+                    ? fetch(target, received, triedNodes)
                     : Future.succeededFuture(result.result()));
   }
 
   /** Fetches this cell's part from this node's loopback port. */
-  public Future<Part> fetchOwn(Cell own, int port, Received received) {
+  public Future<Part> fetchOwn(Cell ownCell, int port, Received received) {
     DataNode node = new DataNode(InetAddress.getLoopbackAddress().getHostAddress() + ":" + port);
-    return send(new Target(own, received.gzip), node, false, received)
-        .recover(_ -> Future.failedFuture(Cells.unavailable(own).toException()));
+    return send(new Target(ownCell, received.gzip), node, false, received)
+        .recover(_ -> Future.failedFuture(Cells.unavailable(ownCell).toException()));
   }
 
   private Future<Part> send(Target target, DataNode node, boolean encrypted, Received received) {
@@ -272,15 +272,15 @@ public final class CellProxy implements AutoCloseable {
     }
 
     @Override
-    public void setForwardedHeaders(HttpServerRequest request, HttpClientRequest forwarded) {
-      ForwardedHeaders.copy(request.headers(), forwarded.headers());
-      ForwardedHeaders.identifyClient(request, proxies, forwarded);
-      forwarded.putHeader(TARGET_HEADER, cell.cluster().toString());
+    public void setForwardedHeaders(HttpServerRequest request, HttpClientRequest upstreamRequest) {
+      ForwardedHeaders.copy(request.headers(), upstreamRequest.headers());
+      ForwardedHeaders.identifyClient(request, proxies, upstreamRequest);
+      upstreamRequest.putHeader(TARGET_HEADER, cell.cluster().toString());
       if (gzip) {
-        forwarded.putHeader(HttpHeaders.CONTENT_ENCODING, BodyBuffer.GZIP);
+        upstreamRequest.putHeader(HttpHeaders.CONTENT_ENCODING, BodyBuffer.GZIP);
       }
       if (TrafficClass.of(request) == TrafficClass.FEEDS) {
-        forwarded.putHeader(LiveFeed.SHARED, "yes");
+        upstreamRequest.putHeader(LiveFeed.SHARED, "yes");
       }
     }
 

@@ -27,16 +27,16 @@ final class DataNodes {
 
   /** Replaces the nodes, and keeps the state of those that remain. */
   void setAddresses(List<String> addresses) {
-    Map<String, DataNode> known = new HashMap<>();
-    all.forEach(node -> known.put(node.address(), node));
+    Map<String, DataNode> knownNodes = new HashMap<>();
+    all.forEach(node -> knownNodes.put(node.address(), node));
     all =
         addresses.stream()
             .map(
                 address ->
                     Objects.requireNonNullElseGet(
-                        known.remove(address), () -> new DataNode(address)))
+                        knownNodes.remove(address), () -> new DataNode(address)))
             .toList();
-    known.values().forEach(node -> node.setReady(false));
+    knownNodes.values().forEach(node -> node.setReady(false));
   }
 
   List<DataNode> all() {
@@ -72,12 +72,12 @@ final class DataNodes {
    * Returns the ready, untried node with the fewest requests of that class in flight, or null. A
    * suspect node is chosen only if all are suspect.
    */
-  @Nullable DataNode chooseLeastBusy(TrafficClass trafficClass, Collection<DataNode> tried) {
+  @Nullable DataNode chooseLeastBusy(TrafficClass trafficClass, Collection<DataNode> triedNodes) {
     List<DataNode> nodes = all;
     int turn = ThreadLocalRandom.current().nextInt(Math.max(1, nodes.size()));
     return IntStream.range(0, nodes.size())
         .mapToObj(place -> nodes.get((place + turn) % nodes.size()))
-        .filter(node -> node.isReady() && !tried.contains(node))
+        .filter(node -> node.isReady() && !triedNodes.contains(node))
         .min(
             Comparator.comparing(DataNode::isSuspect)
                 .thenComparingInt(node -> node.inFlight(trafficClass)))

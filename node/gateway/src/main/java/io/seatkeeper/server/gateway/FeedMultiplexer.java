@@ -27,13 +27,13 @@ final class FeedMultiplexer {
   /**
    * Streams a data node's feed to a new watcher.
    *
-   * @param released called once when the data node's stream is released
+   * @param onRelease called once when the data node's stream is released
    * @param left called once when the watcher is gone
    */
   void addWatcher(
-      HttpServerRequest request, HttpClientResponse upstream, Runnable released, Runnable left) {
+      HttpServerRequest request, HttpClientResponse upstream, Runnable onRelease, Runnable left) {
     GatewayWatcher gatewayWatcher = new GatewayWatcher(request, left);
-    new CatchUpFeed(this, request.path(), gatewayWatcher, new UpstreamStream(upstream, released))
+    new CatchUpFeed(this, request.path(), gatewayWatcher, new UpstreamStream(upstream, onRelease))
         .start();
   }
 
@@ -52,10 +52,10 @@ final class FeedMultiplexer {
   }
 
   /** Retries a watcher's join after the shared feed's next message. */
-  void deferJoin(String event, CatchUpFeed early) {
+  void deferJoin(String event, CatchUpFeed catchUpFeed) {
     SharedFeed feed = shared.get(event);
     if (feed != null) {
-      feed.deferJoin(early);
+      feed.deferJoin(catchUpFeed);
     }
   }
 

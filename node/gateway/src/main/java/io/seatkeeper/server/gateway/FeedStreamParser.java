@@ -22,15 +22,15 @@ final class FeedStreamParser {
 
   /** Returns the offset after the current message; -1 if its end has not arrived. */
   int readToMessageEnd(Buffer piece, int from) {
-    for (int at = from; at < piece.length(); at++) {
-      byte each = piece.getByte(at);
-      if (each == '\n' && lineEnded) {
+    for (int i = from; i < piece.length(); i++) {
+      byte b = piece.getByte(i);
+      if (b == '\n' && lineEnded) {
         finishMessage();
-        return at + 1;
+        return i + 1;
       }
-      lineEnded = each == '\n';
+      lineEnded = b == '\n';
       if (head.length() < MAX_HEAD) {
-        head.append((char) each);
+        head.append((char) b);
       }
     }
     return -1;
@@ -40,8 +40,8 @@ final class FeedStreamParser {
     if (head.indexOf(CAUGHT_UP_PREFIX) == 0) {
       version = parseVersion(CAUGHT_UP_PREFIX.length());
     } else if (version >= 0) {
-      int changed = head.indexOf(CHANGES_PREFIX);
-      version = changed < 0 ? version : parseVersion(changed + CHANGES_PREFIX.length());
+      int changesStart = head.indexOf(CHANGES_PREFIX);
+      version = changesStart < 0 ? version : parseVersion(changesStart + CHANGES_PREFIX.length());
     }
     head.setLength(0);
     lineEnded = false;

@@ -72,8 +72,8 @@ final class ForwardedHeaders {
     if (connection.isEmpty()) {
       return false;
     }
-    for (String named : connection.split(",", -1)) {
-      if (named.strip().equals(name)) {
+    for (String token : connection.split(",", -1)) {
+      if (token.strip().equals(name)) {
         return true;
       }
     }

@@ -96,7 +96,7 @@ final class ForwardedRequest {
   }
 
   private void fail(Problem problem) {
-    HttpClientRequest pending = current;
+    HttpClientRequest pendingRequest = current;
     HttpServerResponse response = request.response();
     if (response.headWritten()) {
       RequestAborter.abortIncomplete(request);
@@ -105,8 +105,8 @@ final class ForwardedRequest {
       target.reject(request, problem);
     }
     end();
-    if (pending != null) {
-      var _ = pending.reset();
+    if (pendingRequest != null) {
+      var _ = pendingRequest.reset();
     }
   }
 
@@ -117,10 +117,10 @@ final class ForwardedRequest {
   }
 
   private void releaseNode() {
-    DataNode pending = node;
-    if (pending != null) {
+    DataNode pendingNode = node;
+    if (pendingNode != null) {
       node = null;
-      pending.onRequestEnded(trafficClass);
+      pendingNode.onRequestEnded(trafficClass);
     }
     current = null;
   }
@@ -131,10 +131,10 @@ final class ForwardedRequest {
    */
   private void onClientClosed() {
     clientGone = true;
-    HttpClientRequest pending = current;
+    HttpClientRequest pendingRequest = current;
     HttpServerResponse response = request.response();
-    if (pending != null && !response.ended() && (isSafeMethod() || response.headWritten())) {
-      var _ = pending.reset();
+    if (pendingRequest != null && !response.ended() && (isSafeMethod() || response.headWritten())) {
+      var _ = pendingRequest.reset();
     }
   }
 
@@ -150,14 +150,14 @@ final class ForwardedRequest {
     return leader != null ? leader : target.nodes().chooseLeastBusy(trafficClass, tried);
   }
 
-  private void updateLeaderCache(DataNode by, HttpClientResponse upstream) {
+  private void updateLeaderCache(DataNode responder, HttpClientResponse upstream) {
     if (changedEvent == null) {
       return;
     }
     if (upstream.statusCode() == UNAVAILABLE) {
-      target.nodes().leaders().recordRejection(changedEvent, by);
+      target.nodes().leaders().recordRejection(changedEvent, responder);
     } else if (upstream.headers().contains(ResponseWriter.LEADER)) {
-      target.nodes().leaders().recordLeader(changedEvent, by);
+      target.nodes().leaders().recordLeader(changedEvent, responder);
     }
   }
 
@@ -183,7 +183,7 @@ final class ForwardedRequest {
     target
         .client(trafficClass)
         .request(next.requestOptions(request.method(), request.uri(), target.tls()))
-        .onSuccess(pending -> runStep(() -> send(next, pending)))
+        .onSuccess(upstreamRequest -> runStep(() -> send(next, upstreamRequest)))
         .onFailure(
             _ ->
                 runStep(
@@ -200,8 +200,8 @@ final class ForwardedRequest {
   }
 
   /** Only a node that passes its health checks can still be working on a long request. */
-  private long timeoutMillisOf(DataNode by) {
-    return by.isDown()
+  private long timeoutMillisOf(DataNode responder) {
+    return responder.isDown()
         ? target.timeoutMillis()
         : trafficClass.timeoutMillis(target.timeoutMillis());
   }
@@ -220,16 +220,16 @@ final class ForwardedRequest {
         || request.headers().contains(IDEMPOTENCY_KEY);
   }
 
-  private void send(DataNode to, HttpClientRequest pending) {
-    current = pending;
+  private void send(DataNode to, HttpClientRequest pendingRequest) {
+    current = pendingRequest;
     // What goes wrong is heard where the answer is awaited; without this it is logged, too.
-    pending.exceptionHandler(_ -> {});
+    pendingRequest.exceptionHandler(_ -> {});
     if (clientGone) {
       end();
-      var _ = pending.reset();
+      var _ = pendingRequest.reset();
       return;
     }
-    target.setForwardedHeaders(request, pending);
+    target.setForwardedHeaders(request, pendingRequest);
     long sentNanos = EventLoopMailbox.nanos();
     long timer =
         target
@@ -239,10 +239,10 @@ final class ForwardedRequest {
                 _ -> {
                   timedOut = hasPassed(sentNanos, timeoutMillisOf(to));
                   if (timedOut || canFailOver(to)) {
-                    var _ = pending.reset();
+                    var _ = pendingRequest.reset();
                   }
                 });
-    (body == null ? pending.send() : pending.send(body))
+    (body == null ? pendingRequest.send() : pendingRequest.send(body))
         .onSuccess(
             upstream -> {
               target.vertx().cancelTimer(timer);
@@ -256,10 +256,10 @@ final class ForwardedRequest {
             });
   }
 
-  private void onNodeLost(DataNode by) {
+  private void onNodeLost(DataNode responder) {
     releaseNode();
     if (!clientGone && !timedOut) {
-      by.markSuspect();
+      responder.markSuspect();
     }
     uncertain |= !isSafeMethod();
     if (clientGone) {
@@ -286,15 +286,15 @@ final class ForwardedRequest {
   }
 
   private void onResponse(HttpClientResponse upstream) {
-    DataNode by = node;
-    if (by != null
+    DataNode responder = node;
+    if (responder != null
         && upstream.statusCode() == UNAVAILABLE
         && target.nodes().chooseLeastBusy(trafficClass, tried) != null
         && hasSmallBody(upstream)) {
       upstream
           .body()
           .onSuccess(problem -> runStep(() -> onUnavailable(upstream, problem)))
-          .onFailure(_ -> runStep(() -> onNodeLost(by)));
+          .onFailure(_ -> runStep(() -> onNodeLost(responder)));
       return;
     }
     relayResponse(upstream);
@@ -336,7 +336,7 @@ final class ForwardedRequest {
     listener.onResponse(upstream.statusCode());
   }
 
-  private void relayResponse(HttpClientResponse upstream, Buffer whole) {
+  private void relayResponse(HttpClientResponse upstream, Buffer body) {
     if (clientGone) {
       listener.onResponse(upstream.statusCode());
       end();
@@ -344,7 +344,7 @@ final class ForwardedRequest {
       failWithoutRetry();
     } else {
       copyResponseHead(upstream);
-      var _ = request.response().end(whole);
+      var _ = request.response().end(body);
       end();
     }
   }
@@ -370,13 +370,13 @@ final class ForwardedRequest {
     } else if (upstream.statusCode() != 204 && upstream.statusCode() != 304) {
       response.setChunked(true);
     }
-    DataNode by = node;
-    if (trafficClass == TrafficClass.FEEDS && upstream.statusCode() == OK && by != null) {
+    DataNode responder = node;
+    if (trafficClass == TrafficClass.FEEDS && upstream.statusCode() == OK && responder != null) {
       finished = true;
       node = null;
       current = null;
       feedMultiplexer.addWatcher(
-          request, upstream, () -> by.onRequestEnded(trafficClass), listener::onEnded);
+          request, upstream, () -> responder.onRequestEnded(trafficClass), listener::onEnded);
     } else {
       new ResponsePump(upstream, response, _ -> {}).start(cut -> runStep(() -> onRelayEnded(cut)));
     }

@@ -244,7 +244,7 @@ final class GatewayRequestHandler implements RequestListener, Upstream {
     body.collect(
         vertx,
         config.bounds().bodyMillis(),
-        whole -> forward(loopState, request, whole, release),
+        bytes -> forward(loopState, request, bytes, release),
         problem -> {
           release.run();
           rejectAndRecord(request, problem, beganNanos);
@@ -344,20 +344,20 @@ final class GatewayRequestHandler implements RequestListener, Upstream {
 
   /** Copies the client's headers, and adds its address and the gateway's own headers. */
   @Override
-  public void setForwardedHeaders(HttpServerRequest request, HttpClientRequest forwarded) {
-    ForwardedHeaders.copy(request.headers(), forwarded.headers());
+  public void setForwardedHeaders(HttpServerRequest request, HttpClientRequest upstreamRequest) {
+    ForwardedHeaders.copy(request.headers(), upstreamRequest.headers());
     if (BodyCollector.shouldCompress(request)) {
-      forwarded.putHeader(HttpHeaders.CONTENT_ENCODING, BodyBuffer.GZIP);
+      upstreamRequest.putHeader(HttpHeaders.CONTENT_ENCODING, BodyBuffer.GZIP);
     }
     String path = String.valueOf(request.path());
     if (TrafficClass.of(request) == TrafficClass.FEEDS) {
-      forwarded.putHeader(LiveFeed.SHARED, "yes");
+      upstreamRequest.putHeader(LiveFeed.SHARED, "yes");
     } else if (path.endsWith(FIGURES)) {
       String feed = path.substring(0, path.length() - FIGURES.length()) + "/changes";
       long watching = openFeeds.keySet().stream().filter(each -> feed.equals(each.path())).count();
-      forwarded.putHeader(LiveFeed.WATCHING, Long.toString(watching));
+      upstreamRequest.putHeader(LiveFeed.WATCHING, Long.toString(watching));
     }
-    ForwardedHeaders.identifyClient(request, config.proxies(), forwarded);
+    ForwardedHeaders.identifyClient(request, config.proxies(), upstreamRequest);
   }
 
   /** Rejects a request without forwarding it, and records it in metrics as data nodes do. */

@@ -98,15 +98,15 @@ public final class GatewayServer implements AutoCloseable {
     if (certificates == null) {
       LOG.warn("The gateway connects to the data nodes in PLAIN TEXT (gateway.plain-text)");
     }
-    PeerCertificates shown = null;
+    PeerCertificates httpsCertificates = null;
     try {
-      shown = config.https() == null ? null : config.https().loadCertificates();
-      GatewayServer gateway = new GatewayServer(config, certificates, shown);
+      httpsCertificates = config.https() == null ? null : config.https().loadCertificates();
+      GatewayServer gateway = new GatewayServer(config, certificates, httpsCertificates);
       LOG.info("Up to {} people may watch live maps here (gateway.watchers)", config.watchers());
       return gateway;
     } catch (IOException | RuntimeException e) {
       close(certificates);
-      close(shown);
+      close(httpsCertificates);
       throw e;
     }
   }

@@ -83,7 +83,7 @@ final class LeaderCache {
     byEvent.merge(
         event,
         new Routing(node, now + FRESH_NANOS),
-        (before, fresh) -> before.leader() == null && before.isValidAt(now) ? before : fresh);
+        (before, update) -> before.leader() == null && before.isValidAt(now) ? before : update);
   }
 
   void recordRejection(String event, DataNode node) {

@@ -58,10 +58,10 @@ final class RecentMessages {
    * missed them.
    */
   long firstAfterVersion(long version, long nowNanos) {
-    long known = versionBefore;
+    long knownVersion = versionBefore;
     long number = firstNumber;
     long next = firstNumber;
-    if (version < known) {
+    if (version < knownVersion) {
       return -1;
     }
     for (Message message : messages) {
@@ -69,12 +69,12 @@ final class RecentMessages {
       if (message.version() > version) {
         return next;
       }
-      if (message.version() > known || nowNanos - message.atNanos() > REDELIVERY_NANOS) {
+      if (message.version() > knownVersion || nowNanos - message.atNanos() > REDELIVERY_NANOS) {
         next = number;
       }
-      known = message.version();
+      knownVersion = message.version();
     }
-    return known == version ? next : -1;
+    return knownVersion == version ? next : -1;
   }
 
   /** Returns the messages from a number on. Cached, since nearly all watchers need the same. */

@@ -29,12 +29,12 @@ final class ResponsePump {
   /**
    * Starts streaming.
    *
-   * @param ended called once at the end, with true if the stream broke off
+   * @param onEnd called once at the end, with true if the stream broke off
    */
-  void start(Consumer<Boolean> ended) {
+  void start(Consumer<Boolean> onEnd) {
     from.handler(this::forwardChunk);
-    from.endHandler(_ -> end(ended, false));
-    from.exceptionHandler(_ -> end(ended, true));
+    from.endHandler(_ -> end(onEnd, false));
+    from.exceptionHandler(_ -> end(onEnd, true));
   }
 
   /** Stops streaming, so that another handler can take over the source. */
@@ -44,10 +44,10 @@ final class ResponsePump {
     from.resume();
   }
 
-  private void end(Consumer<Boolean> ended, boolean cut) {
+  private void end(Consumer<Boolean> onEnd, boolean cut) {
     if (!stopped) {
       stopped = true;
-      ended.accept(cut);
+      onEnd.accept(cut);
     }
   }
 

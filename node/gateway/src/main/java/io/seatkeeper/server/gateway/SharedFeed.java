@@ -82,8 +82,8 @@ final class SharedFeed {
     return true;
   }
 
-  void deferJoin(CatchUpFeed early) {
-    waiting.add(early);
+  void deferJoin(CatchUpFeed feed) {
+    waiting.add(feed);
   }
 
   private void add(GatewayWatcher gatewayWatcher) {

@@ -18,7 +18,7 @@ interface Upstream {
 
   Vertx vertx();
 
-  void setForwardedHeaders(HttpServerRequest request, HttpClientRequest forwarded);
+  void setForwardedHeaders(HttpServerRequest request, HttpClientRequest upstreamRequest);
 
   /** The error for a request that reached no node. */
   Problem unavailable();

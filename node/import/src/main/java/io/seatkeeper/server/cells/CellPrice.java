@@ -43,8 +43,8 @@ public final class CellPrice {
     if (!price.matches()) {
       return cell.toLowerCase(Locale.ROOT);
     }
-    String whole = NO_DIGIT.matcher(price.group(1)).replaceAll("");
+    String wholePart = NO_DIGIT.matcher(price.group(1)).replaceAll("");
     String parts = Objects.requireNonNullElse(price.group(2), "0");
-    return new BigDecimal(whole + "." + parts).stripTrailingZeros().toPlainString();
+    return new BigDecimal(wholePart + "." + parts).stripTrailingZeros().toPlainString();
   }
 }

@@ -46,18 +46,18 @@ public final class ColumnGuesser {
       int letters = 0;
       int ranges = 0;
       Set<String> texts = new HashSet<>();
-      String above = "";
+      String previous = "";
       for (SheetRow row : lines) {
         String cell = row.cell(column);
         if (!cell.isEmpty()) {
           filled++;
-          changes += cell.equals(above) ? 0 : 1;
+          changes += cell.equals(previous) ? 0 : 1;
           seats += SEAT.matcher(cell).matches() ? 1 : 0;
           money += MONEY.matcher(cell).matches() ? 1 : 0;
           letters += cell.length();
           ranges += RANGE.matcher(cell).matches() ? 1 : 0;
           texts.add(cell);
-          above = cell;
+          previous = cell;
         }
       }
       return new ColumnStats(column, filled, changes, texts.size(), seats, money, letters, ranges);
@@ -91,10 +91,10 @@ public final class ColumnGuesser {
   }
 
   /** Returns the known mapping with guesses for the other columns. */
-  public static SeatListColumnMapping guess(List<SheetRow> lines, SeatListColumnMapping known) {
+  public static SeatListColumnMapping guess(List<SheetRow> lines, SeatListColumnMapping mapping) {
     List<SheetRow> sample = lines.stream().limit(SAMPLE_LINES).toList();
     int width = sample.stream().mapToInt(SheetRow::width).max().orElse(0);
-    List<String> words = known.optionValues(width);
+    List<String> words = mapping.optionValues(width);
     List<ColumnStats> free =
         new ArrayList<>(
             IntStream.range(0, width)
@@ -103,7 +103,7 @@ public final class ColumnGuesser {
                 .filter(content -> content.filled() > 0)
                 .toList());
     boolean hasRanges = free.stream().anyMatch(ColumnStats::hasRanges);
-    SeatListColumnMapping columns = known;
+    SeatListColumnMapping columns = mapping;
     if (!columns.has(Column.SEAT) && !(columns.has(Column.FROM) && columns.has(Column.TO))) {
       columns =
           assignFirstCandidate(
@@ -113,8 +113,8 @@ public final class ColumnGuesser {
               free.stream()
                   .filter(ColumnStats::hasSeats)
                   .sorted(
-                      Comparator.comparing((ColumnStats each) -> !each.hasRanges())
-                          .thenComparing(each -> each.isAllDistinct() && free.size() > 2)
+                      Comparator.comparing((ColumnStats stats) -> !stats.hasRanges())
+                          .thenComparing(stats -> stats.isAllDistinct() && free.size() > 2)
                           .thenComparing(Comparator.comparingInt(ColumnStats::changes).reversed()))
                   .toList());
     }
@@ -131,9 +131,9 @@ public final class ColumnGuesser {
               free,
               free.stream()
                   .filter(
-                      each ->
-                          each.isShort()
-                              && (hasRanges || !each.isAllDistinct() || each.hasLetters()))
+                      stats ->
+                          stats.isShort()
+                              && (hasRanges || !stats.isAllDistinct() || stats.hasLetters()))
                   .sorted(Comparator.comparingInt(ColumnStats::changes).reversed())
                   .toList());
     }
@@ -161,12 +161,12 @@ public final class ColumnGuesser {
   private static SeatListColumnMapping assignFirstCandidate(
       SeatListColumnMapping columns,
       Column meaning,
-      List<ColumnStats> free,
-      List<ColumnStats> likely) {
-    if (likely.isEmpty()) {
+      List<ColumnStats> freeColumns,
+      List<ColumnStats> candidates) {
+    if (candidates.isEmpty()) {
       return columns;
     }
-    free.remove(likely.getFirst());
-    return columns.withColumn(meaning, List.of(likely.getFirst().column()));
+    freeColumns.remove(candidates.getFirst());
+    return columns.withColumn(meaning, List.of(candidates.getFirst().column()));
   }
 }

@@ -42,9 +42,9 @@ public final class ColumnHeaderNormalizer {
     if (HOW_MANY.matcher(String.join(" ", words)).matches()) {
       return "seatcount";
     }
-    String telling =
+    String keyWords =
         words.stream().filter(word -> !FILLER_WORDS.contains(word)).collect(Collectors.joining());
-    return telling.isEmpty() ? String.join("", words) : telling;
+    return keyWords.isEmpty() ? String.join("", words) : keyWords;
   }
 
   /** Like {@link #normalise}, but keeps filler words. */
@@ -61,17 +61,17 @@ public final class ColumnHeaderNormalizer {
     String header = text.substring(0, Math.min(text.length(), 2 * MAX_HEADER_LENGTH));
     String apart =
         HUMP.matcher(header.length() > 1 ? header.replace("#", " no ") : header).replaceAll(" ");
-    String split = Normalizer.normalize(apart, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT);
+    String spacedText = Normalizer.normalize(apart, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT);
     return BETWEEN
-        .splitAsStream(ACCENTS.matcher(split).replaceAll(""))
+        .splitAsStream(ACCENTS.matcher(spacedText).replaceAll(""))
         .filter(word -> !word.isEmpty())
         .toList();
   }
 
   /** No known header contains a digit, and most seats do. */
   private static boolean hasDigit(String header) {
-    for (int at = 0; at < header.length(); at++) {
-      if (header.charAt(at) >= '0' && header.charAt(at) <= '9') {
+    for (int i = 0; i < header.length(); i++) {
+      if (header.charAt(i) >= '0' && header.charAt(i) <= '9') {
         return true;
       }
     }

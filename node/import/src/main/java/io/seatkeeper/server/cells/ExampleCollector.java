@@ -20,17 +20,17 @@ public final class ExampleCollector {
   }
 
   /** Counts an example; its text is built only if it is shown. */
-  public void add(Supplier<String> thing) {
+  public void add(Supplier<String> example) {
     if (count++ < MAX_EXAMPLES) {
-      first.add(thing.get());
+      first.add(example.get());
     }
   }
 
   /** Adds a note, unless there are no examples. */
-  public void report(Consumer<String> notes, String what) {
+  public void report(Consumer<String> notes, String subject) {
     if (count > 0) {
-      String more = count > MAX_EXAMPLES ? " and " + (count - MAX_EXAMPLES) + " more" : "";
-      notes.accept(what + ": " + String.join(", ", first) + more + ".");
+      String suffix = count > MAX_EXAMPLES ? " and " + (count - MAX_EXAMPLES) + " more" : "";
+      notes.accept(subject + ": " + String.join(", ", first) + suffix + ".");
     }
   }
 }

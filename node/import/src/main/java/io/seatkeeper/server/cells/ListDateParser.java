@@ -42,9 +42,9 @@ public final class ListDateParser {
 
   /** Thrown for an invalid or ambiguous date; the message is for the user. */
   public static final class NoDateException extends Exception {
-    NoDateException(String cell, String why) {
+    NoDateException(String cell, String reason) {
       super(
-          ExampleCollector.truncate(cell) + " " + why + ". Write it as in 2027-03-31.",
+          ExampleCollector.truncate(cell) + " " + reason + ". Write it as in 2027-03-31.",
           null,
           false,
           false);
@@ -152,11 +152,11 @@ public final class ListDateParser {
     return LocalDate.of(expandYear(dayFirst.getLast()), month, dayFirst.getFirst());
   }
 
-  private static int expandYear(int written) {
-    return written < 100 ? 2000 + written : written;
+  private static int expandYear(int year) {
+    return year < 100 ? 2000 + year : year;
   }
 
-  private static int groupAsInt(Matcher found, int group) {
-    return Integer.parseInt(found.group(group));
+  private static int groupAsInt(Matcher match, int group) {
+    return Integer.parseInt(match.group(group));
   }
 }

@@ -129,43 +129,43 @@ public final class PlanWords {
 
   /** Whether a text heads a column of prices, categories or seat counts. */
   public static boolean isSideHeading(String text) {
-    Column called = SeatListColumnMapping.meaningOf(text);
-    return called == Column.PRICE
-        || called == Column.CATEGORY
-        || called == Column.COUNT
+    Column column = SeatListColumnMapping.meaningOf(text);
+    return column == Column.PRICE
+        || column == Column.CATEGORY
+        || column == Column.COUNT
         || SIDE_HEADINGS.contains(ColumnHeaderNormalizer.normalise(text))
         || (text.length() == 1 && Character.getType(text.charAt(0)) == Character.CURRENCY_SYMBOL);
   }
 
   /** Whether two labels could name adjacent rows. Venues skip labels such as 13 and I. */
-  public static boolean areInSequence(String one, String other) {
-    int distance = distance(one, other);
+  public static boolean areInSequence(String first, String other) {
+    int distance = distance(first, other);
     return distance == 1 || distance == 2;
   }
 
   /** Returns how many rows apart two labels are; -1 if they are not of one series. */
   public static int distance(String oneLabel, String otherLabel) {
-    String one = rowName(oneLabel).toUpperCase(Locale.ROOT);
+    String first = rowName(oneLabel).toUpperCase(Locale.ROOT);
     String other = rowName(otherLabel).toUpperCase(Locale.ROOT);
-    Matcher oneNumber = NUMBERED.matcher(one);
+    Matcher oneNumber = NUMBERED.matcher(first);
     Matcher otherNumber = NUMBERED.matcher(other);
-    if (one.equals(other)) {
+    if (first.equals(other)) {
       return 0;
     }
     if (oneNumber.matches() && otherNumber.matches()) {
       int step = Integer.parseInt(oneNumber.group(2)) - Integer.parseInt(otherNumber.group(2));
       return oneNumber.group(1).equals(otherNumber.group(1)) ? Math.max(1, Math.abs(step)) : -1;
     }
-    if (one.length() + other.length() > 2
-        && ROMAN_NUMERAL.matcher(one).matches()
+    if (first.length() + other.length() > 2
+        && ROMAN_NUMERAL.matcher(first).matches()
         && ROMAN_NUMERAL.matcher(other).matches()) {
-      return Math.abs(romanValue(one) - romanValue(other));
+      return Math.abs(romanValue(first) - romanValue(other));
     }
-    int last = one.length() - 1;
+    int last = first.length() - 1;
     boolean isSeries =
-        one.length() == other.length()
-            && (one.regionMatches(0, other, 0, last) || (isDoubled(one) && isDoubled(other)));
-    return isSeries ? Math.abs(one.charAt(last) - other.charAt(last)) : -1;
+        first.length() == other.length()
+            && (first.regionMatches(0, other, 0, last) || (isDoubled(first) && isDoubled(other)));
+    return isSeries ? Math.abs(first.charAt(last) - other.charAt(last)) : -1;
   }
 
   private static boolean isDoubled(String name) {
@@ -176,8 +176,8 @@ public final class PlanWords {
     List<Integer> digits = List.of(1, 5, 10, 50);
     int value = 0;
     int previous = 0;
-    for (int at = 0; at < numeral.length(); at++) {
-      int digit = digits.get("IVXL".indexOf(numeral.charAt(at)));
+    for (int i = 0; i < numeral.length(); i++) {
+      int digit = digits.get("IVXL".indexOf(numeral.charAt(i)));
       value += digit > previous ? digit - 2 * previous : digit;
       previous = digit;
     }

@@ -137,9 +137,9 @@ public final class SeatListColumnMapping {
     if (hasNumber(row)) {
       return null;
     }
-    SeatListColumnMapping named = fromHeaderNames(row);
-    boolean hasAreas = named.has(Column.SECTION) && named.has(Column.CAPACITY);
-    return hasAreas || (named.hasSeats() && named.columns.size() > 1) ? named : null;
+    SeatListColumnMapping mapping = fromHeaderNames(row);
+    boolean hasAreas = mapping.has(Column.SECTION) && mapping.has(Column.CAPACITY);
+    return hasAreas || (mapping.hasSeats() && mapping.columns.size() > 1) ? mapping : null;
   }
 
   /** No header is a number: that tells it from nearly all seats. */
@@ -154,43 +154,43 @@ public final class SeatListColumnMapping {
 
   /** The columns that a line names, whether it is a header or not. */
   public static SeatListColumnMapping fromHeaderNames(SheetRow row) {
-    Map<Column, List<Integer>> found = new EnumMap<>(Column.class);
+    Map<Column, List<Integer>> columns = new EnumMap<>(Column.class);
     for (int column = 0; column < row.cells().size(); column++) {
-      Column called = meaningOf(row.cell(column));
-      if (called != null) {
-        found.putIfAbsent(called, List.of(column));
+      Column meaning = meaningOf(row.cell(column));
+      if (meaning != null) {
+        columns.putIfAbsent(meaning, List.of(column));
       }
     }
     for (int column = 0; column < row.cells().size(); column++) {
-      for (Column each : possibleMeanings(row.cell(column))) {
-        if (found.putIfAbsent(each, List.of(column)) == null) {
+      for (Column meaning : possibleMeanings(row.cell(column))) {
+        if (columns.putIfAbsent(meaning, List.of(column)) == null) {
           break;
         }
       }
     }
-    return new SeatListColumnMapping(found);
+    return new SeatListColumnMapping(columns);
   }
 
   /** The columns by the words of the option {@code columns}. */
   public static SeatListColumnMapping fromOption(List<String> words) {
-    Map<Column, List<Integer>> found = new EnumMap<>(Column.class);
+    Map<Column, List<Integer>> columns = new EnumMap<>(Column.class);
     for (int column = 0; column < words.size(); column++) {
       if (!words.get(column).isEmpty()) {
-        found
+        columns
             .computeIfAbsent(
                 Column.valueOf(words.get(column).toUpperCase(Locale.ROOT)), _ -> new ArrayList<>())
             .add(column);
       }
     }
-    return new SeatListColumnMapping(found);
+    return new SeatListColumnMapping(columns);
   }
 
   /** Returns a header's unambiguous meaning, or null. */
   public static @Nullable Column meaningOf(String header) {
     String word = ColumnHeaderNormalizer.normalise(header);
-    for (Column each : Column.values()) {
-      if (!word.isEmpty() && each.words.contains(" " + word + " ")) {
-        return each;
+    for (Column column : Column.values()) {
+      if (!word.isEmpty() && column.words.contains(" " + word + " ")) {
+        return column;
       }
     }
     return null;
@@ -239,14 +239,14 @@ public final class SeatListColumnMapping {
   }
 
   /** A line with the text of the one above where it has none; most are not copied for that. */
-  public SheetRow fillFromAbove(SheetRow row, SheetRow above, Column column) {
-    SheetRow whole = row;
+  public SheetRow fillFromAbove(SheetRow row, SheetRow rowAbove, Column column) {
+    SheetRow filledRow = row;
     for (int at : columns.getOrDefault(column, List.of())) {
-      if (row.cell(at).isEmpty() && !above.cell(at).isEmpty()) {
-        whole = whole.withCell(at, above.cell(at));
+      if (row.cell(at).isEmpty() && !rowAbove.cell(at).isEmpty()) {
+        filledRow = filledRow.withCell(at, rowAbove.cell(at));
       }
     }
-    return whole;
+    return filledRow;
   }
 
   public List<Column> mappedColumns() {
@@ -270,19 +270,19 @@ public final class SeatListColumnMapping {
 
   /** The same with another meaning of some columns; null for none. */
   public SeatListColumnMapping withColumn(@Nullable Column column, List<Integer> places) {
-    Map<Column, List<Integer>> changed = new EnumMap<>(Column.class);
+    Map<Column, List<Integer>> newColumns = new EnumMap<>(Column.class);
     columns.forEach(
-        (each, at) -> {
+        (kind, at) -> {
           List<Integer> left = at.stream().filter(place -> !places.contains(place)).toList();
           if (!left.isEmpty()) {
-            changed.put(each, left);
+            newColumns.put(kind, left);
           }
         });
     if (column != null) {
-      Set<Integer> its = new TreeSet<>(changed.getOrDefault(column, List.of()));
-      its.addAll(places);
-      changed.put(column, List.copyOf(its));
+      Set<Integer> indexes = new TreeSet<>(newColumns.getOrDefault(column, List.of()));
+      indexes.addAll(places);
+      newColumns.put(column, List.copyOf(indexes));
     }
-    return new SeatListColumnMapping(changed);
+    return new SeatListColumnMapping(newColumns);
   }
 }

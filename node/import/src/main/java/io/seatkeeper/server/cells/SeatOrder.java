@@ -87,11 +87,11 @@ public final class SeatOrder {
 
   private boolean isMonotonic(int from, int to, int way) {
     return IntStream.range(from + 1, to)
-        .allMatch(at -> way * (numbered[at] - numbered[at - 1]) >= 0);
+        .allMatch(i -> way * (numbered[i] - numbered[i - 1]) >= 0);
   }
 
   private boolean hasSingleParity(int from, int to) {
-    return IntStream.range(from, to).allMatch(at -> numbered[at] % 2 == numbered[from] % 2);
+    return IntStream.range(from, to).allMatch(i -> numbered[i] % 2 == numbered[from] % 2);
   }
 
   private boolean endsOnOneSide() {
@@ -127,10 +127,10 @@ public final class SeatOrder {
     if (high - low > step * MAX_MISSING) {
       return BETWEEN_BLOCKS;
     }
-    int missing = 0;
+    int count = 0;
     for (int number = low + step; number < high; number += step) {
-      missing += Arrays.binarySearch(sorted, number) < 0 ? 1 : 0;
+      count += Arrays.binarySearch(sorted, number) < 0 ? 1 : 0;
     }
-    return missing;
+    return count;
   }
 }

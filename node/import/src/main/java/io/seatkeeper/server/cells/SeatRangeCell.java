@@ -68,21 +68,21 @@ public record SeatRangeCell(
 
   private static SeatRangeCell parseSeats(String text, SheetRow sheetRow) {
     Matcher many = HOW_MANY.matcher(text);
-    String said =
+    String range =
         many.matches() ? "1-" + Objects.requireNonNullElse(many.group(1), many.group(2)) : text;
-    boolean isRange = RANGE.matcher(said).find();
-    if (!TWO_NUMBERS.matcher(said).find()
-        || DECIMAL.matcher(said).matches()
-        || (!isRange && DOTTED.matcher(said).matches())) {
+    boolean isRange = RANGE.matcher(range).find();
+    if (!TWO_NUMBERS.matcher(range).find()
+        || DECIMAL.matcher(range).matches()
+        || (!isRange && DOTTED.matcher(range).matches())) {
       return singleSeat(text);
     }
-    SeatRangeCell seats = new SeatRangeParser(sheetRow).read(said);
+    SeatRangeCell seats = new SeatRangeParser(sheetRow).read(range);
     if (seats != null) {
       return seats;
     }
     // A name such as A-1-3 has no blanks or commas; other ranges must not shrink to one seat.
     boolean isName =
-        said.indexOf(' ') < 0 && said.indexOf(',') < 0 && !RANGE.matcher(said).matches();
+        range.indexOf(' ') < 0 && range.indexOf(',') < 0 && !RANGE.matcher(range).matches();
     return isRange && !isName ? NONE : singleSeat(text);
   }
 
@@ -121,8 +121,8 @@ public record SeatRangeCell(
   }
 
   public static boolean isNumber(String text) {
-    for (int at = 0; at < text.length(); at++) {
-      if (!Character.isDigit(text.charAt(at))) {
+    for (int i = 0; i < text.length(); i++) {
+      if (!Character.isDigit(text.charAt(i))) {
         return false;
       }
     }

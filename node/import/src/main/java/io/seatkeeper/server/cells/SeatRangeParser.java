@@ -41,8 +41,8 @@ final class SeatRangeParser {
     this.row = row;
   }
 
-  private static Set<String> words(String all) {
-    return Set.of(all.split(" ", -1));
+  private static Set<String> words(String text) {
+    return Set.of(text.split(" ", -1));
   }
 
   static boolean isAisle(String text) {
@@ -78,15 +78,15 @@ final class SeatRangeParser {
     int joinedAt = -1;
     boolean isStrange = false;
     for (String word : part) {
-      String small = word.toLowerCase(Locale.ROOT);
+      String lowerCase = word.toLowerCase(Locale.ROOT);
       if (Character.isDigit(word.charAt(0))) {
         numbers.add(word);
-      } else if (TO.contains(small)) {
+      } else if (TO.contains(lowerCase)) {
         joinedAt = joinedAt < 0 ? numbers.size() : joinedAt;
-      } else if (ODD.contains(small) || EVEN.contains(small)) {
-        parity = ODD.contains(small) ? 1 : 0;
+      } else if (ODD.contains(lowerCase) || EVEN.contains(lowerCase)) {
+        parity = ODD.contains(lowerCase) ? 1 : 0;
       } else {
-        isStrange |= !FILLER_WORDS.contains(small);
+        isStrange |= !FILLER_WORDS.contains(lowerCase);
       }
     }
     // People say more of a side, such as "odd numbers, on the left".
@@ -103,7 +103,7 @@ final class SeatRangeParser {
   }
 
   /** In many theatres odd numbers are on one side and even ones on the other. */
-  private boolean expandRange(String first, String last, int said) {
+  private boolean expandRange(String first, String last, int statedParity) {
     if (!isRangeBound(first) || !isRangeBound(last)) {
       return false;
     }
@@ -111,7 +111,7 @@ final class SeatRangeParser {
     int to = Integer.parseInt(last);
     boolean isLineOfOneSide =
         (to - from) % 2 == 0 && row.cells().stream().anyMatch(SeatRangeParser::mentionsOddOrEven);
-    int parity = said < 0 && isLineOfOneSide ? from % 2 : said;
+    int parity = statedParity < 0 && isLineOfOneSide ? from % 2 : statedParity;
     if ((from > to && parity < 0) || Math.abs(to - from) > MAX_IN_RANGE) {
       return false;
     }

@@ -30,10 +30,10 @@ public record SheetRow(int number, List<String> cells) {
 
   /** The same with a text in a column. */
   public SheetRow withCell(int column, String text) {
-    List<String> changed = new ArrayList<>(cells);
-    changed.addAll(Collections.nCopies(Math.max(0, column + 1 - cells.size()), ""));
-    changed.set(column, text);
-    return new SheetRow(number, changed);
+    List<String> newCells = new ArrayList<>(cells);
+    newCells.addAll(Collections.nCopies(Math.max(0, column + 1 - cells.size()), ""));
+    newCells.set(column, text);
+    return new SheetRow(number, newCells);
   }
 
   public boolean isEmpty() {
@@ -62,10 +62,10 @@ public record SheetRow(int number, List<String> cells) {
   }
 
   public long filledCellCount() {
-    long filled = 0;
+    long count = 0;
     for (String cell : cells) {
-      filled += cell.isEmpty() ? 0 : 1;
+      count += cell.isEmpty() ? 0 : 1;
     }
-    return filled;
+    return count;
   }
 }

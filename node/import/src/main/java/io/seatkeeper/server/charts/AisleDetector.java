@@ -25,14 +25,14 @@ final class AisleDetector {
     }
     double[] gaps = new double[row.size() - 1];
     for (int seat = 0; seat < gaps.length; seat++) {
-      Outline.Point one = row.get(seat);
+      Outline.Point point = row.get(seat);
       Outline.Point next = row.get(seat + 1);
-      gaps[seat] = Math.hypot(one.x() - next.x(), one.y() - next.y());
+      gaps[seat] = Math.hypot(point.x() - next.x(), point.y() - next.y());
     }
-    double usual = median(gaps);
+    double medianGap = median(gaps);
     List<Integer> aisles = new ArrayList<>();
     for (int seat = 0; seat < gaps.length; seat++) {
-      if (gaps[seat] > usual * AISLE_FACTOR) {
+      if (gaps[seat] > medianGap * AISLE_FACTOR) {
         aisles.add(seat + 1);
       }
     }
@@ -55,8 +55,8 @@ final class AisleDetector {
   }
 
   private static double median(double[] gaps) {
-    double[] sorted = gaps.clone();
-    Arrays.sort(sorted);
-    return sorted[(sorted.length - 1) / 2];
+    double[] copy = gaps.clone();
+    Arrays.sort(copy);
+    return copy[(copy.length - 1) / 2];
   }
 }

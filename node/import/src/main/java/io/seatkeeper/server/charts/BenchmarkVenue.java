@@ -25,7 +25,7 @@ public final class BenchmarkVenue {
   public static byte[] drawing(String name, int places) {
     int floor = Math.max(1, places / 10);
     int rows = Math.max(1, Math.ceilDiv(places - floor, SEATS_A_ROW));
-    String all =
+    String rowsJson =
         IntStream.rangeClosed(1, rows)
             .mapToObj(row -> "{\"label\":\"%d\",\"seats\":[%s]}".formatted(row, seats(row)))
             .collect(Collectors.joining(","));
@@ -35,7 +35,7 @@ public final class BenchmarkVenue {
        "generalAdmissionAreas":[{"label":"Floor","capacity":%d,"categoryKey":1,
          "center":{"x":400,"y":0}}]}}
     """
-        .formatted(name, all, floor)
+        .formatted(name, rowsJson, floor)
         .getBytes(UTF_8);
   }
 

@@ -33,9 +33,9 @@ final class BoundedParser extends JsonParserDelegate {
   public JsonToken nextToken() throws IOException {
     JsonToken token = super.nextToken();
     if (token == JsonToken.FIELD_NAME) {
-      int more = currentName().length() + NAME_OVERHEAD;
-      names[depth] += more;
-      totalLength += more;
+      int cost = currentName().length() + NAME_OVERHEAD;
+      names[depth] += cost;
+      totalLength += cost;
       if (totalLength > MAX_NAMES) {
         throw new StreamConstraintsException("too many field names", currentLocation());
       }
@@ -56,8 +56,8 @@ final class BoundedParser extends JsonParserDelegate {
     if (token == null || !token.isStructStart()) {
       return this;
     }
-    int outside = depth - 1;
-    while (depth > outside && token != null) {
+    int outerDepth = depth - 1;
+    while (depth > outerDepth && token != null) {
       token = nextToken();
     }
     return this;

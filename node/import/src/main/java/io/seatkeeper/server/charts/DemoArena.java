@@ -46,7 +46,7 @@ public final class DemoArena {
   /** The arena as a venue, read from its drawing. */
   public static Venue venue() {
     return switch (DrawingImporter.read(drawing())) {
-      case Success imported -> imported.venue();
+      case Success success -> success.venue();
       case Failure(List<ImportError> faults, _) ->
           throw new IllegalStateException("the bundled arena has import errors: " + faults);
     };
@@ -250,8 +250,8 @@ public final class DemoArena {
               "seats",
               () -> {
                 for (int seat = 0; seat < seats; seat++) {
-                  double along = (seat - (seats - 1) / 2.0) * SEAT_PITCH * 1.8;
-                  Position at = block.point(-along, PLATFORM_DEPTH);
+                  double offset = (seat - (seats - 1) / 2.0) * SEAT_PITCH * 1.8;
+                  Position at = block.point(-offset, PLATFORM_DEPTH);
                   String mark = seat % 2 == 0 ? "accessible" : "companionSeat";
                   out.seat(String.valueOf(seat + 1), "", at, mark);
                 }

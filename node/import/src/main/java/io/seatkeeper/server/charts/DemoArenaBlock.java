@@ -11,7 +11,7 @@ sealed interface DemoArenaBlock {
   double rowLength(double depth);
 
   /** The point so far along a row from the row's middle, negative to the left. */
-  Position point(double along, double depth);
+  Position point(double offset, double depth);
 
   /**
    * A block with straight rows.
@@ -26,11 +26,11 @@ sealed interface DemoArenaBlock {
     }
 
     @Override
-    public Position point(double along, double depth) {
-      double across = facing + Math.PI / 2;
+    public Position point(double offset, double depth) {
+      double normal = facing + Math.PI / 2;
       return new Position(
-          middle.x() + depth * Math.cos(facing) + along * Math.cos(across),
-          middle.y() + depth * Math.sin(facing) + along * Math.sin(across));
+          middle.x() + depth * Math.cos(facing) + offset * Math.cos(normal),
+          middle.y() + depth * Math.sin(facing) + offset * Math.sin(normal));
     }
   }
 
@@ -50,9 +50,9 @@ sealed interface DemoArenaBlock {
     }
 
     @Override
-    public Position point(double along, double depth) {
+    public Position point(double offset, double depth) {
       double from = radius + depth;
-      double angle = facing + along / from;
+      double angle = facing + offset / from;
       return new Position(center.x() + from * Math.cos(angle), center.y() + from * Math.sin(angle));
     }
   }

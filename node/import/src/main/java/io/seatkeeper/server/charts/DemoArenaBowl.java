@@ -26,15 +26,15 @@ final class DemoArenaBowl {
   private DemoArenaBowl() {}
 
   /** The blocks of a tier, given how many a side has, and a corner and the back are cut into. */
-  static List<DemoArenaBlock> blocks(int side, int corner, int back) {
+  static List<DemoArenaBlock> blocks(int side, int corner, int backCount) {
     List<DemoArenaBlock> blocks = new ArrayList<>();
     for (int block = side - 1; block >= 0; block--) {
       double y = SIDE_END - (block + 0.5) * SIDE_BLOCK;
       blocks.add(new DemoArenaBlock.Straight(new Position(-HALF_WIDTH, y), Math.PI, SIDE_BLOCK));
     }
     addCorner(blocks, -BACK_HALF, Math.PI, corner);
-    double backLength = 2 * BACK_HALF / back;
-    for (int block = 0; block < back; block++) {
+    double backLength = 2 * BACK_HALF / backCount;
+    for (int block = 0; block < backCount; block++) {
       double x = -BACK_HALF + (block + 0.5) * backLength;
       Position middle = new Position(x, SIDE_END + CORNER);
       blocks.add(new DemoArenaBlock.Straight(middle, Math.PI / 2, backLength));

@@ -65,16 +65,16 @@ final class DrawingCursor {
   }
 
   /** Counts sellable objects, so that an oversized drawing is not read to its end. */
-  void countObjects(int more) throws TooManyException {
-    objects += more;
+  void countObjects(int count) throws TooManyException {
+    objects += count;
     if (objects > maxObjects) {
       throw new TooManyException(maxObjects + " objects");
     }
   }
 
   /** Counts corners before they are made. */
-  void countCorners(int more) throws TooManyException {
-    corners += more;
+  void countCorners(int count) throws TooManyException {
+    corners += count;
     if (corners > MAX_CORNERS) {
       throw new TooManyException(MAX_CORNERS + " corners of rectangles and ellipses");
     }
@@ -109,12 +109,12 @@ final class DrawingCursor {
     }
   }
 
-  private boolean expectToken(JsonToken expected, String what) throws IOException {
+  private boolean expectToken(JsonToken expected, String description) throws IOException {
     if (parser.currentToken() == expected) {
       return true;
     }
     if (parser.currentToken() != JsonToken.VALUE_NULL) {
-      reportWrongType(what);
+      reportWrongType(description);
     }
     return false;
   }
@@ -177,8 +177,8 @@ final class DrawingCursor {
   }
 
   private static boolean hasLoneSurrogate(String text) {
-    for (int at = 0; at < text.length(); at += Character.charCount(text.codePointAt(at))) {
-      int point = text.codePointAt(at);
+    for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+      int point = text.codePointAt(i);
       if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
         return true;
       }

@@ -34,8 +34,8 @@ final class DrawingDecoder extends FilterReader {
     String mark = UnicodeText.BYTE_ORDER_MARK;
     int marked = new String(first, charset).startsWith(mark) ? mark.getBytes(charset).length : 0;
     InputStream rest = new ByteArrayInputStream(Arrays.copyOfRange(first, marked, first.length));
-    InputStream all = new SequenceInputStream(rest, drawing);
-    return new DrawingDecoder(new InputStreamReader(all, charset.newDecoder()), charset);
+    InputStream in = new SequenceInputStream(rest, drawing);
+    return new DrawingDecoder(new InputStreamReader(in, charset.newDecoder()), charset);
   }
 
   /**
@@ -48,14 +48,14 @@ final class DrawingDecoder extends FilterReader {
     try {
       return super.read(characters, from, length);
     } catch (CharacterCodingException e) {
-      CharConversionException refused =
+      CharConversionException failure =
           new CharConversionException(
               charset.equals(UTF_8)
                   ? "The drawing is not in UTF-8 but most likely in Windows-1252, which Notepad"
                       + " calls ANSI. Save or export it again as UTF-8."
                   : "The drawing is in UTF-16 and is damaged. Save or export it again as UTF-8.");
-      refused.initCause(e);
-      throw refused;
+      failure.initCause(e);
+      throw failure;
     }
   }
 }

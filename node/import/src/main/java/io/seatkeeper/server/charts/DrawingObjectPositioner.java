@@ -67,11 +67,11 @@ final class DrawingObjectPositioner {
       return List.of();
     }
     Position offset = part.offset().plus(row.offset());
-    List<PositionedDrawingObject> placed = new ArrayList<>(row.seats().size());
+    List<PositionedDrawingObject> objects = new ArrayList<>(row.seats().size());
     for (Seat seat : row.seats()) {
-      addSeat(placed, part, new Group(name, row.displayed()), offset, seat);
+      addSeat(objects, part, new Group(name, row.displayed()), offset, seat);
     }
-    return placed;
+    return objects;
   }
 
   /** The chairs of a table that is sold by the chair, or the whole table. */
@@ -81,21 +81,21 @@ final class DrawingObjectPositioner {
       reportMissingLabel(table.place(), "table");
       return List.of();
     }
-    List<PositionedDrawingObject> placed = new ArrayList<>();
+    List<PositionedDrawingObject> objects = new ArrayList<>();
     if (table.whole()) {
-      PositionedDrawingObject whole = positionWholeTable(part, table);
-      if (whole != null) {
-        placed.add(whole);
+      PositionedDrawingObject wholeTable = positionWholeTable(part, table);
+      if (wholeTable != null) {
+        objects.add(wholeTable);
       }
     } else {
       for (Seat chair : table.chairs()) {
         Seat owned =
             chair.categoryKey().isEmpty() ? chair.withCategory(table.categoryKey()) : chair;
         Group chairs = new Group(table.label(), table.displayed());
-        addSeat(placed, part, chairs, part.offset(), owned);
+        addSeat(objects, part, chairs, part.offset(), owned);
       }
     }
-    return placed;
+    return objects;
   }
 
   /** The row of a seat, or the table of a chair; without a name for what stands alone. */
@@ -104,16 +104,16 @@ final class DrawingObjectPositioner {
   }
 
   private void addSeat(
-      List<PositionedDrawingObject> placed, Part part, Group row, Position offset, Seat seat) {
+      List<PositionedDrawingObject> objects, Part part, Group row, Position offset, Seat seat) {
     String label = label(seat, "seat", part.prefix(), row.label());
-    String displayed = displayedLabel(seat, "seat", part, row);
+    String displayedLabel = displayedLabel(seat, "seat", part, row);
     int category = category(part, seat::place, label, seat.categoryKey());
     Position at = validatePosition(offset.plus(seat.at()), seat::place, label);
     if (!label.isEmpty() && category >= 0 && at != null) {
-      placed.add(
+      objects.add(
           new PositionedDrawingObject(
               label,
-              displayed,
+              displayedLabel,
               ObjectKind.SEAT,
               category,
               toTenths(at.x()),
@@ -136,10 +136,10 @@ final class DrawingObjectPositioner {
           "Table " + label + " is sold whole and has no chairs: draw its chairs.");
       return null;
     }
-    String own = table.categoryKey().isEmpty() ? part.categoryKey() : table.categoryKey();
+    String categoryKey = table.categoryKey().isEmpty() ? part.categoryKey() : table.categoryKey();
     List<String> keys =
         table.chairs().stream()
-            .map(chair -> chair.categoryKey().isEmpty() ? own : chair.categoryKey())
+            .map(chair -> chair.categoryKey().isEmpty() ? categoryKey : chair.categoryKey())
             .distinct()
             .toList();
     if (keys.size() > 1) {
@@ -214,7 +214,7 @@ final class DrawingObjectPositioner {
               + DrawingLimits.MAX_AREA_CAPACITY
               + ".");
     }
-    PositionedDrawingObject placed =
+    PositionedDrawingObject object =
         positionShape(
             part,
             new ShapedObject(
@@ -227,7 +227,7 @@ final class DrawingObjectPositioner {
                 area.restrictedView(),
                 sound ? (int) area.capacity() : 1,
                 area.shape()));
-    return sound ? placed : null;
+    return sound ? object : null;
   }
 
   private record ShapedObject(
@@ -241,73 +241,73 @@ final class DrawingObjectPositioner {
       int capacity,
       Shape shape) {}
 
-  private @Nullable PositionedDrawingObject positionShape(Part part, ShapedObject thing) {
-    int category = category(part, thing::place, thing.label(), thing.categoryKey());
-    Position at = part.offset().plus(thing.shape().center());
-    if (validatePosition(at, thing::place, thing.label()) == null
-        || thing.label().isEmpty()
+  private @Nullable PositionedDrawingObject positionShape(Part part, ShapedObject object) {
+    int category = category(part, object::place, object.label(), object.categoryKey());
+    Position at = part.offset().plus(object.shape().center());
+    if (validatePosition(at, object::place, object.label()) == null
+        || object.label().isEmpty()
         || category < 0) {
       return null;
     }
     return new PositionedDrawingObject(
-        thing.label(),
-        thing.displayed(),
-        thing.kind(),
+        object.label(),
+        object.displayed(),
+        object.kind(),
         category,
         toTenths(at.x()),
         toTenths(at.y()),
-        thing.accessible(),
+        object.accessible(),
         false,
-        thing.restrictedView(),
-        thing.capacity(),
-        corners(part.offset(), thing.shape().corners()));
+        object.restrictedView(),
+        object.capacity(),
+        corners(part.offset(), object.shape().corners()));
   }
 
   /** The whole label of an object, or empty when it can have none. */
-  private String label(LabelledObject thing, String what, String prefix, String group) {
-    if (!thing.given().label().isEmpty()) {
-      String given = thing.given().label();
-      return validateLabel(thing, what, given) ? claimUniqueLabel(thing, given) : "";
+  private String label(LabelledObject object, String kind, String prefix, String group) {
+    if (!object.given().label().isEmpty()) {
+      String givenLabel = object.given().label();
+      return validateLabel(object, kind, givenLabel) ? claimUniqueLabel(object, givenLabel) : "";
     }
-    String own = thing.label();
-    if (own.isEmpty() || own.equals(UNLABELLED)) {
-      reportMissingLabel(thing.place(), what);
+    String ownLabel = object.label();
+    if (ownLabel.isEmpty() || ownLabel.equals(UNLABELLED)) {
+      reportMissingLabel(object.place(), kind);
       return "";
     }
-    String label = SeatLabelParts.join(prefix, group, own);
-    return validateLabel(thing, what, label) ? claimUniqueLabel(thing, label) : "";
+    String label = SeatLabelParts.join(prefix, group, ownLabel);
+    return validateLabel(object, kind, label) ? claimUniqueLabel(object, label) : "";
   }
 
   /** Returns the label shown to buyers; empty if it is the same. */
-  private String displayedLabel(LabelledObject thing, String what, Part part, Group group) {
-    if (!thing.given().displayed().isEmpty()) {
-      String given = thing.given().displayed();
-      return validateLabel(thing, what, given) ? given : "";
+  private String displayedLabel(LabelledObject object, String kind, Part part, Group group) {
+    if (!object.given().displayed().isEmpty()) {
+      String givenLabel = object.given().displayed();
+      return validateLabel(object, kind, givenLabel) ? givenLabel : "";
     }
-    if (part.displayed().isEmpty() && group.displayed().isEmpty() && thing.displayed().isEmpty()) {
+    if (part.displayed().isEmpty() && group.displayed().isEmpty() && object.displayed().isEmpty()) {
       return "";
     }
-    String displayed =
+    String displayedLabel =
         SeatLabelParts.join(
             firstNonEmpty(part.displayed(), part.section()),
             firstNonEmpty(group.displayed(), group.label()),
-            firstNonEmpty(thing.displayed(), thing.label()));
-    return validateLabel(thing, what, displayed) ? displayed : "";
+            firstNonEmpty(object.displayed(), object.label()));
+    return validateLabel(object, kind, displayedLabel) ? displayedLabel : "";
   }
 
-  private static String firstNonEmpty(String displayed, String label) {
-    return displayed.isEmpty() ? label : displayed;
+  private static String firstNonEmpty(String displayedLabel, String label) {
+    return displayedLabel.isEmpty() ? label : displayedLabel;
   }
 
-  private boolean validateLabel(LabelledObject thing, String what, String label) {
+  private boolean validateLabel(LabelledObject object, String kind, String label) {
     if (label.length() > DrawingLimits.MAX_LABEL_LENGTH
         || label.chars().anyMatch(Character::isISOControl)) {
       errors.add(
-          thing.place(),
+          object.place(),
           label.substring(0, Math.min(label.length(), 40)),
           ImportError.Code.BAD_LABEL,
           "The label of this "
-              + what
+              + kind
               + " has control characters or more than "
               + DrawingLimits.MAX_LABEL_LENGTH
               + " characters: choose a shorter, plain one.");
@@ -316,16 +316,16 @@ final class DrawingObjectPositioner {
     return true;
   }
 
-  private String claimUniqueLabel(LabelledObject thing, String label) {
-    LabelledObject first = byLabel.putIfAbsent(label, thing);
+  private String claimUniqueLabel(LabelledObject object, String label) {
+    LabelledObject first = byLabel.putIfAbsent(label, object);
     if (first == null) {
       return label;
     }
-    if (first instanceof Seat one && thing instanceof Seat other && !one.id().equals(other.id())) {
+    if (first instanceof Seat one && object instanceof Seat other && !one.id().equals(other.id())) {
       return numberDuplicateLabel(label, other);
     }
     errors.add(
-        thing.place(),
+        object.place(),
         label,
         ImportError.Code.DUPLICATE_LABEL,
         "The label "
@@ -338,33 +338,33 @@ final class DrawingObjectPositioner {
 
   /** A label for a seat that shares its name, but not its id, with another one. */
   private String numberDuplicateLabel(String label, Seat seat) {
-    String free;
+    String freeLabel;
     do {
-      free = label + " (" + repeated.merge(label, 2, (count, _) -> count + 1) + ")";
-    } while (byLabel.putIfAbsent(free, seat) != null);
-    return free;
+      freeLabel = label + " (" + repeated.merge(label, 2, (count, _) -> count + 1) + ")";
+    } while (byLabel.putIfAbsent(freeLabel, seat) != null);
+    return freeLabel;
   }
 
   /** Whether a row or section is marked as unlabelled, which is then reported. */
-  boolean reportIfUnlabelled(String place, String what, String label) {
+  boolean reportIfUnlabelled(String place, String kind, String label) {
     if (label.equals(UNLABELLED)) {
-      reportMissingLabel(place, what);
+      reportMissingLabel(place, kind);
       return true;
     }
     return false;
   }
 
-  private void reportMissingLabel(String place, String what) {
+  private void reportMissingLabel(String place, String kind) {
     errors.add(
         place,
         "",
         ImportError.Code.MISSING_LABEL,
-        "This " + what + " has no label: give it one to print on tickets.");
+        "This " + kind + " has no label: give it one to print on tickets.");
   }
 
   private int category(Part part, Supplier<String> place, String label, String key) {
-    String effective = key.isEmpty() ? part.categoryKey() : key;
-    if (effective.isEmpty()) {
+    String effectiveKey = key.isEmpty() ? part.categoryKey() : key;
+    if (effectiveKey.isEmpty()) {
       errors.add(
           place.get(),
           label,
@@ -372,7 +372,7 @@ final class DrawingObjectPositioner {
           nameOf(label) + " has no category, and neither has its section: choose one.");
       return -1;
     }
-    Integer category = categories.get(effective);
+    Integer category = categories.get(effectiveKey);
     if (category == null) {
       errors.add(
           place.get(),
@@ -380,7 +380,7 @@ final class DrawingObjectPositioner {
           ImportError.Code.UNKNOWN_CATEGORY,
           nameOf(label)
               + " is in the category "
-              + effective
+              + effectiveKey
               + ", which the drawing does not list: add the category, or choose another.");
       return -1;
     }

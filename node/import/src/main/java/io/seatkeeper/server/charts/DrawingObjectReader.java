@@ -176,8 +176,8 @@ final class DrawingObjectReader {
         at, row.name(), row.displayedName(), Position.ORIGIN, inRow, hasAisles[0] ? aisles : null);
   }
 
-  private Seat seat(String within, int order) throws IOException {
-    var read =
+  private Seat seat(String parent, int order) throws IOException {
+    var fields =
         new Object() {
           String category = "";
           double x = Double.NaN;
@@ -189,26 +189,26 @@ final class DrawingObjectReader {
     NameFields seat = new NameFields(cursor);
     cursor.readObject(field -> {
       switch (field) {
-        case "category" -> read.category = cursor.text();
-        case "x" -> read.x = cursor.number();
-        case "y" -> read.y = cursor.number();
-        case "wheelchair" -> read.wheelchair = cursor.flag();
-        case "companion" -> read.companion = cursor.flag();
-        case "restrictedView" -> read.restrictedView = cursor.flag();
+        case "category" -> fields.category = cursor.text();
+        case "x" -> fields.x = cursor.number();
+        case "y" -> fields.y = cursor.number();
+        case "wheelchair" -> fields.wheelchair = cursor.flag();
+        case "companion" -> fields.companion = cursor.flag();
+        case "restrictedView" -> fields.restrictedView = cursor.flag();
         default -> seat.readField(field);
       }
     });
     return new Seat(
-        within,
+        parent,
         order,
         "",
         seat.name(),
         seat.displayedName(),
-        read.category,
-        new Position(read.x, read.y),
-        read.wheelchair,
-        read.companion,
-        read.restrictedView,
+        fields.category,
+        new Position(fields.x, fields.y),
+        fields.wheelchair,
+        fields.companion,
+        fields.restrictedView,
         seat.explicitLabels());
   }
 
@@ -227,10 +227,10 @@ final class DrawingObjectReader {
         : rows;
   }
 
-  private List<Seat> rotateSeats(List<Seat> drawn) {
+  private List<Seat> rotateSeats(List<Seat> seats) {
     return geometry.isRotated()
-        ? drawn.stream().map(seat -> seat.withPosition(geometry.rotate(seat.at()))).toList()
-        : drawn;
+        ? seats.stream().map(seat -> seat.withPosition(geometry.rotate(seat.at()))).toList()
+        : seats;
   }
 
   private Table table() throws IOException {

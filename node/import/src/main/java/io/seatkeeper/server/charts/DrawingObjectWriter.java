@@ -288,7 +288,7 @@ final class DrawingObjectWriter {
     int[] counts = new int[venue.categories().size()];
     seats.forEach(seat -> counts[seat.category()]++);
     return IntStream.range(0, counts.length)
-        .reduce((one, other) -> counts[other] > counts[one] ? other : one)
+        .reduce((best, other) -> counts[other] > counts[best] ? other : best)
         .orElse(0);
   }
 

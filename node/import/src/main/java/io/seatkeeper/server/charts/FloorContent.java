@@ -78,14 +78,14 @@ final class FloorContent {
   /** The middle of the stage's edge that is nearest to the audience. */
   private @Nullable Position stageFront(Position audience) {
     Position front = null;
-    double nearest = Double.POSITIVE_INFINITY;
+    double minDistance = Double.POSITIVE_INFINITY;
     for (int corner = 0; corner < stage.size(); corner++) {
-      Position one = stage.get(corner);
+      Position point = stage.get(corner);
       Position next = stage.get((corner + 1) % stage.size());
-      Position middle = new Position((one.x() + next.x()) / 2, (one.y() + next.y()) / 2);
+      Position middle = new Position((point.x() + next.x()) / 2, (point.y() + next.y()) / 2);
       double distance = Math.hypot(middle.x() - audience.x(), middle.y() - audience.y());
-      if (distance < nearest && middle.isDrawable()) {
-        nearest = distance;
+      if (distance < minDistance && middle.isDrawable()) {
+        minDistance = distance;
         front = middle;
       }
     }

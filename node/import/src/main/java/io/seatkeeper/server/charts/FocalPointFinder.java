@@ -44,15 +44,15 @@ final class FocalPointFinder {
       found = refineEstimate(found);
     }
     for (double step : STEPS) {
-      Position rounded =
+      Position roundedPoint =
           new Position(
               Math.round(found.x() / 10 / step) * step, Math.round(found.y() / 10 / step) * step);
-      if (matchesDistances(rounded, 0)) {
-        return rounded;
+      if (matchesDistances(roundedPoint, 0)) {
+        return roundedPoint;
       }
     }
-    Position exact = new Position(found.x() / 10, found.y() / 10);
-    return matchesDistances(exact, 1) ? exact : null;
+    Position exactPoint = new Position(found.x() / 10, found.y() / 10);
+    return matchesDistances(exactPoint, 1) ? exactPoint : null;
   }
 
   /** Whether the objects stand so far from a point as the venue says. */
@@ -80,13 +80,13 @@ final class FocalPointFinder {
       VenueObject object = venue.object(index);
       double x = object.x() - middleX;
       double y = object.y() - middleY;
-      double known = x * x + y * y - (double) object.distance() * object.distance();
+      double term = x * x + y * y - (double) object.distance() * object.distance();
       xx += x * x;
       xy += x * y;
       yy += y * y;
-      xb += x * known;
-      yb += y * known;
-      sum += known;
+      xb += x * term;
+      yb += y * term;
+      sum += term;
     }
     double determinant = xx * yy - xy * xy;
     if (determinant > 1e-9 * (xx + yy) * (xx + yy)) {
@@ -99,12 +99,12 @@ final class FocalPointFinder {
 
   /** Two points explain objects in a line, one on each side of it: the upper one is taken. */
   private Position estimateForCollinear(
-      double xx, double xy, double yy, double xb, double yb, double squared) {
+      double xx, double xy, double yy, double xb, double yb, double distanceSquared) {
     double length = Math.hypot(xx > yy ? xx : xy, xx > yy ? xy : yy);
     double alongX = length > 0 ? (xx > yy ? xx : xy) / length : 1;
     double alongY = length > 0 ? (xx > yy ? xy : yy) / length : 0;
     double along = xx + yy > 0 ? (xb * alongX + yb * alongY) / (xx + yy) / 2 : 0;
-    double beside = Math.sqrt(Math.max(0, squared - along * along));
+    double beside = Math.sqrt(Math.max(0, distanceSquared - along * along));
     double side = alongX >= 0 ? 1 : -1;
     return new Position(
         middleX + along * alongX + side * beside * alongY,

@@ -28,8 +28,8 @@ final class ImportErrors {
   }
 
   /** Sets the question whose answer would resolve an error. Only the first is kept. */
-  void setQuestion(SeatListImportQuestion asked) {
-    question = question == null ? asked : question;
+  void setQuestion(SeatListImportQuestion newQuestion) {
+    question = question == null ? newQuestion : question;
   }
 
   @Nullable SeatListImportQuestion question() {
@@ -37,8 +37,8 @@ final class ImportErrors {
   }
 
   /** Records a question that is not asked, because the caller does not want any. */
-  void addOpenQuestion(SeatListImportQuestion unasked, String message) {
-    openQuestions.add(OpenQuestion.of(unasked, message));
+  void addOpenQuestion(SeatListImportQuestion newQuestion, String message) {
+    openQuestions.add(OpenQuestion.of(newQuestion, message));
   }
 
   List<OpenQuestion> openQuestions() {
@@ -55,15 +55,15 @@ final class ImportErrors {
 
   /** The faults in the order in which they were found. */
   List<ImportError> list() {
-    List<ImportError> all = new ArrayList<>(errors);
+    List<ImportError> result = new ArrayList<>(errors);
     if (omitted > 0) {
-      all.add(
+      result.add(
           new ImportError(
               "",
               "",
               ImportError.Code.MORE_FAULTS,
               "There are " + omitted + " more errors: correct these first, then import again."));
     }
-    return all;
+    return result;
   }
 }

@@ -54,31 +54,31 @@ final class ImportedSeatRow {
    */
   RowLayout layOut(SeatOrder numbers, Order order, boolean hasSides) {
     List<Integer> from = new ArrayList<>(IntStream.range(0, seats.size()).boxed().toList());
-    Comparator<Integer> counted =
+    Comparator<Integer> byLabel =
         Comparator.comparing(seat -> seats.get(seat).label(), SeatListAutoLayout.NATURAL_ORDER);
     if (order == Order.COUNTED) {
-      from.sort(counted);
+      from.sort(byLabel);
     } else if (order == Order.SIDES) {
       from.sort(
           Comparator.comparing((Integer seat) -> !numbers.isOdd(seat))
               .thenComparing(
-                  (one, other) ->
-                      numbers.isOdd(one)
-                          ? counted.compare(other, one)
-                          : counted.compare(one, other)));
+                  (first, other) ->
+                      numbers.isOdd(first)
+                          ? byLabel.compare(other, first)
+                          : byLabel.compare(first, other)));
     }
     List<Integer> places = new ArrayList<>(List.of(0));
     List<Integer> aisles = new ArrayList<>();
     boolean lacksNumbers = false;
-    for (int at = 1; at < from.size(); at++) {
-      int left = from.get(at - 1);
-      int right = from.get(at);
+    for (int i = 1; i < from.size(); i++) {
+      int left = from.get(i - 1);
+      int right = from.get(i);
       boolean isSaid =
           aislesAfter.get(order == Order.SIDES ? seatBeforeAisle(numbers, left, right) : left);
       int gap = Math.max(isSaid ? 1 : 0, numbers.countMissingBetween(left, right, hasSides));
       places.add(places.getLast() + 1 + gap);
       if (gap > 0) {
-        aisles.add(at);
+        aisles.add(i);
         lacksNumbers |= !isSaid;
       }
     }

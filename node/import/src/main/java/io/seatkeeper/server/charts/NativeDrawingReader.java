@@ -48,8 +48,8 @@ final class NativeDrawingReader {
             default -> {}
           }
         });
-    for (String needed : List.of("name", "categories", "floors")) {
-      requireField(fields.contains(needed), "", needed, "The drawing");
+    for (String requiredField : List.of("name", "categories", "floors")) {
+      requireField(fields.contains(requiredField), "", requiredField, "The drawing");
     }
     return new Drawing(name, categories, zones, joinSections(floors));
   }
@@ -72,7 +72,7 @@ final class NativeDrawingReader {
   }
 
   private DrawnCategory category() throws IOException {
-    var read =
+    var fields =
         new Object() {
           String key = "";
           String name = "";
@@ -84,22 +84,22 @@ final class NativeDrawingReader {
     cursor.readObject(
         field -> {
           switch (field) {
-            case "key" -> read.key = cursor.text();
+            case "key" -> fields.key = cursor.text();
             case "name" -> {
-              read.named = !cursor.isNull();
-              read.name = cursor.text();
+              fields.named = !cursor.isNull();
+              fields.name = cursor.text();
             }
-            case "color" -> read.color = cursor.truncatedText();
-            case "wheelchair" -> read.wheelchair = cursor.flag();
+            case "color" -> fields.color = cursor.truncatedText();
+            case "wheelchair" -> fields.wheelchair = cursor.flag();
             default -> {}
           }
         });
-    requireField(read.named, place, "name", "This category");
-    return new DrawnCategory(place, read.key, read.name, read.color, read.wheelchair);
+    requireField(fields.named, place, "name", "This category");
+    return new DrawnCategory(place, fields.key, fields.name, fields.color, fields.wheelchair);
   }
 
   private DrawnZone zone() throws IOException {
-    var read =
+    var fields =
         new Object() {
           String key = "";
           String name = "";
@@ -109,17 +109,17 @@ final class NativeDrawingReader {
     cursor.readObject(
         field -> {
           switch (field) {
-            case "key" -> read.key = cursor.text();
-            case "name" -> read.name = cursor.text();
-            case "focus" -> read.focus = readFocalPoint();
+            case "key" -> fields.key = cursor.text();
+            case "name" -> fields.name = cursor.text();
+            case "focus" -> fields.focus = readFocalPoint();
             default -> {}
           }
         });
-    return new DrawnZone(place, read.key, read.name, read.focus);
+    return new DrawnZone(place, fields.key, fields.name, fields.focus);
   }
 
   private Floor floor() throws IOException {
-    var read =
+    var fields =
         new Object() {
           @Nullable Position focus;
           boolean filled;
@@ -129,16 +129,16 @@ final class NativeDrawingReader {
     cursor.readObject(
         field -> {
           switch (field) {
-            case "focus" -> read.focus = readFocalPoint();
+            case "focus" -> fields.focus = readFocalPoint();
             case "things" -> {
-              read.filled = !cursor.isNull();
+              fields.filled = !cursor.isNull();
               cursor.readArray(() -> new DrawingObjectReader(cursor, errors).readInto(content));
             }
             default -> {}
           }
         });
-    requireField(read.filled, place, "things", "This floor");
-    Position focus = read.focus == null ? content.defaultFocalPoint() : read.focus;
+    requireField(fields.filled, place, "things", "This floor");
+    Position focus = fields.focus == null ? content.defaultFocalPoint() : fields.focus;
     return new Floor(place, focus, content.parts(), content.scenery());
   }
 
@@ -160,13 +160,13 @@ final class NativeDrawingReader {
     return null;
   }
 
-  private void requireField(boolean present, String place, String field, String what) {
+  private void requireField(boolean present, String place, String field, String subject) {
     if (!present) {
       errors.add(
           place,
           "",
           ImportError.Code.MISSING_FIELD,
-          what + " has no " + field + ": add the field \"" + field + "\".");
+          subject + " has no " + field + ": add the field \"" + field + "\".");
     }
   }
 

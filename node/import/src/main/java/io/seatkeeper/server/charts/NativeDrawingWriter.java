@@ -39,8 +39,8 @@ public final class NativeDrawingWriter {
   }
 
   /** The drawing, in UTF-8. */
-  public static byte[] write(Venue imported) {
-    Venue venue = IndexPreservingVenueRevision.inChartOrder(imported);
+  public static byte[] write(Venue importedVenue) {
+    Venue venue = IndexPreservingVenueRevision.inChartOrder(importedVenue);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(1024 + 40 * venue.objectCount());
     try (JsonGenerator json = new JsonFactory().createGenerator(bytes)) {
       new NativeDrawingWriter(venue, json).write();
@@ -146,16 +146,16 @@ public final class NativeDrawingWriter {
     json.text("color", drawn.color());
   }
 
-  private static List<Outline.Point> corners(Decoration drawn) {
-    int right = drawn.x() + drawn.width();
-    int lower = drawn.y() + drawn.height();
-    return drawn.corners().isEmpty()
+  private static List<Outline.Point> corners(Decoration decoration) {
+    int right = decoration.x() + decoration.width();
+    int lower = decoration.y() + decoration.height();
+    return decoration.corners().isEmpty()
         ? List.of(
-            new Outline.Point(drawn.x(), drawn.y()),
-            new Outline.Point(right, drawn.y()),
+            new Outline.Point(decoration.x(), decoration.y()),
+            new Outline.Point(right, decoration.y()),
             new Outline.Point(right, lower),
-            new Outline.Point(drawn.x(), lower))
-        : drawn.corners();
+            new Outline.Point(decoration.x(), lower))
+        : decoration.corners();
   }
 
   private void outline(List<Outline.Point> corners, Position from) throws IOException {

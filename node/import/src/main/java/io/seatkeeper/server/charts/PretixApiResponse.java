@@ -69,9 +69,9 @@ final class PretixApiResponse {
 
     @Override
     public int read(char[] characters, int from, int length) throws IOException {
-      int read = left == 0 ? -1 : super.read(characters, from, (int) Math.min(length, left));
-      left -= Math.max(0, read);
-      return read;
+      int count = left == 0 ? -1 : super.read(characters, from, (int) Math.min(length, left));
+      left -= Math.max(0, count);
+      return count;
     }
   }
 
@@ -89,23 +89,23 @@ final class PretixApiResponse {
 
     @Override
     public int read(char[] characters, int from, int length) throws IOException {
-      int read = 0;
-      while (read < length && !ended) {
+      int total = 0;
+      while (total < length && !ended) {
         int next = in.read();
         if (next == '"' || next < 0) {
           ended = true;
         } else {
-          characters[from + read++] = next == '\\' ? readEscape() : (char) next;
+          characters[from + total++] = next == '\\' ? readEscape() : (char) next;
         }
       }
-      return read == 0 && length > 0 ? -1 : read;
+      return total == 0 && length > 0 ? -1 : total;
     }
 
     private char readEscape() throws IOException {
       int escape = in.read();
       if (escape != 'u') {
-        int known = ESCAPED.indexOf(escape);
-        return known < 0 ? (char) escape : MEANT.charAt(known);
+        int index = ESCAPED.indexOf(escape);
+        return index < 0 ? (char) escape : MEANT.charAt(index);
       }
       int character = 0;
       for (int digit = 0; digit < HEX_DIGITS; digit++) {

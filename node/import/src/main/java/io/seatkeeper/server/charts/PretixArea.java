@@ -18,7 +18,7 @@ record PretixArea(
   private static final String UNNAMED = "Standing";
 
   /** Reads an area, and reports unknown fields. */
-  static PretixArea read(DrawingCursor cursor, Consumer<String> unread) throws IOException {
+  static PretixArea read(DrawingCursor cursor, Consumer<String> onUnknownField) throws IOException {
     var read =
         new Object() {
           String text = "";
@@ -48,7 +48,7 @@ record PretixArea(
                 "height",
                 "radius" ->
                 shape.pretixField(field);
-            default -> unread.accept(field);
+            default -> onUnknownField.accept(field);
           }
         });
     String text = read.text.isEmpty() ? read.name : read.text;

@@ -79,7 +79,7 @@ final class PretixReader {
   }
 
   private void readStandingAreas(String field) throws IOException {
-    DrawingCursor.Reader one =
+    DrawingCursor.Reader areaReader =
         () -> {
           PretixArea area =
               cursor.isObject()
@@ -92,9 +92,9 @@ final class PretixReader {
           }
         };
     if (cursor.isArray()) {
-      cursor.readArray(one);
+      cursor.readArray(areaReader);
     } else {
-      one.read();
+      areaReader.read();
     }
   }
 
@@ -104,10 +104,10 @@ final class PretixReader {
     ExampleCollector examples = new ExampleCollector();
     Set<String> keys =
         categories.stream().map(DrawnCategory::key).collect(Collectors.toCollection(HashSet::new));
-    List<PretixArea> standing = areas.stream().filter(PretixArea::hasCapacity).toList();
-    Position behind = standing.isEmpty() ? Position.ORIGIN : positionBehindSeats();
-    for (PretixArea area : standing) {
-      Position at = behind.plus(new Position(0, 2.5 * AREA_REACH.y() * (sold.size() + 0.7)));
+    List<PretixArea> standingAreas = areas.stream().filter(PretixArea::hasCapacity).toList();
+    Position origin = standingAreas.isEmpty() ? Position.ORIGIN : positionBehindSeats();
+    for (PretixArea area : standingAreas) {
+      Position at = origin.plus(new Position(0, 2.5 * AREA_REACH.y() * (sold.size() + 0.7)));
       boolean isPlaced = area.shape().center().isDrawable();
       sold.add(
           (isPlaced ? area : area.withShape(Drawing.Shape.rectangleAround(at, AREA_REACH)))
@@ -160,7 +160,7 @@ final class PretixReader {
   }
 
   private void zone() throws IOException {
-    var read =
+    var fields =
         new Object() {
           String name = "";
           String id = "";
@@ -172,11 +172,11 @@ final class PretixReader {
     String place = cursor.jsonPath();
     cursor.readObject(field -> {
       switch (field) {
-        case "name" -> read.name = cursor.text();
-        case "zone_id" -> read.id = cursor.text();
-        case "position" -> read.at = cursor.position();
+        case "name" -> fields.name = cursor.text();
+        case "zone_id" -> fields.id = cursor.text();
+        case "position" -> fields.at = cursor.position();
         case "rows" -> {
-          read.hasRows = true;
+          fields.hasRows = true;
           cursor.readArray(() -> rows.add(row()));
         }
         case "areas" ->
@@ -184,17 +184,17 @@ final class PretixReader {
         default -> recordIgnoredField(field);
       }
     });
-    requireField(read.at.isDrawable(), place, "position");
-    requireField(read.hasRows, place, "rows");
-    Position at = read.at.isDrawable() ? read.at : Position.ORIGIN;
+    requireField(fields.at.isDrawable(), place, "position");
+    requireField(fields.hasRows, place, "rows");
+    Position at = fields.at.isDrawable() ? fields.at : Position.ORIGIN;
     its.forEach(area -> areas.add(area.translate(at)));
-    String name = read.name.isEmpty() ? read.id : read.name;
+    String name = fields.name.isEmpty() ? fields.id : fields.name;
     parts.add(
         new Part(place, name, "", name, "", "", "", at, rows, List.of(), List.of(), List.of()));
   }
 
   private Row row() throws IOException {
-    var read =
+    var fields =
         new Object() {
           String number = "";
           boolean hasNumber;
@@ -206,24 +206,24 @@ final class PretixReader {
     cursor.readObject(field -> {
       switch (field) {
         case "row_number" -> {
-          read.hasNumber = !cursor.isNull();
-          read.number = cursor.text();
+          fields.hasNumber = !cursor.isNull();
+          fields.number = cursor.text();
         }
-        case "position" -> read.at = cursor.isNull() ? Position.ORIGIN : cursor.position();
+        case "position" -> fields.at = cursor.isNull() ? Position.ORIGIN : cursor.position();
         case "seats" -> {
-          read.hasSeats = true;
+          fields.hasSeats = true;
           cursor.readArray(() -> seats.add(seat(place, seats.size())));
         }
         default -> recordIgnoredField(field);
       }
     });
-    requireField(read.hasNumber, place, "row_number");
-    requireField(read.hasSeats, place, "seats");
+    requireField(fields.hasNumber, place, "row_number");
+    requireField(fields.hasSeats, place, "seats");
     cursor.countObjects(seats.size());
-    for (int at = 0; at < seats.size(); at++) {
-      seats.set(at, normaliseSeatNumber(seats.get(at), read.number + "-", at + 1));
+    for (int i = 0; i < seats.size(); i++) {
+      seats.set(i, normaliseSeatNumber(seats.get(i), fields.number + "-", i + 1));
     }
-    return new Row(place, read.number, "", read.at, seats);
+    return new Row(place, fields.number, "", fields.at, seats);
   }
 
   /** Some editors write the row before each number, others leave the numbers out. */
@@ -237,8 +237,8 @@ final class PretixReader {
         : seat;
   }
 
-  private Seat seat(String within, int order) throws IOException {
-    var read =
+  private Seat seat(String parent, int order) throws IOException {
+    var fields =
         new Object() {
           String guid = "";
           boolean accessible;
@@ -249,30 +249,30 @@ final class PretixReader {
         };
     cursor.readObject(field -> {
       switch (field) {
-        case "seat_guid" -> read.guid = cursor.text();
+        case "seat_guid" -> fields.guid = cursor.text();
         case "seat_number" -> {
-          read.hasNumber = !cursor.isNull();
-          read.number = cursor.text();
+          fields.hasNumber = !cursor.isNull();
+          fields.number = cursor.text();
         }
-        case "category" -> read.category = cursor.text();
+        case "category" -> fields.category = cursor.text();
         // No field of pretix, but houses add it.
-        case "wheelchair", "accessible" -> read.accessible |= cursor.isTrue();
-        case "position" -> read.at = cursor.position();
+        case "wheelchair", "accessible" -> fields.accessible |= cursor.isTrue();
+        case "position" -> fields.at = cursor.position();
         default -> recordIgnoredField(field);
       }
     });
     Seat seat =
         new Seat(
-            within,
+            parent,
             order,
-            read.guid,
-            read.number,
+            fields.guid,
+            fields.number,
             "",
-            read.category,
-            read.at,
-            read.accessible,
+            fields.category,
+            fields.at,
+            fields.accessible,
             false);
-    if (!read.hasNumber) {
+    if (!fields.hasNumber) {
       requireField(false, seat.place(), "seat_number");
     }
     return seat;

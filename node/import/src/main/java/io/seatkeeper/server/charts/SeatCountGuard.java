@@ -44,13 +44,13 @@ final class SeatCountGuard implements RowInspector {
     if (!isRead) {
       return;
     }
-    SeatListColumnMapping named =
+    SeatListColumnMapping mapping =
         columns == null && lines >= SeatListHeaderRow.MAX_SEARCH_ROWS
             ? null
             : SeatListColumnMapping.of(row);
     lines++;
-    if (named != null) {
-      columns = named;
+    if (mapping != null) {
+      columns = mapping;
     } else if (columns != null
         && SeatRangeCell.isNumber(row.cell(columns.indexOf(Column.SEAT)))
         && !row.isTotal()) {

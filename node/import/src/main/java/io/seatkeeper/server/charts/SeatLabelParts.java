@@ -28,38 +28,38 @@ record SeatLabelParts(String name, String shown, String label, String labelShown
     /** Derives the group from the labels of a row's seats or a table's chairs. */
     static Group of(Section section, List<VenueObject> seats) {
       String name = commonRowName(section.label(), seats.stream().map(VenueObject::label).toList());
-      String shown =
+      String displayedName =
           commonRowName(
               SeatLabelRowSplitter.displayedLabel(section),
               seats.stream().map(SeatLabelRowSplitter::displayedLabel).toList());
       return name.equals(NO_NAME)
           ? NONE
-          : new Group(name, shown.equals(name) || name.isEmpty() ? "" : shown);
+          : new Group(name, displayedName.equals(name) || name.isEmpty() ? "" : displayedName);
     }
 
     /** Returns the text between the section and the last dash before the labels differ. */
     private static String commonRowName(String section, List<String> labels) {
       String first = labels.getFirst();
       int start = section.isEmpty() ? 0 : section.length() + 1;
-      int same = first.length();
+      int prefixLength = first.length();
       for (String label : labels) {
         if (!isPrefixOf(section, label)) {
           return "";
         }
-        same = Math.min(same, commonPrefixLength(first, label));
+        prefixLength = Math.min(prefixLength, commonPrefixLength(first, label));
       }
       // A number of one seat may be how another one begins: 1 and 12.
-      int end = first.lastIndexOf('-', labels.size() > 1 ? same - 1 : same);
+      int end = first.lastIndexOf('-', labels.size() > 1 ? prefixLength - 1 : prefixLength);
       return end > start ? first.substring(start, end) : "";
     }
 
-    private static int commonPrefixLength(String one, String other) {
-      int most = Math.min(one.length(), other.length());
-      int same = 0;
-      while (same < most && one.charAt(same) == other.charAt(same)) {
-        same++;
+    private static int commonPrefixLength(String first, String other) {
+      int limit = Math.min(first.length(), other.length());
+      int length = 0;
+      while (length < limit && first.charAt(length) == other.charAt(length)) {
+        length++;
       }
-      return same;
+      return length;
     }
   }
 
@@ -70,11 +70,11 @@ record SeatLabelParts(String name, String shown, String label, String labelShown
         !name.isEmpty()
             && !name.equals(NO_NAME)
             && join(section.label(), group.name(), name).equals(object.label());
-    String named = name.isEmpty() || name.equals(NO_NAME) ? object.label() : name;
+    String ownName = name.isEmpty() || name.equals(NO_NAME) ? object.label() : name;
     String read = SeatLabelRowSplitter.displayedLabel(object);
     String groupShown = group.shown().isEmpty() ? group.name() : group.shown();
     String shown = stripPrefix(read, SeatLabelRowSplitter.displayedLabel(section), groupShown);
-    shown = shown.equals(named) ? "" : shown;
+    shown = shown.equals(ownName) ? "" : shown;
     boolean nothingShown =
         section.displayedLabel().isEmpty() && group.shown().isEmpty() && shown.isEmpty();
     String shownByParts =
@@ -83,10 +83,10 @@ record SeatLabelParts(String name, String shown, String label, String labelShown
             : join(
                 SeatLabelRowSplitter.displayedLabel(section),
                 groupShown,
-                shown.isEmpty() ? named : shown);
+                shown.isEmpty() ? ownName : shown);
     return shownByParts.equals(read)
-        ? new SeatLabelParts(named, shown, made ? "" : object.label(), "")
-        : new SeatLabelParts(named, "", made ? "" : object.label(), read);
+        ? new SeatLabelParts(ownName, shown, made ? "" : object.label(), "")
+        : new SeatLabelParts(ownName, "", made ? "" : object.label(), read);
   }
 
   /** Returns the label without its section and row; the whole label if they do not match. */

@@ -117,19 +117,19 @@ public final class SeatLabelRowSplitter {
   }
 
   private Map<Integer, KnownRows> rowsBySection() {
-    Map<Integer, Set<String>> found = new HashMap<>();
+    Map<Integer, Set<String>> prefixes = new HashMap<>();
     for (int run = 0; run < venue.runCount(); run++) {
       VenueObject first = venue.objectAtSpot(venue.runStart(run));
       int end = hasNeighbours(run) ? rowEndFromNeighbours(run) : -1;
       if (end >= 0) {
-        found
+        prefixes
             .computeIfAbsent(first.section(), _ -> new HashSet<>())
             .add(displayedLabel(first).substring(0, end + 1));
       }
     }
-    Map<Integer, KnownRows> known = new HashMap<>();
-    found.forEach((section, beginnings) -> known.put(section, KnownRows.of(beginnings)));
-    return known;
+    Map<Integer, KnownRows> knownRows = new HashMap<>();
+    prefixes.forEach((section, beginnings) -> knownRows.put(section, KnownRows.of(beginnings)));
+    return knownRows;
   }
 
   private static long countDashes(String row) {

@@ -46,45 +46,45 @@ final class SeatListAutoLayout {
    */
   record Block(String name, int width, int height) {}
 
-  private static int compareNaturally(String one, String other) {
-    if (isPlainNumber(one) && isPlainNumber(other)) {
-      return one.length() == other.length()
-          ? one.compareTo(other)
-          : Integer.compare(one.length(), other.length());
+  private static int compareNaturally(String first, String other) {
+    if (isPlainNumber(first) && isPlainNumber(other)) {
+      return first.length() == other.length()
+          ? first.compareTo(other)
+          : Integer.compare(first.length(), other.length());
     }
-    if (one.isEmpty() || other.isEmpty()) {
-      boolean isNumber = isNumber(one, 0) || isNumber(other, 0);
+    if (first.isEmpty() || other.isEmpty()) {
+      boolean isNumber = isNumber(first, 0) || isNumber(other, 0);
       return isNumber
-          ? Boolean.compare(one.isEmpty(), other.isEmpty())
-          : Boolean.compare(other.isEmpty(), one.isEmpty());
+          ? Boolean.compare(first.isEmpty(), other.isEmpty())
+          : Boolean.compare(other.isEmpty(), first.isEmpty());
     }
     int at = 0;
     int otherAt = 0;
-    while (at < one.length() && otherAt < other.length()) {
-      int end = endOfPart(one, at);
+    while (at < first.length() && otherAt < other.length()) {
+      int end = endOfPart(first, at);
       int otherEnd = endOfPart(other, otherAt);
-      int order = compareNaturally(one, at, end, other, otherAt, otherEnd);
+      int order = compareNaturally(first, at, end, other, otherAt, otherEnd);
       if (order != 0) {
         return order;
       }
       at = end;
       otherAt = otherEnd;
     }
-    return Boolean.compare(at < one.length(), otherAt < other.length());
+    return Boolean.compare(at < first.length(), otherAt < other.length());
   }
 
   /** Compares a part of a name, which is all digits or has none: numbers come first. */
   private static int compareNaturally(
-      String one, int at, int end, String other, int otherAt, int otherEnd) {
-    if (isNumber(one, at) != isNumber(other, otherAt)) {
-      return isNumber(one, at) ? -1 : 1;
+      String first, int at, int end, String other, int otherAt, int otherEnd) {
+    if (isNumber(first, at) != isNumber(other, otherAt)) {
+      return isNumber(first, at) ? -1 : 1;
     }
-    int from = isNumber(one, at) ? skipLeadingZeros(one, at, end) : at;
+    int from = isNumber(first, at) ? skipLeadingZeros(first, at, end) : at;
     int otherFrom = isNumber(other, otherAt) ? skipLeadingZeros(other, otherAt, otherEnd) : otherAt;
     int order = Integer.compare(end - from, otherEnd - otherFrom);
-    return order != 0 || one.regionMatches(from, other, otherFrom, end - from)
+    return order != 0 || first.regionMatches(from, other, otherFrom, end - from)
         ? order
-        : one.substring(from, end).compareToIgnoreCase(other.substring(otherFrom, otherEnd));
+        : first.substring(from, end).compareToIgnoreCase(other.substring(otherFrom, otherEnd));
   }
 
   private static int endOfPart(String text, int start) {
@@ -113,8 +113,8 @@ final class SeatListAutoLayout {
 
   /** Most rows and seats are: digits, and no zero in front. */
   private static boolean isPlainNumber(String text) {
-    for (int at = 0; at < text.length(); at++) {
-      if (text.charAt(at) < (at == 0 ? '1' : '0') || text.charAt(at) > '9') {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) < (i == 0 ? '1' : '0') || text.charAt(i) > '9') {
         return false;
       }
     }
@@ -124,16 +124,16 @@ final class SeatListAutoLayout {
   /** The upper left corner of each block, by name. */
   static Map<String, Position> placeBlocks(List<Block> blocks) {
     Map<String, Position> corners = new LinkedHashMap<>();
-    int down = 0;
+    int top = 0;
     for (List<Block> band : groupSideBySide(blocks)) {
       int width =
           band.stream().mapToInt(SeatListAutoLayout::blockWidth).sum() + AISLE * (band.size() - 1);
       int left = -width / 2;
       for (Block block : band) {
-        corners.put(block.name(), new Position(left, down));
+        corners.put(block.name(), new Position(left, top));
         left += blockWidth(block) + AISLE;
       }
-      down += band.stream().mapToInt(Block::height).max().orElse(0) * PITCH + AISLE;
+      top += band.stream().mapToInt(Block::height).max().orElse(0) * PITCH + AISLE;
     }
     return corners;
   }
@@ -144,18 +144,18 @@ final class SeatListAutoLayout {
 
   /** Blocks side by side, those nearest to the stage first. */
   private static List<List<Block>> groupSideBySide(List<Block> blocks) {
-    Map<String, List<Block>> named = new LinkedHashMap<>();
+    Map<String, List<Block>> byName = new LinkedHashMap<>();
     for (Block block : blocks) {
-      named.computeIfAbsent(withoutSide(block.name()), _ -> new ArrayList<>()).add(block);
+      byName.computeIfAbsent(withoutSide(block.name()), _ -> new ArrayList<>()).add(block);
     }
-    if (named.size() <= MAX_BEHIND) {
-      named.values().forEach(band -> band.sort(Comparator.comparingInt(SeatListAutoLayout::side)));
-      return List.copyOf(named.values());
+    if (byName.size() <= MAX_BEHIND) {
+      byName.values().forEach(band -> band.sort(Comparator.comparingInt(SeatListAutoLayout::side)));
+      return List.copyOf(byName.values());
     }
     List<List<Block>> bands = new ArrayList<>();
-    int beside = (int) Math.ceil(Math.sqrt(blocks.size()));
-    for (int from = 0; from < blocks.size(); from += beside) {
-      bands.add(blocks.subList(from, Math.min(blocks.size(), from + beside)));
+    int perRow = (int) Math.ceil(Math.sqrt(blocks.size()));
+    for (int from = 0; from < blocks.size(); from += perRow) {
+      bands.add(blocks.subList(from, Math.min(blocks.size(), from + perRow)));
     }
     return bands;
   }

@@ -39,20 +39,20 @@ final class SeatListCategories {
    */
   String categoryOfRow(
       SeatListColumnMapping columns, SheetRow headers, SheetRow row, String section) {
-    String named = columns.cell(row, Column.CATEGORY);
+    String categoryCell = columns.cell(row, Column.CATEGORY);
     String price = columns.cell(row, Column.PRICE);
-    String said = !named.isEmpty() ? named : !price.isEmpty() ? price : section;
-    String written = said.isEmpty() ? ONLY_CATEGORY : said;
-    boolean isPrice = named.isEmpty() && !price.isEmpty();
+    String text = !categoryCell.isEmpty() ? categoryCell : !price.isEmpty() ? price : section;
+    String name = text.isEmpty() ? ONLY_CATEGORY : text;
+    boolean isPrice = categoryCell.isEmpty() && !price.isEmpty();
     String key =
-        drawn.containsKey(written)
-            ? written
+        drawn.containsKey(name)
+            ? name
             : spellings.computeIfAbsent(
-                isPrice ? CellPrice.normaliseAmount(written) : written.toLowerCase(Locale.ROOT),
-                _ -> written);
+                isPrice ? CellPrice.normaliseAmount(name) : name.toLowerCase(Locale.ROOT),
+                _ -> name);
     if (!drawn.containsKey(key)) {
       // A number alone says nothing to buyers, and reads like a price.
-      boolean isBare = named.equals(key) && BARE.matcher(key).matches();
+      boolean isBare = categoryCell.equals(key) && BARE.matcher(key).matches();
       String header = headers.cell(columns.indexOf(Column.CATEGORY));
       add(key, isBare ? (header.isEmpty() ? "Category" : header) + " " + key : key, "");
     }
@@ -73,8 +73,8 @@ final class SeatListCategories {
   }
 
   private void add(String key, String name, String colour) {
-    String shown = colour.isEmpty() ? COLORS[drawn.size() % COLORS.length] : colour;
-    drawn.putIfAbsent(key, new DrawnCategory("", key, name, shown, false));
+    String displayColour = colour.isEmpty() ? COLORS[drawn.size() % COLORS.length] : colour;
+    drawn.putIfAbsent(key, new DrawnCategory("", key, name, displayColour, false));
   }
 
   private void recordPrice(String key, String price) {
@@ -89,19 +89,19 @@ final class SeatListCategories {
 
   /** The price of each category that has exactly one, as it is written first. */
   Map<String, String> prices() {
-    Map<String, String> single = new LinkedHashMap<>();
+    Map<String, String> singlePrices = new LinkedHashMap<>();
     prices.forEach(
-        (key, written) -> {
-          String first = written.iterator().next();
-          if (CellPrice.isPrice(first) && isOneAmount(written)) {
-            single.put(key, first);
+        (key, amounts) -> {
+          String first = amounts.iterator().next();
+          if (CellPrice.isPrice(first) && isOneAmount(amounts)) {
+            singlePrices.put(key, first);
           }
         });
-    return single;
+    return singlePrices;
   }
 
-  private static boolean isOneAmount(Set<String> written) {
-    return written.stream().map(CellPrice::normaliseAmount).distinct().limit(2).count() == 1;
+  private static boolean isOneAmount(Set<String> amounts) {
+    return amounts.stream().map(CellPrice::normaliseAmount).distinct().limit(2).count() == 1;
   }
 
   /** Notes how the categories were derived, and which have several prices. */
@@ -112,14 +112,14 @@ final class SeatListCategories {
               + (columns.has(Column.PRICE) ? "price" : "section")
               + " became a category.");
     }
-    ExampleCollector mixed = new ExampleCollector();
+    ExampleCollector mixedPrices = new ExampleCollector();
     prices.forEach(
-        (key, written) -> {
-          if (!isOneAmount(written)) {
-            mixed.add(() -> ExampleCollector.truncate(key));
+        (key, amounts) -> {
+          if (!isOneAmount(amounts)) {
+            mixedPrices.add(() -> ExampleCollector.truncate(key));
           }
         });
-    mixed.report(
+    mixedPrices.report(
         errors::addNote, "These categories have several prices in the list, but only one was used");
   }
 }

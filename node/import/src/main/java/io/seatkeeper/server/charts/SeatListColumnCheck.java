@@ -160,7 +160,7 @@ final class SeatListColumnCheck {
 
   private void addDoubt(Ambiguity ambiguity) {
     List<String> meanings = ambiguity.proposal().optionValues(headings.width());
-    IntStream.range(0, meanings.size()).forEach(at -> review.propose(at, meanings.get(at)));
+    IntStream.range(0, meanings.size()).forEach(i -> review.propose(i, meanings.get(i)));
     review.addDoubt(new Doubt(ambiguity.code(), ambiguity.about(), ambiguity.message()));
   }
 

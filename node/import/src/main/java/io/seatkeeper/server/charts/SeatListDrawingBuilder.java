@@ -90,9 +90,9 @@ final class SeatListDrawingBuilder {
         SeatListAutoLayout.placeBlocks(
             sections.entrySet().stream()
                 .map(
-                    each ->
+                    entry ->
                         new SeatListAutoLayout.Block(
-                            each.getKey(), width(each.getValue()), each.getValue().height()))
+                            entry.getKey(), width(entry.getValue()), entry.getValue().height()))
                 .toList());
     boolean placed = resolver == null;
     UnaryOperator<Position> scale = placed ? scaleToSeatPitch() : gridToCentimetres(corners);
@@ -143,26 +143,26 @@ final class SeatListDrawingBuilder {
             .flatMap(row -> row.seats().stream())
             .mapToDouble(seat -> seat.at().x())
             .summaryStatistics();
-    double across = Math.max(2 * SEAT_CENTIMETRES, (seats.getMax() - seats.getMin()) / 4);
+    double width = Math.max(2 * SEAT_CENTIMETRES, (seats.getMax() - seats.getMin()) / 4);
     return new Drawing.Scenery(
-        name, "", Shape.rectangleAround(middle, new Position(across, ROW_CENTIMETRES / 2)));
+        name, "", Shape.rectangleAround(middle, new Position(width, ROW_CENTIMETRES / 2)));
   }
 
   /** Converts the layout's grid to centimetres, unless the venue would be too large to draw. */
   private UnaryOperator<Position> gridToCentimetres(Map<String, Position> corners) {
-    double across = SEAT_CENTIMETRES / SeatListAutoLayout.PITCH;
-    double down = ROW_CENTIMETRES / SeatListAutoLayout.PITCH;
-    UnaryOperator<Position> real = at -> new Position(at.x() * across, at.y() * down);
+    double scaleX = SEAT_CENTIMETRES / SeatListAutoLayout.PITCH;
+    double scaleY = ROW_CENTIMETRES / SeatListAutoLayout.PITCH;
+    UnaryOperator<Position> scale = at -> new Position(at.x() * scaleX, at.y() * scaleY);
     boolean fits =
         sections.entrySet().stream()
             .allMatch(
-                each -> {
-                  Position corner = corners.getOrDefault(each.getKey(), Position.ORIGIN);
+                entry -> {
+                  Position corner = corners.getOrDefault(entry.getKey(), Position.ORIGIN);
                   Position end =
-                      corner.plus(gridPosition(width(each.getValue()), each.getValue().height()));
-                  return real.apply(corner).isDrawable() && real.apply(end).isDrawable();
+                      corner.plus(gridPosition(width(entry.getValue()), entry.getValue().height()));
+                  return scale.apply(corner).isDrawable() && scale.apply(end).isDrawable();
                 });
-    return fits ? real : at -> at;
+    return fits ? scale : at -> at;
   }
 
   /**
@@ -174,9 +174,9 @@ final class SeatListDrawingBuilder {
       for (ImportedSeatRow row : section.rows.values()) {
         List<Seat> seats = orderSeatsByPosition(row).stream().map(row.seats::get).toList();
         for (int seat = 1; seat < seats.size(); seat++) {
-          Position one = seats.get(seat - 1).at();
+          Position point = seats.get(seat - 1).at();
           Position next = seats.get(seat).at();
-          gaps.add(Math.hypot(next.x() - one.x(), next.y() - one.y()));
+          gaps.add(Math.hypot(next.x() - point.x(), next.y() - point.y()));
         }
       }
     }
@@ -190,11 +190,11 @@ final class SeatListDrawingBuilder {
    * The seats from one end to the other, by their places in the list; rows may run down the map.
    */
   private static List<Integer> orderSeatsByPosition(ImportedSeatRow row) {
-    DoubleSummaryStatistics across =
+    DoubleSummaryStatistics xRange =
         row.seats.stream().mapToDouble(seat -> seat.at().x()).summaryStatistics();
-    DoubleSummaryStatistics down =
+    DoubleSummaryStatistics yRange =
         row.seats.stream().mapToDouble(seat -> seat.at().y()).summaryStatistics();
-    boolean runsDown = down.getMax() - down.getMin() > across.getMax() - across.getMin();
+    boolean runsDown = yRange.getMax() - yRange.getMin() > xRange.getMax() - xRange.getMin();
     return IntStream.range(0, row.seats.size())
         .boxed()
         .sorted(
@@ -221,7 +221,7 @@ final class SeatListDrawingBuilder {
                                 DrawingObjectPositioner.toTenths(seat.at().y())))
                     .toList()));
     IntStream.range(1, order.size())
-        .filter(at -> row.hasAisleAfter(Math.min(order.get(at - 1), order.get(at))))
+        .filter(i -> row.hasAisleAfter(Math.min(order.get(i - 1), order.get(i))))
         .forEach(aisles::add);
     return new Row("", name, "", Position.ORIGIN, seats, aisles);
   }
@@ -257,9 +257,9 @@ final class SeatListDrawingBuilder {
   /** Areas behind the rows of a section, and behind so many others. */
   private List<Area> areas(
       Section section, int width, List<Area> areas, int others, UnaryOperator<Position> scale) {
-    List<Area> drawn = new ArrayList<>();
+    List<Area> result = new ArrayList<>();
     for (Area area : areas) {
-      double row = section.rows.size() + 2 * (others + drawn.size()) + 0.75;
+      double row = section.rows.size() + 2 * (others + result.size()) + 0.75;
       // Without an outline the map would let it grow over the seats.
       Shape shape =
           resolver == null
@@ -267,11 +267,11 @@ final class SeatListDrawingBuilder {
               : Shape.rectangleAround(
                   scale.apply(gridPosition((width - 1) / 2.0, row)),
                   scale.apply(gridPosition(width / 2.0, 0.9)));
-      drawn.add(
+      result.add(
           new Area(
               area.place(), area.label(), "", area.categoryKey(), false, area.capacity(), shape));
     }
-    return drawn;
+    return result;
   }
 
   private static Position gridPosition(double column, double row) {

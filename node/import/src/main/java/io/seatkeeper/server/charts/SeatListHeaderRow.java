@@ -60,23 +60,23 @@ record SeatListHeaderRow(
     for (int column = 0; !first.isEmpty() && column < first.getFirst().width(); column++) {
       int at = column;
       if (first.stream().allMatch(line -> SeatPhrase.of(line.cell(at)) != null)) {
-        SeatListColumnMapping named =
+        SeatListColumnMapping mapping =
             header < 0
                 ? SeatListColumnMapping.fromOption(List.of())
                 : SeatListColumnMapping.fromHeaderNames(lines.get(header));
         return new SeatListHeaderRow(
-            header, named.withColumn(Column.SEAT, List.of(at)), true, false);
+            header, mapping.withColumn(Column.SEAT, List.of(at)), true, false);
       }
     }
     for (int line = 0; line < Math.min(MAX_SEARCH_ROWS, lines.size() - 1); line++) {
-      SheetRow named = lines.get(line);
-      String only = named.cell(named.width() - 1).replaceFirst("(?i)[ _-]?id$", "");
-      if (SeatListColumnMapping.meaningOf(only) == Column.SEAT
-          && lines.stream().skip(line).allMatch(each -> each.filledCellCount() <= 1)) {
+      SheetRow headerRow = lines.get(line);
+      String heading = headerRow.cell(headerRow.width() - 1).replaceFirst("(?i)[ _-]?id$", "");
+      if (SeatListColumnMapping.meaningOf(heading) == Column.SEAT
+          && lines.stream().skip(line).allMatch(row -> row.filledCellCount() <= 1)) {
         return new SeatListHeaderRow(
             line,
             SeatListColumnMapping.fromOption(List.of())
-                .withColumn(Column.SEAT, List.of(named.width() - 1)),
+                .withColumn(Column.SEAT, List.of(headerRow.width() - 1)),
             true,
             false);
       }
@@ -102,15 +102,15 @@ record SeatListHeaderRow(
 
   /** Always names a column for the seats, so that the guess is an answer that can be sent. */
   private static SeatListHeaderRow guessColumns(List<SheetRow> lines, int header) {
-    SeatListColumnMapping named =
+    SeatListColumnMapping mapping =
         header < 0
             ? SeatListColumnMapping.fromOption(List.of())
             : SeatListColumnMapping.fromHeaderNames(lines.get(header));
     List<SheetRow> below = lines.subList(header + 1, lines.size());
     SeatListColumnMapping bounded =
-        header < 0 ? null : SeatListVocabulary.withRowBounds(lines.get(header), below, named);
-    SeatListColumnMapping guess = ColumnGuesser.guess(below, bounded == null ? named : bounded);
-    int category = named.has(Column.CATEGORY) ? -1 : guess.indexOf(Column.CATEGORY);
+        header < 0 ? null : SeatListVocabulary.withRowBounds(lines.get(header), below, mapping);
+    SeatListColumnMapping guess = ColumnGuesser.guess(below, bounded == null ? mapping : bounded);
+    int category = mapping.has(Column.CATEGORY) ? -1 : guess.indexOf(Column.CATEGORY);
     if (category >= 0 && below.stream().anyMatch(row -> TakenSeatWords.is(row.cell(category)))) {
       guess = guess.withColumn(null, List.of(category));
     }

@@ -126,23 +126,23 @@ final class SeatListImportNotes {
     reportMarkingCount(errors, "Seats with a restricted view", restricted);
   }
 
-  private static void reportMarkingCount(ImportErrors errors, String what, int count) {
+  private static void reportMarkingCount(ImportErrors errors, String subject, int count) {
     if (count > 0) {
-      errors.addNote(what + ": " + count + ".");
+      errors.addNote(subject + ": " + count + ".");
     }
   }
 
   /** Describes the seat markings found in an unmapped column. */
   private static String describeMarkings(String name, Map<String, Integer> texts) {
-    StringBuilder said = new StringBuilder();
+    StringBuilder result = new StringBuilder();
     boolean hasTaken = TakenSeatWords.is(name.substring(name.indexOf('(') + 1));
     for (Map.Entry<String, Integer> text : texts.entrySet()) {
-      Column called = SeatListColumnMapping.meaningOf(text.getKey());
-      boolean isMark = called != null && MARKS.contains(called);
+      Column column = SeatListColumnMapping.meaningOf(text.getKey());
+      boolean isMark = column != null && MARKS.contains(column);
       boolean isTaken = TakenSeatWords.is(text.getKey());
       hasTaken |= isTaken;
       if (isMark || isTaken) {
-        said.append(" It says \"")
+        result.append(" It says \"")
             .append(text.getKey())
             .append("\" in ")
             .append(text.getValue())
@@ -151,8 +151,8 @@ final class SeatListImportNotes {
       }
     }
     return hasTaken
-        ? said
+        ? result
             + " Such seats are for sale like all others, until you block or book them for an event."
-        : said.toString();
+        : result.toString();
   }
 }

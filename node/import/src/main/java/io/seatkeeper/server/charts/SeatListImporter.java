@@ -102,50 +102,50 @@ public final class SeatListImporter {
       errors.add("", "", ImportError.Code.UNKNOWN_FORMAT, other);
       return null;
     }
-    TableFile read =
+    TableFile tableFile =
         TableFile.read(bytes, options.encoding(), sheet -> new SeatCountGuard(sheet, options));
-    TableFile file = options.asks() ? withHiddenRowsInColumn(read) : read;
-    List<SheetRow> all =
+    TableFile file = options.asks() ? withHiddenRowsInColumn(tableFile) : tableFile;
+    List<SheetRow> rows =
         file.isBook()
             ? SheetSelector.selectRows(file.sheets(), options, errors)
             : rowsOfTextFile(file, options, errors);
     SeatListCategories categories = new SeatListCategories();
-    if (errors.isEmpty() && options.columns().isEmpty() && SpreadsheetSeatPlanReader.isPlan(all)) {
+    if (errors.isEmpty() && options.columns().isEmpty() && SpreadsheetSeatPlanReader.isPlan(rows)) {
       Optional<NamedSheet> plan =
           file.sheets().stream()
-              .filter(sheet -> file.isBook() && sheet.lines().equals(all))
+              .filter(sheet -> file.isBook() && sheet.lines().equals(rows))
               .min(Comparator.comparing(sheet -> !sheet.name().equals(options.sheet())));
       CellFills fills =
           plan.map(sheet -> SheetFills.read(bytes, sheet.name())).orElseGet(CellFills::new);
-      BitSet hidden = plan.map(NamedSheet::hidden).orElseGet(BitSet::new);
+      BitSet hiddenRows = plan.map(NamedSheet::hidden).orElseGet(BitSet::new);
       if (!options.asks()) {
-        reportHiddenRows(file, all, errors);
+        reportHiddenRows(file, rows, errors);
       }
       return new ParsedList(
           new VenueAssembler(
-              SpreadsheetSeatPlanReader.read(all, fills, hidden, options, categories, errors),
+              SpreadsheetSeatPlanReader.read(rows, fills, hiddenRows, options, categories, errors),
               errors),
-          SpreadsheetSeatPlanReader.sample(all),
+          SpreadsheetSeatPlanReader.sample(rows),
           categories.prices(),
           List.of());
     }
-    reportHiddenRows(file, all, errors);
+    reportHiddenRows(file, rows, errors);
     List<SheetRow> lines =
-        errors.isEmpty() ? SeatListVenueFilter.filterRows(all, options, errors) : all;
+        errors.isEmpty() ? SeatListVenueFilter.filterRows(rows, options, errors) : rows;
     SeatListHeaderRow row = errors.isEmpty() ? SeatListHeaderRow.of(lines, options, errors) : null;
-    SeatListColumnCheck.Result checked =
+    SeatListColumnCheck.Result check =
         row == null ? null : new SeatListColumnCheck(lines, row, options).run(errors);
-    if (checked == null) {
+    if (check == null) {
       return null;
     }
     Drawing drawing =
-        new SeatListReader(lines, checked, categories, errors, onPlaces)
-            .read(options, checked.sample());
+        new SeatListReader(lines, check, categories, errors, onPlaces)
+            .read(options, check.sample());
     return new ParsedList(
         new VenueAssembler(drawing, errors),
-        checked.sample(),
+        check.sample(),
         categories.prices(),
-        checked.toRemember());
+        check.toRemember());
   }
 
   private static TableFile withHiddenRowsInColumn(TableFile file) {
@@ -162,10 +162,10 @@ public final class SeatListImporter {
 
   private static NamedSheet withHiddenRowsInColumn(NamedSheet sheet) {
     int first = SeatListHeaderRow.find(sheet.lines());
-    int guessed = first < 0 ? SeatListHeaderRow.guessHeaderIndex(sheet.lines()) : first;
+    int headerIndex = first < 0 ? SeatListHeaderRow.guessHeaderIndex(sheet.lines()) : first;
     return sheet.withHiddenRowsInColumn(row ->
         SeatListColumnMapping.of(row) != null
-            || (guessed >= 0 && row.equals(sheet.lines().get(guessed))));
+            || (headerIndex >= 0 && row.equals(sheet.lines().get(headerIndex))));
   }
 
   private static void reportHiddenRows(TableFile file, List<SheetRow> read, ImportErrors errors) {
@@ -181,15 +181,15 @@ public final class SeatListImporter {
 
   private static void noteOverlaps(Venue venue, ImportErrors errors) {
     LongHashSet spots = new LongHashSet();
-    ExampleCollector covered = new ExampleCollector();
+    ExampleCollector overlaps = new ExampleCollector();
     for (int object = 0; object < venue.objectCount(); object++) {
       VenueObject seat = venue.object(object);
       if (seat.kind() == ObjectKind.SEAT
           && !spots.add(((long) seat.x() << Integer.SIZE) + seat.y())) {
-        covered.add(seat::label);
+        overlaps.add(seat::label);
       }
     }
-    covered.report(
+    overlaps.report(
         errors::addNote,
         "These seats are on the same spot as another, so buyers cannot tap them. Check the X and Y"
             + " columns, or remove them");

@@ -87,14 +87,14 @@ final class SeatListReader {
         setHeaders(
             listHeaderRow.header() < 0 ? NOTHING : lines.get(listHeaderRow.header()), options);
     placed = columns.has(Column.X) && columns.has(Column.Y);
-    SheetRow above = NOTHING;
+    SheetRow rowAbove = NOTHING;
     for (SheetRow sheetRow : lines.subList(listHeaderRow.header() + 1, lines.size())) {
       SeatListColumnMapping named = sheetRow.isEmpty() ? null : SeatListColumnMapping.of(sheetRow);
       if (named != null && !sheetRow.cells().equals(headers.cells())) {
         columns = setHeaders(sheetRow, options);
-        above = NOTHING;
+        rowAbove = NOTHING;
       } else if (named == null && !sheetRow.isEmpty()) {
-        above = readRow(columns, sheetRow, above);
+        rowAbove = readRow(columns, sheetRow, rowAbove);
       }
     }
     names.reportSections(errors);
@@ -124,9 +124,9 @@ final class SeatListReader {
     List<String> words = columns.optionValues(sheetRow.width());
     blockColumn =
         IntStream.range(0, sheetRow.width())
-            .filter(at ->
-                words.get(at).isEmpty()
-                    && SeatListColumnMapping.meaningOf(sheetRow.cell(at)) == Column.SECTION)
+            .filter(i ->
+                words.get(i).isEmpty()
+                    && SeatListColumnMapping.meaningOf(sheetRow.cell(i)) == Column.SECTION)
             .findFirst()
             .orElse(-1);
     return columns;
@@ -136,8 +136,8 @@ final class SeatListReader {
     return "line " + sheetRow.number();
   }
 
-  private static String title(List<SheetRow> above) {
-    return above.stream()
+  private static String title(List<SheetRow> rowsAbove) {
+    return rowsAbove.stream()
         .flatMap(sheetRow -> sheetRow.cells().stream())
         .filter(cell -> !cell.isEmpty() && Character.isLetterOrDigit(cell.codePointAt(0)))
         .findFirst()
@@ -149,27 +149,27 @@ final class SeatListReader {
    *
    * @return the row that the next one inherits from
    */
-  private SheetRow readRow(SeatListColumnMapping columns, SheetRow sheetRow, SheetRow above)
+  private SheetRow readRow(SeatListColumnMapping columns, SheetRow sheetRow, SheetRow rowAbove)
       throws RowCollector.TooMuchException {
     String seat = cells.seats(columns, sheetRow);
     String capacity = CellWords.withoutPlaceholder(columns.cell(sheetRow, Column.CAPACITY));
     if (lastRow != null && SeatRangeCell.isAisle(seat)) {
       lastRow.addAisle();
-      return above;
+      return rowAbove;
     }
     if (lacksSeatAndCapacity(seat, capacity) || sheetRow.isTotal()) {
       if (names.acceptHeading(sheetRow, columns)) {
         return NOTHING;
       }
       notes.recordSkippedRow(sheetRow);
-      return above;
+      return rowAbove;
     }
     notes.recordIgnoredCells(sheetRow);
-    SheetRow whole = columns.fillFromAbove(sheetRow, above, Column.SECTION);
-    if (columns.cell(above, Column.SECTION).equals(columns.cell(whole, Column.SECTION))) {
-      whole = seat.isEmpty() ? whole : columns.fillFromAbove(whole, above, Column.ROW);
-      whole = columns.fillFromAbove(whole, above, Column.CATEGORY);
-      whole = columns.fillFromAbove(whole, above, Column.PRICE);
+    SheetRow whole = columns.fillFromAbove(sheetRow, rowAbove, Column.SECTION);
+    if (columns.cell(rowAbove, Column.SECTION).equals(columns.cell(whole, Column.SECTION))) {
+      whole = seat.isEmpty() ? whole : columns.fillFromAbove(whole, rowAbove, Column.ROW);
+      whole = columns.fillFromAbove(whole, rowAbove, Column.CATEGORY);
+      whole = columns.fillFromAbove(whole, rowAbove, Column.PRICE);
     }
     if (cells.isLeftOut(columns, sheetRow)) {
       notes.recordLeftOutByStatus(sheetRow);
@@ -212,8 +212,8 @@ final class SeatListReader {
   }
 
   /** One line can say a thousand seats in each of many rows. */
-  private void countPlaces(SheetRow sheetRow, int more) throws RowCollector.TooMuchException {
-    places += more;
+  private void countPlaces(SheetRow sheetRow, int count) throws RowCollector.TooMuchException {
+    places += count;
     checkPlaceLimit(places, sheetRow);
     onPlaces.accept(places);
   }
@@ -246,10 +246,10 @@ final class SeatListReader {
     String section = names.section(sheetRow, columns);
     section = section.isEmpty() ? seats.section() : section;
     String row = seats.row().isEmpty() ? columns.cell(sheetRow, Column.ROW) : seats.row();
-    for (String each :
+    for (String name :
         seats.names().size() > 1 ? SeatRangeCell.expandRowRange(row) : List.of(row)) {
       countPlaces(sheetRow, seats.names().size());
-      addSeatsToRow(columns, sheetRow, seats, section, section(section).row(each));
+      addSeatsToRow(columns, sheetRow, seats, section, section(section).row(name));
     }
   }
 
@@ -271,11 +271,11 @@ final class SeatListReader {
       row.addAisle();
     }
     row.namesSides |= seats.namesSides();
-    for (int at = 0; at < seats.names().size(); at++) {
-      String name = seats.names().get(at);
+    for (int i = 0; i < seats.names().size(); i++) {
+      String name = seats.names().get(i);
       row.seats.add(seat(columns, sheetRow, name, category));
       notes.countMarkings(row.seats.getLast());
-      if (after.contains(name) || seats.aisles().contains(at)) {
+      if (after.contains(name) || seats.aisles().contains(i)) {
         row.addAisle();
       }
     }

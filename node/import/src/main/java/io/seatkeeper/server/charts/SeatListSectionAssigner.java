@@ -31,18 +31,18 @@ final class SeatListSectionAssigner {
 
   /** Begins with the line above the headers, if there are more such lines between the seats. */
   SeatListSectionAssigner(List<SheetRow> lines, SeatListHeaderRow row) {
-    List<SheetRow> above =
+    List<SheetRow> rowsAbove =
         lines.subList(0, Math.max(0, row.header())).stream()
             .filter(sheetRow -> !sheetRow.isEmpty())
             .toList();
     boolean isFirst =
-        !above.isEmpty()
-            && isHeading(above.getLast(), row.columns())
+        !rowsAbove.isEmpty()
+            && isHeading(rowsAbove.getLast(), row.columns())
             && lines.stream()
                 .skip(row.header() + 1L)
                 .limit(Math.max(0, lines.size() - row.header() - 2L))
                 .anyMatch(sheetRow -> isHeading(sheetRow, row.columns()));
-    current = isFirst ? textOf(above.getLast()) : "";
+    current = isFirst ? textOf(rowsAbove.getLast()) : "";
   }
 
   private static boolean isHeading(SheetRow sheetRow, SeatListColumnMapping columns) {

@@ -62,12 +62,12 @@ final class SeatListVenueFilter {
       }
     }
     if (isSaid) {
-      List<SheetRow> own = venues.get(options.venue());
-      if (own == null) {
+      List<SheetRow> venueRows = venues.get(options.venue());
+      if (venueRows == null) {
         errors.add("", "", ImportError.Code.MISSING_FIELD, "The list has no venue with this name.");
         return List.of();
       }
-      return Stream.concat(lines.subList(0, header + 1).stream(), own.stream()).toList();
+      return Stream.concat(lines.subList(0, header + 1).stream(), venueRows.stream()).toList();
     }
     venues.remove("");
     if (venues.size() > 1) {
@@ -92,7 +92,7 @@ final class SeatListVenueFilter {
       ImportErrors errors) {
     SeatListColumnMapping columns = SeatListColumnMapping.fromHeaderNames(lines.get(header));
     String first = venues.keySet().iterator().next();
-    String several =
+    String message =
         "The list has "
             + venues.size()
             + " venues. Say which one you mean, as in venue="
@@ -111,26 +111,26 @@ final class SeatListVenueFilter {
             choices,
             SeatListSampler.sample(lines, header, columns));
     if (!asks && !areTwice) {
-      errors.addNote(several + " They were read as one.");
-      errors.addOpenQuestion(question, several);
+      errors.addNote(message + " They were read as one.");
+      errors.addOpenQuestion(question, message);
       return;
     }
-    errors.add("line " + lines.get(header).number(), "", ImportError.Code.UNCLEAR, several);
+    errors.add("line " + lines.get(header).number(), "", ImportError.Code.UNCLEAR, message);
     errors.setQuestion(question);
   }
 
   private static boolean shareSeats(
       Collection<List<SheetRow>> venues, SeatListColumnMapping columns) {
-    Set<List<String>> seen = new HashSet<>();
+    Set<List<String>> seenSeats = new HashSet<>();
     for (List<SheetRow> venue : venues) {
-      Set<List<String>> own = new HashSet<>();
+      Set<List<String>> venueSeats = new HashSet<>();
       for (SheetRow row : venue) {
-        own.add(
+        venueSeats.add(
             Stream.of(Column.SECTION, Column.ROW, Column.SEAT, Column.FROM)
                 .map(column -> columns.cell(row, column))
                 .toList());
       }
-      if (!own.stream().allMatch(seen::add)) {
+      if (!venueSeats.stream().allMatch(seenSeats::add)) {
         return true;
       }
     }

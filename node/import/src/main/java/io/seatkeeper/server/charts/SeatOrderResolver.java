@@ -54,45 +54,45 @@ final class SeatOrderResolver {
                 }));
     List<RowInfo> telling =
         rows.values().stream()
-            .filter(each -> each.row().seats.size() >= MIN_SEATS_FOR_ORDER)
+            .filter(info -> info.row().seats.size() >= MIN_SEATS_FOR_ORDER)
             .toList();
     hasOrder =
-        2 * telling.stream().filter(each -> each.kind() == Kind.NONE).count() <= telling.size();
+        2 * telling.stream().filter(info -> info.kind() == Kind.NONE).count() <= telling.size();
     hasSides =
         telling.stream()
             .anyMatch(
-                each -> each.numbers().hasSingleParity() || hasOddAndEvenSides(each, order(each)));
+                info -> info.numbers().hasSingleParity() || hasOddAndEvenSides(info, order(info)));
   }
 
   /** A row from the left. */
   RowLayout layoutOf(ImportedSeatRow row) {
-    RowInfo known = Objects.requireNonNull(rows.get(row));
-    return laid.computeIfAbsent(row, _ -> layOut(known, order(known)));
+    RowInfo info = Objects.requireNonNull(rows.get(row));
+    return laid.computeIfAbsent(row, _ -> layOut(info, order(info)));
   }
 
-  private RowLayout layOut(RowInfo known, Order order) {
-    boolean isOneSide = known.numbers().hasSingleParity() && (hasSides || known.row().namesSides);
-    return known
+  private RowLayout layOut(RowInfo info, Order order) {
+    boolean isOneSide = info.numbers().hasSingleParity() && (hasSides || info.row().namesSides);
+    return info
         .row()
-        .layOut(known.numbers(), order, isOneSide || hasOddAndEvenSides(known, order));
+        .layOut(info.numbers(), order, isOneSide || hasOddAndEvenSides(info, order));
   }
 
-  private static boolean hasOddAndEvenSides(RowInfo known, Order order) {
+  private static boolean hasOddAndEvenSides(RowInfo info, Order order) {
     return order == Order.SIDES
         || (order == Order.LISTED
-            && (known.kind() == Kind.ACROSS_SIDES || known.kind() == Kind.SIDE_AFTER_SIDE));
+            && (info.kind() == Kind.ACROSS_SIDES || info.kind() == Kind.SIDE_AFTER_SIDE));
   }
 
-  private Order order(RowInfo known) {
+  private Order order(RowInfo info) {
     if (requestedOrder != null) {
       return requestedOrder;
     }
-    if (known.row().namesSides && !known.numbers().hasSingleParity()) {
-      return known.kind() == Kind.ACROSS_SIDES && hasSeveralSeatsPerSide(known)
+    if (info.row().namesSides && !info.numbers().hasSingleParity()) {
+      return info.kind() == Kind.ACROSS_SIDES && hasSeveralSeatsPerSide(info)
           ? Order.LISTED
           : Order.SIDES;
     }
-    return switch (hasOrder ? known.kind() : Kind.NONE) {
+    return switch (hasOrder ? info.kind() : Kind.NONE) {
       case IN_LINE, IN_LINE_OR_SIDES, ACROSS_SIDES -> Order.LISTED;
       case SIDE_AFTER_SIDE -> Order.SIDES;
       case AS_TEXT, NONE -> Order.COUNTED;
@@ -100,19 +100,19 @@ final class SeatOrderResolver {
   }
 
   /** Whether a range counts down: a side of one seat has no direction. */
-  private static boolean hasSeveralSeatsPerSide(RowInfo known) {
-    int last = known.row().seats.size() - 1;
-    SeatOrder numbers = known.numbers();
+  private static boolean hasSeveralSeatsPerSide(RowInfo info) {
+    int last = info.row().seats.size() - 1;
+    SeatOrder numbers = info.numbers();
     return numbers.isOdd(0) == numbers.isOdd(1) && numbers.isOdd(last) == numbers.isOdd(last - 1);
   }
 
   /** Lists that are sorted by category have each row in pieces, which tells nothing. */
-  private boolean isUnclear(RowInfo known) {
+  private boolean isUnclear(RowInfo info) {
     return requestedOrder == null
-        && !known.row().namesSides
-        && switch (known.kind()) {
+        && !info.row().namesSides
+        && switch (info.kind()) {
           case SIDE_AFTER_SIDE, IN_LINE_OR_SIDES -> true;
-          case NONE -> known.row().seats.stream().map(Seat::categoryKey).distinct().count() == 1;
+          case NONE -> info.row().seats.stream().map(Seat::categoryKey).distinct().count() == 1;
           case IN_LINE, ACROSS_SIDES, AS_TEXT -> false;
         };
   }
@@ -141,41 +141,41 @@ final class SeatOrderResolver {
     reportMatchingRows(
         errors,
         "Odd and even numbers are on two sides",
-        each -> hasOddAndEvenSides(each, order(each)) && !each.numbers().hasSingleParity());
+        info -> hasOddAndEvenSides(info, order(info)) && !info.numbers().hasSingleParity());
     reportMatchingRows(
         errors,
         "Missing numbers became gaps, across which seats are not adjacent,",
-        each -> layoutOf(each.row()).lacksNumbers());
+        info -> layoutOf(info.row()).lacksNumbers());
   }
 
-  private void reportMatchingRows(ImportErrors errors, String what, Predicate<RowInfo> where) {
-    List<RowInfo> found = rows.values().stream().filter(where).toList();
-    if (!found.isEmpty()) {
+  private void reportMatchingRows(ImportErrors errors, String note, Predicate<RowInfo> filter) {
+    List<RowInfo> matches = rows.values().stream().filter(filter).toList();
+    if (!matches.isEmpty()) {
       errors.addNote(
-          what
+          note
               + " in "
-              + (found.size() == 1 ? "" : found.size() + " rows, such as ")
-              + describeRow(found.getFirst())
+              + (matches.size() == 1 ? "" : matches.size() + " rows, such as ")
+              + describeRow(matches.getFirst())
               + ": "
-              + previewRow(layoutOf(found.getFirst().row()))
+              + previewRow(layoutOf(matches.getFirst().row()))
               + ".");
     }
   }
 
-  private static String describeRow(RowInfo known) {
-    return known.name().isEmpty() ? "the row" : "row " + known.name();
+  private static String describeRow(RowInfo info) {
+    return info.name().isEmpty() ? "the row" : "row " + info.name();
   }
 
-  private SeatListImportQuestion question(RowInfo known, ListSample list) {
+  private SeatListImportQuestion question(RowInfo info, ListSample list) {
     Map<String, Choice> choices = new LinkedHashMap<>();
-    for (Order order : List.of(order(known), Order.SIDES, Order.COUNTED, Order.LISTED)) {
-      String example = previewRow(layOut(known, order));
+    for (Order order : List.of(order(info), Order.SIDES, Order.COUNTED, Order.LISTED)) {
+      String example = previewRow(layOut(info, order));
       choices.putIfAbsent(example, new Choice(order.optionValue(), example));
     }
     return new SeatListImportQuestion(
         SeatListImportQuestion.Code.ORDER,
         "order",
-        order(known).optionValue(),
+        order(info).optionValue(),
         List.of(),
         List.copyOf(choices.values()),
         list);
@@ -189,7 +189,7 @@ final class SeatOrderResolver {
     int to = Math.min(count, from + SHOWN_SEATS);
     return (from > 0 ? "… " : "")
         + IntStream.range(from, to)
-            .mapToObj(at -> (row.aisles().contains(at) ? "| " : "") + row.seats().get(at).label())
+            .mapToObj(i -> (row.aisles().contains(i) ? "| " : "") + row.seats().get(i).label())
             .collect(Collectors.joining(" "))
         + (to < count ? " …" : "");
   }

@@ -41,7 +41,7 @@ final class SeatsioReader {
   }
 
   Drawing read() throws IOException {
-    List<Floor> whole = new ArrayList<>();
+    List<Floor> singleFloor = new ArrayList<>();
     cursor.readObject(
         field -> {
           switch (field) {
@@ -50,7 +50,7 @@ final class SeatsioReader {
             case "zones" -> readWrappedList(() -> zones.add(zone()));
             case "subChart" -> {
               if (cursor.isObject()) {
-                whole.add(floor(false));
+                singleFloor.add(floor(false));
               }
             }
             case "subChartFloors" -> cursor.readArray(() -> floors.add(floor(true)));
@@ -58,8 +58,8 @@ final class SeatsioReader {
           }
         });
     features.report(errors);
-    List<Floor> drawn = floors.isEmpty() ? whole : floors;
-    return new Drawing(name, categories, zones, drawn, features.details(drawn));
+    List<Floor> drawnFloors = floors.isEmpty() ? singleFloor : floors;
+    return new Drawing(name, categories, zones, drawnFloors, features.details(drawnFloors));
   }
 
   /** Reads the elements of {@code {"list": [...]}}. */
@@ -73,7 +73,7 @@ final class SeatsioReader {
   }
 
   private DrawnCategory category() throws IOException {
-    var read =
+    var fields =
         new Object() {
           String key = "";
           String label = "";
@@ -84,18 +84,18 @@ final class SeatsioReader {
     cursor.readObject(
         field -> {
           switch (field) {
-            case "key" -> read.key = cursor.text();
-            case "label" -> read.label = cursor.text();
-            case "color" -> read.color = cursor.truncatedText();
-            case "accessible" -> read.accessible = cursor.flag();
+            case "key" -> fields.key = cursor.text();
+            case "label" -> fields.label = cursor.text();
+            case "color" -> fields.color = cursor.truncatedText();
+            case "accessible" -> fields.accessible = cursor.flag();
             default -> {}
           }
         });
-    return new DrawnCategory(place, read.key, read.label, read.color, read.accessible);
+    return new DrawnCategory(place, fields.key, fields.label, fields.color, fields.accessible);
   }
 
   private DrawnZone zone() throws IOException {
-    var read =
+    var fields =
         new Object() {
           String key = "";
           String label = "";
@@ -105,13 +105,13 @@ final class SeatsioReader {
     cursor.readObject(
         field -> {
           switch (field) {
-            case "key" -> read.key = cursor.text();
-            case "label" -> read.label = cursor.text();
-            case "focalPoint" -> read.focalPoint = cursor.isNull() ? null : cursor.position();
+            case "key" -> fields.key = cursor.text();
+            case "label" -> fields.label = cursor.text();
+            case "focalPoint" -> fields.focalPoint = cursor.isNull() ? null : cursor.position();
             default -> {}
           }
         });
-    return new DrawnZone(place, read.key, read.label, read.focalPoint);
+    return new DrawnZone(place, fields.key, fields.label, fields.focalPoint);
   }
 
   /** The content of a floor or a section. */
@@ -157,7 +157,7 @@ final class SeatsioReader {
   private static Part partOutsideSections(
       String place,
       String section,
-      String displayed,
+      String displayedLabel,
       List<Row> rows,
       List<Table> tables,
       List<Booth> booths,
@@ -165,7 +165,7 @@ final class SeatsioReader {
     return new Part(
         place,
         section,
-        displayed,
+        displayedLabel,
         section,
         "",
         "",
@@ -178,23 +178,23 @@ final class SeatsioReader {
   }
 
   private SubChart subChart(boolean withSections) throws IOException {
-    SubChart read = new SubChart();
+    SubChart subChart = new SubChart();
     cursor.readObject(
         field -> {
           switch (field) {
-            case "focalPoint" -> read.focalPoint = cursor.isNull() ? null : cursor.position();
-            case "floorName" -> read.floorName = cursor.truncatedText();
-            case "floorDisplayName" -> read.floorDisplayName = cursor.truncatedText();
-            case "rows" -> cursor.readArray(() -> row(read, withSections));
-            case "tables" -> cursor.readArray(() -> read.tables.add(table()));
-            case "booths" -> cursor.readArray(() -> read.booths.add(booth()));
-            case "generalAdmissionAreas" -> cursor.readArray(() -> read.areas.add(area()));
-            case "shapes", "texts" -> cursor.readArray(() -> read.scenery.add(scenery()));
+            case "focalPoint" -> subChart.focalPoint = cursor.isNull() ? null : cursor.position();
+            case "floorName" -> subChart.floorName = cursor.truncatedText();
+            case "floorDisplayName" -> subChart.floorDisplayName = cursor.truncatedText();
+            case "rows" -> cursor.readArray(() -> row(subChart, withSections));
+            case "tables" -> cursor.readArray(() -> subChart.tables.add(table()));
+            case "booths" -> cursor.readArray(() -> subChart.booths.add(booth()));
+            case "generalAdmissionAreas" -> cursor.readArray(() -> subChart.areas.add(area()));
+            case "shapes", "texts" -> cursor.readArray(() -> subChart.scenery.add(scenery()));
             case "sections" ->
                 cursor.readArray(
                     () -> {
                       if (withSections) {
-                        read.sections.add(section());
+                        subChart.sections.add(section());
                       } else {
                         cursor.reportError(
                             ImportError.Code.NESTED_SECTION,
@@ -204,7 +204,7 @@ final class SeatsioReader {
             default -> features.recordChartField(field);
           }
         });
-    return read;
+    return subChart;
   }
 
   private Part section() throws IOException {
@@ -248,7 +248,7 @@ final class SeatsioReader {
   }
 
   private void row(SubChart chart, boolean mayNameSection) throws IOException {
-    var read =
+    var fields =
         new Object() {
           String label = "";
           String displayed = "";
@@ -260,28 +260,28 @@ final class SeatsioReader {
     cursor.readObject(
         field -> {
           switch (field) {
-            case "label" -> read.label = cursor.text();
-            case "displayLabel" -> read.displayed = cursor.text();
-            case "sectionLabel" -> read.section = cursor.text();
-            case "sectionDisplayedLabel" -> read.displayedSection = cursor.text();
+            case "label" -> fields.label = cursor.text();
+            case "displayLabel" -> fields.displayed = cursor.text();
+            case "sectionLabel" -> fields.section = cursor.text();
+            case "sectionDisplayedLabel" -> fields.displayedSection = cursor.text();
             case "seats" -> cursor.readArray(() -> seats.add(seat(place, seats.size())));
             default -> {}
           }
         });
     cursor.countObjects(seats.size());
     List<Row> rows = chart.rows;
-    if (mayNameSection && !read.section.isEmpty()) {
-      rows = chart.rowsOfSections.computeIfAbsent(read.section, _ -> new ArrayList<>());
-      if (!read.displayedSection.isEmpty()) {
-        chart.displayedSections.putIfAbsent(read.section, read.displayedSection);
+    if (mayNameSection && !fields.section.isEmpty()) {
+      rows = chart.rowsOfSections.computeIfAbsent(fields.section, _ -> new ArrayList<>());
+      if (!fields.displayedSection.isEmpty()) {
+        chart.displayedSections.putIfAbsent(fields.section, fields.displayedSection);
       }
     }
-    rows.add(new Row(place, read.label, read.displayed, Position.ORIGIN, seats));
+    rows.add(new Row(place, fields.label, fields.displayed, Position.ORIGIN, seats));
   }
 
-  private Seat seat(String within, int order) throws IOException {
+  private Seat seat(String parent, int order) throws IOException {
     List<String> marks = new ArrayList<>();
-    var read =
+    var fields =
         new Object() {
           String label = "";
           String displayed = "";
@@ -295,29 +295,29 @@ final class SeatsioReader {
     cursor.readObject(
         field -> {
           switch (field) {
-            case "label" -> read.label = cursor.text();
-            case "displayLabel" -> read.displayed = cursor.text();
-            case "categoryKey" -> read.category = cursor.text();
-            case "x" -> read.x = cursor.number();
-            case "y" -> read.y = cursor.number();
-            case "accessible" -> read.accessible = cursor.flag();
-            case "companionSeat" -> read.companion = cursor.flag();
-            case "restrictedView" -> read.restrictedView = cursor.flag();
+            case "label" -> fields.label = cursor.text();
+            case "displayLabel" -> fields.displayed = cursor.text();
+            case "categoryKey" -> fields.category = cursor.text();
+            case "x" -> fields.x = cursor.number();
+            case "y" -> fields.y = cursor.number();
+            case "accessible" -> fields.accessible = cursor.flag();
+            case "companionSeat" -> fields.companion = cursor.flag();
+            case "restrictedView" -> fields.restrictedView = cursor.flag();
             default -> features.recordSeatField(field, marks);
           }
         });
     Seat seat =
         new Seat(
-            within,
+            parent,
             order,
             "",
-            read.label,
-            read.displayed,
-            read.category,
-            new Position(read.x, read.y),
-            read.accessible,
-            read.companion,
-            read.restrictedView,
+            fields.label,
+            fields.displayed,
+            fields.category,
+            new Position(fields.x, fields.y),
+            fields.accessible,
+            fields.companion,
+            fields.restrictedView,
             ExplicitLabels.NOTHING);
     features.recordSeatMarks(seat, marks);
     return seat;
@@ -346,81 +346,81 @@ final class SeatsioReader {
   }
 
   private Table table() throws IOException {
-    boolean[] whole = {false};
+    boolean[] isWhole = {false};
     List<Seat> chairs = new ArrayList<>();
-    CommonFields thing = new CommonFields();
+    CommonFields fields = new CommonFields();
     cursor.readObject(
         field -> {
           switch (field) {
-            case "bookAsAWhole" -> whole[0] = cursor.flag();
-            case "seats" -> cursor.readArray(() -> chairs.add(seat(thing.place, chairs.size())));
-            default -> thing.readField(field);
+            case "bookAsAWhole" -> isWhole[0] = cursor.flag();
+            case "seats" -> cursor.readArray(() -> chairs.add(seat(fields.place, chairs.size())));
+            default -> fields.readField(field);
           }
         });
-    cursor.countObjects(whole[0] ? 1 : chairs.size());
-    Shape shape = thing.shape.shape();
+    cursor.countObjects(isWhole[0] ? 1 : chairs.size());
+    Shape shape = fields.shape.shape();
     return new Table(
-        thing.place,
-        thing.label,
-        thing.displayed,
-        thing.category,
-        whole[0],
+        fields.place,
+        fields.label,
+        fields.displayed,
+        fields.category,
+        isWhole[0],
         shape,
         chairs,
         ExplicitLabels.NOTHING);
   }
 
   private Booth booth() throws IOException {
-    boolean[] accessible = {false};
-    CommonFields thing = new CommonFields();
+    boolean[] isAccessible = {false};
+    CommonFields fields = new CommonFields();
     cursor.readObject(
         field -> {
           if (field.equals("accessible")) {
-            accessible[0] = cursor.flag();
+            isAccessible[0] = cursor.flag();
           } else {
-            thing.readField(field);
+            fields.readField(field);
           }
         });
     cursor.countObjects(1);
     return new Booth(
-        thing.place,
-        thing.label,
-        thing.displayed,
-        thing.category,
-        accessible[0],
-        thing.restrictedView,
-        thing.shape.shape(),
+        fields.place,
+        fields.label,
+        fields.displayed,
+        fields.category,
+        isAccessible[0],
+        fields.restrictedView,
+        fields.shape.shape(),
         ExplicitLabels.NOTHING);
   }
 
   private Area area() throws IOException {
-    boolean[] whole = {false};
+    boolean[] isWhole = {false};
     double[] capacity = {Double.NaN};
     boolean[] variable = {false};
     double[] occupancy = {Double.NaN, Double.NaN};
-    CommonFields thing = new CommonFields();
+    CommonFields fields = new CommonFields();
     cursor.readObject(
         field -> {
           switch (field) {
-            case "bookAsAWhole" -> whole[0] = cursor.flag();
+            case "bookAsAWhole" -> isWhole[0] = cursor.flag();
             case "capacity" -> capacity[0] = cursor.number();
             case "variableOccupancy" -> variable[0] = cursor.flag();
             case "minOccupancy" -> occupancy[0] = cursor.number();
             case "maxOccupancy" -> occupancy[1] = cursor.number();
-            default -> thing.readField(field);
+            default -> fields.readField(field);
           }
         });
     cursor.countObjects(1);
-    Shape shape = thing.shape.shape();
+    Shape shape = fields.shape.shape();
     Area area =
         new Area(
-            thing.place,
-            thing.label,
-            thing.displayed,
-            thing.category,
-            whole[0] || variable[0],
+            fields.place,
+            fields.label,
+            fields.displayed,
+            fields.category,
+            isWhole[0] || variable[0],
             variable[0] && occupancy[1] >= 1 ? occupancy[1] : capacity[0],
-            thing.restrictedView,
+            fields.restrictedView,
             shape,
             ExplicitLabels.NOTHING);
     if (variable[0]) {
@@ -430,7 +430,7 @@ final class SeatsioReader {
   }
 
   private Scenery scenery() throws IOException {
-    var read =
+    var fields =
         new Object() {
           String text = "";
           String icon = "";
@@ -441,16 +441,16 @@ final class SeatsioReader {
     cursor.readObject(
         field -> {
           switch (field) {
-            case "text", "label" -> read.text = cursor.truncatedText();
-            case "icon" -> read.icon = cursor.isObject() ? "" : cursor.truncatedText();
-            case "fillColor" -> read.fill = cursor.truncatedText();
-            case "textColor" -> read.ofText = cursor.truncatedText();
+            case "text", "label" -> fields.text = cursor.truncatedText();
+            case "icon" -> fields.icon = cursor.isObject() ? "" : cursor.truncatedText();
+            case "fillColor" -> fields.fill = cursor.truncatedText();
+            case "textColor" -> fields.ofText = cursor.truncatedText();
             default -> shape.seatsioField(field);
           }
         });
     return new Scenery(
-        read.text.isEmpty() ? read.icon : read.text,
-        read.fill.isEmpty() ? read.ofText : read.fill,
+        fields.text.isEmpty() ? fields.icon : fields.text,
+        fields.fill.isEmpty() ? fields.ofText : fields.fill,
         shape.shape());
   }
 }

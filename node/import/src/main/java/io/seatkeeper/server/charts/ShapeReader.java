@@ -145,10 +145,10 @@ final class ShapeReader {
         rotateAround(middle, -width / 2, height / 2));
   }
 
-  private Position rotateAround(Position middle, double across, double down) {
+  private Position rotateAround(Position middle, double dx, double dy) {
     double angle = Math.toRadians(Double.isFinite(degrees) ? degrees : 0);
     return new Position(
-        middle.x() + across * Math.cos(angle) - down * Math.sin(angle),
-        middle.y() + across * Math.sin(angle) + down * Math.cos(angle));
+        middle.x() + dx * Math.cos(angle) - dy * Math.sin(angle),
+        middle.y() + dx * Math.sin(angle) + dy * Math.cos(angle));
   }
 }

@@ -80,8 +80,8 @@ final class SheetSelector {
     List<Choice> choices = new ArrayList<>();
     choices.add(new Choice(SeatListImportOptions.ALL_SHEETS, ""));
     lists.forEach(sheet -> choices.add(new Choice(sheet.name(), "")));
-    List<SheetRow> all = mergeSheets(lists);
-    int header = SeatListHeaderRow.find(all);
+    List<SheetRow> rows = mergeSheets(lists);
+    int header = SeatListHeaderRow.find(rows);
     return new SeatListImportQuestion(
         Code.SHEET,
         "sheet",
@@ -89,7 +89,7 @@ final class SheetSelector {
         List.of(),
         choices,
         SeatListSampler.sample(
-            all, header, SeatListColumnMapping.fromHeaderNames(all.get(header))));
+            rows, header, SeatListColumnMapping.fromHeaderNames(rows.get(header))));
   }
 
   /**
@@ -104,7 +104,7 @@ final class SheetSelector {
             .mapToInt(SheetRow::width)
             .max()
             .orElse(0);
-    List<SheetRow> all = new ArrayList<>();
+    List<SheetRow> result = new ArrayList<>();
     RowCollector collector = new RowCollector();
     for (NamedSheet sheet : sheets) {
       int header = SeatListHeaderRow.find(sheet.lines());
@@ -112,12 +112,12 @@ final class SheetSelector {
           header < 0
               || !SeatListColumnMapping.fromHeaderNames(sheet.lines().get(header))
                   .has(Column.SECTION);
-      for (int at = Math.max(0, header); at < sheet.lines().size(); at++) {
-        SheetRow row = sheet.lines().get(at);
+      for (int i = Math.max(0, header); i < sheet.lines().size(); i++) {
+        SheetRow row = sheet.lines().get(i);
         collector.count(row.number(), isSection ? width + 1 : row.width());
-        all.add(isSection ? row.withCell(width, at == header ? "Section" : sheet.name()) : row);
+        result.add(isSection ? row.withCell(width, i == header ? "Section" : sheet.name()) : row);
       }
     }
-    return all;
+    return result;
   }
 }

@@ -57,9 +57,9 @@ final class SpreadsheetSeatPlanReader {
       cells += (int) Math.max(0, sheetRow.filledCellCount() - 2);
       SeatListReader.checkPlaceLimit(cells, sheetRow);
     }
-    List<SheetRow> marked =
+    List<SheetRow> markedLines =
         PaintedSeatPlan.isFrame(lines) ? PaintedSeatPlan.markSeats(lines, fills) : lines;
-    if (marked == null) {
+    if (markedLines == null) {
       errors.add(
           "",
           "",
@@ -70,7 +70,7 @@ final class SpreadsheetSeatPlanReader {
     }
     boolean asks = options.asks();
     PlanColourLegend legend =
-        new PlanColourLegend(marked, fills, asks, options.order() == Order.TOTALLED);
+        new PlanColourLegend(markedLines, fills, asks, options.order() == Order.TOTALLED);
     legend
         .meanings()
         .forEach(
@@ -85,8 +85,8 @@ final class SpreadsheetSeatPlanReader {
     // A single heading tells nothing apart: it names the house.
     boolean isTitle = places.stream().map(Place::section).distinct().count() == 1;
     String heading = isTitle ? places.getFirst().section() : "";
-    int across = minCellStep(places, true);
-    double down =
+    int stepX = minCellStep(places, true);
+    double stepY =
         minCellStep(places, false)
             * SeatListDrawingBuilder.SEAT_CENTIMETRES
             / SeatListDrawingBuilder.ROW_CENTIMETRES;
@@ -113,7 +113,7 @@ final class SpreadsheetSeatPlanReader {
           sections
               .computeIfAbsent(section, _ -> new SeatListDrawingBuilder.Section())
               .row(place.row());
-      Position at = new Position((double) place.column() / across, place.line() / down);
+      Position at = new Position((double) place.column() / stepX, place.line() / stepY);
       if (!row.seats.isEmpty() && at.x() - row.seats.getLast().at().x() > 1.001) {
         row.addAisle();
       }
@@ -131,9 +131,9 @@ final class SpreadsheetSeatPlanReader {
       notes.countMarkings(row.seats.getLast());
     }
     reportErrors(plan.findings(), errors);
-    PlanFindings.PossibleTotal doubtful = plan.findings().possibleTotal();
-    if (doubtful != null && options.order() == null) {
-      askAboutTotals(doubtful, sample(lines), asks, errors);
+    PlanFindings.PossibleTotal possibleTotal = plan.findings().possibleTotal();
+    if (possibleTotal != null && options.order() == null) {
+      askAboutTotals(possibleTotal, sample(lines), asks, errors);
     }
     reportNotes(plan, errors);
     reportNotes(legend, fills, asks, errors);
@@ -142,10 +142,10 @@ final class SpreadsheetSeatPlanReader {
         "Left out because their row is hidden or the key marks them as taken. To sell them, show"
             + " the row or rename the colour");
     notes.report(errors);
-    double middle = places.stream().mapToInt(Place::column).average().orElse(0) / across;
+    double middle = places.stream().mapToInt(Place::column).average().orElse(0) / stepX;
     int stage = plan.stageLine() < 0 ? lines.getFirst().number() - 3 : plan.stageLine();
     return SeatListDrawingBuilder.withPositions(
-            sections, categories, new Position(middle, stage / down))
+            sections, categories, new Position(middle, stage / stepY))
         .build(plan.title().isEmpty() ? heading : plan.title(), plan.stage());
   }
 
@@ -191,9 +191,9 @@ final class SpreadsheetSeatPlanReader {
   private static int minCellStep(List<Place> places, boolean across) {
     return IntStream.range(1, places.size())
         .map(
-            at -> {
-              int lines = places.get(at).line() - places.get(at - 1).line();
-              int columns = places.get(at).column() - places.get(at - 1).column();
+            i -> {
+              int lines = places.get(i).line() - places.get(i - 1).line();
+              int columns = places.get(i).column() - places.get(i - 1).column();
               return !across ? lines : lines == 0 ? columns : 0;
             })
         .filter(step -> step > 0)
@@ -203,15 +203,15 @@ final class SpreadsheetSeatPlanReader {
 
   private static void reportNotes(
       PlanColourLegend legend, CellFills fills, boolean asks, ImportErrors errors) {
-    ExampleCollector explained = new ExampleCollector();
+    ExampleCollector examples = new ExampleCollector();
     ExampleCollector others = new ExampleCollector();
     legend.meanings().values().stream()
         .filter(colour -> !asks || !isTaken(colour))
         .forEach(
             colour ->
-                (colour.isInKey() ? explained : others)
+                (colour.isInKey() ? examples : others)
                     .add(() -> ExampleCollector.truncate(colour.name())));
-    explained.report(
+    examples.report(
         errors::addNote, "The colours in the plan's key are categories, all of them for sale");
     others.report(errors::addNote, "These colours are not in a key, so each became a category");
     if (legend.meanings().isEmpty()) {
@@ -224,8 +224,8 @@ final class SpreadsheetSeatPlanReader {
   }
 
   private static void reportErrors(PlanFindings findings, ImportErrors errors) {
-    for (PlanFindings.Ambiguity each : findings.ambiguities()) {
-      errors.add("line " + each.line(), "", ImportError.Code.UNCLEAR, each.message());
+    for (PlanFindings.Ambiguity ambiguity : findings.ambiguities()) {
+      errors.add("line " + ambiguity.line(), "", ImportError.Code.UNCLEAR, ambiguity.message());
     }
   }
 

@@ -85,12 +85,12 @@ final class UnsupportedSeatsioFeatures {
   }
 
   void recordFloor(Floor floor, String name, String displayName) {
-    String called = name.isEmpty() ? Integer.toString(storeys.size() + 1) : name;
+    String floorName = name.isEmpty() ? Integer.toString(storeys.size() + 1) : name;
     storeys.put(
         floor,
         new Storey(
-            called,
-            displayName.isEmpty() ? called : displayName,
+            floorName,
+            displayName.isEmpty() ? floorName : displayName,
             new ArrayList<>(),
             new ArrayList<>()));
   }
@@ -118,19 +118,19 @@ final class UnsupportedSeatsioFeatures {
 
   private void collectDetails(Part part, ChartDetails details, Consumer<String> labels) {
     BiFunction<String, Seat, String> seat =
-        (parent, drawn) -> {
-          String label = joinLabel(parent, drawn.label());
+        (parent, object) -> {
+          String label = joinLabel(parent, object.label());
           labels.accept(label);
           seatMarks
-              .getOrDefault(drawn, List.of())
+              .getOrDefault(object, List.of())
               .forEach(
                   mark -> details.marks().computeIfAbsent(mark, _ -> new ArrayList<>()).add(label));
           return label;
         };
     for (Row row : part.rows()) {
       String parent = joinLabel(part.prefix(), row.label());
-      for (Seat drawn : row.seats()) {
-        var _ = seat.apply(parent, drawn);
+      for (Seat object : row.seats()) {
+        var _ = seat.apply(parent, object);
       }
     }
     for (Table table : part.tables()) {
@@ -181,16 +181,16 @@ final class UnsupportedSeatsioFeatures {
   }
 
   private void readBackgroundImage() throws IOException {
-    boolean[] shown = {cursor.isObject()};
-    if (shown[0]) {
+    boolean[] isShown = {cursor.isObject()};
+    if (isShown[0]) {
       cursor.readObject(
           field -> {
             if (field.equals("showOnRenderedCharts")) {
-              shown[0] = cursor.flag();
+              isShown[0] = cursor.flag();
             }
           });
     }
-    hasPictures |= shown[0];
+    hasPictures |= isShown[0];
   }
 
   void report(ImportErrors errors) {
@@ -205,14 +205,14 @@ final class UnsupportedSeatsioFeatures {
     report(errors, "These elements of the drawing were left out", things);
   }
 
-  private static void report(ImportErrors errors, String what, Map<String, Integer> counts) {
+  private static void report(ImportErrors errors, String subject, Map<String, Integer> counts) {
     if (!counts.isEmpty()) {
       errors.addNote(
           counts.entrySet().stream()
               .map(
                   count ->
                       ExampleCollector.truncate(count.getKey()) + " (" + count.getValue() + ")")
-              .collect(Collectors.joining(", ", what + ": ", ".")));
+              .collect(Collectors.joining(", ", subject + ": ", ".")));
     }
   }
 }

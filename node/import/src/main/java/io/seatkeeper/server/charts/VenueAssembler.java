@@ -174,12 +174,12 @@ final class VenueAssembler {
     }
   }
 
-  private void reportDuplicateKey(String place, String what, String key) {
+  private void reportDuplicateKey(String place, String kind, String key) {
     errors.add(
         place,
         key,
         ImportError.Code.DUPLICATE_KEY,
-        "The drawing defines the " + what + " " + key + " twice: give one of them another key.");
+        "The drawing defines the " + kind + " " + key + " twice: give one of them another key.");
   }
 
   private void checkFocalPoint(@Nullable Position focalPoint, String place) {
@@ -239,7 +239,7 @@ final class VenueAssembler {
 
   private PlacedPart positionObjects(DrawingObjectPositioner placer, Part part) {
     List<List<PositionedDrawingObject>> runs = new ArrayList<>();
-    List<PositionedDrawingObject> alone = new ArrayList<>();
+    List<PositionedDrawingObject> objects = new ArrayList<>();
     for (Row row : part.rows()) {
       List<PositionedDrawingObject> seats = placer.positionRow(part, row);
       runs.addAll(
@@ -247,10 +247,10 @@ final class VenueAssembler {
               ? AisleDetector.split(seats)
               : AisleDetector.split(seats, row.aisles()));
     }
-    part.tables().forEach(table -> alone.addAll(placer.positionTable(part, table)));
-    part.booths().forEach(booth -> addIfPresent(alone, placer.positionBooth(part, booth)));
-    part.areas().forEach(area -> addIfPresent(alone, placer.positionArea(part, area)));
-    return new PlacedPart(part.zone(), part.section(), runs, alone);
+    part.tables().forEach(table -> objects.addAll(placer.positionTable(part, table)));
+    part.booths().forEach(booth -> addIfPresent(objects, placer.positionBooth(part, booth)));
+    part.areas().forEach(area -> addIfPresent(objects, placer.positionArea(part, area)));
+    return new PlacedPart(part.zone(), part.section(), runs, objects);
   }
 
   private static void addIfPresent(
@@ -282,19 +282,19 @@ final class VenueAssembler {
       if (extent.isEmpty()) {
         continue;
       }
-      int down = number == 0 ? 0 : shift - extent.upper;
+      int offsetY = number == 0 ? 0 : shift - extent.upper;
       for (PlacedPart part : floors.get(number)) {
         Position focalPoint = focalPoint(part, floor, extent);
         int section = sectionIndexes.getOrDefault(part.section(), 0);
-        addPart(venue, part, new Placement(section, focalPoint, down));
+        addPart(venue, part, new Placement(section, focalPoint, offsetY));
       }
       for (Scenery scenery : floor.scenery()) {
-        Decoration decoration = decoration(scenery, down);
+        Decoration decoration = decoration(scenery, offsetY);
         if (decoration != null && decorations++ < MAX_DECORATIONS) {
           venue.decoration(decoration);
         }
       }
-      shift = down + extent.lower + FLOOR_GAP;
+      shift = offsetY + extent.lower + FLOOR_GAP;
     }
     return venue.build();
   }
@@ -322,8 +322,8 @@ final class VenueAssembler {
    * A category for wheelchairs may have the companions' seats, too: those are for no wheelchair.
    */
   private VenueObject venueObject(PositionedDrawingObject object, Placement spot) {
-    double across = object.x() - spot.focalPoint().x() * 10;
-    double down = object.y() - spot.focalPoint().y() * 10;
+    double dx = object.x() - spot.focalPoint().x() * 10;
+    double dy = object.y() - spot.focalPoint().y() * 10;
     boolean companion = object.companion();
     boolean accessible =
         object.accessible()
@@ -335,7 +335,7 @@ final class VenueAssembler {
         spot.section(),
         object.x(),
         object.y() + spot.down(),
-        (int) Math.round(Math.hypot(across, down)),
+        (int) Math.round(Math.hypot(dx, dy)),
         accessible,
         object.capacity(),
         displayedLabel(object.label(), object.displayed()),
@@ -363,7 +363,7 @@ final class VenueAssembler {
         || (scenery.shape().corners().isEmpty() && scenery.text().isEmpty())) {
       return null;
     }
-    List<Outline.Point> drawn =
+    List<Outline.Point> points =
         scenery.shape().corners().stream()
             .map(at ->
                 new Outline.Point(
@@ -373,9 +373,9 @@ final class VenueAssembler {
     Extent extent = new Extent();
     extent.include(
         DrawingObjectPositioner.toTenths(center.x()), DrawingObjectPositioner.toTenths(center.y()));
-    drawn.forEach(corner -> extent.include(corner.x(), corner.y()));
+    points.forEach(corner -> extent.include(corner.x(), corner.y()));
     List<Outline.Point> corners = List.of();
-    if (drawn.size() > 2 && !extent.matchesCorners(drawn)) {
+    if (points.size() > 2 && !extent.matchesCorners(points)) {
       corners =
           DrawingObjectPositioner.corners(new Position(0, down / 10.0), scenery.shape().corners());
     }

@@ -38,10 +38,10 @@ final class VenueFloors {
     this.venue = venue;
     this.uppers = new int[venue.objectCount()];
     this.lowers = new int[venue.objectCount()];
-    Position one =
+    Position point =
         FocalPointFinder.findFor(venue, IntStream.range(0, venue.objectCount()).toArray());
-    if (one != null || venue.objectCount() == 0) {
-      this.floors = List.of(new VenueFloor(0, Integer.MIN_VALUE, one));
+    if (point != null || venue.objectCount() == 0) {
+      this.floors = List.of(new VenueFloor(0, Integer.MIN_VALUE, point));
     } else {
       findZones();
       this.floors = findFloors();
@@ -81,7 +81,7 @@ final class VenueFloors {
   /** Takes as much into each floor as one focus explains. */
   private List<VenueFloor> findFloors() {
     List<Integer> borders = findFloorBoundaries();
-    List<VenueFloor> found = new ArrayList<>();
+    List<VenueFloor> result = new ArrayList<>();
     int first = 0;
     while (first < borders.size() - 1) {
       int next = first + 1;
@@ -89,14 +89,14 @@ final class VenueFloors {
         next++;
       }
       int start = borders.get(first);
-      found.add(
+      result.add(
           new VenueFloor(
               start,
               start == 0 ? Integer.MIN_VALUE : uppers[start],
               FocalPointFinder.findFor(venue, objectsWithoutZoneFocus(start, borders.get(next)))));
       first = next;
     }
-    return found;
+    return result;
   }
 
   private boolean isOneFloor(int start, int end) {
@@ -117,9 +117,9 @@ final class VenueFloors {
    */
   private List<Integer> findFloorBoundaries() {
     for (int object = 0; object < venue.objectCount(); object++) {
-      VenueObject drawn = venue.object(object);
-      uppers[object] = drawn.y();
-      lowers[object] = drawn.y();
+      VenueObject venueObject = venue.object(object);
+      uppers[object] = venueObject.y();
+      lowers[object] = venueObject.y();
     }
     for (Outline outline : venue.outlines()) {
       for (Outline.Point corner : outline.points()) {

@@ -128,9 +128,9 @@ public final class VenueJson {
     json.writeEndArray();
     json.writeObjectFieldStart("displayedLabels");
     for (int spot = 0; spot < venue.spotCount(); spot++) {
-      String displayed = venue.objectAtSpot(spot).displayedLabel();
-      if (!displayed.isEmpty()) {
-        json.writeStringField(Integer.toString(spot), displayed);
+      String displayedLabel = venue.objectAtSpot(spot).displayedLabel();
+      if (!displayedLabel.isEmpty()) {
+        json.writeStringField(Integer.toString(spot), displayedLabel);
       }
     }
     json.writeEndObject();
@@ -141,18 +141,18 @@ public final class VenueJson {
     writeColumn(json, venue, "distance", VenueObject::distance);
     byte[] flags = new byte[venue.spotCount()];
     for (int spot = 0; spot < flags.length; spot++) {
-      VenueObject drawn = venue.objectAtSpot(spot);
-      int accessible = drawn.accessible() ? ACCESSIBLE : 0;
-      int companion = drawn.companion() ? COMPANION : 0;
-      int restricted = drawn.restrictedView() ? RESTRICTED_VIEW : 0;
-      flags[spot] = (byte) (drawn.kind().number() | accessible | companion | restricted);
+      VenueObject venueObject = venue.objectAtSpot(spot);
+      int accessibleFlag = venueObject.accessible() ? ACCESSIBLE : 0;
+      int companion = venueObject.companion() ? COMPANION : 0;
+      int restricted = venueObject.restrictedView() ? RESTRICTED_VIEW : 0;
+      flags[spot] = (byte) (venueObject.kind().number() | accessibleFlag | companion | restricted);
     }
     json.writeBinaryField("flags", flags);
     json.writeObjectFieldStart("capacities");
     for (int spot = 0; spot < venue.spotCount(); spot++) {
-      VenueObject drawn = venue.objectAtSpot(spot);
-      if (drawn.kind() == ObjectKind.AREA || drawn.capacity() > 1) {
-        json.writeNumberField(Integer.toString(spot), drawn.capacity());
+      VenueObject venueObject = venue.objectAtSpot(spot);
+      if (venueObject.kind() == ObjectKind.AREA || venueObject.capacity() > 1) {
+        json.writeNumberField(Integer.toString(spot), venueObject.capacity());
       }
     }
     json.writeEndObject();

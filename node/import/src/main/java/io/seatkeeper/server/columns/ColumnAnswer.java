@@ -112,27 +112,27 @@ public record ColumnAnswer(String meaning, Map<String, Boolean> values) {
 
   public String format() {
     List<String> rules = new ArrayList<>();
-    values.forEach((key, yes) -> rules.add(key + (yes ? "=yes" : "=no")));
+    values.forEach((key, isYes) -> rules.add(key + (isYes ? "=yes" : "=no")));
     return rules.isEmpty() ? meaning : meaning + ":" + String.join("|", rules);
   }
 
   /** A value in lower case, or its hash if it is long or has a reserved character. */
   public static String keyOf(String text) {
-    String small = text.toLowerCase(Locale.ROOT);
+    String lowerCase = text.toLowerCase(Locale.ROOT);
     boolean isReadable =
-        small.length() <= MAX_ENCODED_LENGTH
-            && URLEncoder.encode(small, UTF_8).length() <= MAX_ENCODED_LENGTH
-            && !RESERVED.matcher(small).find();
-    return isReadable ? small : hashOf(small);
+        lowerCase.length() <= MAX_ENCODED_LENGTH
+            && URLEncoder.encode(lowerCase, UTF_8).length() <= MAX_ENCODED_LENGTH
+            && !RESERVED.matcher(lowerCase).find();
+    return isReadable ? lowerCase : hashOf(lowerCase);
   }
 
   private static boolean isSpecialKey(String key) {
     return key.equals(OTHERS) || key.equals(OTHERS_BUT_WORDS) || HASH.matcher(key).matches();
   }
 
-  private static String hashOf(String small) {
+  private static String hashOf(String lowerCase) {
     CRC32C crc = new CRC32C();
-    crc.update(small.getBytes(UTF_8));
+    crc.update(lowerCase.getBytes(UTF_8));
     return "~" + HexFormat.of().toHexDigits((int) crc.getValue());
   }
 
@@ -182,21 +182,21 @@ public record ColumnAnswer(String meaning, Map<String, Boolean> values) {
 
   /** Adds answers for values that have none yet. */
   public ColumnAnswer withDefaults(Map<String, Boolean> defaults) {
-    Map<String, Boolean> all = new LinkedHashMap<>(values);
-    defaults.forEach(all::putIfAbsent);
-    return new ColumnAnswer(meaning, all);
+    Map<String, Boolean> result = new LinkedHashMap<>(values);
+    defaults.forEach(result::putIfAbsent);
+    return new ColumnAnswer(meaning, result);
   }
 
   /** The form that is remembered: a bounded number of answers, without the text of any value. */
   public String formatHashed() {
-    Map<String, Boolean> all = new LinkedHashMap<>();
+    Map<String, Boolean> result = new LinkedHashMap<>();
     values.forEach(
         (key, yes) -> {
-          if (all.size() < MAX_REMEMBERED_VALUES) {
-            all.putIfAbsent(
+          if (result.size() < MAX_REMEMBERED_VALUES) {
+            result.putIfAbsent(
                 key.equals(OTHERS) ? OTHERS_BUT_WORDS : isSpecialKey(key) ? key : hashOf(key), yes);
           }
         });
-    return new ColumnAnswer(meaning, all).format();
+    return new ColumnAnswer(meaning, result).format();
   }
 }

@@ -30,7 +30,7 @@ final class ColumnMemory {
    * Returns null if the column's values now suggest another meaning, or if it is not read as a
    * status and has a word such as "cancelled" that it did not have then.
    */
-  @Nullable ColumnAnswer recall(ColumnProfile column, String proposed) {
+  @Nullable ColumnAnswer recall(ColumnProfile column, String proposal) {
     Entry entry = earlier.get(column.column());
     if (entry == null) {
       return null;
@@ -39,7 +39,7 @@ final class ColumnMemory {
     ColumnAnswer seen = ColumnAnswer.parse(entry.warnings());
     boolean isStale =
         !vocabulary.canHaveYesOrNo(answer.meaning())
-            && (!List.of("", entry.proposed(), answer.meaning()).contains(proposed)
+            && (!List.of("", entry.proposed(), answer.meaning()).contains(proposal)
                 || warnings(column).stream().anyMatch(text -> seen.read(text, null) == null));
     return isStale ? null : vocabulary.withoutOverruled(answer, column);
   }
@@ -57,16 +57,16 @@ final class ColumnMemory {
   /** Empty for a list without headings. */
   List<RememberedAnswers> toStore(List<Answered> answered) {
     List<Entry> entries = new ArrayList<>();
-    for (Answered each : answered) {
-      Entry before = earlier.get(each.column.column());
+    for (Answered entry : answered) {
+      Entry before = earlier.get(entry.column.column());
       ColumnAnswer warnings =
-          ColumnAnswer.ofValues("", warnings(each.column), true)
+          ColumnAnswer.ofValues("", warnings(entry.column), true)
               .withDefaults(ColumnAnswer.parse(before == null ? "" : before.warnings()).values());
       entries.add(
           new Entry(
-              layout.columns().indexOf(each.column.column()),
-              each.answer.formatHashed(),
-              each.proposed,
+              layout.columns().indexOf(entry.column.column()),
+              entry.answer.formatHashed(),
+              entry.proposed,
               warnings.formatHashed()));
     }
     return layout.key().isEmpty()

@@ -50,25 +50,25 @@ public final class ColumnProfile {
     this.column = column;
     this.heading = heading;
     this.rows = lines.size();
-    Map<String, Value> counted = new LinkedHashMap<>();
+    Map<String, Value> byKey = new LinkedHashMap<>();
     for (SheetRow row : lines) {
       String text = textOf(row.cell(column));
       saysNone |= row.cell(column).equalsIgnoreCase("none");
       if (!text.isEmpty()) {
         filled++;
         String key = text.toLowerCase(Locale.ROOT);
-        Value before = counted.get(key);
+        Value before = byKey.get(key);
         if (before != null) {
-          counted.put(key, new Value(before.text, before.rows + 1));
-        } else if (counted.size() < MAX_TRACKED) {
-          counted.put(key, new Value(text, 1));
+          byKey.put(key, new Value(before.text, before.rows + 1));
+        } else if (byKey.size() < MAX_TRACKED) {
+          byKey.put(key, new Value(text, 1));
         } else {
           untracked++;
         }
       }
     }
     values =
-        counted.values().stream().sorted(Comparator.comparingInt(Value::rows).reversed()).toList();
+        byKey.values().stream().sorted(Comparator.comparingInt(Value::rows).reversed()).toList();
     shape = commonShape(values);
   }
 
@@ -83,14 +83,14 @@ public final class ColumnProfile {
     values.forEach(value -> counts.merge(ValueShape.of(value.text), 1, Integer::sum));
     // A few words, such as "never" or "unlimited", do not hide dates or numbers.
     int terms = counts.getOrDefault(ValueShape.TERM, 0);
-    for (ValueShape each : List.of(ValueShape.DATE, ValueShape.SMALL_NUMBER)) {
-      int count = counts.getOrDefault(each, 0);
+    for (ValueShape shape : List.of(ValueShape.DATE, ValueShape.SMALL_NUMBER)) {
+      int count = counts.getOrDefault(shape, 0);
       if (count > 0 && 2 * count >= values.size() - Math.min(terms, 1)) {
-        return each;
+        return shape;
       }
     }
     return counts.entrySet().stream()
-        .filter(each -> 2 * each.getValue() > values.size())
+        .filter(entry -> 2 * entry.getValue() > values.size())
         .map(Map.Entry::getKey)
         .findFirst()
         .orElse(ValueShape.SENTENCE);
@@ -168,7 +168,7 @@ public final class ColumnProfile {
         shape == ValueShape.SMALL_NUMBER ? first <= 1 && rows > MAX_UNREPEATED : rows > 2;
     return (rows > FEW || (column == 0 && isNumbering))
         && IntStream.range(0, values.size())
-            .allMatch(at -> Integer.parseInt(values.get(at).text) == first + at);
+            .allMatch(i -> Integer.parseInt(values.get(i).text) == first + i);
   }
 
   /** The largest small number; 0 for none. */

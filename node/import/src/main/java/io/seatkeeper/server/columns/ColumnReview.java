@@ -114,9 +114,9 @@ public final class ColumnReview {
       if (profile.values().isEmpty() || repeatsReadColumn(column)) {
         continue;
       }
-      String likely = vocabulary.proposeMeaning(profile, proposedMeanings());
-      if (mayMatter(column) || !likely.isEmpty()) {
-        propose(column, likely);
+      String guess = vocabulary.proposeMeaning(profile, proposedMeanings());
+      if (mayMatter(column) || !guess.isEmpty()) {
+        propose(column, guess);
         String values =
             ValueReview.examples(
                 new ValueReview(profile, ColumnAnswer.IGNORED, vocabulary).values().values());
@@ -160,7 +160,7 @@ public final class ColumnReview {
   public void applyAnswers(List<ColumnAnswer> given, AnswerMemory memory) {
     isAnswered = !given.isEmpty();
     earlierAnswers = recall(memory);
-    SortedSet<Integer> settled = new TreeSet<>();
+    SortedSet<Integer> settledColumns = new TreeSet<>();
     Set<String> taken = meaningsTakenByMemory();
     for (int column = 0; column < proposed.size(); column++) {
       ColumnAnswer earlier = recall(column);
@@ -170,7 +170,7 @@ public final class ColumnReview {
         boolean isTaken = detected.get(column).isEmpty() && taken.contains(proposed.get(column));
         answer = isTaken ? ColumnAnswer.IGNORED : ColumnAnswer.of(proposed.get(column));
       } else {
-        settled.add(column);
+        settledColumns.add(column);
         usesMemory |= !isAnswered;
       }
       answers.add(
@@ -178,7 +178,7 @@ public final class ColumnReview {
               ? answer.withDefaults(earlier.values())
               : answer);
     }
-    doubts.removeIf(doubt -> settled.containsAll(doubt.about));
+    doubts.removeIf(doubt -> settledColumns.containsAll(doubt.about));
     for (int column = 0; column < answers.size(); column++) {
       reviewValues(column);
     }
@@ -186,15 +186,15 @@ public final class ColumnReview {
 
   /** Proposals did not know of these, and must not give them to a second column. */
   private Set<String> meaningsTakenByMemory() {
-    Set<String> taken = new HashSet<>();
+    Set<String> meanings = new HashSet<>();
     for (int column = 0; column < proposed.size(); column++) {
       ColumnAnswer earlier = recall(column);
       if (earlier != null && !earlier.meaning().equals(proposed.get(column))) {
-        taken.add(earlier.meaning());
+        meanings.add(earlier.meaning());
       }
     }
-    taken.remove(ColumnVocabulary.STATUS);
-    return taken;
+    meanings.remove(ColumnVocabulary.STATUS);
+    return meanings;
   }
 
   private ColumnMemory recall(AnswerMemory memory) {
@@ -256,9 +256,9 @@ public final class ColumnReview {
 
   /** Like {@link #answers}, with a proposal for every open value. */
   private List<ColumnAnswer> proposal() {
-    List<ColumnAnswer> all = new ArrayList<>(answers);
-    reviews.forEach((column, review) -> all.set(column, review.proposal()));
-    return all;
+    List<ColumnAnswer> result = new ArrayList<>(answers);
+    reviews.forEach((column, review) -> result.set(column, review.proposal()));
+    return result;
   }
 
   /** Adds the meanings and values of the columns to a list's first rows. */
@@ -311,7 +311,7 @@ public final class ColumnReview {
    *     proposal, nothing is remembered
    */
   public List<RememberedAnswers> toRemember(boolean wasAsked) {
-    List<ColumnMemory.Answered> answered = new ArrayList<>();
+    List<ColumnMemory.Answered> entries = new ArrayList<>();
     for (int column = 0; isAnswered && column < answers.size(); column++) {
       ValueReview review = reviews.get(column);
       ColumnAnswer answer = review == null ? answers.get(column) : review.ownAnswer();
@@ -327,9 +327,9 @@ public final class ColumnReview {
         return List.of();
       }
       if (isOwn) {
-        answered.add(new ColumnMemory.Answered(profile(column), answer, proposed.get(column)));
+        entries.add(new ColumnMemory.Answered(profile(column), answer, proposed.get(column)));
       }
     }
-    return isAnswered ? earlierAnswers.toStore(answered) : List.of();
+    return isAnswered ? earlierAnswers.toStore(entries) : List.of();
   }
 }

@@ -18,14 +18,14 @@ import java.util.stream.IntStream;
  */
 public record ListLayout(String key, List<Integer> columns) {
   public static ListLayout of(String kindOfList, SheetRow headings, int width) {
-    List<String> small =
+    List<String> names =
         IntStream.range(0, width)
             .mapToObj(column -> headings.cell(column).toLowerCase(Locale.ROOT))
             .toList();
-    List<Integer> sorted =
-        IntStream.range(0, width).boxed().sorted(Comparator.comparing(small::get)).toList();
-    String all = sorted.stream().map(small::get).collect(Collectors.joining("\n"));
-    String key = kindOfList + "-" + UUID.nameUUIDFromBytes(all.getBytes(UTF_8));
-    return new ListLayout(headings.isEmpty() ? "" : key, sorted);
+    List<Integer> order =
+        IntStream.range(0, width).boxed().sorted(Comparator.comparing(names::get)).toList();
+    String text = order.stream().map(names::get).collect(Collectors.joining("\n"));
+    String key = kindOfList + "-" + UUID.nameUUIDFromBytes(text.getBytes(UTF_8));
+    return new ListLayout(headings.isEmpty() ? "" : key, order);
   }
 }

@@ -131,9 +131,9 @@ final class ValueReview {
   }
 
   ColumnAnswer proposal() {
-    Map<String, Boolean> proposed = new LinkedHashMap<>();
-    open.forEach(value -> proposed.put(value.key(), Boolean.TRUE.equals(value.yes())));
-    return answer.withDefaults(proposed);
+    Map<String, Boolean> proposals = new LinkedHashMap<>();
+    open.forEach(value -> proposals.put(value.key(), Boolean.TRUE.equals(value.yes())));
+    return answer.withDefaults(proposals);
   }
 
   /** The answer without what keywords say anyway, which may be different in the next list. */

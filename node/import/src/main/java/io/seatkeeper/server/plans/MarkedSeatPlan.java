@@ -68,7 +68,7 @@ public final class MarkedSeatPlan {
   /** Lines of numbers may label the marks, but if they outnumber them, they are the rows. */
   private boolean isMostlyMarks() {
     int marked = 0;
-    int labelled = 0;
+    int labelledCount = 0;
     int others = 0;
     int numberedRows = 0;
     int width = 0;
@@ -80,7 +80,7 @@ public final class MarkedSeatPlan {
           && marks >= numbers
           && (numbers < 3 || marks > line.countConsecutiveNumbers())) {
         marked++;
-        labelled += marks < line.filled().size() ? 1 : 0;
+        labelledCount += marks < line.filled().size() ? 1 : 0;
         width = Math.max(width, 2 * marks >= line.filled().size() ? marks : 0);
         numberedRows += hasNumberedSeats(line) ? 2 : 0;
       } else if (line.filled().size() > 2 && line.numberedCells().size() > 1) {
@@ -93,7 +93,7 @@ public final class MarkedSeatPlan {
     boolean areWalls =
         mark.charAt(0) < 0x80
             && !Character.isLetterOrDigit(mark.charAt(0))
-            && labelled == 0
+            && labelledCount == 0
             && others > 1
             && others >= marked;
     boolean isWide = width >= (hasRuler ? MIN_WIDTH - 1 : MIN_WIDTH);
@@ -104,8 +104,8 @@ public final class MarkedSeatPlan {
   private static boolean hasNumberedSeats(SpreadsheetSeatPlanRow line) {
     List<Cell> cells = line.filled();
     return IntStream.range(2, cells.size())
-        .mapToObj(at -> cells.subList(at - 2, at + 1))
-        .filter(three -> three.stream().allMatch(cell -> cell.isNumbered() && !cell.isSeat()))
+        .mapToObj(i -> cells.subList(i - 2, i + 1))
+        .filter(triple -> triple.stream().allMatch(cell -> cell.isNumbered() && !cell.isSeat()))
         .anyMatch(
             three ->
                 three.get(0).continues(three.get(1))
@@ -140,7 +140,7 @@ public final class MarkedSeatPlan {
       List<Cell> cells = line.filled();
       if (!isRuler(line)
           && IntStream.range(1, cells.size())
-              .anyMatch(at -> isMark(cells.get(at - 1)) && isMark(cells.get(at)))) {
+              .anyMatch(i -> isMark(cells.get(i - 1)) && isMark(cells.get(i)))) {
         markSeats(line);
         line.seats().forEach(cell -> seatColumns.set(cell.column()));
       }
@@ -180,12 +180,12 @@ public final class MarkedSeatPlan {
 
   /** Tells a row with a single mark from a legend, which has text where seats would be. */
   private boolean isShortRow(SpreadsheetSeatPlanRow line, BitSet seatColumns) {
-    List<Cell> inside =
+    List<Cell> innerCells =
         line.filled().stream().filter(cell -> seatColumns.get(cell.column())).toList();
     boolean isHeading = SeatRangeCell.isNumber(mark) && line.filled().size() == 1;
     return !isHeading
-        && inside.stream().anyMatch(this::isMark)
-        && inside.stream()
+        && innerCells.stream().anyMatch(this::isMark)
+        && innerCells.stream()
             .allMatch(
                 cell ->
                     isMark(cell)
@@ -208,40 +208,40 @@ public final class MarkedSeatPlan {
           findLabelsBeside(cells, rows.get(other).filled(), balance, labels);
         }
       }
-      for (int at = 0; at < cells.size(); at++) {
-        Cell cell = cells.get(at);
-        boolean isOuter = at == 0 || at == cells.size() - 1;
+      for (int i = 0; i < cells.size(); i++) {
+        Cell cell = cells.get(i);
+        boolean isOuter = i == 0 || i == cells.size() - 1;
         boolean isLabel =
             labels.contains(cell.column())
                 || (isOuter
                     && SeatRangeCell.isNumber(mark)
                     && 2 * balance.getOrDefault(cell.column(), 0) < -rows.size());
         if (isLabel && cell.role() == Role.MARK) {
-          cells.set(at, Cell.of(cell.column(), cell.text()).withRole(Role.TEXT));
+          cells.set(i, Cell.of(cell.column(), cell.text()).withRole(Role.TEXT));
         }
       }
     }
   }
 
   private void findLabelsBeside(
-      List<Cell> cells, List<Cell> adjacent, Map<Integer, Integer> balance, Set<Integer> labels) {
-    Set<String> own = cells.stream().map(Cell::text).collect(Collectors.toSet());
-    for (int at = 0; at < adjacent.size(); at++) {
-      Cell label = adjacent.get(at);
+      List<Cell> cells, List<Cell> neighbours, Map<Integer, Integer> balance, Set<Integer> labels) {
+    Set<String> texts = cells.stream().map(Cell::text).collect(Collectors.toSet());
+    for (int i = 0; i < neighbours.size(); i++) {
+      Cell label = neighbours.get(i);
       if (label.role() == Role.MARK || PlanWords.distance(label.text(), mark) != 1) {
         continue;
       }
       // On the label's other side is the row that is not named like the mark.
       boolean hasOwnLabel =
-          own.stream()
+          texts.stream()
               .anyMatch(
                   text ->
                       !text.equalsIgnoreCase(mark) && PlanWords.distance(text, label.text()) == 1);
       int surplus = balance.getOrDefault(label.column(), 0);
-      if (surplus < 0 || (!hasOwnLabel && surplus <= 1 && (at > 0 || surplus == 0))) {
+      if (surplus < 0 || (!hasOwnLabel && surplus <= 1 && (i > 0 || surplus == 0))) {
         labels.add(label.column());
-      } else if (!hasOwnLabel && (at == 0 || at == adjacent.size() - 1)) {
-        labels.add((at == 0 ? cells.getFirst() : cells.getLast()).column());
+      } else if (!hasOwnLabel && (i == 0 || i == neighbours.size() - 1)) {
+        labels.add((i == 0 ? cells.getFirst() : cells.getLast()).column());
       }
     }
   }
@@ -266,16 +266,16 @@ public final class MarkedSeatPlan {
     for (SpreadsheetSeatPlanRow row : rows) {
       List<Cell> cells = row.filled();
       List<Cell> marks = row.seats();
-      for (int at = 0; at < cells.size(); at++) {
-        Cell cell = cells.get(at);
+      for (int i = 0; i < cells.size(); i++) {
+        Cell cell = cells.get(i);
         boolean isInside =
             cell.column() > marks.getFirst().column()
                 && cell.column() < marks.getLast().column()
                 && balance.getOrDefault(cell.column(), 0) >= 0;
         boolean isRepeated =
-            at > 0
-                && cell.text().equals(cells.get(at - 1).text())
-                && cell.touches(cells.get(at - 1));
+            i > 0
+                && cell.text().equals(cells.get(i - 1).text())
+                && cell.touches(cells.get(i - 1));
         boolean isRival =
             cell.isNumbered()
                 ? (isDigit && isInside) || (cell.number() == 0 && (isDigit || isInside))
@@ -308,7 +308,7 @@ public final class MarkedSeatPlan {
   private static Set<String> findInnerSymbols(List<SheetRow> lines) {
     List<SheetRow> first = lines.subList(0, Math.min(lines.size(), SAMPLE_LINES));
     Set<String> signs = new TreeSet<>();
-    int signed = 0;
+    int count = 0;
     for (SheetRow row : first) {
       List<String> cells = row.cells().stream().filter(cell -> !cell.isEmpty()).toList();
       // Those at the sides may have the row's name.
@@ -318,11 +318,11 @@ public final class MarkedSeatPlan {
       if (!kinds.isEmpty()
           && kinds.size() <= MAX_KINDS
           && kinds.stream().allMatch(sign -> sign.length() == 1)) {
-        signed++;
+        count++;
         signs.addAll(kinds);
       }
     }
-    return signed > 2 && 2 * signed > first.size() && signs.size() <= MAX_KINDS ? signs : Set.of();
+    return count > 2 && 2 * count > first.size() && signs.size() <= MAX_KINDS ? signs : Set.of();
   }
 
   /** Whether its digits cannot be the numbers of seats: 1 2 3 can, 0 and 1 cannot. */

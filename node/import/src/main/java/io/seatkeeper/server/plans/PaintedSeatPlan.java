@@ -30,23 +30,23 @@ public final class PaintedSeatPlan {
   public static boolean isFrame(List<SheetRow> lines) {
     List<SpreadsheetSeatPlanRow> first =
         lines.stream().limit(SAMPLE_LINES).map(SpreadsheetSeatPlanRow::ofTexts).toList();
-    BitSet numbered = numberedColumns(first);
+    BitSet numberedColumns = numberedColumns(first);
     int rulers = 0;
     int labels = 0;
     int inSequence = 0;
-    String above = "";
+    String previous = "";
     for (SpreadsheetSeatPlanRow line : first) {
-      String label = labelOf(line, numbered);
+      String label = labelOf(line, numberedColumns);
       rulers += isRuler(line) ? 1 : 0;
       labels += label.isEmpty() ? 0 : 1;
-      inSequence += !label.isEmpty() && PlanWords.areInSequence(above, label) ? 1 : 0;
-      above = label;
+      inSequence += !label.isEmpty() && PlanWords.areInSequence(previous, label) ? 1 : 0;
+      previous = label;
     }
     return rulers > 0
         && inSequence > 0
         && labels >= rulers
         && 3 * labels >= first.size() - rulers
-        && (long) lines.size() * numbered.length() <= MAX_CELLS
+        && (long) lines.size() * numberedColumns.length() <= MAX_CELLS
         && MarkedSeatPlan.find(lines) == null;
   }
 
@@ -63,17 +63,17 @@ public final class PaintedSeatPlan {
     return columns;
   }
 
-  private static boolean isBeside(SpreadsheetSeatPlanRow line, BitSet numbered) {
-    return line.filled().stream().noneMatch(cell -> numbered.get(cell.column()));
+  private static boolean isBeside(SpreadsheetSeatPlanRow line, BitSet numberedColumns) {
+    return line.filled().stream().noneMatch(cell -> numberedColumns.get(cell.column()));
   }
 
   /** Returns the row label of a line that is empty below the numbers; else an empty string. */
-  private static String labelOf(SpreadsheetSeatPlanRow line, BitSet numbered) {
+  private static String labelOf(SpreadsheetSeatPlanRow line, BitSet numberedColumns) {
     return line.filled().stream()
         .filter(cell -> cell.isNumbered() || PlanWords.isRowName(cell.text()))
         .map(Cell::text)
         .findFirst()
-        .filter(_ -> isBeside(line, numbered))
+        .filter(_ -> isBeside(line, numberedColumns))
         .orElse("");
   }
 
@@ -90,31 +90,31 @@ public final class PaintedSeatPlan {
       }
     }
     seatColours.remove(CellFills.NONE);
-    List<SheetRow> marked = new ArrayList<>();
-    for (int at = 0; at < lines.size(); at++) {
-      SpreadsheetSeatPlanRow line = lines.get(at);
+    List<SheetRow> result = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      SpreadsheetSeatPlanRow line = lines.get(i);
       // A heading's colour covers its text, too.
       boolean isNamedRow =
           isBeside(line, numbered)
               && line.filled().stream()
                   .allMatch(cell -> fills.colourAt(line.number(), cell.column()) == CellFills.NONE);
       boolean isLabelled = !labelOf(line, numbered).isEmpty();
-      SheetRow row = sheet.get(at);
+      SheetRow row = sheet.get(i);
       BitSet seats =
           isLabelled || isNamedRow ? seatsOf(row, numbered, fills, seatColours) : new BitSet();
-      marked.add(seats.cardinality() > (isLabelled ? 0 : 1) ? withMarks(row, seats) : row);
+      result.add(seats.cardinality() > (isLabelled ? 0 : 1) ? withMarks(row, seats) : row);
     }
-    return MarkedSeatPlan.find(marked) == null ? null : marked;
+    return MarkedSeatPlan.find(result) == null ? null : result;
   }
 
   /** The coloured cells between the first and last number, and those that adjoin them. */
   private static BitSet seatsOf(
-      SheetRow row, BitSet numbered, CellFills fills, Set<Integer> colours) {
+      SheetRow row, BitSet numberedColumns, CellFills fills, Set<Integer> colours) {
     IntPredicate isSeat =
         column ->
             row.cell(column).isEmpty() && colours.contains(fills.colourAt(row.number(), column));
-    int from = numbered.nextSetBit(0);
-    int to = numbered.length() - 1;
+    int from = numberedColumns.nextSetBit(0);
+    int to = numberedColumns.length() - 1;
     while (isSeat.test(from) && isSeat.test(from - 1)) {
       from--;
     }

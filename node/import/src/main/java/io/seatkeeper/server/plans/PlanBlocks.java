@@ -34,23 +34,23 @@ final class PlanBlocks {
 
   List<Run> runsOf(SpreadsheetSeatPlanRow line) {
     List<Run> runs = new ArrayList<>();
-    List<List<Cell>> between = new ArrayList<>();
+    List<List<Cell>> groups = new ArrayList<>();
     Cell left = null;
     for (Cell cell : line.filled()) {
       if (cell.isSeat()) {
-        if (between.isEmpty() || !between.getLast().getLast().touches(cell)) {
-          between.add(new ArrayList<>());
+        if (groups.isEmpty() || !groups.getLast().getLast().touches(cell)) {
+          groups.add(new ArrayList<>());
         }
-        between.getLast().add(cell);
-      } else if (cell.role() == Role.ROW_LABEL && !between.isEmpty()) {
-        assign(between, left, cell, cell.equals(lastOf(line)), runs);
-        between = new ArrayList<>();
+        groups.getLast().add(cell);
+      } else if (cell.role() == Role.ROW_LABEL && !groups.isEmpty()) {
+        assign(groups, left, cell, cell.equals(lastOf(line)), runs);
+        groups = new ArrayList<>();
         left = cell;
       } else if (cell.role() == Role.ROW_LABEL && (left == null || !runs.isEmpty())) {
         left = cell;
       }
     }
-    assign(between, left, null, true, runs);
+    assign(groups, left, null, true, runs);
     return runs;
   }
 
@@ -68,40 +68,40 @@ final class PlanBlocks {
 
   /** Assigns the runs between two labels. */
   private void assign(
-      List<List<Cell>> between,
+      List<List<Cell>> groups,
       @Nullable Cell left,
       @Nullable Cell right,
       boolean isLast,
       List<Run> runs) {
-    if (between.isEmpty()) {
+    if (groups.isEmpty()) {
       return;
     }
-    NavigableMap<Integer, Cell> near =
+    NavigableMap<Integer, Cell> nearHeadings =
         headings.subMap(
             left == null ? 0 : left.column(),
             true,
             right == null ? Integer.MAX_VALUE : right.column(),
             false);
     List<@Nullable Cell> sections = new ArrayList<>();
-    for (int at = 0; at < between.size(); at++) {
-      sections.add(sectionOf(between, at, near.isEmpty() ? headings : near));
+    for (int i = 0; i < groups.size(); i++) {
+      sections.add(sectionOf(groups, i, nearHeadings.isEmpty() ? headings : nearHeadings));
     }
-    int split = between.size();
+    int splitIndex = groups.size();
     if (left == null) {
-      split = 0;
+      splitIndex = 0;
     } else if (right != null) {
       boolean startsWithLabel = runs.isEmpty() || isLeftOfItsSeats(runs.getFirst());
       boolean mayBeSide = isLast && startsWithLabel;
       boolean isTwoBlocks =
           left.isNumbered() == right.isNumbered()
               && (!Objects.equals(sections.getFirst(), sections.getLast())
-                  || repeatsSeats(between));
+                  || repeatsSeats(groups));
       if (!mayBeSide || isTwoBlocks) {
-        split = widestGap(between, left, right, startsWithLabel, isTwoBlocks && isLast);
+        splitIndex = widestGap(groups, left, right, startsWithLabel, isTwoBlocks && isLast);
       }
     }
-    for (int at = 0; at < between.size(); at++) {
-      runs.add(new Run(between.get(at), at < split ? left : right, sections.get(at)));
+    for (int i = 0; i < groups.size(); i++) {
+      runs.add(new Run(groups.get(i), i < splitIndex ? left : right, sections.get(i)));
     }
   }
 
@@ -126,13 +126,13 @@ final class PlanBlocks {
   private static int widestGap(
       List<List<Cell>> runs, Cell left, Cell right, boolean prefersLeft, boolean isInside) {
     int best = prefersLeft ? runs.size() : 0;
-    int widest = 0;
-    for (int at = isInside ? 1 : 0; at <= runs.size() - (isInside ? 1 : 0); at++) {
-      int from = at == 0 ? left.column() : runs.get(at - 1).getLast().column();
-      int to = at == runs.size() ? right.column() : runs.get(at).getFirst().column();
-      if (to - from > widest || (to - from == widest && prefersLeft)) {
-        widest = to - from;
-        best = at;
+    int maxGap = 0;
+    for (int i = isInside ? 1 : 0; i <= runs.size() - (isInside ? 1 : 0); i++) {
+      int from = i == 0 ? left.column() : runs.get(i - 1).getLast().column();
+      int to = i == runs.size() ? right.column() : runs.get(i).getFirst().column();
+      if (to - from > maxGap || (to - from == maxGap && prefersLeft)) {
+        maxGap = to - from;
+        best = i;
       }
     }
     return best;
@@ -157,10 +157,10 @@ final class PlanBlocks {
 
   private static @Nullable Cell nearest(NavigableMap<Integer, Cell> candidates, int from, int to) {
     Map.Entry<Integer, Cell> before = candidates.lowerEntry(from);
-    Map.Entry<Integer, Cell> behind = candidates.ceilingEntry(from);
-    if (before == null || behind == null) {
-      return before != null ? before.getValue() : behind != null ? behind.getValue() : null;
+    Map.Entry<Integer, Cell> next = candidates.ceilingEntry(from);
+    if (before == null || next == null) {
+      return before != null ? before.getValue() : next != null ? next.getValue() : null;
     }
-    return from - before.getKey() <= behind.getKey() - to ? before.getValue() : behind.getValue();
+    return from - before.getKey() <= next.getKey() - to ? before.getValue() : next.getValue();
   }
 }

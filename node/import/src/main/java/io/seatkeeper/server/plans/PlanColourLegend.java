@@ -97,11 +97,11 @@ public final class PlanColourLegend {
       boolean mayBeLegend = used.contains(colour) && !withKey.isPartOfRow(row.number(), column);
       int end = mayBeLegend ? endOfLegendEntry(row, column) : column;
       List<String> texts = cells.subList(column, end);
-      List<String> said = texts.stream().filter(text -> !text.isEmpty()).toList();
-      if (!said.isEmpty()) {
-        boolean hasPrice = said.size() > 1 && CellPrice.isPrice(said.getLast());
-        String name = hasPrice ? said.getFirst() : String.join(" ", said);
-        String price = hasPrice ? said.getLast() : CellPrice.findTrailingPrice(name);
+      List<String> labels = texts.stream().filter(text -> !text.isEmpty()).toList();
+      if (!labels.isEmpty()) {
+        boolean hasPrice = labels.size() > 1 && CellPrice.isPrice(labels.getLast());
+        String name = hasPrice ? labels.getFirst() : String.join(" ", labels);
+        String price = hasPrice ? labels.getLast() : CellPrice.findTrailingPrice(name);
         meanings.putIfAbsent(colour, new Meaning(name, price, true));
         boolean isHeading =
             price.isEmpty() && Set.of(colour).equals(ofSections.get(row.cell(column)));
@@ -115,14 +115,14 @@ public final class PlanColourLegend {
 
   /** Returns the column after a coloured cell's legend text; its own column if it is no legend. */
   private int endOfLegendEntry(SheetRow row, int column) {
-    String own = row.cell(column);
+    String text = row.cell(column);
     int end = column + 1;
     while (end <= column + 3
         && !row.cell(end).isEmpty()
         && fills.colourAt(row.number(), end) == CellFills.NONE) {
       end++;
     }
-    if (own.isEmpty()) {
+    if (text.isEmpty()) {
       boolean standsAlone =
           row.cell(column - 1).isEmpty()
               && fills.colourAt(row.number(), column - 1) == CellFills.NONE;
@@ -130,10 +130,10 @@ public final class PlanColourLegend {
     }
     boolean hasPrice =
         end == column + 2 && row.cell(end).isEmpty() && CellPrice.isPrice(row.cell(column + 1));
-    if (SpreadsheetSeatPlan.isSeatOrRow(own) && row.filledCellCount() > (hasPrice ? 2 : 1)) {
+    if (SpreadsheetSeatPlan.isSeatOrRow(text) && row.filledCellCount() > (hasPrice ? 2 : 1)) {
       return column;
     }
-    return PlanWords.isStage(own) ? column : column + (hasPrice ? 2 : 1);
+    return PlanWords.isStage(text) ? column : column + (hasPrice ? 2 : 1);
   }
 
   private static String colourName(int colour) {

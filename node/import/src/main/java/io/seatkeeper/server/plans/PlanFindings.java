@@ -48,8 +48,8 @@ public final class PlanFindings {
     addUnread("line " + line + " (numbers without a row)");
   }
 
-  void addUnreadNumbers(String where) {
-    addUnread(where + " (numbers that are not seats)");
+  void addUnreadNumbers(String location) {
+    addUnread(location + " (numbers that are not seats)");
   }
 
   /** Records a line whose numbers label marks. */

@@ -22,15 +22,15 @@ final class PlanInlineNumbers {
   static void numberEnclosedMarks(List<SpreadsheetSeatPlanRow> lines, PlanFindings findings) {
     List<SpreadsheetSeatPlanRow> rows = lines.stream().filter(line -> line.has(Role.MARK)).toList();
     for (boolean areSeats : List.of(false, true)) {
-      Map<SpreadsheetSeatPlanRow, List<Cell>> numbered = new LinkedHashMap<>();
+      Map<SpreadsheetSeatPlanRow, List<Cell>> numberedRows = new LinkedHashMap<>();
       for (SpreadsheetSeatPlanRow row : rows) {
         List<Cell> cells = numberEnclosedMarks(row.filled(), areSeats);
         if (cells != null) {
-          numbered.put(row, cells);
+          numberedRows.put(row, cells);
         }
       }
-      if (numbered.size() > 1 && 4 * numbered.size() >= 3 * rows.size()) {
-        numbered.forEach(
+      if (numberedRows.size() > 1 && 4 * numberedRows.size() >= 3 * rows.size()) {
+        numberedRows.forEach(
             (row, cells) -> {
               row.filled().clear();
               row.filled().addAll(cells);
@@ -43,7 +43,7 @@ final class PlanInlineNumbers {
 
   /** Counts on from the number between a row's name and its marks, as in {@code A 101 x x x}. */
   static void numberFromFirst(
-      List<SpreadsheetSeatPlanRow> lines, Set<Integer> headed, PlanFindings findings) {
+      List<SpreadsheetSeatPlanRow> lines, Set<Integer> headedColumns, PlanFindings findings) {
     List<SpreadsheetSeatPlanRow> rows = lines.stream().filter(line -> line.has(Role.MARK)).toList();
     if (rows.size() < 2
         || lines.stream()
@@ -51,20 +51,20 @@ final class PlanInlineNumbers {
                 line ->
                     line.numberedCells().stream().filter(cell -> cell.role() != Role.MARK).count()
                         > 1)
-        || !rows.stream().allMatch(row -> startsWithNameAndNumber(row.filled(), headed))) {
+        || !rows.stream().allMatch(row -> startsWithNameAndNumber(row.filled(), headedColumns))) {
       return;
     }
     List<Integer> firsts = rows.stream().map(row -> row.filled().get(1).number()).toList();
     boolean areTotals =
         IntStream.range(0, rows.size())
-            .allMatch(at -> firsts.get(at) == rows.get(at).seats().size());
+            .allMatch(i -> firsts.get(i) == rows.get(i).seats().size());
     boolean areRowNumbers =
         IntStream.range(1, rows.size())
-                .anyMatch(at -> Math.abs(firsts.get(at) - firsts.get(at - 1)) == 1)
+                .anyMatch(i -> Math.abs(firsts.get(i) - firsts.get(i - 1)) == 1)
             && firsts.stream().distinct().count() == rows.size();
     boolean repeatsName =
         IntStream.range(1, rows.size())
-            .anyMatch(at -> nameOf(rows.get(at)).equals(nameOf(rows.get(at - 1))));
+            .anyMatch(i -> nameOf(rows.get(i)).equals(nameOf(rows.get(i - 1))));
     if (areTotals || areRowNumbers || repeatsName) {
       return;
     }
@@ -85,12 +85,12 @@ final class PlanInlineNumbers {
     return row.filled().getFirst().text();
   }
 
-  private static boolean startsWithNameAndNumber(List<Cell> cells, Set<Integer> headed) {
+  private static boolean startsWithNameAndNumber(List<Cell> cells, Set<Integer> headedColumns) {
     return cells.size() > 2
         && PlanRowLabels.isNameInLetters(cells.getFirst(), "")
         && cells.get(1).role() != Role.MARK
         && cells.get(1).isPlainNumber()
-        && !headed.contains(cells.get(1).column())
+        && !headedColumns.contains(cells.get(1).column())
         && cells.get(2).role() == Role.MARK;
   }
 
@@ -139,16 +139,16 @@ final class PlanInlineNumbers {
     for (SpreadsheetSeatPlanRow row : rows) {
       row.cells(Role.ROW_LABEL).forEach(label -> labelColumns.add(label.column()));
       List<Cell> cells = row.filled();
-      for (int at = 0; at < cells.size(); at++) {
-        Cell cell = cells.get(at);
+      for (int i = 0; i < cells.size(); i++) {
+        Cell cell = cells.get(i);
         boolean touchesSeat =
-            (at > 0 && cells.get(at - 1).isSeat() && cells.get(at - 1).touches(cell))
-                || (at + 1 < cells.size()
-                    && cells.get(at + 1).isSeat()
-                    && cells.get(at + 1).touches(cell));
+            (i > 0 && cells.get(i - 1).isSeat() && cells.get(i - 1).touches(cell))
+                || (i + 1 < cells.size()
+                    && cells.get(i + 1).isSeat()
+                    && cells.get(i + 1).touches(cell));
         boolean isAmongSeats = !cell.isPlainNumber() || balance.getOrDefault(cell.column(), 0) >= 0;
         if (cell.role() == Role.TEXT && cell.isNumbered() && touchesSeat && isAmongSeats) {
-          row.setRole(at, Role.SEAT);
+          row.setRole(i, Role.SEAT);
         }
       }
     }

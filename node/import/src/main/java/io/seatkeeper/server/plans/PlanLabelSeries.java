@@ -53,34 +53,34 @@ final class PlanLabelSeries {
       int index = byBand.size();
       byBand.add(band.stream().map(row -> series.candidatesOf(row, index)).toList());
     }
-    List<List<Candidate>> all = byBand.stream().flatMap(List::stream).toList();
-    markSeries(all);
+    List<List<Candidate>> rows = byBand.stream().flatMap(List::stream).toList();
+    markSeries(rows);
     if (byBand.size() > 1) {
       // Sections may have their labels in different columns.
       byBand.forEach(PlanLabelSeries::markSeries);
     }
-    markAscendingNumbers(all);
-    markCopies(all);
+    markAscendingNumbers(rows);
+    markCopies(rows);
   }
 
   /** A column that repeats each row's label holds labels, even if most would fit the seats. */
   private static void markCopies(List<List<Candidate>> rows) {
     // A ruler above the rows has no label to repeat.
-    long labelled =
+    long labelledCount =
         rows.stream()
             .filter(row -> !row.isEmpty() && row.getFirst().row().has(Role.ROW_LABEL))
             .count();
     Map<Integer, List<Candidate>> columns = new TreeMap<>();
     for (List<Candidate> row : rows) {
       List<Cell> labels = row.isEmpty() ? List.of() : row.getFirst().row().cells(Role.ROW_LABEL);
-      for (Candidate each : row) {
-        if (!labels.isEmpty() && each.cell().text().equals(labels.getFirst().text())) {
-          columns.computeIfAbsent(each.cell().column(), _ -> new ArrayList<>()).add(each);
+      for (Candidate candidate : row) {
+        if (!labels.isEmpty() && candidate.cell().text().equals(labels.getFirst().text())) {
+          columns.computeIfAbsent(candidate.cell().column(), _ -> new ArrayList<>()).add(candidate);
         }
       }
     }
     columns.values().stream()
-        .filter(copies -> copies.size() > 2 && copies.size() == labelled)
+        .filter(copies -> copies.size() > 2 && copies.size() == labelledCount)
         .filter(copies -> !copies.stream().allMatch(Candidate::fits))
         .forEach(copies -> copies.forEach(PlanLabelSeries::accept));
   }
@@ -95,12 +95,12 @@ final class PlanLabelSeries {
     List<Cell> numbers = row.cells(Role.SEAT);
     List<Candidate> candidates = new ArrayList<>();
     Set<String> textsBefore = new HashSet<>();
-    Set<String> repeated = new HashSet<>();
+    Set<String> repeatedTexts = new HashSet<>();
     int numbersBefore = 0;
     int seatsBefore = 0;
     int seatsInBlock = 0;
-    for (int at = 0; at < cells.size(); at++) {
-      Cell cell = cells.get(at);
+    for (int i = 0; i < cells.size(); i++) {
+      Cell cell = cells.get(i);
       boolean isName = PlanRowLabels.isNameInLetters(cell, prefix);
       boolean isSeat = cell.role() == Role.SEAT;
       boolean isLastOfNamedRow =
@@ -116,19 +116,19 @@ final class PlanLabelSeries {
               && (cell.isPlainNumber() || (!hasRival && !cell.accessible()));
       // Some seats do not fit, and a label may, as the first 2 in 6 4 2 2 1 does. So the count is a
       // range. A label repeats one number only; sections that count from 1 again repeat more.
-      boolean mayCountLabel = seatsBefore < numbersBefore || repeated.size() == 1;
+      boolean mayCountLabel = seatsBefore < numbersBefore || repeatedTexts.size() == 1;
       int minCount = mayCountLabel ? seatsBefore - 1 : seatsBefore;
       boolean isCount =
           cell.number() >= minCount && cell.number() <= Math.max(seatsBefore, numbersBefore);
       boolean isTotal = isNumber && seatsBefore > 1 && (isCount || cell.number() == seatsInBlock);
       if (isName || (isNumber && !excludedColumns.contains(cell.column()))) {
-        candidates.add(new Candidate(row, at, cell, band, fits, isTotal, hasRival && !isName));
+        candidates.add(new Candidate(row, i, cell, band, fits, isTotal, hasRival && !isName));
       }
       boolean counts = fits || cell.role() == Role.MARK;
       if (isSeat) {
         numbersBefore++;
         if (!textsBefore.add(cell.text())) {
-          repeated.add(cell.text());
+          repeatedTexts.add(cell.text());
         }
       }
       seatsBefore += counts ? 1 : 0;
@@ -142,16 +142,16 @@ final class PlanLabelSeries {
     Cell cell = numbers.get(at);
     for (int side = -1; side <= 1; side += 2) {
       Cell next = cellAt(numbers, at + side);
-      Cell beyond = cellAt(numbers, at + 2 * side);
-      Cell opposite = cellAt(numbers, at - side);
+      Cell outerCell = cellAt(numbers, at + 2 * side);
+      Cell innerCell = cellAt(numbers, at - side);
       if (next == null || !cell.continues(next)) {
         continue;
       }
       // In 2 3 3 4 5, the seats count on without the second 3; in 2 3 4 4 5, without the first 4.
       boolean isIntruder =
-          opposite != null && opposite.text().equals(cell.text()) && isBetweenSeats(numbers, at);
-      boolean isPair = cell.touches(next) && (beyond == null || !next.touches(beyond));
-      boolean keepsStep = beyond != null && haveEqualSteps(cell, next, beyond);
+          innerCell != null && innerCell.text().equals(cell.text()) && isBetweenSeats(numbers, at);
+      boolean isPair = cell.touches(next) && (outerCell == null || !next.touches(outerCell));
+      boolean keepsStep = outerCell != null && haveEqualSteps(cell, next, outerCell);
       if (!isIntruder && (isPair || keepsStep || cell.number() == next.number())) {
         return true;
       }
@@ -202,17 +202,17 @@ final class PlanLabelSeries {
       if (isSeries(column)) {
         IntStream.range(0, column.size())
             .filter(
-                at ->
-                    !column.get(at).fits()
-                        || (!column.get(at).hasRival() && countSequenceNeighbours(column, at) > 0))
-            .forEach(at -> accept(column.get(at)));
+                i ->
+                    !column.get(i).fits()
+                        || (!column.get(i).hasRival() && countSequenceNeighbours(column, i) > 0))
+            .forEach(i -> accept(column.get(i)));
       }
     }
     for (List<Candidate> ends : List.of(firsts, lasts)) {
       if (isSeries(ends)) {
         IntStream.range(0, ends.size())
-            .filter(at -> isLabelAtEnd(ends, at))
-            .forEach(at -> accept(ends.get(at)));
+            .filter(i -> isLabelAtEnd(ends, i))
+            .forEach(i -> accept(ends.get(i)));
       }
     }
   }
@@ -233,11 +233,11 @@ final class PlanLabelSeries {
 
   private static boolean isOutermost(Candidate candidate, int side) {
     List<Cell> cells = candidate.row().filled();
-    List<Cell> outside =
+    List<Cell> outerCells =
         side < 0
             ? cells.subList(0, candidate.at())
             : cells.subList(candidate.at() + 1, cells.size());
-    return outside.stream().noneMatch(Cell::isSeat);
+    return outerCells.stream().noneMatch(Cell::isSeat);
   }
 
   private static int countSequenceNeighbours(List<Candidate> series, int at) {
@@ -250,26 +250,26 @@ final class PlanLabelSeries {
   }
 
   private static boolean isSeries(List<Candidate> series) {
-    long fitting = series.stream().filter(Candidate::fits).count();
+    long fitCount = series.stream().filter(Candidate::fits).count();
     // Beside a row name, a number needs more evidence not to be a seat.
     boolean hasRivals = 2 * series.stream().filter(Candidate::hasRival).count() > series.size();
-    if ((hasRivals ? 4 : 2) * fitting > series.size() || areTotals(series)) {
+    if ((hasRivals ? 4 : 2) * fitCount > series.size() || areTotals(series)) {
       return false;
     }
-    int counting = 0;
+    int stepCount = 0;
     int jumps = 0;
     int repeats = 0;
-    for (int at = 1; at < series.size(); at++) {
-      Candidate above = series.get(at - 1);
-      Candidate below = series.get(at);
-      if (isStep(series, at)) {
-        counting++;
-      } else if (above.band() == below.band() && !isRestart(above.cell(), below.cell())) {
+    for (int i = 1; i < series.size(); i++) {
+      Candidate upper = series.get(i - 1);
+      Candidate lower = series.get(i);
+      if (isStep(series, i)) {
+        stepCount++;
+      } else if (upper.band() == lower.band() && !isRestart(upper.cell(), lower.cell())) {
         jumps++;
-        repeats += above.cell().text().equals(below.cell().text()) ? 1 : 0;
+        repeats += upper.cell().text().equals(lower.cell().text()) ? 1 : 0;
       }
     }
-    return counting > 0 && counting >= (repeats == 0 ? jumps : 3 * jumps);
+    return stepCount > 0 && stepCount >= (repeats == 0 ? jumps : 3 * jumps);
   }
 
   private static boolean areTotals(List<Candidate> series) {
@@ -279,9 +279,9 @@ final class PlanLabelSeries {
   }
 
   /** Rows count from 1 or A again in each section. */
-  private static boolean isRestart(Cell above, Cell below) {
-    return !above.text().equals(below.text())
-        && (below.text().equals("1") || below.text().equals("A"));
+  private static boolean isRestart(Cell upper, Cell lower) {
+    return !upper.text().equals(lower.text())
+        && (lower.text().equals("1") || lower.text().equals("A"));
   }
 
   /** Rows such as 10, 20 and 30 do not count, but nothing else ascends before unnamed rows. */
@@ -296,15 +296,15 @@ final class PlanLabelSeries {
           || !isOutermost(first, -1)) {
         return;
       }
-      Candidate above = firsts.isEmpty() ? null : firsts.getLast();
-      if (first.fits() && above == null) {
+      Candidate upper = firsts.isEmpty() ? null : firsts.getLast();
+      if (first.fits() && upper == null) {
         // A ruler may stand above the rows.
         continue;
       }
       if (first.fits()
-          || (above != null
-              && (above.cell().column() != first.cell().column()
-                  || (above.band() == first.band() && !mayFollow(above, first))))) {
+          || (upper != null
+              && (upper.cell().column() != first.cell().column()
+                  || (upper.band() == first.band() && !mayFollow(upper, first))))) {
         return;
       }
       firsts.add(first);
@@ -315,9 +315,9 @@ final class PlanLabelSeries {
   }
 
   /** Before marks, which it cannot be one of, any new number will do. */
-  private static boolean mayFollow(Candidate above, Candidate below) {
-    int step = below.cell().number() - above.cell().number();
-    return step > 0 || (step < 0 && below.row().has(Role.MARK));
+  private static boolean mayFollow(Candidate upper, Candidate lower) {
+    int step = lower.cell().number() - upper.cell().number();
+    return step > 0 || (step < 0 && lower.row().has(Role.MARK));
   }
 
   private static void accept(Candidate label) {

@@ -45,11 +45,11 @@ final class PlanNumberLines {
         && PlanWords.rowName(first.text()).length() < 3) {
       return false;
     }
-    List<Cell> below =
+    List<Cell> cellsBelow =
         numbers.stream().filter(cell -> seatsAbove.containsKey(cell.column())).toList();
     return line.repeatsNumbers()
-        || (below.stream().map(Cell::text).distinct().count() < below.size()
-            && below.stream()
+        || (cellsBelow.stream().map(Cell::text).distinct().count() < cellsBelow.size()
+            && cellsBelow.stream()
                 .allMatch(cell -> cell.number() == seatsAbove.getOrDefault(cell.column(), 0)));
   }
 
@@ -57,14 +57,14 @@ final class PlanNumberLines {
   static void skipRulers(List<SpreadsheetSeatPlanRow> lines, PlanFindings findings) {
     List<List<SpreadsheetSeatPlanRow>> bands = SpreadsheetSeatPlanRow.bands(lines);
     List<SpreadsheetSeatPlanRow> rows = bands.stream().flatMap(List::stream).toList();
-    long named = rows.stream().filter(PlanRowLabels::isNamed).count();
-    boolean areNamed = 2 * named > rows.size();
+    long namedCount = rows.stream().filter(PlanRowLabels::isNamed).count();
+    boolean areNamed = 2 * namedCount > rows.size();
     for (List<SpreadsheetSeatPlanRow> band : bands) {
       long namedInBand = band.stream().filter(PlanRowLabels::isNamed).count();
-      boolean isBandNamed = namedInBand > 0 && named > 1 && band.size() <= 2 * namedInBand + 1;
+      boolean isBandNamed = namedInBand > 0 && namedCount > 1 && band.size() <= 2 * namedInBand + 1;
       List<SpreadsheetSeatPlanRow> rulers = new ArrayList<>();
-      for (int at = 0; at < band.size(); at++) {
-        SpreadsheetSeatPlanRow line = band.get(at);
+      for (int i = 0; i < band.size(); i++) {
+        SpreadsheetSeatPlanRow line = band.get(i);
         if (PlanRowLabels.isNamed(line)) {
           if (line.equals(rows.getFirst()) && hasUnknownCaption(rows)) {
             rulers.add(line);
@@ -72,13 +72,13 @@ final class PlanNumberLines {
           continue;
         }
         boolean isOutermost = line.equals(rows.getFirst()) || line.equals(rows.getLast());
-        if (at + 1 < band.size()
-            && PlanRowLabels.isNamed(band.get(at + 1))
-            && isBlockHeadings(line, band.get(at + 1))) {
+        if (i + 1 < band.size()
+            && PlanRowLabels.isNamed(band.get(i + 1))
+            && isBlockHeadings(line, band.get(i + 1))) {
           line.setRole(Cell::isSeat, Role.TEXT);
         } else if ((areNamed && isOutermost && !startsSection(line, band))
             || hasCaption(line)
-            || (isBandNamed && isRuler(band, at))) {
+            || (isBandNamed && isRuler(band, i))) {
           rulers.add(line);
         }
       }
@@ -120,37 +120,37 @@ final class PlanNumberLines {
 
   /** Whether a line has single numbers far apart, as in sections 101 and 102. */
   private static boolean isBlockHeadings(
-      SpreadsheetSeatPlanRow line, SpreadsheetSeatPlanRow below) {
+      SpreadsheetSeatPlanRow line, SpreadsheetSeatPlanRow lineBelow) {
     List<Cell> numbers = line.seats();
-    List<Cell> seats = below.seats();
+    List<Cell> seats = lineBelow.seats();
     long blocks =
         1
             + IntStream.range(1, seats.size())
-                .filter(at -> !seats.get(at).touches(seats.get(at - 1)))
+                .filter(i -> !seats.get(i).touches(seats.get(i - 1)))
                 .count();
     return blocks < seats.size()
         && numbers.size() <= blocks
         && IntStream.range(1, numbers.size())
-            .noneMatch(at -> numbers.get(at).touches(numbers.get(at - 1)));
+            .noneMatch(i -> numbers.get(i).touches(numbers.get(i - 1)));
   }
 
   /** A ruler spans the named row beside it, and leaves no gap in the names around it. */
   private static boolean isRuler(List<SpreadsheetSeatPlanRow> band, int at) {
     SpreadsheetSeatPlanRow line = band.get(at);
-    List<SpreadsheetSeatPlanRow> beside =
+    List<SpreadsheetSeatPlanRow> neighbours =
         IntStream.of(at - 1, at + 1)
             .filter(other -> other >= 0 && other < band.size())
             .mapToObj(band::get)
             .filter(row -> row.has(Role.ROW_LABEL))
             .toList();
     boolean isMissingName =
-        beside.size() == 2
-            && beside.getLast().number() - beside.getFirst().number() == 2
-            && isOneMissing(nameOf(beside.getFirst()), nameOf(beside.getLast()));
+        neighbours.size() == 2
+            && neighbours.getLast().number() - neighbours.getFirst().number() == 2
+            && isOneMissing(nameOf(neighbours.getFirst()), nameOf(neighbours.getLast()));
     Set<Integer> numbers = line.seats().stream().map(Cell::number).collect(Collectors.toSet());
     return !isMissingName
         && line.filled().getFirst().role() != Role.TEXT
-        && beside.stream()
+        && neighbours.stream()
             .anyMatch(
                 row ->
                     line.spans(row)
@@ -161,11 +161,11 @@ final class PlanNumberLines {
     return row.cells(Role.ROW_LABEL).getFirst().text();
   }
 
-  private static boolean isOneMissing(String above, String below) {
-    return PlanWords.distance(above, below) == 2
+  private static boolean isOneMissing(String upper, String lower) {
+    return PlanWords.distance(upper, lower) == 2
         && OFTEN_SKIPPED.stream()
             .noneMatch(
                 name ->
-                    PlanWords.distance(above, name) == 1 && PlanWords.distance(below, name) == 1);
+                    PlanWords.distance(upper, name) == 1 && PlanWords.distance(lower, name) == 1);
   }
 }

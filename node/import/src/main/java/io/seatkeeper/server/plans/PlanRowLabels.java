@@ -26,8 +26,8 @@ final class PlanRowLabels {
       }
     }
     bands.forEach(band -> markWords(band, columns, findings));
-    for (int at = 1; at + 1 < lines.size(); at++) {
-      skipEmptyRow(lines.subList(at - 1, at + 2), findings);
+    for (int i = 1; i + 1 < lines.size(); i++) {
+      skipEmptyRow(lines.subList(i - 1, i + 2), findings);
     }
   }
 
@@ -48,13 +48,13 @@ final class PlanRowLabels {
     String prefix = row.seatPrefix();
     boolean hasLabel = row.has(Role.ROW_LABEL);
     int name = -1;
-    for (int at = 0; at < cells.size(); at++) {
-      Cell cell = cells.get(at);
+    for (int i = 0; i < cells.size(); i++) {
+      Cell cell = cells.get(i);
       if (cell.role() == Role.ROW_LABEL) {
         return;
       }
       if (isNameInLetters(cell, prefix)) {
-        name = name < 0 ? at : name;
+        name = name < 0 ? i : name;
       } else if (cell.isSeat() && (hasLabel || name >= 0)) {
         break;
       }
@@ -79,15 +79,15 @@ final class PlanRowLabels {
         band.size() >= minRows
             && !words.contains("")
             && new HashSet<>(words).size() == words.size();
-    for (int at = 0; at < band.size(); at++) {
-      SpreadsheetSeatPlanRow row = band.get(at);
-      String word = words.get(at);
+    for (int i = 0; i < band.size(); i++) {
+      SpreadsheetSeatPlanRow row = band.get(i);
+      String word = words.get(i);
       boolean isInLabelColumn =
           row.filled().stream()
               .anyMatch(cell -> cell.text().equals(word) && columns.contains(cell.column()));
       if (!word.isEmpty()
-          && !startsSection(band, words, at)
-          && !numbersAisles(band, at)
+          && !startsSection(band, words, i)
+          && !numbersAisles(band, i)
           && (hasEachItsOwn || isInLabelColumn)) {
         row.setRole(cell -> cell.text().equals(word), Role.ROW_LABEL);
         findings.addRowWord(word);
@@ -150,20 +150,20 @@ final class PlanRowLabels {
   }
 
   /** A label that continues the rows above and below it is a row without seats, not a heading. */
-  private static void skipEmptyRow(List<SpreadsheetSeatPlanRow> three, PlanFindings findings) {
-    SpreadsheetSeatPlanRow line = three.get(1);
+  private static void skipEmptyRow(List<SpreadsheetSeatPlanRow> triple, PlanFindings findings) {
+    SpreadsheetSeatPlanRow line = triple.get(1);
     if (line.filled().isEmpty() || line.filled().size() > 2 || line.has(Role.ROW_LABEL)) {
       return;
     }
-    List<Cell> above = three.getFirst().cells(Role.ROW_LABEL);
-    List<Cell> below = three.getLast().cells(Role.ROW_LABEL);
+    List<Cell> labelsAbove = triple.getFirst().cells(Role.ROW_LABEL);
+    List<Cell> labelsBelow = triple.getLast().cells(Role.ROW_LABEL);
     String text = line.filled().getFirst().text();
-    if (!above.isEmpty()
-        && !below.isEmpty()
+    if (!labelsAbove.isEmpty()
+        && !labelsBelow.isEmpty()
         && line.filled().getLast().text().equals(text)
-        && PlanWords.distance(above.getFirst().text(), text) == 1
-        && PlanWords.distance(above.getFirst().text(), below.getFirst().text()) == 2
-        && PlanWords.distance(text, below.getFirst().text()) == 1) {
+        && PlanWords.distance(labelsAbove.getFirst().text(), text) == 1
+        && PlanWords.distance(labelsAbove.getFirst().text(), labelsBelow.getFirst().text()) == 2
+        && PlanWords.distance(text, labelsBelow.getFirst().text()) == 1) {
       line.setRole(_ -> true, Role.SKIPPED);
       findings.addUnread(text + " (line " + line.number() + ")");
     }

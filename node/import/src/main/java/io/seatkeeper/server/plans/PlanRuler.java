@@ -25,11 +25,11 @@ final class PlanRuler {
    */
   record SeatColumns(BitSet all, Map<Integer, Integer> ranks) {
     static SeatColumns of(List<SpreadsheetSeatPlanRow> lines) {
-      BitSet all = new BitSet();
-      lines.forEach(line -> line.cells(Role.MARK).forEach(mark -> all.set(mark.column())));
+      BitSet markColumns = new BitSet();
+      lines.forEach(line -> line.cells(Role.MARK).forEach(mark -> markColumns.set(mark.column())));
       Map<Integer, Integer> ranks = new HashMap<>();
-      all.stream().forEach(column -> ranks.put(column, ranks.size()));
-      return new SeatColumns(all, ranks);
+      markColumns.stream().forEach(column -> ranks.put(column, ranks.size()));
+      return new SeatColumns(markColumns, ranks);
     }
 
     int seatsBetween(int from, int to) {
@@ -71,14 +71,14 @@ final class PlanRuler {
     }
     PlanRuler ruler = new PlanRuler(line, cells, columns);
     List<Integer> at = List.copyOf(ruler.labels.keySet());
-    long counting =
+    long stepCount =
         IntStream.range(1, at.size())
             .filter(
                 next ->
                     columns.seatsBetween(at.get(next - 1), at.get(next)) == 1
                         || ruler.step(at.get(next - 1), at.get(next)) != 0)
             .count();
-    return counting > 0 && 2 * counting >= at.size() - 1 ? ruler : null;
+    return stepCount > 0 && 2 * stepCount >= at.size() - 1 ? ruler : null;
   }
 
   /** Reads Seat 5 as 5. */
@@ -99,9 +99,9 @@ final class PlanRuler {
 
   /** Returns the printed label, or the number that those beside it imply; null for neither. */
   @Nullable Cell labelAt(int column) {
-    Cell printed = labels.get(column);
-    if (printed != null) {
-      return printed;
+    Cell label = labels.get(column);
+    if (label != null) {
+      return label;
     }
     Integer left = labels.lowerKey(column);
     Integer right = labels.higherKey(column);
@@ -128,11 +128,11 @@ final class PlanRuler {
   }
 
   /** The difference from each seat to the one on its right; 0 if two numbers imply none. */
-  private int step(int one, int other) {
-    int difference = numberAt(other) - numberAt(one);
-    int seats = columns.seatsBetween(one, other);
+  private int step(int column, int other) {
+    int difference = numberAt(other) - numberAt(column);
+    int seats = columns.seatsBetween(column, other);
     boolean isEven =
-        numberAt(one) >= 0
+        numberAt(column) >= 0
             && numberAt(other) >= 0
             && difference % seats == 0
             && Math.abs(difference / seats) <= SpreadsheetSeatPlanRow.MAX_STEP;
@@ -148,9 +148,9 @@ final class PlanRuler {
   boolean isPartOf(PlanRuler other) {
     return labels.entrySet().stream()
         .allMatch(
-            each -> {
-              Cell label = other.printedAt(each.getKey());
-              return label != null && label.text().equals(each.getValue().text());
+            entry -> {
+              Cell label = other.printedAt(entry.getKey());
+              return label != null && label.text().equals(entry.getValue().text());
             });
   }
 }

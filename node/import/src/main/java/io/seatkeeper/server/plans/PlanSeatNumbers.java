@@ -76,24 +76,24 @@ final class PlanSeatNumbers {
   }
 
   /** Labels the rows, given in the order in which rulers precede their rows. */
-  private void labelParts(List<Part> ordered) {
+  private void labelParts(List<Part> parts) {
     Part before = null;
-    for (int at = 0; at < ordered.size(); at++) {
-      Part part = ordered.get(at);
+    for (int i = 0; i < parts.size(); i++) {
+      Part part = parts.get(i);
       if (part.ruler() != null) {
         before = part;
         continue;
       }
-      int end = at;
-      while (end + 1 < ordered.size() && isSameSection(ordered.get(end), ordered.get(end + 1))) {
+      int end = i;
+      while (end + 1 < parts.size() && isSameSection(parts.get(end), parts.get(end + 1))) {
         end++;
       }
       Part after =
-          end + 1 < ordered.size() && ordered.get(end + 1).ruler() != null
-              ? ordered.get(end + 1)
+          end + 1 < parts.size() && parts.get(end + 1).ruler() != null
+              ? parts.get(end + 1)
               : null;
       // A ruler with rows behind it is theirs.
-      boolean isSpare = end + 2 >= ordered.size() || ordered.get(end + 2).ruler() != null;
+      boolean isSpare = end + 2 >= parts.size() || parts.get(end + 2).ruler() != null;
       // One amid a section's rows serves both sides, unless the section has another before them.
       boolean isShared =
           after != null
@@ -102,9 +102,9 @@ final class PlanSeatNumbers {
                   || (used.contains(before.ruler())
                       && before.distanceTo(part) >= HEADING_DISTANCE
                       && !isSpare
-                      && isSameSection(after, ordered.get(end + 2))));
-      for (int each = at; each <= end; each++) {
-        Part rows = ordered.get(each);
+                      && isSameSection(after, parts.get(end + 2))));
+      for (int each = i; each <= end; each++) {
+        Part rows = parts.get(each);
         boolean takesAfter =
             isShared
                 || (after != null
@@ -112,17 +112,17 @@ final class PlanSeatNumbers {
                     && isSpare
                     && each == end
                     && after.distanceTo(rows) < before.distanceTo(rows));
-        Part chosen = takesAfter ? after : before;
+        Part choice = takesAfter ? after : before;
         Part other = takesAfter ? before : isSpare ? after : null;
         rows.rows()
             .forEach(
                 row ->
                     label(
                         row,
-                        chosen == null ? null : chosen.ruler(),
+                        choice == null ? null : choice.ruler(),
                         other == null ? null : other.ruler()));
       }
-      at = end;
+      i = end;
     }
   }
 
@@ -133,26 +133,26 @@ final class PlanSeatNumbers {
   /**
    * Labels one row.
    *
-   * @param spare a second ruler, for the columns that the first one lacks
+   * @param fallback a second ruler, for the columns that the first one lacks
    */
   private void label(
-      SpreadsheetSeatPlanRow row, @Nullable PlanRuler ruler, @Nullable PlanRuler spare) {
+      SpreadsheetSeatPlanRow row, @Nullable PlanRuler ruler, @Nullable PlanRuler fallback) {
     List<Cell> cells = row.filled();
     boolean isInferred = false;
     boolean isLabelled = false;
-    for (int at = 0; ruler != null && at < cells.size(); at++) {
-      Cell mark = cells.get(at);
+    for (int i = 0; ruler != null && i < cells.size(); i++) {
+      Cell mark = cells.get(i);
       if (mark.role() != Role.MARK) {
         continue;
       }
       int column = mark.column();
       PlanRuler source =
-          spare != null && ruler.printedAt(column) == null && spare.printedAt(column) != null
-              ? spare
+          fallback != null && ruler.printedAt(column) == null && fallback.printedAt(column) != null
+              ? fallback
               : ruler;
       Cell label = source.labelAt(column);
       if (label != null) {
-        cells.set(at, mark.labelledAs(label));
+        cells.set(i, mark.labelledAs(label));
         used.add(source);
         isLabelled = true;
         isInferred |= source.printedAt(column) == null;
@@ -176,10 +176,10 @@ final class PlanSeatNumbers {
   private void countFromLeft(SpreadsheetSeatPlanRow row) {
     List<Cell> cells = row.filled();
     int count = 0;
-    for (int at = 0; at < cells.size(); at++) {
-      Cell cell = cells.get(at);
+    for (int i = 0; i < cells.size(); i++) {
+      Cell cell = cells.get(i);
       if (cell.role() == Role.MARK) {
-        cells.set(at, cell.labelledAs(Cell.of(cell.column(), Integer.toString(++count))));
+        cells.set(i, cell.labelledAs(Cell.of(cell.column(), Integer.toString(++count))));
       } else if (cell.role() == Role.SEAT && cell.isPlainNumber() && cell.number() == count + 1) {
         count++;
       }
@@ -192,11 +192,11 @@ final class PlanSeatNumbers {
         rulers.stream()
             .flatMap(ruler -> ruler.line().filled().stream())
             .collect(Collectors.groupingBy(Cell::text, Collectors.counting()));
-    for (int at = 0; at < rulers.size(); at++) {
-      PlanRuler ruler = rulers.get(at);
+    for (int i = 0; i < rulers.size(); i++) {
+      PlanRuler ruler = rulers.get(i);
       SpreadsheetSeatPlanRow line = ruler.line();
       boolean isCopy =
-          IntStream.of(at - 1, at + 1)
+          IntStream.of(i - 1, i + 1)
               .filter(other -> other >= 0 && other < rulers.size())
               .mapToObj(rulers::get)
               .anyMatch(other -> used.contains(other) && ruler.isPartOf(other));

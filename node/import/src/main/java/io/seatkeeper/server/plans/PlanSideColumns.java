@@ -20,15 +20,15 @@ final class PlanSideColumns {
 
   /** The columns whose heading announces prices, categories or seat counts. */
   static Set<Integer> findHeaded(List<SpreadsheetSeatPlanRow> lines) {
-    Set<Integer> headed = new HashSet<>();
+    Set<Integer> headedColumns = new HashSet<>();
     for (SpreadsheetSeatPlanRow line : lines) {
       if (!line.has(Role.MARK) && (line.numberedCells().isEmpty() || !line.isRow())) {
         line.filled().stream()
             .filter(cell -> PlanWords.isSideHeading(cell.text()) && !isSectionName(line, cell))
-            .forEach(cell -> headed.add(cell.column()));
+            .forEach(cell -> headedColumns.add(cell.column()));
       }
     }
-    return headed;
+    return headedColumns;
   }
 
   /** Alone at the start of a line, even Total names a section. */
@@ -46,13 +46,13 @@ final class PlanSideColumns {
    */
   static void skip(
       List<SpreadsheetSeatPlanRow> lines,
-      Set<Integer> headed,
+      Set<Integer> headedColumns,
       boolean hasTotals,
       PlanFindings findings) {
     List<SpreadsheetSeatPlanRow> rows =
         lines.stream().filter(SpreadsheetSeatPlanRow::isRow).toList();
-    Set<Integer> beside = findStrayColumns(rows, headed);
-    Set<Integer> reported = new TreeSet<>(beside);
+    Set<Integer> beside = findStrayColumns(rows, headedColumns);
+    Set<Integer> reportedColumns = new TreeSet<>(beside);
     for (SpreadsheetSeatPlanRow row : rows) {
       if (!row.has(Role.MARK)) {
         row.setRole(
@@ -64,7 +64,7 @@ final class PlanSideColumns {
     for (SpreadsheetSeatPlanRow row : PlanRowTotals.find(rows, hasTotals, findings)) {
       Cell total = row.seats().getLast();
       row.setRole(total::equals, Role.SKIPPED);
-      reported.add(total.column());
+      reportedColumns.add(total.column());
     }
     int lastSeatColumn = 0;
     for (SpreadsheetSeatPlanRow row : rows) {
@@ -72,12 +72,12 @@ final class PlanSideColumns {
         lastSeatColumn = cell.isSeat() ? Math.max(lastSeatColumn, cell.column()) : lastSeatColumn;
         if (cell.role() == Role.TEXT && cell.isPlainNumber()) {
           beside.add(cell.column());
-          reported.add(cell.column());
+          reportedColumns.add(cell.column());
         }
       }
       row.setRole(cell -> cell.role() == Role.TEXT && cell.isPlainNumber(), Role.SKIPPED);
     }
-    reported.forEach(column -> findings.addUnreadNumbers("column " + (column + 1)));
+    reportedColumns.forEach(column -> findings.addUnreadNumbers("column " + (column + 1)));
     for (SpreadsheetSeatPlanRow line : lines) {
       if (!line.isRow()) {
         skipHeadings(line, beside, lastSeatColumn, findings);
@@ -88,17 +88,17 @@ final class PlanSideColumns {
   /** In any language, a text above numbers to the right of all seats is their heading. */
   private static void skipHeadings(
       SpreadsheetSeatPlanRow line, Set<Integer> beside, int lastSeatColumn, PlanFindings findings) {
-    for (int at = 0; at < line.filled().size(); at++) {
-      Cell cell = line.filled().get(at);
+    for (int i = 0; i < line.filled().size(); i++) {
+      Cell cell = line.filled().get(i);
       if (cell.role() == Role.SKIPPED || !beside.contains(cell.column())) {
         continue;
       }
       if (PlanWords.isSideHeading(cell.text()) && !isSectionName(line, cell)) {
-        line.setRole(at, Role.SKIPPED);
+        line.setRole(i, Role.SKIPPED);
       } else if (cell.column() > lastSeatColumn
           && !cell.isNumbered()
           && !PlanWords.isStage(cell.text())) {
-        line.setRole(at, Role.SKIPPED);
+        line.setRole(i, Role.SKIPPED);
         findings.addUnread(cell.text());
       }
     }
@@ -122,33 +122,33 @@ final class PlanSideColumns {
 
   /** The columns whose numbers do not continue the seats. */
   private static Set<Integer> findStrayColumns(
-      List<SpreadsheetSeatPlanRow> rows, Set<Integer> headed) {
+      List<SpreadsheetSeatPlanRow> rows, Set<Integer> headedColumns) {
     Map<Integer, Tally> tallies = new HashMap<>();
     for (SpreadsheetSeatPlanRow row : rows) {
       if (!row.has(Role.MARK) && row.numberedCells().size() >= MIN_NUMBERS) {
         tally(row.cells(Role.SEAT), tallies);
       }
     }
-    Set<Integer> stray = new HashSet<>();
+    Set<Integer> strayColumns = new HashSet<>();
     tallies.forEach(
         (column, tally) -> {
           boolean named =
-              headed.contains(column)
+              headedColumns.contains(column)
                   && (tally.outOfSequence > 0 || !tallies.containsKey(column + 1));
           if (named || tally.isStray()) {
-            stray.add(column);
+            strayColumns.add(column);
           }
         });
-    return stray;
+    return strayColumns;
   }
 
   /** A number is out of sequence if it continues no seat, or stands alone and repeats one. */
   private static void tally(List<Cell> numbers, Map<Integer, Tally> tallies) {
     Map<String, Long> uses =
         numbers.stream().collect(Collectors.groupingBy(Cell::text, Collectors.counting()));
-    for (int at = 0; at < numbers.size(); at++) {
-      Cell cell = numbers.get(at);
-      List<Cell> around = numbers.subList(Math.max(0, at - 1), Math.min(numbers.size(), at + 2));
+    for (int i = 0; i < numbers.size(); i++) {
+      Cell cell = numbers.get(i);
+      List<Cell> around = numbers.subList(Math.max(0, i - 1), Math.min(numbers.size(), i + 2));
       boolean isAlone = around.stream().noneMatch(cell::touches);
       boolean continues =
           around.stream().anyMatch(cell::continues)
@@ -157,7 +157,7 @@ final class PlanSideColumns {
       tally.values.add(cell.text());
       tally.numbers++;
       tally.outOfSequence += cell.isPlainNumber() && !continues ? 1 : 0;
-      tally.alone += isAlone && at >= numbers.size() - 2 ? 1 : 0;
+      tally.alone += isAlone && i >= numbers.size() - 2 ? 1 : 0;
     }
   }
 }

@@ -59,23 +59,23 @@ public final class SpreadsheetSeatPlan {
     if (marks != null) {
       return marks.isClear(lines) && marks.hasRowWiderThan(header);
     }
-    int numbered = 0;
-    int counting = 0;
+    int numberedRows = 0;
+    int countingRows = 0;
     boolean isWide = false;
     boolean endsWithSums = false;
-    for (SheetRow each : lines.subList(0, Math.min(lines.size(), SAMPLE_LINES))) {
-      SpreadsheetSeatPlanRow line = SpreadsheetSeatPlanRow.of(each);
+    for (SheetRow row : lines.subList(0, Math.min(lines.size(), SAMPLE_LINES))) {
+      SpreadsheetSeatPlanRow line = SpreadsheetSeatPlanRow.of(row);
       int pairs = line.numberedCells().size() - 1;
       int steps = line.countConsecutiveNumbers();
       boolean counts = steps > 1 && 2 * steps >= pairs;
-      numbered += pairs > 1 ? 1 : 0;
-      counting += counts ? 1 : 0;
+      numberedRows += pairs > 1 ? 1 : 0;
+      countingRows += counts ? 1 : 0;
       isWide |= steps > 2 && isWiderThan(line, header);
       endsWithSums = pairs > 1 ? !counts && line.repeatsNumbers() : endsWithSums;
     }
     return isWide
-        && counting > 1
-        && 4 * counting >= 3 * (endsWithSums ? numbered - 1 : numbered)
+        && countingRows > 1
+        && 4 * countingRows >= 3 * (endsWithSums ? numberedRows - 1 : numberedRows)
         && !MarkedSeatPlan.hasNoNumbers(lines);
   }
 
@@ -101,9 +101,9 @@ public final class SpreadsheetSeatPlan {
     if (asks || !plan.hasMarks || plan.findings.ambiguities().isEmpty()) {
       return plan;
     }
-    SpreadsheetSeatPlan counted = read(sheet, false, hasTotals);
-    counted.findings.addIgnoredNumbers(plan.findings.ambiguities().getFirst());
-    return counted;
+    SpreadsheetSeatPlan countedPlan = read(sheet, false, hasTotals);
+    countedPlan.findings.addIgnoredNumbers(plan.findings.ambiguities().getFirst());
+    return countedPlan;
   }
 
   private static SpreadsheetSeatPlan read(
@@ -120,32 +120,32 @@ public final class SpreadsheetSeatPlan {
   private void assignRoles(
       List<SpreadsheetSeatPlanRow> lines, boolean usesRulers, boolean hasTotals) {
     PlanNumberLines.skipSummaries(lines, findings);
-    Set<Integer> headed = PlanSideColumns.findHeaded(lines);
+    Set<Integer> headedColumns = PlanSideColumns.findHeaded(lines);
     if (hasMarks) {
       PlanInlineNumbers.numberEnclosedMarks(lines, findings);
-      PlanInlineNumbers.numberFromFirst(lines, headed, findings);
-      PlanRowLabels.mark(lines, headed, findings);
+      PlanInlineNumbers.numberFromFirst(lines, headedColumns, findings);
+      PlanRowLabels.mark(lines, headedColumns, findings);
       PlanInlineNumbers.markNumberedSeats(lines);
-      PlanSideColumns.skip(lines, headed, hasTotals, findings);
+      PlanSideColumns.skip(lines, headedColumns, hasTotals, findings);
       PlanSeatNumbers.assign(lines, usesRulers, findings);
     } else {
-      PlanRowLabels.mark(lines, headed, findings);
-      PlanSideColumns.skip(lines, headed, hasTotals, findings);
+      PlanRowLabels.mark(lines, headedColumns, findings);
+      PlanSideColumns.skip(lines, headedColumns, hasTotals, findings);
       PlanNumberLines.skipRulers(lines, findings);
     }
   }
 
   private void read(List<SpreadsheetSeatPlanRow> lines) {
-    Map<SpreadsheetSeatPlanRow, BitSet> occupied = new HashMap<>();
+    Map<SpreadsheetSeatPlanRow, BitSet> columnsByRow = new HashMap<>();
     for (List<SpreadsheetSeatPlanRow> band : SpreadsheetSeatPlanRow.bands(lines)) {
       BitSet columns = new BitSet();
       for (SpreadsheetSeatPlanRow row : band) {
         row.seats().forEach(seat -> columns.set(seat.column()));
-        occupied.put(row, columns);
+        columnsByRow.put(row, columns);
       }
     }
     for (SpreadsheetSeatPlanRow line : lines) {
-      BitSet columns = occupied.get(line);
+      BitSet columns = columnsByRow.get(line);
       if (isTotal(line)) {
         findings.addUnreadNumbers("line " + line.number());
       } else if (columns == null) {
@@ -218,27 +218,27 @@ public final class SpreadsheetSeatPlan {
     names.forEach(name -> sectionHeadings.add(name.text()));
   }
 
-  private void readSeatRow(SpreadsheetSeatPlanRow line, BitSet occupied) {
+  private void readSeatRow(SpreadsheetSeatPlanRow line, BitSet occupiedColumns) {
     if (!headings.isEmpty()) {
       startSections(headings);
       headings = List.of();
     }
     line.cells(Role.TEXT).forEach(cell -> readSideText(line, cell));
-    Map<String, String> counted = new HashMap<>();
+    Map<String, String> rowNames = new HashMap<>();
     Set<String> names = new HashSet<>();
     int first = places.size();
-    for (PlanBlocks.Run run : new PlanBlocks(sections, occupied).runsOf(line)) {
+    for (PlanBlocks.Run run : new PlanBlocks(sections, occupiedColumns).runsOf(line)) {
       Cell heading = run.section();
       Cell label = run.row();
       String section = heading == null ? "" : heading.text();
       String name = label == null ? line.seatPrefix() : PlanWords.rowName(label.text());
-      String row = name.isEmpty() ? counted.computeIfAbsent(section, this::nextRowNumber) : name;
+      String row = name.isEmpty() ? rowNames.computeIfAbsent(section, this::nextRowNumber) : name;
       usedHeadings.add(section);
       names.add(name);
       for (Cell seat : run.seats()) {
-        String called = seat.letters().equals(row) ? seat.name() : seat.letters() + seat.name();
+        String seatName = seat.letters().equals(row) ? seat.name() : seat.letters() + seat.name();
         places.add(
-            new Place(line.number(), seat.column(), section, row, called, seat.accessible()));
+            new Place(line.number(), seat.column(), section, row, seatName, seat.accessible()));
       }
     }
     line.cells(Role.ROW_LABEL).stream()

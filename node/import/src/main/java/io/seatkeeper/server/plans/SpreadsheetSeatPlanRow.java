@@ -87,19 +87,19 @@ final class SpreadsheetSeatPlanRow {
       return letters.equals(other.letters) && step <= MAX_STEP && !text.equals(other.text);
     }
 
-    Cell withRole(Role changed) {
-      return new Cell(column, text, letters, number, name, accessible, changed);
+    Cell withRole(Role newRole) {
+      return new Cell(column, text, letters, number, name, accessible, newRole);
     }
 
     /** Returns this mark as a seat with the label in another cell. */
     Cell labelledAs(Cell label) {
-      String called = label.isNumbered() ? label.name : label.text;
+      String rowName = label.isNumbered() ? label.name : label.text;
       return new Cell(
           column,
           text,
           label.letters,
           label.number,
-          called,
+          rowName,
           accessible || label.accessible,
           Role.SEAT);
     }
@@ -144,7 +144,7 @@ final class SpreadsheetSeatPlanRow {
   private static @Nullable List<Cell> parseLetteredSeats(List<Cell> cells) {
     Set<String> rows = new HashSet<>();
     Set<String> letters = new HashSet<>();
-    int bare = 0;
+    int bareCount = 0;
     for (Cell cell : cells) {
       String letter = letterOf(cell);
       if (cell.isNumbered()) {
@@ -153,17 +153,17 @@ final class SpreadsheetSeatPlanRow {
       if (!letter.isEmpty() && !letters.add(letter)) {
         return null;
       }
-      bare += !letter.isEmpty() && !cell.isNumbered() ? 1 : 0;
+      bareCount += !letter.isEmpty() && !cell.isNumbered() ? 1 : 0;
     }
-    if (rows.size() != 1 || letters.size() < (bare > 0 ? 3 : 2)) {
+    if (rows.size() != 1 || letters.size() < (bareCount > 0 ? 3 : 2)) {
       return null;
     }
     String row = rows.iterator().next();
-    List<Cell> read = new ArrayList<>();
+    List<Cell> result = new ArrayList<>();
     for (Cell cell : cells) {
       String letter = letterOf(cell);
       if (!letter.isEmpty()) {
-        read.add(
+        result.add(
             new Cell(
                 cell.column(),
                 cell.text(),
@@ -173,10 +173,10 @@ final class SpreadsheetSeatPlanRow {
                 cell.accessible(),
                 Role.SEAT));
       } else if (!cell.isNumbered()) {
-        read.add(cell);
+        result.add(cell);
       }
     }
-    return read;
+    return result;
   }
 
   /** The only letter of a cell, in upper case; empty if it has none or several. */
@@ -201,8 +201,8 @@ final class SpreadsheetSeatPlanRow {
     filled.set(at, filled.get(at).withRole(role));
   }
 
-  void setRole(Predicate<Cell> which, Role role) {
-    filled.replaceAll(cell -> which.test(cell) ? cell.withRole(role) : cell);
+  void setRole(Predicate<Cell> filter, Role role) {
+    filled.replaceAll(cell -> filter.test(cell) ? cell.withRole(role) : cell);
   }
 
   boolean has(Role role) {
@@ -247,8 +247,8 @@ final class SpreadsheetSeatPlanRow {
     cells(Role.SEAT).forEach(seat -> columns.set(seat.column()));
     // A total and a price beside the other line may still look like seats.
     List<Cell> seats = other.seats();
-    long missing = seats.stream().filter(seat -> !columns.get(seat.column())).count();
-    return missing <= Math.min(2, seats.size() / 4);
+    long missingCount = seats.stream().filter(seat -> !columns.get(seat.column())).count();
+    return missingCount <= Math.min(2, seats.size() / 4);
   }
 
   /** Counts the numbers that differ by 1 or 2 from the previous one, as a row's seats do. */
@@ -256,7 +256,7 @@ final class SpreadsheetSeatPlanRow {
     List<Cell> cells = numberedCells();
     return (int)
         IntStream.range(1, cells.size())
-            .map(at -> Math.abs(cells.get(at).number() - cells.get(at - 1).number()))
+            .map(i -> Math.abs(cells.get(i).number() - cells.get(i - 1).number()))
             .filter(step -> step > 0 && step <= MAX_STEP)
             .count();
   }
@@ -266,7 +266,7 @@ final class SpreadsheetSeatPlanRow {
     List<Cell> cells = numberedCells();
     long repeats =
         IntStream.range(1, cells.size())
-            .filter(at -> cells.get(at).text().equals(cells.get(at - 1).text()))
+            .filter(i -> cells.get(i).text().equals(cells.get(i - 1).text()))
             .count();
     return repeats > 1 && 2 * repeats >= cells.size() - 1;
   }

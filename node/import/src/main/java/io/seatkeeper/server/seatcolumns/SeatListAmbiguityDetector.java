@@ -104,16 +104,16 @@ public final class SeatListAmbiguityDetector {
   private @Nullable Ambiguity findDuplicateColumns(SeatListColumnMapping columns) {
     List<String> words = columns.optionValues(header.width());
     for (int column = 0; column < header.width(); column++) {
-      Column called = words.get(column).isEmpty() ? headerMeaning(header.cell(column)) : null;
-      int first = called == null ? -1 : columns.indexOf(called);
-      if (called != null && first >= 0 && columnsDiffer(first, column)) {
-        String word = called.name().toLowerCase(Locale.ROOT);
-        boolean isSection = called == Column.SECTION;
+      Column meaning = words.get(column).isEmpty() ? headerMeaning(header.cell(column)) : null;
+      int first = meaning == null ? -1 : columns.indexOf(meaning);
+      if (meaning != null && first >= 0 && columnsDiffer(first, column)) {
+        String word = meaning.name().toLowerCase(Locale.ROOT);
+        boolean isSection = meaning == Column.SECTION;
         return new Ambiguity(
             Code.TWO_COLUMNS,
             List.of(first, column),
             List.of(word, isSection ? "category" : "section", ""),
-            isSection ? columns.withColumn(called, List.of(column)) : columns,
+            isSection ? columns.withColumn(meaning, List.of(column)) : columns,
             "Both "
                 + describeColumn(first)
                 + " and "
@@ -128,26 +128,26 @@ public final class SeatListAmbiguityDetector {
   }
 
   private static @Nullable Column headerMeaning(String header) {
-    Column called = SeatListColumnMapping.meaningOf(header);
-    if (called == null && SeatListColumnMapping.possibleMeanings(header).contains(Column.SECTION)) {
+    Column column = SeatListColumnMapping.meaningOf(header);
+    if (column == null && SeatListColumnMapping.possibleMeanings(header).contains(Column.SECTION)) {
       return Column.SECTION;
     }
-    return called == Column.SECTION
-            || called == Column.ROW
-            || called == Column.SEAT
-            || called == Column.CATEGORY
-        ? called
+    return column == Column.SECTION
+            || column == Column.ROW
+            || column == Column.SEAT
+            || column == Column.CATEGORY
+        ? column
         : null;
   }
 
-  private boolean columnsDiffer(int one, int other) {
+  private boolean columnsDiffer(int column, int other) {
     return lines.stream()
         .limit(SAMPLE_LINES)
         .anyMatch(
             sheetRow ->
-                !sheetRow.cell(one).isEmpty()
+                !sheetRow.cell(column).isEmpty()
                     && !sheetRow.cell(other).isEmpty()
-                    && !sheetRow.cell(one).equals(sheetRow.cell(other)));
+                    && !sheetRow.cell(column).equals(sheetRow.cell(other)));
   }
 
   /** Duplicate seats may be in different sections, named in an unrecognised column. */
@@ -182,8 +182,8 @@ public final class SeatListAmbiguityDetector {
 
   /** Whether a column has names for many lines each, and no remarks or running numbers. */
   private boolean hasRepeatedNames(int column) {
-    long distinct = lines.stream().map(sheetRow -> sheetRow.cell(column)).distinct().count();
-    return distinct > 1 && 2 * distinct <= lines.size();
+    long distinctCount = lines.stream().map(sheetRow -> sheetRow.cell(column)).distinct().count();
+    return distinctCount > 1 && 2 * distinctCount <= lines.size();
   }
 
   /** Whether no seat is there twice, where a column has the section; -1 for none. */
@@ -209,7 +209,7 @@ public final class SeatListAmbiguityDetector {
     }
     Set<String> rows = new HashSet<>();
     String section = "";
-    int most = 0;
+    int max = 0;
     for (SheetRow sheetRow : lines) {
       String seats = columns.cell(sheetRow, Column.SEAT);
       if (seats.isEmpty() || sheetRow.isTotal()) {
@@ -222,11 +222,11 @@ public final class SeatListAmbiguityDetector {
       if (!isNew || !WHOLE.matcher(seats).matches()) {
         return null;
       }
-      most = Math.max(most, Integer.parseInt(seats));
+      max = Math.max(max, Integer.parseInt(seats));
     }
     int seat = columns.indexOf(Column.SEAT);
     boolean hasRows = columns.has(Column.ROW) || columns.has(Column.CAPACITY);
-    if (rows.size() < 2 || most < 2) {
+    if (rows.size() < 2 || max < 2) {
       return null;
     }
     return columns.has(Column.COUNT) || columns.has(Column.TO)

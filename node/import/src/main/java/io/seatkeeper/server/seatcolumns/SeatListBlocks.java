@@ -38,20 +38,20 @@ public final class SeatListBlocks {
       SheetRow first, SeatListColumnMapping columns, List<SheetRow> below, boolean followsHeaders) {
     headerLine = first.number();
     int width = Math.max(first.width(), below.stream().mapToInt(SheetRow::width).max().orElse(0));
-    List<String> own = columns.optionValues(width);
-    for (int column = 0; column < own.size(); column++) {
-      append(first, own, column);
+    List<String> meanings = columns.optionValues(width);
+    for (int column = 0; column < meanings.size(); column++) {
+      append(first, meanings, column);
     }
-    firstWidth = own.size();
+    firstWidth = meanings.size();
     List<Integer> current = List.of();
     for (SheetRow row : below) {
-      SeatListColumnMapping named = row.isEmpty() ? null : SeatListColumnMapping.of(row);
-      if (named != null && followsHeaders) {
+      SeatListColumnMapping mapping = row.isEmpty() ? null : SeatListColumnMapping.of(row);
+      if (mapping != null && followsHeaders) {
         current =
             row.cells().equals(first.cells())
                 ? List.of()
-                : places.computeIfAbsent(row.cells(), _ -> place(row, named));
-      } else if (named == null
+                : places.computeIfAbsent(row.cells(), _ -> place(row, mapping));
+      } else if (mapping == null
           && !row.isTotal()
           && row.filledCellCount() >= Math.clamp(first.width(), 1, 2)) {
         seatRows.add(current.isEmpty() ? row : rearrange(row, current));
@@ -59,28 +59,28 @@ public final class SeatListBlocks {
     }
   }
 
-  private static String nameOf(SheetRow header, List<String> own, int column) {
+  private static String nameOf(SheetRow header, List<String> meanings, int column) {
     String heading = header.cell(column).toLowerCase(Locale.ROOT);
-    return !own.get(column).isEmpty()
-        ? "=" + own.get(column)
+    return !meanings.get(column).isEmpty()
+        ? "=" + meanings.get(column)
         : heading.isEmpty() ? "#" + column : " " + heading;
   }
 
-  private int append(SheetRow header, List<String> own, int column) {
-    byName.putIfAbsent(nameOf(header, own, column), headings.size());
+  private int append(SheetRow header, List<String> ownMeanings, int column) {
+    byName.putIfAbsent(nameOf(header, ownMeanings, column), headings.size());
     headings.add(header.cell(column));
-    meanings.add(own.get(column));
+    meanings.add(ownMeanings.get(column));
     return headings.size() - 1;
   }
 
   /** -1 for a column that the table has no room for. */
-  private List<Integer> place(SheetRow header, SeatListColumnMapping named) {
-    List<String> own = named.optionValues(header.width());
+  private List<Integer> place(SheetRow header, SeatListColumnMapping mapping) {
+    List<String> own = mapping.optionValues(header.width());
     List<Integer> at = new ArrayList<>();
     for (int column = 0; column < own.size(); column++) {
-      Integer known = byName.get(nameOf(header, own, column));
-      if (known != null && !at.contains(known)) {
-        at.add(known);
+      Integer knownColumn = byName.get(nameOf(header, own, column));
+      if (knownColumn != null && !at.contains(knownColumn)) {
+        at.add(knownColumn);
       } else {
         boolean fits = headings.size() < ColumnAnswer.MAX_COLUMNS || !own.get(column).isEmpty();
         at.add(fits ? append(header, own, column) : -1);

@@ -46,18 +46,18 @@ public final class SeatListCells {
     String count = count(columns, row);
     int first = parse(from);
     int last = parse(to);
-    int many = parse(count);
+    int quantity = parse(count);
     if (!from.isEmpty() && !to.isEmpty()) {
-      boolean skipsEveryOther = many > 1 && first >= 0 && last - first == 2 * (many - 1);
+      boolean skipsEveryOther = quantity > 1 && first >= 0 && last - first == 2 * (quantity - 1);
       return from + "-" + to + (!skipsEveryOther ? "" : first % 2 == 0 ? " even" : " odd");
     }
-    if (count.isEmpty() || many == 0) {
+    if (count.isEmpty() || quantity == 0) {
       return "";
     }
-    if (many > 0 && first >= 0) {
-      return first + "-" + (first + many - 1);
+    if (quantity > 0 && first >= 0) {
+      return first + "-" + (first + quantity - 1);
     }
-    return many > 0 && last >= many ? (last - many + 1) + "-" + last : "1-" + count;
+    return quantity > 0 && last >= quantity ? (last - quantity + 1) + "-" + last : "1-" + count;
   }
 
   private boolean isMeant(String seat, SeatListColumnMapping columns, SheetRow row) {

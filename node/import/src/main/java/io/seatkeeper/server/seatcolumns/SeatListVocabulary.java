@@ -32,15 +32,15 @@ public final class SeatListVocabulary implements ColumnVocabulary {
 
   @Override
   public String proposeMeaning(ColumnProfile column, List<String> meanings) {
-    Column likely = propose(column, SeatListColumnMapping.fromOption(meanings));
-    return likely == null || (meanings.contains(likely.optionValue()) && !likely.isRepeatable())
+    Column guess = propose(column, SeatListColumnMapping.fromOption(meanings));
+    return guess == null || (meanings.contains(guess.optionValue()) && !guess.isRepeatable())
         ? ""
-        : likely.optionValue();
+        : guess.optionValue();
   }
 
-  private static @Nullable Column propose(ColumnProfile column, SeatListColumnMapping present) {
+  private static @Nullable Column propose(ColumnProfile column, SeatListColumnMapping mapping) {
     if (column.allMatch(text -> SeatListCells.parse(text) >= 0)) {
-      Column bound = proposeBound(column, present);
+      Column bound = proposeBound(column, mapping);
       if (bound != null) {
         return bound;
       }
@@ -48,7 +48,7 @@ public final class SeatListVocabulary implements ColumnVocabulary {
     if (isHeadedAsTaken(column) || (!column.isConstant() && column.anyMatch(TakenSeatWords::is))) {
       return Column.STATUS;
     }
-    Column part = proposeLabelPart(column, present);
+    Column part = proposeLabelPart(column, mapping);
     if (part == null && !column.isConstant() && column.anyMatch(TakenSeatWords::begin)) {
       return Column.STATUS;
     }
@@ -58,7 +58,7 @@ public final class SeatListVocabulary implements ColumnVocabulary {
     if (column.headingHas(WHEELCHAIR) && column.allMatch(CellWords::isYesOrNo)) {
       return Column.ACCESSIBLE;
     }
-    boolean lacksCategories = !present.has(Column.CATEGORY) && !present.has(Column.PRICE);
+    boolean lacksCategories = !mapping.has(Column.CATEGORY) && !mapping.has(Column.PRICE);
     return lacksCategories && column.headingHas(CATEGORY)
         ? (column.shape() == ValueShape.AMOUNT ? Column.PRICE : Column.CATEGORY)
         : null;
@@ -100,15 +100,15 @@ public final class SeatListVocabulary implements ColumnVocabulary {
    * @return the known columns with those two; null if there are none
    */
   public static @Nullable SeatListColumnMapping withRowBounds(
-      SheetRow headings, List<SheetRow> lines, SeatListColumnMapping known) {
+      SheetRow headings, List<SheetRow> lines, SeatListColumnMapping mapping) {
     List<SheetRow> rows =
         lines.stream().filter(row -> row.filledCellCount() > 1 && !row.isTotal()).toList();
-    List<String> meanings = known.optionValues(headings.width());
-    for (int from = 0; from + 1 < headings.width() && !known.hasSeats(); from++) {
+    List<String> meanings = mapping.optionValues(headings.width());
+    for (int from = 0; from + 1 < headings.width() && !mapping.hasSeats(); from++) {
       if (List.of("", Column.FROM.optionValue()).contains(meanings.get(from))
           && List.of("", Column.TO.optionValue()).contains(meanings.get(from + 1))
-          && areBounds(headings, rows, from, known)) {
-        return known
+          && areBounds(headings, rows, from, mapping)) {
+        return mapping
             .withColumn(Column.FROM, List.of(from))
             .withColumn(Column.TO, List.of(from + 1));
       }
@@ -120,7 +120,7 @@ public final class SeatListVocabulary implements ColumnVocabulary {
       SheetRow headings, List<SheetRow> rows, int from, SeatListColumnMapping known) {
     ColumnProfile first = new ColumnProfile(from, headings.cell(from), rows);
     ColumnProfile last = new ColumnProfile(from + 1, headings.cell(from + 1), rows);
-    if (Stream.of(first, last).anyMatch(each -> !each.allMatch(SeatRangeCell::isNumber))) {
+    if (Stream.of(first, last).anyMatch(values -> !values.allMatch(SeatRangeCell::isNumber))) {
       return false;
     }
     if (first.headingHas(FIRST) && last.headingHas(LAST)) {
@@ -143,23 +143,23 @@ public final class SeatListVocabulary implements ColumnVocabulary {
 
   /** In a list with one line per row, the names of rows and sections need not repeat. */
   private static @Nullable Column proposeLabelPart(
-      ColumnProfile column, SeatListColumnMapping present) {
+      ColumnProfile column, SeatListColumnMapping mapping) {
     int seats =
         Stream.of(Column.SEAT, Column.FROM, Column.COUNT)
-            .mapToInt(present::indexOf)
+            .mapToInt(mapping::indexOf)
             .max()
             .orElse(-1);
     if (column.isConstant()
         || column.anyMatch(text -> text.length() > 1 && CellWords.isYesOrNo(text))) {
       return null;
     }
-    if (!present.has(Column.ROW)
+    if (!mapping.has(Column.ROW)
         && column.values().size() > 2
         && column.allMatch(ROW_NAME.asMatchPredicate())) {
       return Column.ROW;
     }
-    return !present.has(Column.SECTION)
-            && (column.hasCategories() || !present.has(Column.SEAT))
+    return !mapping.has(Column.SECTION)
+            && (column.hasCategories() || !mapping.has(Column.SEAT))
             && column.column() < seats
             && List.of(ValueShape.TERM, ValueShape.NAME).contains(column.shape())
             && !column.allMatch(ROW_NAME.asMatchPredicate())
@@ -169,8 +169,8 @@ public final class SeatListVocabulary implements ColumnVocabulary {
 
   /** Beside a number of seats, more numbers may say where the seats begin. */
   private static @Nullable Column proposeBound(
-      ColumnProfile column, SeatListColumnMapping present) {
-    if (!present.has(Column.COUNT)) {
+      ColumnProfile column, SeatListColumnMapping mapping) {
+    if (!mapping.has(Column.COUNT)) {
       return null;
     }
     if (SeatListColumnMapping.meaningOf(column.heading()) == Column.COUNT) {

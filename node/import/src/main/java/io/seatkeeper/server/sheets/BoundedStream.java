@@ -26,13 +26,13 @@ public class BoundedStream extends FilterInputStream {
 
   @Override
   public int read(byte[] bytes, int from, int length) throws IOException {
-    int read = super.read(bytes, from, length);
-    return countBytes(read, read);
+    int count = super.read(bytes, from, length);
+    return countBytes(count, count);
   }
 
-  private int countBytes(int result, int read) throws IOException {
+  private int countBytes(int result, int count) throws IOException {
     if (result >= 0) {
-      left -= read;
+      left -= count;
       if (left < 0) {
         throw new TooLongException();
       }

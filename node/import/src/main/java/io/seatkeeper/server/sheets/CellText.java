@@ -45,8 +45,8 @@ final class CellText {
       return cell;
     }
     String beginning = cell.substring(0, Math.min(cell.length(), MAX_CELL_LENGTH));
-    String seen = UNSEEN.matcher(beginning).replaceAll("");
-    String text = Normalizer.normalize(fullWidthToAscii(seen), Normalizer.Form.NFC);
+    String visibleText = UNSEEN.matcher(beginning).replaceAll("");
+    String text = Normalizer.normalize(fullWidthToAscii(visibleText), Normalizer.Form.NFC);
     text = SPACES.matcher(text).replaceAll(" ").strip();
     text = unwraps ? FORMULA.matcher(text).replaceFirst("$1") : text;
     if (SCIENTIFIC.matcher(text).matches()) {
@@ -56,13 +56,13 @@ final class CellText {
   }
 
   /** A number as people write it, which programs may write in another way; null for no number. */
-  static @Nullable String normaliseNumber(String written) {
-    boolean isPadded = written.length() > 1 && written.charAt(0) == '0';
-    if (!isPadded && SeatRangeCell.isNumber(written)) {
-      return written;
+  static @Nullable String normaliseNumber(String number) {
+    boolean isPadded = number.length() > 1 && number.charAt(0) == '0';
+    if (!isPadded && SeatRangeCell.isNumber(number)) {
+      return number;
     }
     try {
-      return new BigDecimal(written).stripTrailingZeros().toPlainString();
+      return new BigDecimal(number).stripTrailingZeros().toPlainString();
     } catch (NumberFormatException _) {
       return null;
     }
@@ -70,10 +70,10 @@ final class CellText {
 
   /** Whether a cell is as most are: a number, or words in ASCII. */
   private static boolean isPlain(String cell) {
-    for (int at = 0; at < cell.length(); at++) {
-      char letter = cell.charAt(at);
+    for (int i = 0; i < cell.length(); i++) {
+      char letter = cell.charAt(i);
       boolean isBetween =
-          letter == ' ' && at > 0 && at < cell.length() - 1 && cell.charAt(at - 1) != ' ';
+          letter == ' ' && i > 0 && i < cell.length() - 1 && cell.charAt(i - 1) != ' ';
       if ((letter <= ' ' && !isBetween)
           || letter >= 0x7F
           || letter == '.'

@@ -47,20 +47,20 @@ final class DelimitedTextReader {
    */
   static TableFile read(byte[] bytes, String encoding, Function<String, RowInspector> inspectors)
       throws IOException {
-    Map<Charset, String> guessed = Map.of();
+    Map<Charset, String> candidates = Map.of();
     Charset charset;
     if (encoding.isEmpty()) {
       charset = UnicodeText.charsetOf(bytes);
       OptionalInt invalid = UnicodeText.findInvalidByte(bytes, charset);
       if (invalid.isPresent()) {
-        guessed = guessEncodings(bytes, invalid.getAsInt());
-        charset = guessed.keySet().iterator().next();
+        candidates = guessEncodings(bytes, invalid.getAsInt());
+        charset = candidates.keySet().iterator().next();
       }
     } else {
       charset = charsetNamed(encoding);
     }
     List<SheetRow> lines = lines(UnicodeText.decode(bytes, charset), inspectors.apply(""));
-    return new TableFile(List.of(new NamedSheet("", lines, new BitSet())), false, guessed);
+    return new TableFile(List.of(new NamedSheet("", lines, new BitSet())), false, candidates);
   }
 
   /** Windows has added characters to some encodings, and still calls them by their old names. */
@@ -100,17 +100,17 @@ final class DelimitedTextReader {
     boolean isEndless = false;
     int number = 0;
     try (CsvReader<CsvRecord> records = reader(text, separator)) {
-      for (CsvRecord each : records) {
-        isLong = hasMultilineField(each.getFields());
-        number = (int) each.getStartingLineNumber();
+      for (CsvRecord record : records) {
+        isLong = hasMultilineField(record.getFields());
+        number = (int) record.getStartingLineNumber();
         if (hasDirective && number == 1) {
           continue;
         }
-        isEndless = maxFieldLength(each.getFields()) > CellText.MAX_CELL_LENGTH;
+        isEndless = maxFieldLength(record.getFields()) > CellText.MAX_CELL_LENGTH;
         if (isEndless) {
           break;
         }
-        List<String> cells = cells(each.getFields(), collector);
+        List<String> cells = cells(record.getFields(), collector);
         collector.count(number, cells.size());
         if (!cells.isEmpty()) {
           lines.add(new SheetRow(number, cells));
@@ -141,15 +141,15 @@ final class DelimitedTextReader {
 
   private static boolean hasUnclosedQuote(String text) {
     int marks = 0;
-    for (int at = text.indexOf('"'); at >= 0; at = text.indexOf('"', at + 1)) {
+    for (int i = text.indexOf('"'); i >= 0; i = text.indexOf('"', i + 1)) {
       marks++;
     }
     return marks % 2 != 0;
   }
 
   private static boolean hasNulByte(byte[] bytes) {
-    for (byte one : bytes) {
-      if (one == 0) {
+    for (byte b : bytes) {
+      if (b == 0) {
         return true;
       }
     }
@@ -157,11 +157,11 @@ final class DelimitedTextReader {
   }
 
   private static int maxFieldLength(List<String> fields) {
-    int longest = 0;
+    int max = 0;
     for (String field : fields) {
-      longest = Math.max(longest, field.length());
+      max = Math.max(max, field.length());
     }
-    return longest;
+    return max;
   }
 
   /** As people see them, down to the last that is not empty. */
@@ -169,9 +169,9 @@ final class DelimitedTextReader {
       throws RowCollector.TooMuchException {
     String[] cells = new String[fields.size()];
     int width = 0;
-    for (int at = 0; at < cells.length; at++) {
-      cells[at] = collector.intern(CellText.normaliseField(fields.get(at)));
-      width = cells[at].isEmpty() ? width : at + 1;
+    for (int i = 0; i < cells.length; i++) {
+      cells[i] = collector.intern(CellText.normaliseField(fields.get(i)));
+      width = cells[i].isEmpty() ? width : i + 1;
     }
     return List.of(width == cells.length ? cells : Arrays.copyOf(cells, width));
   }
@@ -248,7 +248,7 @@ final class DelimitedTextReader {
       }
     }
     char best = SEPARATORS[0];
-    long most = 0;
+    long bestScore = 0;
     for (char separator : SEPARATORS) {
       long alike = 0;
       long before = -1;
@@ -257,8 +257,8 @@ final class DelimitedTextReader {
         alike += cells > 0 && (before < 0 || cells == before) ? 1 + cells : 0;
         before = cells > 0 ? cells : before;
       }
-      if (alike > most) {
-        most = alike;
+      if (alike > bestScore) {
+        bestScore = alike;
         best = separator;
       }
     }

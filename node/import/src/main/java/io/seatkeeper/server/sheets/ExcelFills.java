@@ -78,35 +78,35 @@ final class ExcelFills {
   }
 
   private int colour(XMLStreamReader element) {
-    int themed = intAttribute(element, "theme", THEME.size());
-    if (themed < THEME.size()) {
-      return theme.getOrDefault(THEME.get(themed), CellFills.NONE);
+    int themeIndex = intAttribute(element, "theme", THEME.size());
+    if (themeIndex < THEME.size()) {
+      return theme.getOrDefault(THEME.get(themeIndex), CellFills.NONE);
     }
-    int indexed = intAttribute(element, "indexed", -1);
-    int from = DIGITS * (indexed < 8 ? indexed : indexed - 8);
+    int paletteIndex = intAttribute(element, "indexed", -1);
+    int from = DIGITS * (paletteIndex < 8 ? paletteIndex : paletteIndex - 8);
     return rgb(
-        indexed >= 0 && indexed < 64
+        paletteIndex >= 0 && paletteIndex < 64
             ? PALETTE.substring(from, from + DIGITS)
             : attribute(element, "rgb"));
   }
 
-  private static int rgb(String written) {
-    Matcher rgb = RGB.matcher(written);
+  private static int rgb(String text) {
+    Matcher rgb = RGB.matcher(text);
     return rgb.matches() ? Integer.parseInt(rgb.group(1), 16) : CellFills.NONE;
   }
 
   /** Nearer to white by a part above 0, nearer to black by one below. */
-  private static int applyTint(int colour, String written) {
-    if (colour == CellFills.NONE || !TINT.matcher(written).matches()) {
+  private static int applyTint(int colour, String text) {
+    if (colour == CellFills.NONE || !TINT.matcher(text).matches()) {
       return colour;
     }
-    double tint = Math.clamp(Double.parseDouble(written), -1, 1);
-    int mixed = 0;
+    double tint = Math.clamp(Double.parseDouble(text), -1, 1);
+    int result = 0;
     for (int shift = 16; shift >= 0; shift -= 8) {
       int part = colour >> shift & 0xFF;
-      mixed |= (int) Math.round(part + tint * (tint < 0 ? part : 0xFF - part)) << shift;
+      result |= (int) Math.round(part + tint * (tint < 0 ? part : 0xFF - part)) << shift;
     }
-    return mixed;
+    return result;
   }
 
   /** Lines and cells that do not say where they are follow the one before. */
@@ -115,10 +115,10 @@ final class ExcelFills {
       line = intAttribute(element, "r", line + 1);
       column = -1;
     } else if (endsWith(path, "row", "c")) {
-      Matcher named = CELL.matcher(attribute(element, "r"));
+      Matcher match = CELL.matcher(attribute(element, "r"));
       column =
-          named.matches()
-              ? named.group(1).chars().reduce(0, (sum, letter) -> 26 * sum + letter - 'A' + 1) - 1
+          match.matches()
+              ? match.group(1).chars().reduce(0, (sum, letter) -> 26 * sum + letter - 'A' + 1) - 1
               : column + 1;
       cells.put(line, column, colourAt(styles, intAttribute(element, "s", 0)));
     }

@@ -40,8 +40,8 @@ public final class FormulaGuard {
 
   /** Spares nearly every cell of an export the pattern, which is tried at each position. */
   private static boolean isPlain(String text) {
-    for (int at = 0; at < text.length(); at++) {
-      if (SEPARATORS.indexOf(text.charAt(at)) >= 0) {
+    for (int i = 0; i < text.length(); i++) {
+      if (SEPARATORS.indexOf(text.charAt(i)) >= 0) {
         return false;
       }
     }

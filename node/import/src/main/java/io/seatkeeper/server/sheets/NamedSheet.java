@@ -33,20 +33,20 @@ public record NamedSheet(String name, List<SheetRow> lines, BitSet hidden) {
     if (width >= RowCollector.MAX_COLUMNS || lines.stream().noneMatch(isMarked)) {
       return this;
     }
-    List<SheetRow> marked = new ArrayList<>();
+    List<SheetRow> result = new ArrayList<>();
     boolean isBelowHeader = false;
     for (SheetRow row : lines) {
       if (isHeader.test(row)) {
         isBelowHeader = true;
-        marked.add(row.withCell(width, "Hidden"));
+        result.add(row.withCell(width, "Hidden"));
       } else if (isBelowHeader && isMarked.test(row)) {
-        marked.add(row.withCell(width, "hidden"));
+        result.add(row.withCell(width, "hidden"));
       } else {
         // Below two headings, a row with one cell would pass for a title.
-        marked.add(isBelowHeader && width == 1 && !row.isEmpty() ? row.withCell(1, "shown") : row);
+        result.add(isBelowHeader && width == 1 && !row.isEmpty() ? row.withCell(1, "shown") : row);
       }
     }
-    return isBelowHeader ? new NamedSheet(name, marked, new BitSet()) : this;
+    return isBelowHeader ? new NamedSheet(name, result, new BitSet()) : this;
   }
 
   /** Adds a note that names the hidden rows. */

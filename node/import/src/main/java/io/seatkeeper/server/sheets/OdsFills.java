@@ -65,13 +65,13 @@ final class OdsFills {
   }
 
   private void readSheetElement(String name, XMLStreamReader element) {
-    int across =
+    int repeats =
         Math.min(intAttribute(element, "number-columns-repeated", 1), RowCollector.MAX_COLUMNS);
     switch (name) {
       case "table-column" ->
           stylesOfColumns.addAll(
               Collections.nCopies(
-                  Math.min(across, RowCollector.MAX_COLUMNS - stylesOfColumns.size()),
+                  Math.min(repeats, RowCollector.MAX_COLUMNS - stylesOfColumns.size()),
                   attribute(element, "default-cell-style-name")));
       case "table-row" -> {
         line += lines;
@@ -79,18 +79,18 @@ final class OdsFills {
         column = 0;
       }
       case "table-cell", "covered-table-cell" ->
-          fillCells(attribute(element, "style-name"), across);
+          fillCells(attribute(element, "style-name"), repeats);
       default -> {}
     }
   }
 
-  private void fillCells(String own, int across) {
-    int end = Math.min(column + across, RowCollector.MAX_COLUMNS);
+  private void fillCells(String style, int repeats) {
+    int end = Math.min(column + repeats, RowCollector.MAX_COLUMNS);
     for (; column < end && lines <= MAX_REPEATS && scannedCells < MAX_SCANNED_CELLS; column++) {
-      boolean inherits = own.isEmpty() && column < stylesOfColumns.size();
-      int colour = colourOf(inherits ? stylesOfColumns.get(column) : own);
-      for (int down = 0; down < lines; down++) {
-        cells.put(line + down, column, colour);
+      boolean inherits = style.isEmpty() && column < stylesOfColumns.size();
+      int colour = colourOf(inherits ? stylesOfColumns.get(column) : style);
+      for (int i = 0; i < lines; i++) {
+        cells.put(line + i, column, colour);
       }
       scannedCells += lines + 1;
     }

@@ -172,19 +172,19 @@ final class OdsReader {
   /** A line's texts, without the empty cells behind the last one: there are often thousands. */
   private List<String> cells(int line) throws XMLStreamException, IOException {
     List<String> cells = new ArrayList<>();
-    int empty = 0;
+    int emptyCount = 0;
     while (nextElementIn("table-row")) {
       if (isElement(TABLE, "table-cell") || isElement(TABLE, "covered-table-cell")) {
         CellAttributes head = CellAttributes.of(xml);
         int times = parseRepeatCount(head.repeated());
         String text = cell(xml.getLocalName(), head);
         if (text.isEmpty()) {
-          empty += times;
+          emptyCount += times;
         } else {
-          collector.checkColumnLimit(line, (long) cells.size() + empty + times);
-          cells.addAll(Collections.nCopies(empty, ""));
+          collector.checkColumnLimit(line, (long) cells.size() + emptyCount + times);
+          cells.addAll(Collections.nCopies(emptyCount, ""));
           cells.addAll(Collections.nCopies(times, collector.intern(text)));
-          empty = 0;
+          emptyCount = 0;
         }
       }
     }
@@ -193,46 +193,46 @@ final class OdsReader {
 
   /** Returns the text that the same cell has in an Excel workbook. */
   private String cell(String element, CellAttributes head) throws XMLStreamException {
-    String known =
+    String typedValue =
         switch (head.type()) {
           case "date", "time" -> DateCorruptedRange.markWorkbookDate(head.value());
           case "boolean" -> head.truth().equals("true") ? "1" : "0";
           case "float", "currency", "percentage" -> CellText.normaliseNumber(head.value());
           default -> head.isError() ? WorkbookReader.ERROR : null;
         };
-    if (known == null) {
+    if (typedValue == null) {
       return CellText.normalise(text(element));
     }
     // The numbers of members often have zeros in front, which only the text has.
     String shown = text(element);
-    return shown.startsWith("0") && PADDED.matcher(shown).matches() ? shown : known;
+    return shown.startsWith("0") && PADDED.matcher(shown).matches() ? shown : typedValue;
   }
 
   /** A cell's attributes, scanned once: a list has a million cells. */
   private record CellAttributes(
       String repeated, String type, String value, String truth, boolean isError) {
     private static CellAttributes of(XMLStreamReader xml) {
-      String repeated = "";
+      String repeats = "";
       String type = "";
       String value = "";
       String truth = "";
       boolean isError = false;
-      for (int at = 0; at < xml.getAttributeCount(); at++) {
-        String space = xml.getAttributeNamespace(at);
-        switch (xml.getAttributeLocalName(at)) {
+      for (int i = 0; i < xml.getAttributeCount(); i++) {
+        String space = xml.getAttributeNamespace(i);
+        switch (xml.getAttributeLocalName(i)) {
           case "number-columns-repeated" ->
-              repeated = TABLE.equals(space) ? xml.getAttributeValue(at) : repeated;
+              repeats = TABLE.equals(space) ? xml.getAttributeValue(i) : repeats;
           case "value-type" -> {
-            type = OFFICE.equals(space) ? xml.getAttributeValue(at) : type;
-            isError |= EXTENSION.equals(space) && xml.getAttributeValue(at).equals("error");
+            type = OFFICE.equals(space) ? xml.getAttributeValue(i) : type;
+            isError |= EXTENSION.equals(space) && xml.getAttributeValue(i).equals("error");
           }
           case "value", "date-value" ->
-              value = OFFICE.equals(space) ? xml.getAttributeValue(at) : value;
-          case "boolean-value" -> truth = OFFICE.equals(space) ? xml.getAttributeValue(at) : truth;
+              value = OFFICE.equals(space) ? xml.getAttributeValue(i) : value;
+          case "boolean-value" -> truth = OFFICE.equals(space) ? xml.getAttributeValue(i) : truth;
           default -> {}
         }
       }
-      return new CellAttributes(repeated, type, value, truth, isError);
+      return new CellAttributes(repeats, type, value, truth, isError);
     }
   }
 

@@ -124,13 +124,13 @@ final class WorkbookReader {
   private static void checkSize(ZipFile zip) throws IOException {
     long left = TableFile.MAX_UNPACKED_BYTES;
     for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
-      long most = entry.getName().endsWith(TEXTS) ? TableFile.MAX_BYTES : left;
-      InputStream unpacked = zip.getInputStream(entry);
-      try (InputStream packed =
+      long limit = entry.getName().endsWith(TEXTS) ? TableFile.MAX_BYTES : left;
+      InputStream in = zip.getInputStream(entry);
+      try (InputStream stream =
           entry.getName().endsWith(XML)
-              ? new WorkbookStream(unpacked, Math.min(most, left))
-              : new BoundedStream(unpacked, Math.min(most, left))) {
-        left -= packed.transferTo(OutputStream.nullOutputStream());
+              ? new WorkbookStream(in, Math.min(limit, left))
+              : new BoundedStream(in, Math.min(limit, left))) {
+        left -= stream.transferTo(OutputStream.nullOutputStream());
       }
     }
   }

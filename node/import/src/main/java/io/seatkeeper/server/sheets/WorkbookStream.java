@@ -32,16 +32,16 @@ final class WorkbookStream extends BoundedStream {
 
   @Override
   public int read(byte[] bytes, int from, int length) throws IOException {
-    int read = super.read(bytes, from, length);
-    for (int at = from; at < from + read; at++) {
-      boolean isTag = bytes[at] == '<';
+    int count = super.read(bytes, from, length);
+    for (int i = from; i < from + count; i++) {
+      boolean isTag = bytes[i] == '<';
       if (!isTag && (last & THREE_BYTES) == VALUE) {
         cells++;
         lines += isFilled ? 0 : 1;
         isFilled = true;
         RowCollector.checkSizeLimits(lines, cells, rows);
       }
-      last = last << Byte.SIZE | (bytes[at] & 0xFF);
+      last = last << Byte.SIZE | (bytes[i] & 0xFF);
       if (last == ROW) {
         rows++;
         isFilled = false;
@@ -54,6 +54,6 @@ final class WorkbookStream extends BoundedStream {
                 + " characters. Keep only the columns that describe the seats.");
       }
     }
-    return read;
+    return count;
   }
 }

@@ -109,19 +109,19 @@ final class WorkbookXml {
 
   /** An attribute in whatever namespace; empty for none. */
   static String attribute(XMLStreamReader element, String name) {
-    for (int at = 0; at < element.getAttributeCount(); at++) {
-      if (element.getAttributeLocalName(at).equals(name)) {
-        return element.getAttributeValue(at);
+    for (int i = 0; i < element.getAttributeCount(); i++) {
+      if (element.getAttributeLocalName(i).equals(name)) {
+        return element.getAttributeValue(i);
       }
     }
     return "";
   }
 
-  static int intAttribute(XMLStreamReader element, String name, int otherwise) {
+  static int intAttribute(XMLStreamReader element, String name, int fallback) {
     String value = attribute(element, name);
     return SeatRangeCell.isNumber(value) && value.length() < 10
         ? Integer.parseInt(value)
-        : otherwise;
+        : fallback;
   }
 
   /** The name of the file with a sheet's cells, in an Excel workbook. */
@@ -149,7 +149,7 @@ final class WorkbookXml {
 
   /** The numbers of a sheet's hidden rows, in an Excel workbook. */
   static BitSet hiddenRows(ZipFile book, String sheet) throws IOException, XMLStreamException {
-    BitSet hidden = new BitSet();
+    BitSet rows = new BitSet();
     int[] line = {0};
     walk(
         book,
@@ -159,10 +159,10 @@ final class WorkbookXml {
             line[0] = intAttribute(element, "r", line[0] + 1);
             if (line[0] <= NamedSheet.MAX_ROW
                 && List.of("1", "true").contains(attribute(element, "hidden"))) {
-              hidden.set(line[0]);
+              rows.set(line[0]);
             }
           }
         });
-    return hidden;
+    return rows;
   }
 }

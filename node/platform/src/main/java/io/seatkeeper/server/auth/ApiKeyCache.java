@@ -82,8 +82,8 @@ public final class ApiKeyCache {
       Map<String, Credential> byHash,
       Map<String, String> issuers,
       SessionVerifier sessions) {
-    KeyRing withIndex(long later) {
-      return new KeyRing(later, snapshot, byHash, issuers, sessions);
+    KeyRing withIndex(long newIndex) {
+      return new KeyRing(newIndex, snapshot, byHash, issuers, sessions);
     }
   }
 
@@ -134,15 +134,15 @@ public final class ApiKeyCache {
   }
 
   private @Nullable Credential findByHash(String hash) {
-    Credential found = ring.byHash.get(hash);
-    return found != null && sameHash(found.keyHash(), hash) ? found : null;
+    Credential credential = ring.byHash.get(hash);
+    return credential != null && sameHash(credential.keyHash(), hash) ? credential : null;
   }
 
   /** Returns the keys whose buyer secrets can be stored again, each once. */
   public List<PresentedKey> takePresentedKeys() {
-    List<PresentedKey> taken = List.copyOf(presented.values());
-    taken.forEach(key -> presented.remove(key.verifier()));
-    return taken;
+    List<PresentedKey> result = List.copyOf(presented.values());
+    result.forEach(key -> presented.remove(key.verifier()));
+    return result;
   }
 
   /** The documents with the ended sessions and the staff grants of all workspaces. */
@@ -197,32 +197,32 @@ public final class ApiKeyCache {
     if (index <= ring.index) {
       return;
     }
-    KeySnapshot read = new KeySnapshot(workspaces.get(), documents.get());
+    KeySnapshot snapshot = new KeySnapshot(workspaces.get(), documents.get());
     if (keyring != null) {
       keyring.refresh();
     }
-    ring = read.equals(ring.snapshot) ? ring.withIndex(index) : buildRing(index, read);
+    ring = snapshot.equals(ring.snapshot) ? ring.withIndex(index) : buildRing(index, snapshot);
   }
 
-  private KeyRing buildRing(long index, KeySnapshot read) {
+  private KeyRing buildRing(long index, KeySnapshot snapshot) {
     Map<String, Credential> byHash = new LinkedHashMap<>();
     Map<String, String> issuers = new HashMap<>();
     SessionVerifier sessions = new SessionVerifier();
-    for (WorkspaceView workspace : read.workspaces) {
+    for (WorkspaceView workspace : snapshot.workspaces) {
       byte[] salt = workspace.tokenSecret().toArray();
-      SigningKeys signing =
+      SigningKeys signingKeys =
           keyring == null ? SigningKeys.of(salt) : keyring.of(workspace.workspace());
       sessions.addWorkspace(
           workspace.workspace(),
-          signing,
-          RevokedSessions.of(read.document(workspace, RevokedSessions.DOCUMENT)));
-      Credentials credentials = Credentials.of(workspace, signing);
+          signingKeys,
+          RevokedSessions.of(snapshot.document(workspace, RevokedSessions.DOCUMENT)));
+      Credentials credentials = Credentials.of(workspace, signingKeys);
       for (WorkspaceKey key : workspace.keys()) {
         byHash.put(
             key.hash(), credentials.forKey(key.hash(), key.secret(), key.role(), key.name()));
       }
       for (StaffGrants.Grant grant :
-          StaffGrants.of(read.document(workspace, StaffGrants.KIND.prefix() + StaffGrants.NAME))
+          StaffGrants.of(snapshot.document(workspace, StaffGrants.KIND.prefix() + StaffGrants.NAME))
               .grants()) {
         String hash = grant.keyHash(workspace);
         Credential credential =
@@ -241,7 +241,7 @@ public final class ApiKeyCache {
         String hash = WorkspaceKeys.hash(PagePublicApiKey.forQueuePage(workspace.mode(), salt));
         byHash.put(hash, credentials.forQueuePage().forPageKey(hash));
       }
-      if (operatorKeyHash != null && workspace.equals(primaryWorkspace(read.workspaces))) {
+      if (operatorKeyHash != null && workspace.equals(primaryWorkspace(snapshot.workspaces))) {
         byHash.put(
             operatorKeyHash,
             credentials.forKey(operatorKeyHash, true, KeyRole.OWNER, OPERATOR_KEY_NAME));
@@ -254,7 +254,7 @@ public final class ApiKeyCache {
             credential.keyHash(), WorkspaceKeys.hash("issuer " + credential.keyHash()));
       }
     }
-    return new KeyRing(index, read, Map.copyOf(byHash), issuers, sessions);
+    return new KeyRing(index, snapshot, Map.copyOf(byHash), issuers, sessions);
   }
 
   /** Makes the credentials of one workspace. */
@@ -322,7 +322,7 @@ public final class ApiKeyCache {
     return ring.byHash.values().stream().anyMatch(credential -> credential.mode() == mode);
   }
 
-  private static boolean sameHash(String one, String other) {
-    return MessageDigest.isEqual(one.getBytes(US_ASCII), other.getBytes(US_ASCII));
+  private static boolean sameHash(String first, String other) {
+    return MessageDigest.isEqual(first.getBytes(US_ASCII), other.getBytes(US_ASCII));
   }
 }

@@ -57,15 +57,15 @@ public final class BuyerSignatures {
    * @return empty after a restore without the sealing key, until the shop has used its key again
    */
   public String issueAdmissionJwt(String event, long untilSeconds) {
-    List<String> known = keys.get();
-    if (known.isEmpty()) {
+    List<String> secrets = keys.get();
+    if (secrets.isEmpty()) {
       return "";
     }
     // An event's key needs no escapes.
     String claims = "{\"event\":\"" + event + "\",\"exp\":" + untilSeconds + "}";
-    String signed = toBase64Url(JWT_HEADER) + "." + toBase64Url(claims);
-    byte[] signature = Hmac.sign(hmacKey(known.getFirst()), signed.getBytes(US_ASCII));
-    return signed + "." + BASE64.encodeToString(signature);
+    String signingInput = toBase64Url(JWT_HEADER) + "." + toBase64Url(claims);
+    byte[] signature = Hmac.sign(hmacKey(secrets.getFirst()), signingInput.getBytes(US_ASCII));
+    return signingInput + "." + BASE64.encodeToString(signature);
   }
 
   private static String toBase64Url(String json) {
@@ -74,8 +74,8 @@ public final class BuyerSignatures {
 
   /** Whether the shop has signed a pseudonym, with any of its keys. */
   public boolean verify(String buyer, String signature) {
-    byte[] brought = signature.toLowerCase(Locale.ROOT).getBytes(US_ASCII);
+    byte[] actual = signature.toLowerCase(Locale.ROOT).getBytes(US_ASCII);
     return keys.get().stream()
-        .anyMatch(key -> MessageDigest.isEqual(sign(key, buyer).getBytes(US_ASCII), brought));
+        .anyMatch(key -> MessageDigest.isEqual(sign(key, buyer).getBytes(US_ASCII), actual));
   }
 }

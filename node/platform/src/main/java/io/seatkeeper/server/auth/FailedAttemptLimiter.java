@@ -40,9 +40,9 @@ public final class FailedAttemptLimiter {
     }
 
     Window withFailure(long attemptId) {
-      List<Long> all = new ArrayList<>(countedIds);
-      all.add(attemptId);
-      return new Window(beganNanos, failures + 1, List.copyOf(all));
+      List<Long> ids = new ArrayList<>(countedIds);
+      ids.add(attemptId);
+      return new Window(beganNanos, failures + 1, List.copyOf(ids));
     }
   }
 

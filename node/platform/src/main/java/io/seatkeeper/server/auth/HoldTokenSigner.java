@@ -116,12 +116,12 @@ public final class HoldTokenSigner {
    */
   public HoldToken verify(String text) {
     rejectQueuePageKey();
-    byte[] signed = decode(text);
-    int length = signed.length - SIGNATURE_BYTES;
-    if (length < 1 || signed[0] != VERSION) {
+    byte[] signedBytes = decode(text);
+    int length = signedBytes.length - SIGNATURE_BYTES;
+    if (length < 1 || signedBytes[0] != VERSION) {
       throw invalidToken();
     }
-    byte[] content = Arrays.copyOf(signed, length);
+    byte[] content = Arrays.copyOf(signedBytes, length);
     try {
       ByteBuffer fields = ByteBuffer.wrap(content, 1, length - 1);
       long token = fields.getLong();
@@ -133,7 +133,7 @@ public final class HoldTokenSigner {
       if (!owner.equals(workspace)) {
         throw Problem.of(Rejection.TOKEN_OF_ANOTHER_WORKSPACE, workspace).toException();
       }
-      byte[] signature = Arrays.copyOfRange(signed, length, signed.length);
+      byte[] signature = Arrays.copyOfRange(signedBytes, length, signedBytes.length);
       if (fields.hasRemaining()
           || keys.accepted(MAX_LIFETIME)
               .noneMatch(key -> MessageDigest.isEqual(signature, Hmac.sign(key, content)))) {
@@ -151,8 +151,8 @@ public final class HoldTokenSigner {
   }
 
   private TokenLease lease(long token, long deadline, String buyer) {
-    String counted = buyer.isEmpty() ? TOKEN_BUYER + HexFormat.of().toHexDigits(token) : buyer;
-    return new TokenLease(token, workspace, deadline, counted);
+    String buyerId = buyer.isEmpty() ? TOKEN_BUYER + HexFormat.of().toHexDigits(token) : buyer;
+    return new TokenLease(token, workspace, deadline, buyerId);
   }
 
   private static byte[] decode(String text) {

@@ -83,8 +83,8 @@ public final class OrderKeys {
 
     /** The version that has signed the current key, or else the first one. */
     private String version() {
-      String stored = storedKey().isEmpty() ? firstKey() : storedKey();
-      return stored.isEmpty() ? SigningKeys.ORIGINAL : stored.substring(0, VERSION_DIGITS);
+      String key = storedKey().isEmpty() ? firstKey() : storedKey();
+      return key.isEmpty() ? SigningKeys.ORIGINAL : key.substring(0, VERSION_DIGITS);
     }
   }
 
@@ -101,9 +101,9 @@ public final class OrderKeys {
     }
 
     /** Returns the identifiers that an existing order has, if the same request opened it. */
-    public OrderIds orThoseOf(@Nullable OrderView existing) {
-      return existing != null && opened(existing.idempotencyId())
-          ? new OrderIds(reference, existing.idempotencyId())
+    public OrderIds orThoseOf(@Nullable OrderView order) {
+      return order != null && opened(order.idempotencyId())
+          ? new OrderIds(reference, order.idempotencyId())
           : this;
     }
   }
@@ -116,16 +116,16 @@ public final class OrderKeys {
   public OrderIds deriveIds(String group, RequestKey requestKey, int attempt) {
     ByteBuffer identity = ByteBuffer.allocate(20);
     identity.putLong(requestKey.identityHigh()).putLong(requestKey.identityLow()).putInt(attempt);
-    ByteBuffer made = ByteBuffer.wrap(sign(salt, "order", group, identity.array()));
+    ByteBuffer digest = ByteBuffer.wrap(sign(salt, "order", group, identity.array()));
     StringBuilder reference = new StringBuilder(2 * HALF + 1);
-    long number = made.getLong() >>> 1;
-    for (int at = 0; at < 2 * HALF; at++) {
-      reference.append(at == HALF ? "-" : "");
+    long number = digest.getLong() >>> 1;
+    for (int i = 0; i < 2 * HALF; i++) {
+      reference.append(i == HALF ? "-" : "");
       reference.append(ALPHABET.charAt((int) (number % ALPHABET.length())));
       number /= ALPHABET.length();
     }
     byte[] payment = new byte[KEY_BYTES];
-    made.get(payment);
+    digest.get(payment);
     String id = HexFormat.of().formatHex(payment);
     SigningKeys.Version version = keys.current();
     if (!version.id().equals(SigningKeys.ORIGINAL)) {
@@ -136,11 +136,11 @@ public final class OrderKeys {
   }
 
   /** Returns a typed reference in its stored form, and any other text unchanged. */
-  public static String normaliseReference(String typed) {
-    String plain = NormalizedText.fold(typed).replace("-", "").replace(" ", "");
-    return TYPED.matcher(plain).matches()
-        ? plain.substring(0, HALF) + "-" + plain.substring(HALF)
-        : typed;
+  public static String normaliseReference(String input) {
+    String reference = NormalizedText.fold(input).replace("-", "").replace(" ", "");
+    return TYPED.matcher(reference).matches()
+        ? reference.substring(0, HALF) + "-" + reference.substring(HALF)
+        : input;
   }
 
   /** An order's current key, 22 characters that fit into a link. */
@@ -293,9 +293,9 @@ public final class OrderKeys {
 
   /** Returns a URL-safe key to one part of an order. */
   private static String deriveCode(
-      SigningKeys.Version version, String purpose, String group, String reference, String what) {
+      SigningKeys.Version version, String purpose, String group, String reference, String subject) {
     return encode(
-        sign(secretOf(version), purpose, group, (reference + '\0' + what).getBytes(UTF_8)));
+        sign(secretOf(version), purpose, group, (reference + '\0' + subject).getBytes(UTF_8)));
   }
 
   private static SecretKeySpec secretOf(SigningKeys.Version version) {

@@ -37,7 +37,7 @@ public final class PagePublicApiKey {
   }
 
   private static String deriveKey(String purpose, byte[] tokenSecret) {
-    byte[] made = Hmac.sign(Hmac.key(tokenSecret), purpose.getBytes(US_ASCII));
-    return HexFormat.of().formatHex(Arrays.copyOf(made, KEY_BYTES));
+    byte[] digest = Hmac.sign(Hmac.key(tokenSecret), purpose.getBytes(US_ASCII));
+    return HexFormat.of().formatHex(Arrays.copyOf(digest, KEY_BYTES));
   }
 }

@@ -82,10 +82,10 @@ public record RevokedSessions(List<Ended> sessions, long allBeforeMillis) {
 
   /** Returns the document with one more session, and without the expired ones. */
   public Bytes withSession(Session session, long wallMillis) {
-    Stream<Ended> still = sessions.stream().filter(ended -> ended.untilMillis > wallMillis);
+    Stream<Ended> liveSessions = sessions.stream().filter(entry -> entry.untilMillis > wallMillis);
     Ended more = new Ended(session.id(), session.untilMillis());
-    RevokedSessions all =
-        new RevokedSessions(Stream.concat(still, Stream.of(more)).toList(), allBeforeMillis);
-    return Bytes.copyOf(TYPE.toJsonBytes(all));
+    RevokedSessions result =
+        new RevokedSessions(Stream.concat(liveSessions, Stream.of(more)).toList(), allBeforeMillis);
+    return Bytes.copyOf(TYPE.toJsonBytes(result));
   }
 }

@@ -79,15 +79,15 @@ public final class ScannerTokenSigner {
    * @throws io.seatkeeper.server.problem.ProblemException if it is malformed
    */
   public static ScannerToken parseUnverified(String text) {
-    byte[] signed = decode(text);
-    int length = signed.length - SIGNATURE_BYTES;
-    if (length < 1 || (signed[0] != VERSION && signed[0] != LegacyScannerToken.VERSION)) {
+    byte[] signedBytes = decode(text);
+    int length = signedBytes.length - SIGNATURE_BYTES;
+    if (length < 1 || (signedBytes[0] != VERSION && signedBytes[0] != LegacyScannerToken.VERSION)) {
       throw invalidToken();
     }
     try {
-      ByteBuffer content = ByteBuffer.wrap(signed, 1, length - 1);
+      ByteBuffer content = ByteBuffer.wrap(signedBytes, 1, length - 1);
       Instant until = Instant.ofEpochSecond(Integer.toUnsignedLong(content.getInt()));
-      if (signed[0] == LegacyScannerToken.VERSION) {
+      if (signedBytes[0] == LegacyScannerToken.VERSION) {
         return LegacyScannerToken.read(text, until, content);
       }
       long issuer = content.getLong();
@@ -104,17 +104,17 @@ public final class ScannerTokenSigner {
   }
 
   /** Rejects a token that was not issued here or has expired. */
-  public void verify(ScannerToken claimed, Instant now) {
-    byte[] signed = decode(claimed.text());
-    int length = signed.length - SIGNATURE_BYTES;
-    byte[] signature = Arrays.copyOfRange(signed, length, signed.length);
-    byte[] content = Arrays.copyOf(signed, length);
-    if (!claimed.workspace().equals(workspace)
+  public void verify(ScannerToken token, Instant now) {
+    byte[] signedBytes = decode(token.text());
+    int length = signedBytes.length - SIGNATURE_BYTES;
+    byte[] signature = Arrays.copyOfRange(signedBytes, length, signedBytes.length);
+    byte[] content = Arrays.copyOf(signedBytes, length);
+    if (!token.workspace().equals(workspace)
         || keys.accepted().noneMatch(key -> MessageDigest.isEqual(signature, sign(key, content)))) {
       // A scanner closes its door when its token is invalid, so a node without keys must not judge.
       throw keys.canSign() ? invalidToken() : SigningKeys.unavailable();
     }
-    if (!claimed.until().isAfter(now)) {
+    if (!token.until().isAfter(now)) {
       throw expiredToken();
     }
   }

@@ -56,19 +56,19 @@ final class SessionSigner {
 
   /** Returns the unverified key fingerprint (version 1: hash) in hexadecimal; null if malformed. */
   static @Nullable String claimedKey(String text) {
-    byte[] sealed = decode(text);
-    return sealed.length == CONTENT_BYTES + SIGNATURE_BYTES
-            && (sealed[0] == VERSION || sealed[0] == LEGACY_VERSION)
-        ? HexFormat.of().formatHex(sealed, 1, 1 + FINGERPRINT_BYTES)
+    byte[] bytes = decode(text);
+    return bytes.length == CONTENT_BYTES + SIGNATURE_BYTES
+            && (bytes[0] == VERSION || bytes[0] == LEGACY_VERSION)
+        ? HexFormat.of().formatHex(bytes, 1, 1 + FINGERPRINT_BYTES)
         : null;
   }
 
   /** The id that the text of a session claims; empty when it is none. */
   static String claimedId(String text) {
-    byte[] sealed = decode(text);
-    return sealed.length < CONTENT_BYTES
+    byte[] bytes = decode(text);
+    return bytes.length < CONTENT_BYTES
         ? ""
-        : HexFormat.of().formatHex(sealed, CONTENT_BYTES - NONCE_BYTES, CONTENT_BYTES);
+        : HexFormat.of().formatHex(bytes, CONTENT_BYTES - NONCE_BYTES, CONTENT_BYTES);
   }
 
   Session issue(Credential credential, byte[] nonce, long untilMillis) {
@@ -79,10 +79,10 @@ final class SessionSigner {
             .putLong(untilMillis)
             .put(nonce, 0, NONCE_BYTES)
             .array();
-    byte[] sealed = Arrays.copyOf(content, CONTENT_BYTES + SIGNATURE_BYTES);
+    byte[] bytes = Arrays.copyOf(content, CONTENT_BYTES + SIGNATURE_BYTES);
     SigningKeys.Version key = keys.current();
-    System.arraycopy(sign(key, sessionPurpose, content), 0, sealed, CONTENT_BYTES, SIGNATURE_BYTES);
-    return toSession(key, credential, encode(sealed), content);
+    System.arraycopy(sign(key, sessionPurpose, content), 0, bytes, CONTENT_BYTES, SIGNATURE_BYTES);
+    return toSession(key, credential, encode(bytes), content);
   }
 
   /**
@@ -91,12 +91,12 @@ final class SessionSigner {
    * @param credential of the key that the text claims
    */
   @Nullable Session verify(String text, Credential credential, long wallMillis) {
-    byte[] sealed = decode(text);
-    if (sealed.length != CONTENT_BYTES + SIGNATURE_BYTES) {
+    byte[] bytes = decode(text);
+    if (bytes.length != CONTENT_BYTES + SIGNATURE_BYTES) {
       return null;
     }
-    byte[] content = Arrays.copyOf(sealed, CONTENT_BYTES);
-    byte[] seal = Arrays.copyOfRange(sealed, CONTENT_BYTES, sealed.length);
+    byte[] content = Arrays.copyOf(bytes, CONTENT_BYTES);
+    byte[] seal = Arrays.copyOfRange(bytes, CONTENT_BYTES, bytes.length);
     return keys.accepted(ApiKeyCache.SESSION_LIFETIME)
         .filter(key -> MessageDigest.isEqual(seal, sign(key, sessionPurpose, content)))
         .map(key -> toSession(key, credential, text, content))

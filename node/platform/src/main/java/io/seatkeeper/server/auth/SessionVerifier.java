@@ -15,8 +15,8 @@ final class SessionVerifier {
 
   private record Workspace(SessionSigner signer, Predicate<Session> ended) {}
 
-  void addWorkspace(String name, SigningKeys keys, RevokedSessions revoked) {
-    workspaces.put(name, new Workspace(new SessionSigner(name, keys), revoked.asPredicate()));
+  void addWorkspace(String name, SigningKeys keys, RevokedSessions revocations) {
+    workspaces.put(name, new Workspace(new SessionSigner(name, keys), revocations.asPredicate()));
   }
 
   /** Accepts the sessions of a secret key. */
@@ -37,15 +37,15 @@ final class SessionVerifier {
 
   @Nullable Session verify(String text, long wallMillis) {
     String key = SessionSigner.claimedKey(text);
-    Credential claimed =
+    Credential credential =
         key == null
             ? null
             : byClaimedKey.getOrDefault(key, byKeptSession.get(SessionSigner.claimedId(text)));
-    if (claimed == null) {
+    if (credential == null) {
       return null;
     }
-    Workspace workspace = workspaceOf(claimed);
-    Session session = workspace.signer.verify(text, claimed, wallMillis);
+    Workspace workspace = workspaceOf(credential);
+    Session session = workspace.signer.verify(text, credential, wallMillis);
     return session == null || workspace.ended.test(session) ? null : session;
   }
 

@@ -43,19 +43,19 @@ public final class SignedPromoCodes {
   }
 
   /** Whether a text without dashes is the code with the number that it says. */
-  public boolean isValid(String plain) {
-    byte[] right = code(parseNumber(plain)).replace("-", "").getBytes(US_ASCII);
-    return MessageDigest.isEqual(right, plain.getBytes(US_ASCII));
+  public boolean isValid(String plainCode) {
+    byte[] right = code(parseNumber(plainCode)).replace("-", "").getBytes(US_ASCII);
+    return MessageDigest.isEqual(right, plainCode.getBytes(US_ASCII));
   }
 
   /** The number that a text without dashes begins with; -1 when it cannot be such a code. */
-  public static int parseNumber(String plain) {
-    if (plain.length() != CODE_LENGTH) {
+  public static int parseNumber(String plainCode) {
+    if (plainCode.length() != CODE_LENGTH) {
       return -1;
     }
     int number = 0;
-    for (int at = 0; at < GROUP; at++) {
-      int digit = OrderKeys.ALPHABET.indexOf(plain.charAt(at));
+    for (int i = 0; i < GROUP; i++) {
+      int digit = OrderKeys.ALPHABET.indexOf(plainCode.charAt(i));
       if (digit < 0) {
         return -1;
       }
@@ -67,8 +67,8 @@ public final class SignedPromoCodes {
   private static String encodeNumber(long value, int count) {
     char[] letters = new char[count];
     long rest = value;
-    for (int at = count - 1; at >= 0; at--) {
-      letters[at] = OrderKeys.ALPHABET.charAt((int) (rest % OrderKeys.ALPHABET.length()));
+    for (int i = count - 1; i >= 0; i--) {
+      letters[i] = OrderKeys.ALPHABET.charAt((int) (rest % OrderKeys.ALPHABET.length()));
       rest /= OrderKeys.ALPHABET.length();
     }
     return new String(letters);

@@ -64,8 +64,8 @@ public final class SigningKey {
     byte[] secret = Arrays.copyOf(first, SECRET_BYTES);
     byte[] second = Hmac.sign(Hmac.key(source), (purpose + " 2").getBytes(US_ASCII));
     System.arraycopy(second, 0, secret, first.length, SECRET_BYTES - first.length);
-    BigInteger most = CURVE.getOrder().subtract(BigInteger.ONE);
-    return new SigningKey(secret, new BigInteger(1, secret).mod(most).add(BigInteger.ONE));
+    BigInteger max = CURVE.getOrder().subtract(BigInteger.ONE);
+    return new SigningKey(secret, new BigInteger(1, secret).mod(max).add(BigInteger.ONE));
   }
 
   /** The verification key. {@code getEncoded()} is the form that browsers import as "spki". */

@@ -21,12 +21,12 @@ public final class BodyBudget {
    *
    * @param before the bytes already reserved for this body
    */
-  public boolean tryAcquire(long before, long more) {
-    long beginning = reservedPart(before + more) - reservedPart(before);
+  public boolean tryAcquire(long before, long extraBytes) {
+    long beginning = reservedPart(before + extraBytes) - reservedPart(before);
     if (!beginnings.tryAcquire(beginning)) {
       return false;
     }
-    if (!rest.tryAcquire(more - beginning)) {
+    if (!rest.tryAcquire(extraBytes - beginning)) {
       beginnings.release(beginning);
       return false;
     }
@@ -34,9 +34,9 @@ public final class BodyBudget {
   }
 
   /** Releases the total that was reserved for one body. */
-  public void release(long taken) {
-    beginnings.release(reservedPart(taken));
-    rest.release(taken - reservedPart(taken));
+  public void release(long bytes) {
+    beginnings.release(reservedPart(bytes));
+    rest.release(bytes - reservedPart(bytes));
   }
 
   private static long reservedPart(long bytes) {

@@ -89,7 +89,7 @@ public final class CellCall<Q extends Record, R extends Record> {
         responses.add(call(cell, request));
       }
       long elapsedMillis = Duration.ofNanos(time.nanos() - beganNanos).toMillis();
-      if (responses.stream().allMatch(each -> each.settledMillis >= elapsedMillis)) {
+      if (responses.stream().allMatch(response -> response.settledMillis >= elapsedMillis)) {
         return responses.stream().map(Response::value).toList();
       }
       time.sleep(CellMoves.RETRY_INTERVAL);

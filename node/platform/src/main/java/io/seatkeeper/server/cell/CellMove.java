@@ -142,11 +142,11 @@ public record CellMove(
 
   /** The command that replaces the record that a catalogue has now. */
   public StorePaper storeCommand(ShardView catalogue) {
-    StoredDocument stored = documentOf(catalogue, group);
+    StoredDocument document = documentOf(catalogue, group);
     return new StorePaper(
-        stored == null ? catalogue.workspaces().getFirst().workspace() : stored.workspace(),
+        document == null ? catalogue.workspaces().getFirst().workspace() : document.workspace(),
         KIND.prefix() + group,
-        stored == null ? 0 : stored.revision(),
+        document == null ? 0 : document.revision(),
         Bytes.copyOf(Json.type(CellMove.class).toJsonBytes(this)));
   }
 
@@ -172,7 +172,7 @@ public record CellMove(
     return new CellMove(group, epoch, phase, peer, shard, number, events, origin);
   }
 
-  public CellMove withEvents(List<Integer> more) {
+  public CellMove withEvents(List<Integer> newEvents) {
     return new CellMove(
         group,
         epoch,
@@ -180,7 +180,7 @@ public record CellMove(
         peer,
         shard,
         batch,
-        Stream.concat(events.stream(), more.stream()).distinct().toList(),
+        Stream.concat(events.stream(), newEvents.stream()).distinct().toList(),
         origin);
   }
 

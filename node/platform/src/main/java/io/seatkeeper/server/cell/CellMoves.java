@@ -146,7 +146,7 @@ public final class CellMoves implements ChangeListener {
                 .filter(key -> CellMove.KIND.matches(key.name()))
                 .flatMap(key -> Stream.ofNullable(view.document(key.workspace(), key.name())))
                 .toList();
-    List<CellMove> changed = new ArrayList<>();
+    List<CellMove> changedMoves = new ArrayList<>();
     for (StoredDocument document : documents) {
       CellMove move = CellMove.parse(document);
       CellMove before = byGroup.put(move.group(), move);
@@ -154,7 +154,7 @@ public final class CellMoves implements ChangeListener {
           && (before == null || before.phase() != move.phase() || before.epoch() != move.epoch())) {
         phaseChanges.incrementAndGet();
         catchingUp.incrementAndGet();
-        changed.add(move);
+        changedMoves.add(move);
       }
       if (move.phase().isHandOver()) {
         handOverSinceNanos.putIfAbsent(move.group(), time.nanos());
@@ -162,7 +162,7 @@ public final class CellMoves implements ChangeListener {
         handOverSinceNanos.remove(move.group());
       }
     }
-    return changed;
+    return changedMoves;
   }
 
   /** This node's replica of the group's shard may be behind its catalogue. */

@@ -44,10 +44,10 @@ public record CellResponses(List<Buffer> bodies, List<Problem> errors) {
    * The response of the one cell that has a resource. Other cells' failures matter only if none has
    * it.
    */
-  public <T extends Record> T parseOnly(Class<T> type, ProblemCode unknown) {
+  public <T extends Record> T parseOnly(Class<T> type, ProblemCode unknownCode) {
     CellResponses relevant =
         bodies.isEmpty()
-            ? ignoring(unknown).ignoring(ProblemCode.CELL_UNAVAILABLE)
+            ? ignoring(unknownCode).ignoring(ProblemCode.CELL_UNAVAILABLE)
             : new CellResponses(bodies, List.of());
     return relevant.parse(type).getFirst();
   }

@@ -15,27 +15,27 @@ public record ChunkedDocument(String workspace, String prefix) {
   private static final int CHUNK_BYTES = 500_000;
 
   public List<StoredDocument> split(byte[] content) {
-    byte[] compressed = Gzip.compress(content);
-    return IntStream.range(0, Math.ceilDiv(compressed.length, CHUNK_BYTES))
+    byte[] gzipBytes = Gzip.compress(content);
+    return IntStream.range(0, Math.ceilDiv(gzipBytes.length, CHUNK_BYTES))
         .mapToObj(
             chunk ->
                 MoveParticipant.newDocument(
                     workspace,
                     prefix + String.format(Locale.ROOT, "%04d", chunk),
                     Arrays.copyOfRange(
-                        compressed,
+                        gzipBytes,
                         chunk * CHUNK_BYTES,
-                        Math.min(compressed.length, (chunk + 1) * CHUNK_BYTES))))
+                        Math.min(gzipBytes.length, (chunk + 1) * CHUNK_BYTES))))
         .toList();
   }
 
   public Optional<byte[]> read(Shard shard) {
-    ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+    ByteArrayOutputStream gzipBytes = new ByteArrayOutputStream();
     shard
         .read(view -> view.documents(workspace, prefix))
-        .forEach(chunk -> compressed.writeBytes(chunk.bytes().toArray()));
-    return compressed.size() == 0
+        .forEach(chunk -> gzipBytes.writeBytes(chunk.bytes().toArray()));
+    return gzipBytes.size() == 0
         ? Optional.empty()
-        : Optional.of(Gzip.decompress(compressed.toByteArray()));
+        : Optional.of(Gzip.decompress(gzipBytes.toByteArray()));
   }
 }

@@ -21,13 +21,13 @@ public record MergedPage<K, T>(List<T> items, @Nullable K next) {
   public static <K, T> MergedPage<K, T> of(
       Map<K, T> items, List<K> ends, Comparator<K> order, int limit) {
     K end = ends.stream().min(order).orElse(null);
-    List<Map.Entry<K, T>> sorted =
+    List<Map.Entry<K, T>> entries =
         items.entrySet().stream()
             .filter(item -> end == null || order.compare(item.getKey(), end) <= 0)
             .sorted(Map.Entry.comparingByKey(order))
             .toList();
     return new MergedPage<>(
-        sorted.stream().limit(limit).map(Map.Entry::getValue).toList(),
-        sorted.size() > limit ? sorted.get(limit - 1).getKey() : end);
+        entries.stream().limit(limit).map(Map.Entry::getValue).toList(),
+        entries.size() > limit ? entries.get(limit - 1).getKey() : end);
   }
 }

@@ -99,16 +99,16 @@ final class AcmeConnection implements AutoCloseable {
     if (file == null) {
       return client.build();
     }
-    KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-    trusted.load(null, null);
+    KeyStore trustStore = KeyStore.getInstance(KeyStore.getDefaultType());
+    trustStore.load(null, null);
     try (InputStream pem = Files.newInputStream(file)) {
-      for (var each : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-        trusted.setCertificateEntry("authority-" + trusted.size(), each);
+      for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+        trustStore.setCertificateEntry("authority-" + trustStore.size(), certificate);
       }
     }
     TrustManagerFactory trust =
         TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(trusted);
+    trust.init(trustStore);
     SSLContext tls = SSLContext.getInstance("TLS");
     tls.init(null, trust.getTrustManagers(), null);
     return client.sslContext(tls).build();

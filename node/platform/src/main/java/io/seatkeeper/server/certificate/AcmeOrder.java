@@ -156,15 +156,15 @@ record AcmeOrder(
     certificate.download();
     StringWriter chain = new StringWriter();
     certificate.writeCertificate(chain);
-    X509Certificate own = certificate.getCertificate();
+    X509Certificate leaf = certificate.getCertificate();
     String lines =
         Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(key.getPrivate().getEncoded());
     return new Issued(
         name,
         chain.toString(),
         "-----BEGIN PRIVATE KEY-----\n" + lines + "\n-----END PRIVATE KEY-----\n",
-        own.getNotBefore().toInstant().toEpochMilli(),
-        own.getNotAfter().toInstant().toEpochMilli());
+        leaf.getNotBefore().toInstant().toEpochMilli(),
+        leaf.getNotAfter().toInstant().toEpochMilli());
   }
 
   private static CertificateRequestException toException(Exception e) throws InterruptedException {

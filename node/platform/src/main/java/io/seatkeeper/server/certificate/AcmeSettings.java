@@ -48,10 +48,10 @@ public record AcmeSettings(
           "(?=.{4,253}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+[a-z][a-z0-9-]{0,61}[a-z0-9]");
 
   /** Normalises a typed host name to its form in certificates; null if it is invalid. */
-  public static @Nullable String parseHostName(String typed) {
-    String bare = typed.strip().replaceFirst("(?i)^https?://", "").replaceFirst("\\.?/?$", "");
+  public static @Nullable String parseHostName(String input) {
+    String host = input.strip().replaceFirst("(?i)^https?://", "").replaceFirst("\\.?/?$", "");
     try {
-      String name = IDN.toASCII(bare).toLowerCase(Locale.ROOT);
+      String name = IDN.toASCII(host).toLowerCase(Locale.ROOT);
       return NAME.matcher(name).matches() ? name : null;
     } catch (IllegalArgumentException _) {
       return null;

@@ -150,10 +150,10 @@ public final class CertificateRenewer {
     String account =
         before.accountKey().isEmpty() ? AcmeOrder.newAccountKey() : before.accountKey();
     Failure last = failure();
-    X509Certificate replaces = renewalInfo == null ? null : renewalInfo.knownCertificate();
+    X509Certificate oldCertificate = renewalInfo == null ? null : renewalInfo.knownCertificate();
     try {
       Issued issued =
-          placeOrder(new AcmeOrder(settings, account, request.name(), replaces), before);
+          placeOrder(new AcmeOrder(settings, account, request.name(), oldCertificate), before);
       LOG.info(
           "Obtained a certificate for {}, valid until {}",
           request.name(),

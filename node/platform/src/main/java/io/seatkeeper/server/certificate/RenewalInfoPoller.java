@@ -67,10 +67,10 @@ final class RenewalInfoPoller {
         return backOff(e, connection.retryAfter());
       }
       failures = 0;
-      Duration asked = connection.retryAfter();
-      return asked.isZero()
+      Duration retryAfter = connection.retryAfter();
+      return retryAfter.isZero()
           ? DEFAULT_INTERVAL
-          : asked.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : asked;
+          : retryAfter.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : retryAfter;
     } catch (IOException | GeneralSecurityException e) {
       return backOff(e, Duration.ZERO);
     }

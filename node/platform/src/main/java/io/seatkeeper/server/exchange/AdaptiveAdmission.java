@@ -272,10 +272,10 @@ public final class AdaptiveAdmission {
    * @param waitedNanos how long it had waited before admission
    */
   public synchronized void release(
-      long enteredNanos, long nowNanos, long waitedNanos, Completion how) {
+      long enteredNanos, long nowNanos, long waitedNanos, Completion completion) {
     inFlight--;
     boolean counts = cohort.contains(enteredNanos);
-    switch (how) {
+    switch (completion) {
       case SERVED -> {
         long tookNanos = nowNanos - enteredNanos + waitedNanos;
         quickestNanos = Math.min(quickestNanos, tookNanos);
@@ -350,10 +350,10 @@ public final class AdaptiveAdmission {
   }
 
   private void rotateHistory(long nowSecond) {
-    for (long passed = Math.max(second, nowSecond - HISTORY_SECONDS);
-        passed < nowSecond;
-        passed++) {
-      entered[historyIndex(passed + 1)] = 0;
+    for (long pastSecond = Math.max(second, nowSecond - HISTORY_SECONDS);
+        pastSecond < nowSecond;
+        pastSecond++) {
+      entered[historyIndex(pastSecond + 1)] = 0;
     }
     second = Math.max(second, nowSecond);
   }

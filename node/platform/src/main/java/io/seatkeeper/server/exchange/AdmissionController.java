@@ -108,9 +108,9 @@ final class AdmissionController {
   void release(Exchange exchange) {
     RequestProgress.Admission entry = exchange.progress().admissionOrNull();
     if (adaptive != null && entry != null) {
-      Completion how =
+      Completion completion =
           exchange.progress().shardOrNull() == null ? Completion.WITHOUT_WORK : Completion.SERVED;
-      adaptive.release(entry.nanos(), EventLoopMailbox.nanos(), entry.waitedNanos(), how);
+      adaptive.release(entry.nanos(), EventLoopMailbox.nanos(), entry.waitedNanos(), completion);
     }
   }
 }

@@ -184,7 +184,7 @@ public final class AdmissionQueue {
   /** Hold requests have already waited for their token, and do not wait for a slot again. */
   private boolean admitNext(long nowNanos) {
     boolean moved = !holdRequests.isEmpty();
-    for (int more = 2; more > 0 && !holdRequests.isEmpty(); more--) {
+    for (int quota = 2; quota > 0 && !holdRequests.isEmpty(); quota--) {
       admit(holdRequests.remove(), nowNanos);
     }
     if (!firstRequests.isEmpty() && canAdmit(nowNanos)) {

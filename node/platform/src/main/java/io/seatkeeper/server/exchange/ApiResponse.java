@@ -52,17 +52,17 @@ public record ApiResponse(int status, String contentType, Buffer body, List<Stri
   }
 
   public ApiResponse withHeader(String name, String value) {
-    List<String> more = new ArrayList<>(headers);
-    more.add(name);
-    more.add(value);
-    return new ApiResponse(status, contentType, body, more);
+    List<String> newHeaders = new ArrayList<>(headers);
+    newHeaders.add(name);
+    newHeaders.add(value);
+    return new ApiResponse(status, contentType, body, newHeaders);
   }
 
   public ApiResponse replaceHeader(String name, String value) {
     List<String> others = new ArrayList<>();
-    for (int at = 0; at < headers.size(); at += 2) {
-      if (!headers.get(at).equals(name)) {
-        others.addAll(headers.subList(at, at + 2));
+    for (int i = 0; i < headers.size(); i += 2) {
+      if (!headers.get(i).equals(name)) {
+        others.addAll(headers.subList(i, i + 2));
       }
     }
     return new ApiResponse(status, contentType, body, others).withHeader(name, value);

@@ -91,13 +91,13 @@ public final class BodyBuffer {
   }
 
   public static byte[] concatenate(List<byte[]> pieces) {
-    byte[] whole = new byte[pieces.stream().mapToInt(piece -> piece.length).sum()];
+    byte[] result = new byte[pieces.stream().mapToInt(piece -> piece.length).sum()];
     int at = 0;
     for (byte[] piece : pieces) {
-      System.arraycopy(piece, 0, whole, at, piece.length);
+      System.arraycopy(piece, 0, result, at, piece.length);
       at += piece.length;
     }
-    return whole;
+    return result;
   }
 
   /** Discards the body and returns its memory to the budget. */

@@ -47,8 +47,8 @@ final class BodyCompressor {
   }
 
   private static final class Stream extends GZIPOutputStream {
-    private Stream(ByteArrayOutputStream packed) throws IOException {
-      super(packed, 16 * 1024);
+    private Stream(ByteArrayOutputStream output) throws IOException {
+      super(output, 16 * 1024);
     }
 
     private Deflater deflater() {
@@ -92,12 +92,12 @@ final class BodyCompressor {
   }
 
   private void adaptEffort() {
-    long read = stream.deflater().getBytesRead() - sampledRead;
-    if (read < SAMPLE_BYTES) {
+    long bytesRead = stream.deflater().getBytesRead() - sampledRead;
+    if (bytesRead < SAMPLE_BYTES) {
       return;
     }
-    double left = (double) (stream.deflater().getBytesWritten() - sampledWritten) / read;
-    sampledRead += read;
+    double left = (double) (stream.deflater().getBytesWritten() - sampledWritten) / bytesRead;
+    sampledRead += bytesRead;
     sampledWritten = stream.deflater().getBytesWritten();
     if (effort == Effort.FULL) {
       easySince = sampledRead;
@@ -116,8 +116,8 @@ final class BodyCompressor {
   }
 
   private byte[] drainOutput() {
-    byte[] taken = output.toByteArray();
+    byte[] bytes = output.toByteArray();
     output.reset();
-    return taken;
+    return bytes;
   }
 }

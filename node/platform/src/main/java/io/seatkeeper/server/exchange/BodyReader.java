@@ -51,9 +51,9 @@ final class BodyReader {
     if (finished) {
       return;
     }
-    List<byte[]> whole = bodyBuffer.chunks();
+    List<byte[]> chunks = bodyBuffer.chunks();
     release();
-    whenRead.accept(whole);
+    whenRead.accept(chunks);
   }
 
   private void onError() {

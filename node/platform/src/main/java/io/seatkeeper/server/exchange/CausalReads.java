@@ -121,9 +121,9 @@ public final class CausalReads {
   private CompletableFuture<Void> catchUpWithEvent(String event) {
     return CompletableFuture.runAsync(
         () -> {
-          List<Shard> having = shards.shardsWithEvent(event);
-          catchUpWith(having).join();
-          if (having.stream().noneMatch(shard -> ShardRouter.isActiveOn(shard, event))) {
+          List<Shard> owners = shards.shardsWithEvent(event);
+          catchUpWith(owners).join();
+          if (owners.stream().noneMatch(shard -> ShardRouter.isActiveOn(shard, event))) {
             catchUpWith(shards.eventShards()).join();
           }
         },

@@ -61,12 +61,12 @@ public sealed interface CellRouting {
   }
 
   /** The home of the event in the query, if it names one. */
-  static CellRouting homeOfQueryOr(CellRouting otherwise) {
+  static CellRouting homeOfQueryOr(CellRouting fallback) {
     return new Conditional(
         exchange ->
             Optional.ofNullable(exchange.query("event"))
                 .map(event -> homeOf(_ -> List.of(event)))
-                .orElse(otherwise));
+                .orElse(fallback));
   }
 
   /** Every cell, each of which must respond with a record. */

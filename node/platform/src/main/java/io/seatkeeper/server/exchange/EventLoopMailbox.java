@@ -124,13 +124,13 @@ public final class EventLoopMailbox implements Executor {
 
   /** Times out the bodies that began to arrive before {@code beganBefore}. */
   void timeOutBodies(long beganBefore) {
-    Queue<BodyReader> late = new ArrayDeque<>();
+    Queue<BodyReader> lateReaders = new ArrayDeque<>();
     for (BodyReader body : bodies) {
       if (body.beganNanos() - beganBefore >= 0) {
         break;
       }
-      late.add(body);
+      lateReaders.add(body);
     }
-    late.forEach(BodyReader::timeOut);
+    lateReaders.forEach(BodyReader::timeOut);
   }
 }

@@ -103,8 +103,8 @@ public final class Exchange {
   }
 
   /** Returns a path parameter, or the default if the route has no such parameter. */
-  public String paramOr(String name, String otherwise) {
-    return route().template().contains('{' + name + '}') ? param(name) : otherwise;
+  public String paramOr(String name, String fallback) {
+    return route().template().contains('{' + name + '}') ? param(name) : fallback;
   }
 
   /** The decoded value of a query parameter, or null. */
@@ -126,8 +126,8 @@ public final class Exchange {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when it is none, or out of bounds
    */
-  public long query(String name, long min, long max, long otherwise) {
-    return parameters.queryNumber(name, min, max, otherwise);
+  public long query(String name, long min, long max, long fallback) {
+    return parameters.queryNumber(name, min, max, fallback);
   }
 
   public boolean needsKey() {
@@ -204,8 +204,8 @@ public final class Exchange {
    * Runs blocking work on a virtual thread, and continues with its result on the loop. Rejects the
    * request if the work throws or too many requests are blocking.
    */
-  public <T> void offload(Callable<T> work, Consumer<T> then) {
-    pipeline.offload(this, withinBudget(work), then);
+  public <T> void offload(Callable<T> work, Consumer<T> callback) {
+    pipeline.offload(this, withinBudget(work), callback);
   }
 
   /**
@@ -213,8 +213,8 @@ public final class Exchange {
    * the request's execution, where a rejection would say that nothing was executed. Once the
    * request is offloaded, any thread may call it.
    */
-  public <T> void offloadUnlimited(Callable<T> work, Consumer<T> then) {
-    pipeline.offloadUnlimited(this, withinBudget(work), then);
+  public <T> void offloadUnlimited(Callable<T> work, Consumer<T> callback) {
+    pipeline.offloadUnlimited(this, withinBudget(work), callback);
   }
 
   /** Makes the request's blocking work yield to sales during a rush. */

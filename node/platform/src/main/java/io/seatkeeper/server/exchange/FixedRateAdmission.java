@@ -71,8 +71,8 @@ public final class FixedRateAdmission {
       second = nowSecond;
     }
     rejectedNow++;
-    long waiting = Math.max(rejectedBefore, rejectedNow);
-    int over = Math.clamp(Math.ceilDiv(waiting, perSecond), 1, MAX_DELAY_SECONDS);
-    return 1 + (int) (rejectedNow % over);
+    long backlog = Math.max(rejectedBefore, rejectedNow);
+    int spreadSeconds = Math.clamp(Math.ceilDiv(backlog, perSecond), 1, MAX_DELAY_SECONDS);
+    return 1 + (int) (rejectedNow % spreadSeconds);
   }
 }

@@ -40,10 +40,10 @@ public final class IdempotencyKeys {
    * @param part counts them from 0
    */
   public RequestKey requestKey(String group, @Nullable HoldToken token, int part) {
-    Credential asking = exchange.credential();
+    Credential credential = exchange.credential();
     byte[] caller =
-        asking.secret() || token == null
-            ? asking.retryHash().getBytes(UTF_8)
+        credential.secret() || token == null
+            ? credential.retryHash().getBytes(UTF_8)
             : ByteBuffer.allocate(8).putLong(token.lease().token()).array();
     return fingerprint().requestKey(caller, group, part);
   }
@@ -71,8 +71,8 @@ public final class IdempotencyKeys {
 
   /** Distinguishes requests with the same key. Cached, so that a large body is hashed only once. */
   private byte[] digest() {
-    byte[] known = digest;
-    if (known == null) {
+    byte[] result = digest;
+    if (result == null) {
       MessageDigest sha = WorkspaceKeys.sha256();
       sha.update(exchange.request().method().name().getBytes(UTF_8));
       sha.update((byte) 0);
@@ -84,9 +84,9 @@ public final class IdempotencyKeys {
       }
       sha.update((byte) 0);
       exchange.body().updateDigest(sha);
-      known = sha.digest();
-      digest = known;
+      result = sha.digest();
+      digest = result;
     }
-    return known;
+    return result;
   }
 }

@@ -86,11 +86,11 @@ sealed interface PresentedCredential {
 
     /** Whether a request only reads, or carries the session's CSRF token. */
     private static boolean passesCsrfCheck(Session session, HttpServerRequest request) {
-      String brought = request.getHeader(SessionCookie.CSRF);
+      String header = request.getHeader(SessionCookie.CSRF);
       return SessionCookie.isReadRequest(request)
-          || (brought != null
+          || (header != null
               && MessageDigest.isEqual(
-                  brought.getBytes(StandardCharsets.UTF_8),
+                  header.getBytes(StandardCharsets.UTF_8),
                   session.csrf().getBytes(StandardCharsets.UTF_8)));
     }
 

@@ -40,12 +40,12 @@ final class RateBuckets<K> {
    */
   synchronized long tryAcquire(K caller, long nowNanos, boolean priority) {
     long max = priority ? burstNanos : Math.max(intervalNanos, burstNanos - burstNanos / 4);
-    Long paced = pacedNanos.get(caller);
-    long from = paced == null || paced - nowNanos < 0 ? nowNanos : paced;
+    Long paceNanos = pacedNanos.get(caller);
+    long from = paceNanos == null || paceNanos - nowNanos < 0 ? nowNanos : paceNanos;
     long next = from + intervalNanos;
-    long ahead = next - nowNanos;
-    if (ahead > max) {
-      return ahead - max;
+    long aheadNanos = next - nowNanos;
+    if (aheadNanos > max) {
+      return aheadNanos - max;
     }
     pacedNanos.put(caller, next);
     return 0;
@@ -53,13 +53,13 @@ final class RateBuckets<K> {
 
   /** Whether at least half of a caller's burst is left. */
   synchronized boolean hasHalfBurstLeft(K caller, long nowNanos) {
-    Long paced = pacedNanos.get(caller);
-    return paced == null || paced - nowNanos <= burstNanos / 2;
+    Long paceNanos = pacedNanos.get(caller);
+    return paceNanos == null || paceNanos - nowNanos <= burstNanos / 2;
   }
 
   /** Returns one permit to a caller. */
   synchronized void returnPermit(K caller) {
-    pacedNanos.computeIfPresent(caller, (_, paced) -> paced - intervalNanos);
+    pacedNanos.computeIfPresent(caller, (_, paceNanos) -> paceNanos - intervalNanos);
   }
 
   synchronized int size() {

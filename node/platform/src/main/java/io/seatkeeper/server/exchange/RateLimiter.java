@@ -101,8 +101,8 @@ final class RateLimiter {
   /** Secret keys are exempt even on routes that ignore credentials. */
   private boolean hasSecretKey(HttpServerRequest request) {
     String key = RequestValidator.apiKeyOrNull(request);
-    Credential known = key == null ? null : keys.lookUp(key);
-    return known != null && known.secret();
+    Credential credential = key == null ? null : keys.lookUp(key);
+    return credential != null && credential.secret();
   }
 
   /**

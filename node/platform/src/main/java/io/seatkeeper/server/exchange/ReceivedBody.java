@@ -46,8 +46,8 @@ public final class ReceivedBody {
 
   /** The uncompressed size that the gzip trailer declares, but at least the stored size. */
   public long uncompressedSize() {
-    long arrived = storedSize();
-    return compressed && arrived > Integer.BYTES ? Math.max(arrived, declaredSize()) : arrived;
+    long size = storedSize();
+    return compressed && size > Integer.BYTES ? Math.max(size, declaredSize()) : size;
   }
 
   /** The size as stored, which may be compressed. */
@@ -115,13 +115,13 @@ public final class ReceivedBody {
   }
 
   private boolean exceeds(int bytes) throws IOException {
-    try (InputStream whole = open()) {
+    try (InputStream in = open()) {
       byte[] piece = new byte[BUFFER_BYTES];
       long left = bytes;
-      int read = 0;
-      while (left >= 0 && read >= 0) {
-        left -= read;
-        read = whole.read(piece);
+      int count = 0;
+      while (left >= 0 && count >= 0) {
+        left -= count;
+        count = in.read(piece);
       }
       return left < 0;
     }
@@ -137,10 +137,10 @@ public final class ReceivedBody {
       chunks.forEach(digest::update);
       return;
     }
-    try (InputStream whole = open()) {
+    try (InputStream in = open()) {
       byte[] piece = new byte[BUFFER_BYTES];
-      for (int read = whole.read(piece); read >= 0; read = whole.read(piece)) {
-        digest.update(piece, 0, read);
+      for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
+        digest.update(piece, 0, count);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -77,11 +77,11 @@ public final class RequestAborter {
   }
 
   /** Closes a connection that is too stalled to accept even a reset frame. */
-  private static void closeIfStuck(Future<Void> taken, HttpServerRequest request) {
+  private static void closeIfStuck(Future<Void> write, HttpServerRequest request) {
     Context context = Vertx.currentContext();
-    if (context != null && !taken.isComplete()) {
+    if (context != null && !write.isComplete()) {
       long timer = context.owner().setTimer(STUCK_MILLIS, _ -> closeConnection(request));
-      taken.onComplete(_ -> context.owner().cancelTimer(timer));
+      write.onComplete(_ -> context.owner().cancelTimer(timer));
     }
   }
 

@@ -30,8 +30,8 @@ final class RequestId {
   }
 
   /** The name that was given, if it is fit; otherwise a new one. */
-  static String of(@Nullable String given) {
-    return given != null && isWellFormed(given) ? given : random();
+  static String of(@Nullable String header) {
+    return header != null && isWellFormed(header) ? header : random();
   }
 
   private static String random() {

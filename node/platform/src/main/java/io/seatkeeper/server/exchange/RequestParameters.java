@@ -18,10 +18,10 @@ record RequestParameters(String template, List<String> values, Map<String, Strin
     return values.get(position);
   }
 
-  long queryNumber(String name, long min, long max, long otherwise) {
+  long queryNumber(String name, long min, long max, long fallback) {
     String text = query.get(name);
     if (text == null) {
-      return otherwise;
+      return fallback;
     }
     long value = min - 1;
     if (!text.isEmpty()

@@ -192,11 +192,11 @@ public final class RequestPipeline implements RequestListener {
       exchange.respond(ResponseWriter.preflight(match));
       return;
     }
-    Route found = RequestValidator.requireRoute(match, request);
+    Route matchedRoute = RequestValidator.requireRoute(match, request);
     Route route =
-        found.access() == RouteAccess.INSIDE && !isInside(request)
-            ? found.requiringSecretKey(keys)
-            : found;
+        matchedRoute.access() == RouteAccess.INSIDE && !isInside(request)
+            ? matchedRoute.requiringSecretKey(keys)
+            : matchedRoute;
     exchange.setRoute(route, match.values(), RequestValidator.parseQuery(route, request.query()));
     if (isApi(request.path()) && !inProgress.hasHeadroom(route.hasPriority())) {
       throw Problems.overloaded(1).toException();
@@ -241,9 +241,9 @@ public final class RequestPipeline implements RequestListener {
       readBody(exchange, route);
       return;
     }
-    Credential known = presentedCredential.authenticate(keys, time);
-    if (known != null || !keys.mayBeStale()) {
-      authorise(exchange, route, presentedCredential, known);
+    Credential credential = presentedCredential.authenticate(keys, time);
+    if (credential != null || !keys.mayBeStale()) {
+      authorise(exchange, route, presentedCredential, credential);
       return;
     }
     exchange.request().pause();
@@ -286,8 +286,8 @@ public final class RequestPipeline implements RequestListener {
   }
 
   String pagesOrigin(HttpServerRequest request) {
-    String configured = pages.get();
-    return configured.isEmpty() ? OwnOrigin.of(request) : configured;
+    String origin = pages.get();
+    return origin.isEmpty() ? OwnOrigin.of(request) : origin;
   }
 
   /** Verifies a hold token, and counts the request against its buyer. */
@@ -330,24 +330,24 @@ public final class RequestPipeline implements RequestListener {
     route.endpoint().handle(exchange);
   }
 
-  <T> void offload(Exchange exchange, Callable<T> work, Consumer<T> then) {
+  <T> void offload(Exchange exchange, Callable<T> work, Consumer<T> callback) {
     boolean supervision = isMonitoringPath(exchange.request().path());
     ConcurrencyBudget budget = supervision ? scrapes : blocking;
     Route route = exchange.routeOrNull();
     if (budget.tryAcquire(1, supervision || (route != null && route.hasPriority()))) {
-      offload(exchange, budget, work, then);
+      offload(exchange, budget, work, callback);
     } else {
       exchange.reject(Problems.overloaded(1));
     }
   }
 
-  <T> void offloadUnlimited(Exchange exchange, Callable<T> work, Consumer<T> then) {
+  <T> void offloadUnlimited(Exchange exchange, Callable<T> work, Consumer<T> callback) {
     blocking.forceAcquire(1);
-    offload(exchange, blocking, work, then);
+    offload(exchange, blocking, work, callback);
   }
 
   private static <T> void offload(
-      Exchange exchange, ConcurrencyBudget budget, Callable<T> work, Consumer<T> then) {
+      Exchange exchange, ConcurrencyBudget budget, Callable<T> work, Consumer<T> callback) {
     String requestId = exchange.requestId();
     CommandTrace trace = exchange.trace();
     Credential credential = exchange.credentialOrNull();
@@ -359,7 +359,7 @@ public final class RequestPipeline implements RequestListener {
               try {
                 T result =
                     CurrentApiKey.callAs(credential, () -> CurrentTrace.callWith(trace, work));
-                next = () -> runOrReject(exchange, () -> then.accept(result));
+                next = () -> runOrReject(exchange, () -> callback.accept(result));
               } catch (Exception e) {
                 next = () -> exchange.reject(e);
               } catch (Error e) {

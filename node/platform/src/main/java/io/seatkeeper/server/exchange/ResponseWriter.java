@@ -339,12 +339,12 @@ public final class ResponseWriter {
    * before the connection closes.
    */
   private static void discardBody(HttpServerRequest request) {
-    long[] discarded = {0};
+    long[] discardedBytes = {0};
     request.exceptionHandler(_ -> {});
     request.handler(
         chunk -> {
-          discarded[0] += chunk.length();
-          if (discarded[0] > DISCARD_BYTES) {
+          discardedBytes[0] += chunk.length();
+          if (discardedBytes[0] > DISCARD_BYTES) {
             RequestAborter.stopReading(request);
           }
         });
@@ -353,11 +353,11 @@ public final class ResponseWriter {
     schedule(LINGER_MILLIS, () -> RequestAborter.stopReading(request));
   }
 
-  private static void schedule(long millis, Runnable what) {
+  private static void schedule(long millis, Runnable task) {
     Context context = Vertx.currentContext();
     if (context == null) {
       throw new IllegalStateException("responses must be written on an event loop");
     }
-    context.owner().setTimer(millis, _ -> what.run());
+    context.owner().setTimer(millis, _ -> task.run());
   }
 }

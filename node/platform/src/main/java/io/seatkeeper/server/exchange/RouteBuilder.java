@@ -53,13 +53,13 @@ public final class RouteBuilder {
     return this;
   }
 
-  public RouteBuilder allowing(KeyRole... allowed) {
-    roles = Set.of(allowed);
+  public RouteBuilder allowing(KeyRole... allowedRoles) {
+    roles = Set.of(allowedRoles);
     return this;
   }
 
-  public RouteBuilder with(RouteTrait... more) {
-    traits.addAll(List.of(more));
+  public RouteBuilder with(RouteTrait... newTraits) {
+    traits.addAll(List.of(newTraits));
     return this;
   }
 

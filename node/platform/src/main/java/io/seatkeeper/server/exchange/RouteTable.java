@@ -27,7 +27,7 @@ public final class RouteTable {
     private final Map<String, TrieNode> literals = new HashMap<>();
     private @Nullable TrieNode parameter;
     private final Map<HttpMethod, Route> routes =
-        new TreeMap<>((one, other) -> one.name().compareTo(other.name()));
+        new TreeMap<>((first, other) -> first.name().compareTo(other.name()));
   }
 
   /**
@@ -116,11 +116,11 @@ public final class RouteTable {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when it cannot be
    */
-  static String percentDecode(String encoded) {
-    if (encoded.indexOf('%') < 0) {
-      return encoded;
+  static String percentDecode(String text) {
+    if (text.indexOf('%') < 0) {
+      return text;
     }
-    byte[] raw = encoded.getBytes(ISO_8859_1);
+    byte[] raw = text.getBytes(ISO_8859_1);
     ByteBuffer bytes = ByteBuffer.allocate(raw.length);
     for (int index = 0; index < raw.length; index++) {
       if (raw[index] != '%') {

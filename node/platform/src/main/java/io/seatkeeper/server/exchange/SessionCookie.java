@@ -54,8 +54,8 @@ public final class SessionCookie {
 
   static boolean isHttps(Function<CharSequence, @Nullable String> headers, boolean encrypted) {
     // A gateway's own connection is encrypted whatever the browser's is: what it says counts.
-    String forwarded = headers.apply(FORWARDED_PROTOCOL);
-    return forwarded == null ? encrypted : "https".equalsIgnoreCase(forwarded);
+    String protocol = headers.apply(FORWARDED_PROTOCOL);
+    return protocol == null ? encrypted : "https".equalsIgnoreCase(protocol);
   }
 
   /** Returns the cookie's value; null if the request has none. */
@@ -70,9 +70,9 @@ public final class SessionCookie {
       return null;
     }
     for (String pair : header.split(";", -1)) {
-      String trimmed = pair.strip();
-      if (trimmed.startsWith(name + "=")) {
-        return trimmed.substring(name.length() + 1);
+      String cookie = pair.strip();
+      if (cookie.startsWith(name + "=")) {
+        return cookie.substring(name.length() + 1);
       }
     }
     return null;

@@ -46,9 +46,9 @@ public final class TroubledRequests {
       suppressed.increment();
       return;
     }
-    long more = suppressed.sumThenReset();
-    if (more > 0) {
-      LOG.warn("{} more failed or slow requests were not logged", more);
+    long suppressedCount = suppressed.sumThenReset();
+    if (suppressedCount > 0) {
+      LOG.warn("{} more failed or slow requests were not logged", suppressedCount);
     }
     try (var _ = MDC.putCloseable(RequestId.FIELD, exchange.requestId())) {
       log(exchange, status, code, TimeUnit.NANOSECONDS.toMillis(nanos));
@@ -82,8 +82,8 @@ public final class TroubledRequests {
     if (trace != null) {
       line = line.addKeyValue("traceId", trace.id());
     }
-    String how = status >= 500 ? "failed" : "was slow";
-    String what = code.isEmpty() ? Integer.toString(status) : status + " " + code;
-    line.log("{} {} {}: {} after {} ms", method, template, how, what, millis);
+    String verdict = status >= 500 ? "failed" : "was slow";
+    String result = code.isEmpty() ? Integer.toString(status) : status + " " + code;
+    line.log("{} {} {}: {} after {} ms", method, template, verdict, result, millis);
   }
 }

@@ -72,7 +72,7 @@ public final class TrustedProxies {
 
   /** Returns a copy that also trusts connections to a port that only gateways can use. */
   public TrustedProxies andGatewaysAt(int port) {
-    return andGatewaysAt(each -> each == port);
+    return andGatewaysAt(other -> other == port);
   }
 
   TrustedProxies andGatewaysAt(IntPredicate ports) {
@@ -83,21 +83,21 @@ public final class TrustedProxies {
     if (isGatewayPort(connection.localAddress())) {
       return Peer.GATEWAY;
     }
-    SocketAddress connected = connection.remoteAddress();
+    SocketAddress remoteAddress = connection.remoteAddress();
     ClientConnection client =
-        connected == null || connected.hostAddress() == null
+        remoteAddress == null || remoteAddress.hostAddress() == null
             ? null
-            : parseHop(connected.hostAddress());
+            : parseHop(remoteAddress.hostAddress());
     return client != null && trusts(client.address()) ? Peer.PROXY : Peer.STRANGER;
   }
 
   /** Whether a request comes from a program on this machine, with no sign of a proxy. */
   boolean isDirectFromThisMachine(HttpServerRequest request) {
     String host = request.authority() == null ? "" : request.authority().host();
-    InetAddress addressed = CidrRange.parseAddress(host);
+    InetAddress target = CidrRange.parseAddress(host);
     return OwnOrigin.isFromLoopback(request)
         && peer(request.connection()) == Peer.STRANGER
-        && (OwnOrigin.isLocalhost(request) || (addressed != null && addressed.isLoopbackAddress()))
+        && (OwnOrigin.isLocalhost(request) || (target != null && target.isLoopbackAddress()))
         && Stream.concat(PROXY_HEADERS.stream(), Stream.of("x-forwarded-proto", "x-real-ip"))
             .noneMatch(request.headers()::contains);
   }
@@ -110,23 +110,23 @@ public final class TrustedProxies {
 
   /** The connection a request comes from; null when it has no address. */
   public @Nullable ClientConnection clientConnection(HttpServerRequest request) {
-    SocketAddress connected = request.remoteAddress();
-    if (connected == null) {
+    SocketAddress remoteAddress = request.remoteAddress();
+    if (remoteAddress == null) {
       return null;
     }
-    ClientConnection reported =
+    ClientConnection hop =
         isGatewayPort(request.localAddress()) ? parseHop(lastForwardedFor(request)) : null;
-    if (reported != null) {
-      return new ClientConnection(reported.address(), forwardedPort(request));
+    if (hop != null) {
+      return new ClientConnection(hop.address(), forwardedPort(request));
     }
-    List<String> forwarded = request.headers().getAll(FORWARDED_FOR);
-    ProxyChain chain = resolveChain(connected.hostAddress(), forwarded);
+    List<String> forwardedFor = request.headers().getAll(FORWARDED_FOR);
+    ProxyChain chain = resolveChain(remoteAddress.hostAddress(), forwardedFor);
     if (chain == null) {
       return null;
     }
     if (chain.hops() == 0) {
       boolean shared = PROXY_HEADERS.stream().anyMatch(name -> request.headers().contains(name));
-      return new ClientConnection(chain.client().address(), shared ? 0 : connected.port());
+      return new ClientConnection(chain.client().address(), shared ? 0 : remoteAddress.port());
     }
     // Behind a third party's proxy, the reported port is that proxy's.
     boolean shared = chain.hops() < chain.reported() || request.headers().contains("via");
@@ -146,25 +146,25 @@ public final class TrustedProxies {
     return port <= MAX_PORT ? port : 0;
   }
 
-  private boolean isGatewayPort(@Nullable SocketAddress own) {
-    return own != null && gatewayPorts.test(own.port());
+  private boolean isGatewayPort(@Nullable SocketAddress localAddress) {
+    return localAddress != null && gatewayPorts.test(localAddress.port());
   }
 
   /** A gateway says one address: the caller's, as it knows it. */
   private static String lastForwardedFor(HttpServerRequest request) {
-    List<String> forwarded = request.headers().getAll(FORWARDED_FOR);
-    return forwarded.isEmpty() ? "" : forwarded.getLast().strip();
+    List<String> forwardedFor = request.headers().getAll(FORWARDED_FOR);
+    return forwardedFor.isEmpty() ? "" : forwardedFor.getLast().strip();
   }
 
   /**
    * Returns the client's address: the peer's, followed back through trusted proxies.
    *
-   * @param connected the connection's address
-   * @param forwarded the values of {@code X-Forwarded-For}, in order
+   * @param peer the connection's address
+   * @param forwardedFor the values of {@code X-Forwarded-For}, in order
    * @return null when the connection has no address
    */
-  @Nullable InetAddress client(@Nullable String connected, List<String> forwarded) {
-    ProxyChain chain = resolveChain(connected, forwarded);
+  @Nullable InetAddress client(@Nullable String peer, List<String> forwardedFor) {
+    ProxyChain chain = resolveChain(peer, forwardedFor);
     return chain == null ? null : chain.client().address();
   }
 
@@ -177,22 +177,22 @@ public final class TrustedProxies {
    */
   private record ProxyChain(ClientConnection client, int hops, int reported) {}
 
-  private @Nullable ProxyChain resolveChain(@Nullable String connected, List<String> forwarded) {
-    ClientConnection client = connected == null ? null : parseHop(connected);
-    if (client == null || forwarded.isEmpty()) {
+  private @Nullable ProxyChain resolveChain(@Nullable String peer, List<String> forwardedFor) {
+    ClientConnection client = peer == null ? null : parseHop(peer);
+    if (client == null || forwardedFor.isEmpty()) {
       return client == null ? null : new ProxyChain(client, 0, 0);
     }
-    String[] reported = String.join(",", forwarded).split(",", -1);
+    String[] addresses = String.join(",", forwardedFor).split(",", -1);
     int hops = 0;
-    while (hops < Math.min(reported.length, MAX_HOPS) && trusts(client.address())) {
-      ClientConnection before = parseHop(reported[reported.length - 1 - hops].strip());
+    while (hops < Math.min(addresses.length, MAX_HOPS) && trusts(client.address())) {
+      ClientConnection before = parseHop(addresses[addresses.length - 1 - hops].strip());
       if (before == null) {
         break;
       }
       client = before;
       hops++;
     }
-    return new ProxyChain(client, hops, reported.length);
+    return new ProxyChain(client, hops, addresses.length);
   }
 
   private boolean trusts(InetAddress address) {
@@ -205,14 +205,14 @@ public final class TrustedProxies {
     boolean bracketed = text.startsWith("[");
     boolean ported = bracketed ? text.indexOf("]:") > 0 : colon > 0 && text.indexOf(':') == colon;
     String address = ported ? text.substring(0, colon) : text;
-    InetAddress parsed =
+    InetAddress inetAddress =
         CidrRange.parseAddress(
             bracketed && address.endsWith("]")
                 ? address.substring(1, address.length() - 1)
                 : address);
-    return parsed == null
+    return inetAddress == null
         ? null
-        : new ClientConnection(parsed, ported ? parsePort(text.substring(colon + 1)) : 0);
+        : new ClientConnection(inetAddress, ported ? parsePort(text.substring(colon + 1)) : 0);
   }
 
   @Override

@@ -54,10 +54,10 @@ public final class BuyerSecrets {
     Map<String, String> secrets = new LinkedHashMap<>();
     for (WorkspaceKey key : workspace.keys()) {
       if (key.isOwnerKey()) {
-        StoredDocument sealed =
+        StoredDocument document =
             catalogue.indexes().residentDocument(workspace.workspace(), KIND.prefix() + key.hash());
-        String stored = sealed == null ? "" : new String(sealed.bytes().toArray(), UTF_8);
-        secrets.put(key.hash(), isVerifier(key.hash()) ? stored : key.hash());
+        String text = document == null ? "" : new String(document.bytes().toArray(), UTF_8);
+        secrets.put(key.hash(), isVerifier(key.hash()) ? text : key.hash());
       }
     }
     return secrets;
@@ -67,21 +67,21 @@ public final class BuyerSecrets {
   public static List<RemovePaper> removalsOfRevoked(ShardView catalogue) {
     List<RemovePaper> removals = new ArrayList<>();
     for (WorkspaceView workspace : catalogue.workspaces()) {
-      for (StoredDocument each :
+      for (StoredDocument document :
           catalogue.indexes().residentDocuments(workspace.workspace(), KIND.prefix())) {
-        if (workspace.keys().stream().noneMatch(key -> each.name().endsWith(key.hash()))) {
-          removals.add(new RemovePaper(each.workspace(), each.name(), each.revision()));
+        if (workspace.keys().stream().noneMatch(key -> document.name().endsWith(key.hash()))) {
+          removals.add(new RemovePaper(document.workspace(), document.name(), document.revision()));
         }
       }
     }
     return removals;
   }
 
-  public static StorePaper storeCommand(String workspace, String verifier, String sealed) {
+  public static StorePaper storeCommand(String workspace, String verifier, String sealedSecret) {
     return new StorePaper(
         workspace,
         KIND.prefix() + verifier,
         PaperCommand.ANY_REVISION,
-        Bytes.copyOf(sealed.getBytes(UTF_8)));
+        Bytes.copyOf(sealedSecret.getBytes(UTF_8)));
   }
 }

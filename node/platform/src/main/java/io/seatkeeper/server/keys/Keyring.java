@@ -53,11 +53,11 @@ public final class Keyring {
           VersionedFeature.SEALED_SECRETS.isEnabledAt(view.behaviourVersion()),
           view.workspaces().stream()
               .map(
-                  each ->
+                  workspace ->
                       new OfWorkspace(
-                          each,
-                          StoredSigningKey.listOf(view, each.workspace()),
-                          BuyerSecrets.of(view, each)))
+                          workspace,
+                          StoredSigningKey.listOf(view, workspace.workspace()),
+                          BuyerSecrets.of(view, workspace)))
               .toList());
     }
   }
@@ -82,40 +82,40 @@ public final class Keyring {
 
   /** Reads the catalogue again; may block. */
   public synchronized void refresh() {
-    Stored read = catalogue.get();
-    if (!read.equals(stored)) {
-      apply(read);
+    Stored latest = catalogue.get();
+    if (!latest.equals(stored)) {
+      apply(latest);
     }
   }
 
-  private void apply(Stored read) {
-    Set<String> missing = new HashSet<>();
-    for (OfWorkspace each : read.workspaces) {
+  private void apply(Stored latest) {
+    Set<String> missingHashes = new HashSet<>();
+    for (OfWorkspace each : latest.workspaces) {
       List<String> buyers = new ArrayList<>();
       each.buyerSecrets.forEach(
           (hash, secret) -> {
-            String opened = secret.isEmpty() ? null : sealing.open(secret);
-            var _ = opened == null ? missing.add(hash) : buyers.add(opened);
+            String plainSecret = secret.isEmpty() ? null : sealing.open(secret);
+            var _ = plainSecret == null ? missingHashes.add(hash) : buyers.add(plainSecret);
           });
       workspaces
           .computeIfAbsent(
               each.view.workspace(), _ -> new SigningKeys(each.view.tokenSecret(), time::millis))
           .update(each.versions, sealing, List.copyOf(buyers));
     }
-    missingBuyerSecrets = Set.copyOf(missing);
-    stored = read;
+    missingBuyerSecrets = Set.copyOf(missingHashes);
+    stored = latest;
   }
 
   /** Adds sealing keys durably, with any that an operator has put into the file meanwhile. */
-  public synchronized void add(SealingKeys more) {
-    SealingKeys all;
+  public synchronized void add(SealingKeys newKeys) {
+    SealingKeys mergedKeys;
     try {
-      all = file.merge(sealing.with(more));
+      mergedKeys = file.merge(sealing.with(newKeys));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    if (all.ids().size() > sealing.ids().size()) {
-      sealing = all;
+    if (mergedKeys.ids().size() > sealing.ids().size()) {
+      sealing = mergedKeys;
       apply(catalogue.get());
     }
   }
@@ -162,28 +162,28 @@ public final class Keyring {
   private @Nullable String currentSealingKey() {
     return firstSealingKey(
         stored.workspaces.stream()
-            .sorted(Comparator.comparing(each -> each.view.mode() != Mode.LIVE)));
+            .sorted(Comparator.comparing(candidate -> candidate.view.mode() != Mode.LIVE)));
   }
 
   /**
    * Only a workspace's first version uses another's sealing key, which it may have given up later.
    */
   private @Nullable String sealingKeyForVersionOf(String workspace) {
-    List<OfWorkspace> own =
+    List<OfWorkspace> matches =
         stored.workspaces.stream()
             .filter(each -> each.view.workspace().equals(workspace) && !each.versions.isEmpty())
             .toList();
-    return own.isEmpty() ? currentSealingKey() : firstSealingKey(own.stream());
+    return matches.isEmpty() ? currentSealingKey() : firstSealingKey(matches.stream());
   }
 
   /** The key that sealed the newest valid signing key which this node can open; null for none. */
   private @Nullable String firstSealingKey(Stream<OfWorkspace> candidates) {
     return candidates
         .flatMap(
-            each -> {
-              Set<String> ended = StoredSigningKey.endedIds(each.versions);
-              return each.versions.reversed().stream()
-                  .filter(version -> version.active() && !ended.contains(version.id()));
+            candidate -> {
+              Set<String> endedIds = StoredSigningKey.endedIds(candidate.versions);
+              return candidate.versions.reversed().stream()
+                  .filter(version -> version.active() && !endedIds.contains(version.id()));
             })
         .map(StoredSigningKey::sealingKeyId)
         .filter(sealing.ids()::contains)
@@ -237,8 +237,8 @@ public final class Keyring {
   }
 
   public byte @Nullable [] open(byte[] secret) {
-    SealedText sealed = SealedText.parse(new String(secret, ISO_8859_1));
-    return sealed == null ? secret : sealing.open(sealed);
+    SealedText sealedText = SealedText.parse(new String(secret, ISO_8859_1));
+    return sealedText == null ? secret : sealing.open(sealedText);
   }
 
   /**
@@ -254,9 +254,9 @@ public final class Keyring {
       Function<byte[], String> ticketKey) {
     String key = renewsSealingKey ? null : sealingKeyForVersionOf(workspace);
     if (key == null) {
-      SealingKeys created = SealingKeys.random();
-      add(created);
-      key = created.ids().getFirst();
+      SealingKeys newKeys = SealingKeys.random();
+      add(newKeys);
+      key = newKeys.ids().getFirst();
     }
     long after =
         of(workspace).versions().stream()

@@ -15,18 +15,18 @@ public final class PrivateFile {
 
   /** Writes a file that only its owner can read, durably, as a whole or not at all. */
   public static void write(Path file, String text) throws IOException {
-    Path aside =
+    Path tempFile =
         Files.createTempFile(
             Objects.requireNonNull(file.toAbsolutePath().getParent()),
             "." + file.getFileName(),
             "",
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     try {
-      Files.writeString(aside, text, UTF_8);
-      DurableFiles.syncFile(aside);
-      DurableFiles.rename(aside, file);
+      Files.writeString(tempFile, text, UTF_8);
+      DurableFiles.syncFile(tempFile);
+      DurableFiles.rename(tempFile, file);
     } finally {
-      Files.deleteIfExists(aside);
+      Files.deleteIfExists(tempFile);
     }
   }
 }

@@ -18,8 +18,8 @@ record SealedText(boolean wasPlain, String key, String ciphertext) {
   private static final Pattern FORM = Pattern.compile("(re)?sealed:([0-9a-f]{16}):([\\w+/=]+)");
 
   /** Returns null for a plain text. */
-  static @Nullable SealedText parse(String stored) {
-    Matcher parts = FORM.matcher(stored);
+  static @Nullable SealedText parse(String text) {
+    Matcher parts = FORM.matcher(text);
     return parts.matches()
         ? new SealedText(parts.group(1) != null, parts.group(2), parts.group(3))
         : null;

@@ -30,12 +30,12 @@ final class SealingKeyFile {
         Files.exists(path)
             ? new String(Files.readAllBytes(path), UTF_8)
             : SealingKeys.NONE.format();
-    SealingKeys stored = SealingKeys.parse(text, this::report);
-    String missing = keys.linesExcept(stored);
-    if (!missing.isEmpty()) {
-      PrivateFile.write(path, text.stripTrailing() + "\n" + missing);
+    SealingKeys storedKeys = SealingKeys.parse(text, this::report);
+    String missingLines = keys.linesExcept(storedKeys);
+    if (!missingLines.isEmpty()) {
+      PrivateFile.write(path, text.stripTrailing() + "\n" + missingLines);
     }
-    return stored.with(keys);
+    return storedKeys.with(keys);
   }
 
   private void report(int line) {

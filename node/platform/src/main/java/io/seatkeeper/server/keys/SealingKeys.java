@@ -115,13 +115,13 @@ public final class SealingKeys {
   static SealingKeys parse(String text, IntConsumer invalidLine) {
     Map<String, byte[]> keys = new LinkedHashMap<>();
     List<String> lines = text.lines().map(String::strip).toList();
-    for (int at = 0; at < lines.size(); at++) {
-      Matcher line = LINE.matcher(lines.get(at));
+    for (int i = 0; i < lines.size(); i++) {
+      Matcher line = LINE.matcher(lines.get(i));
       byte[] key = line.matches() ? Base64.getDecoder().decode(line.group(2)) : null;
       if (key != null && idOf(key).equals(line.group(1))) {
         keys.put(line.group(1), key);
-      } else if (!lines.get(at).isEmpty() && !lines.get(at).startsWith("#")) {
-        invalidLine.accept(at + 1);
+      } else if (!lines.get(i).isEmpty() && !lines.get(i).startsWith("#")) {
+        invalidLine.accept(i + 1);
       }
     }
     return new SealingKeys(keys);
@@ -144,9 +144,9 @@ public final class SealingKeys {
   }
 
   public SealingKeys with(SealingKeys others) {
-    Map<String, byte[]> all = new LinkedHashMap<>(byId);
-    others.byId.forEach(all::putIfAbsent);
-    return new SealingKeys(all);
+    Map<String, byte[]> keys = new LinkedHashMap<>(byId);
+    others.byId.forEach(keys::putIfAbsent);
+    return new SealingKeys(keys);
   }
 
   public BackupKeys backupKeys() {
@@ -164,30 +164,30 @@ public final class SealingKeys {
   }
 
   /** Returns a stored secret, sealed or not; null if none of these keys opens it. */
-  public @Nullable String open(String stored) {
-    SealedText sealed = SealedText.parse(stored);
-    byte[] secret = sealed == null ? stored.getBytes(UTF_8) : open(sealed);
+  public @Nullable String open(String text) {
+    SealedText sealedText = SealedText.parse(text);
+    byte[] secret = sealedText == null ? text.getBytes(UTF_8) : open(sealedText);
     return secret == null ? null : new String(secret, UTF_8);
   }
 
-  byte @Nullable [] open(SealedText sealed) {
-    byte[] key = byId.get(sealed.key());
+  byte @Nullable [] open(SealedText sealedText) {
+    byte[] key = byId.get(sealedText.key());
     try {
-      return key == null ? null : crypt(false, key, sealed.bytes());
+      return key == null ? null : crypt(false, key, sealedText.bytes());
     } catch (InvalidCipherTextException _) {
       return null;
     }
   }
 
-  public Condition conditionOf(String stored) {
-    SealedText sealed = SealedText.parse(stored);
-    if (sealed == null) {
-      return stored.isEmpty() ? Condition.SAFE : Condition.EXPOSED;
+  public Condition conditionOf(String text) {
+    SealedText sealedText = SealedText.parse(text);
+    if (sealedText == null) {
+      return text.isEmpty() ? Condition.SAFE : Condition.EXPOSED;
     }
-    if (open(sealed) == null) {
+    if (open(sealedText) == null) {
       return Condition.LOST;
     }
-    return sealed.wasPlain() ? Condition.EXPOSED : Condition.SAFE;
+    return sealedText.wasPlain() ? Condition.EXPOSED : Condition.SAFE;
   }
 
   private static byte[] crypt(boolean encrypts, byte @Nullable [] key, byte[] input)

@@ -83,25 +83,25 @@ public final class SigningKeys {
 
   /** The keys as a catalogue without a node has them, such as a backup's. None of them lapses. */
   public static SigningKeys of(
-      WorkspaceView workspace, List<StoredSigningKey> stored, SealingKeys sealing) {
+      WorkspaceView workspace, List<StoredSigningKey> storedKeys, SealingKeys sealingKeys) {
     SigningKeys keys = new SigningKeys(workspace.tokenSecret(), () -> 0);
-    keys.update(stored, sealing, List.of());
+    keys.update(storedKeys, sealingKeys, List.of());
     return keys;
   }
 
-  void update(List<StoredSigningKey> stored, SealingKeys sealing, List<String> buyers) {
-    versions = resolve(salt, stored, sealing);
+  void update(List<StoredSigningKey> storedKeys, SealingKeys sealingKeys, List<String> buyers) {
+    versions = resolve(salt, storedKeys, sealingKeys);
     buyerSecrets = buyers;
   }
 
   private static List<Version> resolve(
-      Bytes salt, List<StoredSigningKey> stored, SealingKeys sealing) {
-    Set<String> ended = StoredSigningKey.endedIds(stored);
+      Bytes salt, List<StoredSigningKey> storedKeys, SealingKeys sealingKeys) {
+    Set<String> endedIds = StoredSigningKey.endedIds(storedKeys);
     List<Version> newestFirst = new ArrayList<>();
     long until = Long.MAX_VALUE;
-    for (StoredSigningKey key : stored.reversed()) {
-      SealedText sealed = SealedText.parse(key.secret());
-      byte[] secret = sealed == null ? null : sealing.open(sealed);
+    for (StoredSigningKey key : storedKeys.reversed()) {
+      SealedText sealedText = SealedText.parse(key.secret());
+      byte[] secret = sealedText == null ? null : sealingKeys.open(sealedText);
       newestFirst.add(
           new Version(
               key.id(),
@@ -110,11 +110,11 @@ public final class SigningKeys {
               key.fromMillis(),
               until,
               key.active(),
-              ended.contains(key.id())));
-      until = key.active() && !ended.contains(key.id()) ? key.fromMillis() : until;
+              endedIds.contains(key.id())));
+      until = key.active() && !endedIds.contains(key.id()) ? key.fromMillis() : until;
     }
     if (salt.length() != SALT_BYTES) {
-      newestFirst.add(new Version(ORIGINAL, salt, "", 0, until, true, ended.contains(ORIGINAL)));
+      newestFirst.add(new Version(ORIGINAL, salt, "", 0, until, true, endedIds.contains(ORIGINAL)));
     }
     return List.copyOf(newestFirst.reversed());
   }

@@ -55,7 +55,7 @@ public record StoredSigningKey(
   /** A workspace's versions, the oldest first. */
   public static List<StoredSigningKey> listOf(ShardView catalogue, String workspace) {
     return catalogue.indexes().residentDocuments(workspace, KIND.prefix()).stream()
-        .map(each -> parse(each.bytes().toArray()))
+        .map(document -> parse(document.bytes().toArray()))
         .sorted(
             Comparator.comparingLong(StoredSigningKey::fromMillis)
                 .thenComparing(StoredSigningKey::id))
@@ -68,17 +68,17 @@ public record StoredSigningKey(
    * meanwhile.
    */
   public static Set<String> endedIds(List<StoredSigningKey> versions) {
-    Set<String> ended = new HashSet<>();
-    versions.forEach(version -> ended.addAll(version.ends));
+    Set<String> ids = new HashSet<>();
+    versions.forEach(version -> ids.addAll(version.ends));
     Set<String> givenUp =
         versions.stream()
-            .filter(version -> ended.contains(version.id))
+            .filter(version -> ids.contains(version.id))
             .map(StoredSigningKey::sealingKeyId)
             .collect(Collectors.toSet());
     versions.stream()
         .filter(version -> givenUp.contains(version.sealingKeyId()))
-        .forEach(version -> ended.add(version.id));
-    return ended;
+        .forEach(version -> ids.add(version.id));
+    return ids;
   }
 
   String sealingKeyId() {

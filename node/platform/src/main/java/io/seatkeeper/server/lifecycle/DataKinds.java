@@ -63,9 +63,9 @@ public record DataKinds(List<DocumentKind<?>> documents, List<PersonalDataKind<?
 
   /** The placement group of a personal record; null for none. */
   public @Nullable String groupOf(String kind, String key, Bytes content) {
-    for (PersonalDataKind<?> each : personalData) {
-      if (each.name().equals(kind)) {
-        return each.group().of(key, content);
+    for (PersonalDataKind<?> dataKind : personalData) {
+      if (dataKind.name().equals(kind)) {
+        return dataKind.group().of(key, content);
       }
     }
     return null;

@@ -36,6 +36,6 @@ public enum OnGoLive {
 
   /** The API's names for the data that an organiser loses by going live. */
   public static List<String> skippedCategories() {
-    return Stream.of(values()).map(each -> each.apiName).filter(name -> !name.isEmpty()).toList();
+    return Stream.of(values()).map(value -> value.apiName).filter(name -> !name.isEmpty()).toList();
   }
 }

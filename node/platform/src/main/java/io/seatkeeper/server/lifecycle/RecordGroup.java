@@ -20,8 +20,8 @@ public interface RecordGroup {
    */
   static RecordGroup inKey(int part, int parts) {
     return (key, _) -> {
-      String[] all = key.split("/", -1);
-      return all.length == parts ? EventOrigin.groupOf(all[part]) : null;
+      String[] segments = key.split("/", -1);
+      return segments.length == parts ? EventOrigin.groupOf(segments[part]) : null;
     };
   }
 }

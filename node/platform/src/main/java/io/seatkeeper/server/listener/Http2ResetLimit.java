@@ -34,9 +34,9 @@ final class Http2ResetLimit extends Http2ConnectionAdapter {
 
   /** Begins to count, if the connection speaks HTTP/2. */
   static void install(Channel channel) {
-    ChannelHandlerContext here = channel.pipeline().context(Http2ConnectionHandler.class);
-    if (here != null && here.handler() instanceof Http2ConnectionHandler connection) {
-      connection.connection().addListener(new Http2ResetLimit(connection, here));
+    ChannelHandlerContext context = channel.pipeline().context(Http2ConnectionHandler.class);
+    if (context != null && context.handler() instanceof Http2ConnectionHandler connection) {
+      connection.connection().addListener(new Http2ResetLimit(connection, context));
     }
   }
 

@@ -15,5 +15,5 @@ public interface HttpsSource {
    */
   PeerCertificates loadCertificates() throws IOException;
 
-  void registerExpiryMetric(PeerCertificates shown, MetricRegistry metricRegistry);
+  void registerExpiryMetric(PeerCertificates certificates, MetricRegistry metricRegistry);
 }

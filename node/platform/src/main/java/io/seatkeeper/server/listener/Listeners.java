@@ -104,10 +104,10 @@ public final class Listeners implements AutoCloseable {
               : SocketAddress.inetSocketAddress(port, host);
       listen(vertx, address, serverOptions(limits), requestListener, limits, servers, loops);
       for (TlsPort other : others) {
-        SocketAddress own = SocketAddress.inetSocketAddress(other.port(), other.host());
+        SocketAddress localAddress = SocketAddress.inetSocketAddress(other.port(), other.host());
         listen(
             vertx,
-            own,
+            localAddress,
             other.configureTls(serverOptions(limits)),
             requestListener,
             limits,
@@ -303,8 +303,8 @@ public final class Listeners implements AutoCloseable {
 
     @Override
     public Future<?> start() {
-      Context own = context;
-      EventLoopMailbox loop = new EventLoopMailbox(own);
+      Context ownContext = context;
+      EventLoopMailbox loop = new EventLoopMailbox(ownContext);
       vertx.setPeriodic(SWEEP_MILLIS, _ -> requestListener.timeOutRequests(loop));
       vertx.setPeriodic(EventLoopMailbox.TICK_MILLIS, _ -> loop.measureLag());
       Handler<HttpServerRequest> requestHandler = requestListener.handlerFor(loop);

@@ -59,11 +59,11 @@ final class ChangeBuffer {
       TimeUnit.NANOSECONDS.timedWait(this, left);
       left = end - time.nanos();
     }
-    Batch taken = new Batch(waiting, lost);
+    Batch batch = new Batch(waiting, lost);
     waiting = new ArrayList<>();
     waitingChanges = 0;
     lost = false;
-    return taken;
+    return batch;
   }
 
   /** Makes {@link #take} return at once from now on. */

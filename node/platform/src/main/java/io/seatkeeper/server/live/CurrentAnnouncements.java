@@ -33,25 +33,25 @@ final class CurrentAnnouncements {
   /** Copies an event's announcements; runs under the shard's lock. */
   static Snapshot read(List<LiveAnnouncement> announcements, ShardView view, EventView event) {
     List<Supplier<byte[]>> documents = new ArrayList<>(announcements.size());
-    for (LiveAnnouncement each : announcements) {
-      documents.add(each.copy().apply(view, event));
+    for (LiveAnnouncement announcement : announcements) {
+      documents.add(announcement.copy().apply(view, event));
     }
     return new Snapshot(event.version(), documents);
   }
 
   /** Ignores a snapshot that is older than the current one. */
-  synchronized void update(Snapshot read) {
-    if (read.version() >= snapshot.version()) {
-      snapshot = read;
+  synchronized void update(Snapshot newSnapshot) {
+    if (newSnapshot.version() >= snapshot.version()) {
+      snapshot = newSnapshot;
     }
   }
 
   boolean isAffectedBy(List<Change> changes) {
-    return announcements.stream().anyMatch(each -> isTriggeredBy(each, changes));
+    return announcements.stream().anyMatch(announcement -> isTriggeredBy(announcement, changes));
   }
 
   List<Buffer> messagesAfter(List<Change> changes) {
-    return messages(each -> isTriggeredBy(each, changes));
+    return messages(announcement -> isTriggeredBy(announcement, changes));
   }
 
   /** The messages for a watcher that connects or resynchronises. */
@@ -59,13 +59,13 @@ final class CurrentAnnouncements {
     return messages(LiveAnnouncement::sentOnConnect);
   }
 
-  private List<Buffer> messages(Predicate<LiveAnnouncement> which) {
+  private List<Buffer> messages(Predicate<LiveAnnouncement> filter) {
     List<Supplier<byte[]>> documents = snapshot.documents();
     List<Buffer> messages = new ArrayList<>();
-    for (int at = 0; at < documents.size(); at++) {
-      LiveAnnouncement announcement = announcements.get(at);
-      if (which.test(announcement)) {
-        messages.add(SseMessages.announcement(announcement.name(), documents.get(at).get()));
+    for (int i = 0; i < documents.size(); i++) {
+      LiveAnnouncement announcement = announcements.get(i);
+      if (filter.test(announcement)) {
+        messages.add(SseMessages.announcement(announcement.name(), documents.get(i).get()));
       }
     }
     return messages;

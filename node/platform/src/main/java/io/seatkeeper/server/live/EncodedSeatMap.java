@@ -64,8 +64,8 @@ public final class EncodedSeatMap {
     }
     String opaque = '"' + token.toString() + '"';
     for (String tag : ifNoneMatch.split(",", -1)) {
-      String named = tag.strip();
-      if (named.equals("*") || named.equals(opaque) || named.equals("W/" + opaque)) {
+      String candidate = tag.strip();
+      if (candidate.equals("*") || candidate.equals(opaque) || candidate.equals("W/" + opaque)) {
         return true;
       }
     }
@@ -98,12 +98,12 @@ public final class EncodedSeatMap {
   }
 
   private synchronized PrecompressedGzip compressedPrefix() {
-    PrecompressedGzip known = gzip;
-    if (known == null) {
-      known = new PrecompressedGzip(prefix);
-      gzip = known;
+    PrecompressedGzip cachedPrefix = gzip;
+    if (cachedPrefix == null) {
+      cachedPrefix = new PrecompressedGzip(prefix);
+      gzip = cachedPrefix;
     }
-    return known;
+    return cachedPrefix;
   }
 
   /** Keys, statuses and tokens have only characters that need no escaping in JSON. */
@@ -120,15 +120,15 @@ public final class EncodedSeatMap {
     json.append(",\"objects\":\"").append(objects);
     json.append("\",\"areas\":{");
     int[] areas = snapshot.areas();
-    for (int at = 0; at < areas.length; at += 4) {
-      int capacity = areas[at + 1];
-      int held = areas[at + 2];
-      int booked = areas[at + 3];
-      json.append(at == 0 ? "\"" : ",\"").append(areas[at]);
+    for (int i = 0; i < areas.length; i += 4) {
+      int capacity = areas[i + 1];
+      int heldCount = areas[i + 2];
+      int bookedCount = areas[i + 3];
+      json.append(i == 0 ? "\"" : ",\"").append(areas[i]);
       json.append("\":{\"capacity\":").append(capacity);
-      json.append(",\"held\":").append(held);
-      json.append(",\"booked\":").append(booked);
-      json.append(",\"free\":").append(capacity - held - booked).append('}');
+      json.append(",\"held\":").append(heldCount);
+      json.append(",\"booked\":").append(bookedCount);
+      json.append(",\"free\":").append(capacity - heldCount - bookedCount).append('}');
     }
     return json.append("},").toString();
   }

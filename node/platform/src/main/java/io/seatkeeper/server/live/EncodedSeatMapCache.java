@@ -86,8 +86,8 @@ public final class EncodedSeatMapCache {
   /** The shard that has an event; any, when none has it. */
   static Shard shardOf(ShardRouter router, String event) {
     List<Shard> shards = router.eventShards();
-    Shard having = shards.size() == 1 ? null : router.shardWithEvent(event);
-    return having == null ? shards.getFirst() : having;
+    Shard owner = shards.size() == 1 ? null : router.shardWithEvent(event);
+    return owner == null ? shards.getFirst() : owner;
   }
 
   /** Called when the event has moved to another shard. */
@@ -100,9 +100,9 @@ public final class EncodedSeatMapCache {
   }
 
   private Entry entry(String event) {
-    Entry known = entries.get(event);
-    if (known != null) {
-      return known;
+    Entry cacheEntry = entries.get(event);
+    if (cacheEntry != null) {
+      return cacheEntry;
     }
     if (entries.size() >= MAX_EVENTS) {
       evictOldest();
@@ -145,17 +145,17 @@ public final class EncodedSeatMapCache {
 
     synchronized CompletableFuture<CachedMap> read(long minIndex) {
       usedNanos = nanoTime.getAsLong();
-      CachedMap known = current;
-      if (known != null
-          && known.index() >= minIndex
-          && usedNanos - known.takenNanos() < PAUSE_NANOS) {
-        return CompletableFuture.completedFuture(known);
+      CachedMap cachedMap = current;
+      if (cachedMap != null
+          && cachedMap.index() >= minIndex
+          && usedNanos - cachedMap.takenNanos() < PAUSE_NANOS) {
+        return CompletableFuture.completedFuture(cachedMap);
       }
-      Flight joined = flight;
-      if (joined == null) {
+      Flight activeFlight = flight;
+      if (activeFlight == null) {
         return startRefresh().reading;
       }
-      return joined.reading.thenCompose(
+      return activeFlight.reading.thenCompose(
           reading ->
               reading.index() >= minIndex
                   ? CompletableFuture.completedFuture(reading)
@@ -164,57 +164,57 @@ public final class EncodedSeatMapCache {
 
     synchronized CompletableFuture<CachedMap> readFresh() {
       usedNanos = nanoTime.getAsLong();
-      Flight joined = flight;
-      if (joined == null) {
+      Flight activeFlight = flight;
+      if (activeFlight == null) {
         return startRefresh().reading;
       }
-      if (!joined.begun) {
-        return joined.reading;
+      if (!activeFlight.begun) {
+        return activeFlight.reading;
       }
-      Flight following = next;
-      if (following == null) {
-        following = new Flight();
-        next = following;
+      Flight nextFlight = next;
+      if (nextFlight == null) {
+        nextFlight = new Flight();
+        next = nextFlight;
       }
-      return following.reading;
+      return nextFlight.reading;
     }
 
     private synchronized Flight startRefresh() {
-      Flight started = new Flight();
-      executor.execute(() -> runRefresh(started));
-      flight = started;
-      return started;
+      Flight newFlight = new Flight();
+      executor.execute(() -> runRefresh(newFlight));
+      flight = newFlight;
+      return newFlight;
     }
 
-    private void runRefresh(Flight flown) {
-      CachedMap before = awaitRefreshInterval(flown);
-      CachedMap taken = null;
+    private void runRefresh(Flight refresh) {
+      CachedMap before = awaitRefreshInterval(refresh);
+      CachedMap newMap = null;
       Throwable failure = null;
       try {
-        taken = loadMap(before);
+        newMap = loadMap(before);
       } catch (RuntimeException | Error e) {
         failure = e;
       }
       synchronized (this) {
-        current = taken;
+        current = newMap;
         flight = next;
         next = null;
-        Flight following = flight;
-        if (following != null) {
-          executor.execute(() -> runRefresh(following));
+        Flight nextFlight = flight;
+        if (nextFlight != null) {
+          executor.execute(() -> runRefresh(nextFlight));
         }
       }
-      if (taken == null) {
+      if (newMap == null) {
         entries.remove(key, this);
-        flown.reading.completeExceptionally(
+        refresh.reading.completeExceptionally(
             failure == null ? new EventUnknownException(key) : failure);
       } else {
-        flown.reading.complete(taken);
+        refresh.reading.complete(newMap);
       }
     }
 
     /** Waits until the last map is old enough; later fresh reads need the next refresh. */
-    private @Nullable CachedMap awaitRefreshInterval(Flight flown) {
+    private @Nullable CachedMap awaitRefreshInterval(Flight refresh) {
       CachedMap last;
       synchronized (this) {
         last = current;
@@ -227,15 +227,15 @@ public final class EncodedSeatMapCache {
         }
       }
       synchronized (this) {
-        flown.begun = true;
+        refresh.begun = true;
         return current;
       }
     }
 
     private @Nullable CachedMap loadMap(@Nullable CachedMap before) {
       long now = nanoTime.getAsLong();
-      EncodedSeatMap known = before == null ? null : before.map();
-      ShardRead look = shard.read(view -> copyIfChanged(view, known));
+      EncodedSeatMap oldMap = before == null ? null : before.map();
+      ShardRead look = shard.read(view -> copyIfChanged(view, oldMap));
       if (look == null) {
         return null;
       }
@@ -246,16 +246,16 @@ public final class EncodedSeatMapCache {
             new CausalToken(status.incarnation(), status.group(), status.epoch(), copy.index());
         return new CachedMap(new EncodedSeatMap(copy, token), copy.index(), now);
       }
-      return known == null ? null : new CachedMap(known, look.index(), now);
+      return oldMap == null ? null : new CachedMap(oldMap, look.index(), now);
     }
 
-    private @Nullable ShardRead copyIfChanged(ShardView view, @Nullable EncodedSeatMap known) {
+    private @Nullable ShardRead copyIfChanged(ShardView view, @Nullable EncodedSeatMap oldMap) {
       EventView event = view.eventByKey(key);
       if (event == null) {
         return null;
       }
       boolean same =
-          known != null && known.event() == event.event() && known.version() == event.version();
+          oldMap != null && oldMap.event() == event.event() && oldMap.version() == event.version();
       return new ShardRead(view.index(), same ? null : new EventMapSnapshot(view.index(), event));
     }
   }

@@ -38,18 +38,18 @@ final class EventMapSnapshot {
     for (int spot = 0; spot < objects.length; spot++) {
       objects[spot] = view.stateByte(venue.objectAt(spot));
     }
-    int[] all = new int[4 * venue.areaCount()];
+    int[] counts = new int[4 * venue.areaCount()];
     int end = 0;
     for (int area = 0; area < venue.areaCount(); area++) {
       int object = venue.objectOfArea(area);
       if (venue.spotOf(object) >= 0) {
-        all[end++] = venue.spotOf(object);
-        all[end++] = venue.object(object).capacity();
-        all[end++] = view.areaHeld(object);
-        all[end++] = view.areaBooked(object);
+        counts[end++] = venue.spotOf(object);
+        counts[end++] = venue.object(object).capacity();
+        counts[end++] = view.areaHeld(object);
+        counts[end++] = view.areaBooked(object);
       }
     }
-    this.areas = Arrays.copyOf(all, end);
+    this.areas = Arrays.copyOf(counts, end);
   }
 
   /** The log index that had been applied. */

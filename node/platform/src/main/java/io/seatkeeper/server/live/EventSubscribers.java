@@ -45,8 +45,8 @@ final class EventSubscribers {
   }
 
   /** After a change of chart, every watcher needs a full map. */
-  void setVenue(Venue newer) {
-    venue = newer;
+  void setVenue(Venue newVenue) {
+    venue = newVenue;
   }
 
   CurrentAnnouncements announcements() {
@@ -73,8 +73,8 @@ final class EventSubscribers {
     return watcherCount == 0 ? null : this;
   }
 
-  void setStatuses(List<String> newer) {
-    statuses = newer;
+  void setStatuses(List<String> newStatuses) {
+    statuses = newStatuses;
   }
 
   /** Adds a watcher of the event loop that calls. */

@@ -86,10 +86,10 @@ public final class LiveFeed implements AutoCloseable {
   /**
    * Disconnects the watchers on the event's previous shard, so that they reconnect to the new one.
    */
-  private void onEventMoved(Shard there, EventChanged event) {
+  private void onEventMoved(Shard destination, EventChanged event) {
     cache.evict(event.detail());
     for (ShardFeed feed : feeds.all()) {
-      if (!feed.shard().equals(there)) {
+      if (!feed.shard().equals(destination)) {
         feed.onEventMoved(event.event());
       }
     }
@@ -113,7 +113,7 @@ public final class LiveFeed implements AutoCloseable {
    *
    * @param event the event's key
    * @param lastEventId the id of the last message the caller has seen; null for none
-   * @param open supplies the response; called once, and only if it will be used
+   * @param opener supplies the response; called once, and only if it will be used
    * @return completes on the event loop once the response has begun; fails, with nothing written,
    *     with {@link TooManyWatchersException}, {@link EventUnknownException} or what {@link
    *     Shard#read} throws
@@ -122,14 +122,14 @@ public final class LiveFeed implements AutoCloseable {
       String event,
       @Nullable String lastEventId,
       HttpServerRequest request,
-      Supplier<HttpServerResponse> open) {
+      Supplier<HttpServerResponse> opener) {
     Context context = Vertx.currentContext();
     if (counters.watching.incrementAndGet() > limits.watchers()) {
       counters.watching.decrementAndGet();
       counters.rejected.increment();
       return Future.failedFuture(new TooManyWatchersException(limits.watchers()));
     }
-    Promise<Void> begun = Promise.promise();
+    Promise<Void> start = Promise.promise();
     executor.execute(
         () -> {
           try {
@@ -139,21 +139,21 @@ public final class LiveFeed implements AutoCloseable {
                 _ -> {
                   if (channel == null) {
                     counters.watching.decrementAndGet();
-                    begun.fail(new EventUnknownException(event));
+                    start.fail(new EventUnknownException(event));
                   } else {
                     startStream(
                         new PendingWatcher(feed, channel, event, lastEventId, context),
                         request,
-                        open);
-                    begun.complete();
+                        opener);
+                    start.complete();
                   }
                 });
           } catch (RuntimeException e) {
             counters.watching.decrementAndGet();
-            context.runOnContext(_ -> begun.fail(e));
+            context.runOnContext(_ -> start.fail(e));
           }
         });
-    return begun.future();
+    return start.future();
   }
 
   private ShardFeed feedOf(String event) {
@@ -175,8 +175,8 @@ public final class LiveFeed implements AutoCloseable {
       Context context) {}
 
   private void startStream(
-      PendingWatcher opening, HttpServerRequest request, Supplier<HttpServerResponse> open) {
-    HttpServerResponse response = open.get();
+      PendingWatcher opening, HttpServerRequest request, Supplier<HttpServerResponse> opener) {
+    HttpServerResponse response = opener.get();
     EventSubscribers channel = opening.channel();
     if (response.closed()) {
       unsubscribe(opening);

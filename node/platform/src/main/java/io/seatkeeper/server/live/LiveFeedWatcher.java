@@ -88,20 +88,20 @@ final class LiveFeedWatcher {
   }
 
   /** Starts with the missed changes, or with a full map if they are null. */
-  void resume(@Nullable EncodedChanges missed) {
+  void resume(@Nullable EncodedChanges missedChanges) {
     if (state != State.WAITING) {
       return;
     }
-    if (missed == null || pendingLost) {
+    if (missedChanges == null || pendingLost) {
       resynchronise();
       return;
     }
     counters.resumed.increment();
-    if (missed.version() > missed.from()) {
-      write(missed.message());
+    if (missedChanges.version() > missedChanges.from()) {
+      write(missedChanges.message());
     }
     response.write(SseMessages.heartbeat(ageMillis.getAsLong()));
-    goLive(missed.version());
+    goLive(missedChanges.version());
   }
 
   /** Takes the next message of the event. */
@@ -256,10 +256,10 @@ final class LiveFeedWatcher {
     goLive(map.version());
   }
 
-  private void goLive(long seen) {
-    version = seen;
+  private void goLive(long seenVersion) {
+    version = seenVersion;
     state = State.LIVE;
-    greeting.apply(seen).forEach(this::write);
+    greeting.apply(seenVersion).forEach(this::write);
     while (state == State.LIVE && !pending.isEmpty()) {
       send(pending.remove());
     }

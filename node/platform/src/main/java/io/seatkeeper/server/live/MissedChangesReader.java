@@ -88,13 +88,13 @@ final class MissedChangesReader {
       CausalToken token,
       EventSubscribers eventSubscribers,
       List<Change> changes,
-      EventSummary known) {
+      EventSummary summary) {
     if (changes.isEmpty()) {
-      return new EncodedChanges(known.version(), known.version(), false, Buffer.buffer());
+      return new EncodedChanges(summary.version(), summary.version(), false, Buffer.buffer());
     }
-    boolean withStatuses = known.statuses().size() > WELL_KNOWN_STATUSES;
+    boolean withStatuses = summary.statuses().size() > WELL_KNOWN_STATUSES;
     return SseMessages.encodeChanges(
-        token, eventSubscribers.venue(), changes, known.statuses(), withStatuses, 0);
+        token, eventSubscribers.venue(), changes, summary.statuses(), withStatuses, 0);
   }
 
   private static @Nullable CausalToken parseToken(String text) {
@@ -133,10 +133,10 @@ final class MissedChangesReader {
    * than the state.
    */
   private static boolean hasSeenLatest(
-      Shard shard, int event, EventSummary known, CausalToken token) {
+      Shard shard, int event, EventSummary summary, CausalToken token) {
     AuditQuery last =
         new AuditQuery(
-            event, Direction.OLDEST_FIRST, known.version() - 1, 0, new About.Everything(), 1);
+            event, Direction.OLDEST_FIRST, summary.version() - 1, 0, new About.Everything(), 1);
     List<AuditRecord> records = shard.audit().read(last).records();
     return !records.isEmpty() && records.getFirst().index() <= token.index();
   }

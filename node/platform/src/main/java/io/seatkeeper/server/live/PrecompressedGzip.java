@@ -26,13 +26,13 @@ final class PrecompressedGzip {
       deflater.setInput(plain);
       byte[] out = new byte[Math.max(256, plain.length / 2)];
       int end = 0;
-      int written;
+      int count;
       do {
         if (end == out.length) {
           out = Arrays.copyOf(out, 2 * end);
         }
-        written = deflater.deflate(out, end, out.length - end, Deflater.SYNC_FLUSH);
-        end += written;
+        count = deflater.deflate(out, end, out.length - end, Deflater.SYNC_FLUSH);
+        end += count;
       } while (end == out.length);
       this.compressed = Arrays.copyOf(out, end);
     } finally {

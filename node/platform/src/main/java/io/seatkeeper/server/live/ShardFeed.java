@@ -97,14 +97,14 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     if (channels.isEmpty()) {
       return;
     }
-    List<Change> watched = new ArrayList<>();
+    List<Change> watchedChanges = new ArrayList<>();
     for (Change change : changes) {
       if (channels.containsKey(change.event())) {
-        watched.add(change);
+        watchedChanges.add(change);
       }
     }
-    if (!watched.isEmpty()) {
-      buffer.add(new Entry(index, watched));
+    if (!watchedChanges.isEmpty()) {
+      buffer.add(new Entry(index, watchedChanges));
     }
   }
 
@@ -162,7 +162,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
    * @param venue whether to reread the venue too; not while a watcher keeps a map of the old one
    */
   private void refreshEvent(EventSubscribers eventSubscribers, boolean venue) {
-    CurrentAnnouncements.Snapshot read =
+    CurrentAnnouncements.Snapshot snapshot =
         shard.read(
             view -> {
               EventView event = view.event(eventSubscribers.event());
@@ -175,8 +175,8 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
               }
               return CurrentAnnouncements.read(announcements, view, event);
             });
-    if (read != null) {
-      eventSubscribers.announcements().update(read);
+    if (snapshot != null) {
+      eventSubscribers.announcements().update(snapshot);
     }
   }
 
@@ -200,7 +200,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
   }
 
   void unsubscribe(EventSubscribers eventSubscribers) {
-    channels.computeIfPresent(eventSubscribers.event(), (_, known) -> known.release());
+    channels.computeIfPresent(eventSubscribers.event(), (_, current) -> current.release());
   }
 
   private void run() {
@@ -208,8 +208,8 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     long heartbeatAt = time.nanos() + heartbeatNanos;
     try {
       while (!buffer.isClosed()) {
-        Batch taken = buffer.take(heartbeatAt - time.nanos());
-        deliver(taken);
+        Batch batch = buffer.take(heartbeatAt - time.nanos());
+        deliver(batch);
         long now = time.nanos();
         if (now - heartbeatAt >= 0) {
           boolean current = ageMillis() == 0;
@@ -217,7 +217,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
               now + (current ? heartbeatNanos : Math.min(heartbeatNanos, HEARTBEAT_RETRY_NANOS));
           broadcast(watcher -> watcher.heartbeat(now, current));
         }
-        if (!taken.entries().isEmpty()) {
+        if (!batch.entries().isEmpty()) {
           time.sleep(Duration.ofNanos(pauseNanos()));
         }
       }
@@ -232,14 +232,14 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
         counters.watchers() * PAUSE_NANOS_A_WATCHER);
   }
 
-  private void deliver(Batch taken) {
+  private void deliver(Batch batch) {
     try {
-      if (taken.lost()) {
+      if (batch.lost()) {
         counters.overflowed.increment();
         resynchronise();
       }
-      if (!taken.entries().isEmpty()) {
-        deliver(taken.entries());
+      if (!batch.entries().isEmpty()) {
+        deliver(batch.entries());
       }
     } catch (RuntimeException e) {
       LOG.error("Could not send changes; all watchers will get the full map", e);

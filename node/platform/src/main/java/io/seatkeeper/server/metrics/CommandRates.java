@@ -88,9 +88,9 @@ public final class CommandRates {
             new ArrayList<>(seconds));
     long end = currentSecond();
     for (long number = end - seconds; number < end; number++) {
-      Second known = slots.get((int) number & (SLOTS - 1));
+      Second slot = slots.get((int) number & (SLOTS - 1));
       AtomicIntegerArray counts =
-          known != null && known.number() == number ? known.counts() : EMPTY_COUNTS;
+          slot != null && slot.number() == number ? slot.counts() : EMPTY_COUNTS;
       series.committed().add(counts.get(COMMITTED));
       series.holds().add(counts.get(HOLDS));
       series.rejected().add(counts.get(REJECTED));
@@ -101,15 +101,15 @@ public final class CommandRates {
   }
 
   private static int quantile(AtomicIntegerArray counts, int percent) {
-    long all = 0;
+    long total = 0;
     for (int bucket = 0; bucket < BUCKETS; bucket++) {
-      all += counts.get(LATENCIES + bucket);
+      total += counts.get(LATENCIES + bucket);
     }
-    long rank = Math.ceilDiv(all * percent, 100);
-    long below = 0;
-    for (int bucket = 0; bucket < BUCKETS && all > 0; bucket++) {
-      below += counts.get(LATENCIES + bucket);
-      if (below >= rank) {
+    long rank = Math.ceilDiv(total * percent, 100);
+    long countBelow = 0;
+    for (int bucket = 0; bucket < BUCKETS && total > 0; bucket++) {
+      countBelow += counts.get(LATENCIES + bucket);
+      if (countBelow >= rank) {
         return upperBoundMicros(bucket);
       }
     }
@@ -117,12 +117,12 @@ public final class CommandRates {
   }
 
   private static int bucketIndex(long micros) {
-    long bounded = Math.max(micros, 1);
-    int doubling = 63 - Long.numberOfLeadingZeros(bounded);
+    long value = Math.max(micros, 1);
+    int doubling = 63 - Long.numberOfLeadingZeros(value);
     if (doubling < MIN_DOUBLING) {
       return 0;
     }
-    int step = (int) ((bounded >>> (doubling - 2)) & (STEPS_PER_DOUBLING - 1));
+    int step = (int) ((value >>> (doubling - 2)) & (STEPS_PER_DOUBLING - 1));
     return Math.min(BUCKETS - 1, (doubling - MIN_DOUBLING) * STEPS_PER_DOUBLING + step + 1);
   }
 
@@ -135,13 +135,13 @@ public final class CommandRates {
     long number = currentSecond();
     int slot = (int) number & (SLOTS - 1);
     while (true) {
-      Second known = slots.get(slot);
-      if (known != null && known.number() >= number) {
-        return known.counts();
+      Second current = slots.get(slot);
+      if (current != null && current.number() >= number) {
+        return current.counts();
       }
-      Second fresh = new Second(number);
-      if (slots.compareAndSet(slot, known, fresh)) {
-        return fresh.counts();
+      Second newSecond = new Second(number);
+      if (slots.compareAndSet(slot, current, newSecond)) {
+        return newSecond.counts();
       }
     }
   }

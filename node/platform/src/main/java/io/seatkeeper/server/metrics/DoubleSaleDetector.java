@@ -123,15 +123,15 @@ public final class DoubleSaleDetector implements ChangeListener {
   }
 
   private SeatOwners ownersOf(int event) {
-    SeatOwners known = events.get(event);
-    return known == null ? trackEvent(event) : known;
+    SeatOwners owners = events.get(event);
+    return owners == null ? trackEvent(event) : owners;
   }
 
   private synchronized SeatOwners trackEvent(int event) {
     if (events.size() >= MAX_EVENTS) {
       events.entrySet().stream()
           .min(Map.Entry.comparingByValue((a, b) -> Long.compare(a.lastSale, b.lastSale)))
-          .ifPresent(idlest -> events.remove(idlest.getKey()));
+          .ifPresent(victim -> events.remove(victim.getKey()));
     }
     return events.computeIfAbsent(event, _ -> new SeatOwners());
   }

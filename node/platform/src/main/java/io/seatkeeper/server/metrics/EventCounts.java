@@ -13,12 +13,12 @@ final class EventCounts {
   private final LongAdder rejections = new LongAdder();
   private final LongAdder throttled = new LongAdder();
 
-  void add(EventCounts more) {
-    holds.add(more.holds.sum());
-    bookings.add(more.bookings.sum());
-    expiries.add(more.expiries.sum());
-    rejections.add(more.rejections.sum());
-    throttled.add(more.throttled.sum());
+  void add(EventCounts other) {
+    holds.add(other.holds.sum());
+    bookings.add(other.bookings.sum());
+    expiries.add(other.expiries.sum());
+    rejections.add(other.rejections.sum());
+    throttled.add(other.throttled.sum());
   }
 
   void recordChange(ObjectChanged object) {
@@ -76,7 +76,7 @@ final class EventCounts {
   }
 
   private static void exportCounter(
-      String what, String help, String event, LongAdder count, MetricFamilies families) {
-    families.counter("event_" + what, help, count.sum(), "event", event);
+      String name, String help, String event, LongAdder count, MetricFamilies families) {
+    families.counter("event_" + name, help, count.sum(), "event", event);
   }
 }

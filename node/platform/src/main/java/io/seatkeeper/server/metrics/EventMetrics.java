@@ -91,36 +91,36 @@ final class EventMetrics implements ChangeListener {
   }
 
   private EventCounts countsOf(int event) {
-    TrackedEvent known = events.get(event);
-    TrackedEvent tracked = known == null ? trackEvent(event) : known;
-    if (tracked == null) {
+    TrackedEvent knownEvent = events.get(event);
+    TrackedEvent trackedEvent = knownEvent == null ? trackEvent(event) : knownEvent;
+    if (trackedEvent == null) {
       return other;
     }
-    tracked.activity.increment();
-    EventCounts own = tracked.own;
-    return own == null ? other : own;
+    trackedEvent.activity.increment();
+    EventCounts ownCounts = trackedEvent.own;
+    return ownCounts == null ? other : ownCounts;
   }
 
   private synchronized @Nullable TrackedEvent trackEvent(int event) {
-    TrackedEvent known = events.get(event);
-    if (known != null || events.size() >= MAX_TRACKED) {
-      return known;
+    TrackedEvent knownEvent = events.get(event);
+    if (knownEvent != null || events.size() >= MAX_TRACKED) {
+      return knownEvent;
     }
-    TrackedEvent tracked = new TrackedEvent();
+    TrackedEvent trackedEvent = new TrackedEvent();
     if (named < MAX_NAMED) {
-      assignSeries(tracked);
+      assignSeries(trackedEvent);
     }
-    events.put(event, tracked);
-    return tracked;
+    events.put(event, trackedEvent);
+    return trackedEvent;
   }
 
-  private void assignSeries(TrackedEvent tracked) {
-    tracked.own = new EventCounts();
+  private void assignSeries(TrackedEvent trackedEvent) {
+    trackedEvent.own = new EventCounts();
     named++;
   }
 
-  private void releaseSeries(TrackedEvent tracked) {
-    tracked.own = null;
+  private void releaseSeries(TrackedEvent trackedEvent) {
+    trackedEvent.own = null;
     named--;
   }
 
@@ -139,9 +139,9 @@ final class EventMetrics implements ChangeListener {
           event.counts(), PublicSaleInventory.of(event), paused ? event.freeToPublic() : 0);
     }
 
-    private Inventory plus(Inventory more) {
+    private Inventory plus(Inventory other) {
       return new Inventory(
-          byStatus.plus(more.byStatus), onSale.plus(more.onSale), paused + more.paused);
+          byStatus.plus(other.byStatus), onSale.plus(other.onSale), paused + other.paused);
     }
   }
 
@@ -155,9 +155,9 @@ final class EventMetrics implements ChangeListener {
       addEvent(event.event(), event.key(), Inventory.of(event));
     }
 
-    void addEvent(int event, String key, Inventory seen) {
+    void addEvent(int event, String key, Inventory inventory) {
       keys.put(event, key);
-      places.put(event, seen);
+      places.put(event, inventory);
     }
   }
 
@@ -165,13 +165,13 @@ final class EventMetrics implements ChangeListener {
     rankEvents(scrape);
     Inventory rest = Inventory.NONE;
     for (Map.Entry<Integer, Inventory> event : scrape.places.entrySet()) {
-      TrackedEvent tracked = events.get(event.getKey());
-      EventCounts own = tracked == null ? null : tracked.own;
-      if (own == null) {
+      TrackedEvent trackedEvent = events.get(event.getKey());
+      EventCounts ownCounts = trackedEvent == null ? null : trackedEvent.own;
+      if (ownCounts == null) {
         rest = rest.plus(event.getValue());
       } else {
         String key = scrape.keys.getOrDefault(event.getKey(), OTHER);
-        export(key, event.getValue(), own, families);
+        export(key, event.getValue(), ownCounts, families);
       }
     }
     export(OTHER, rest, other, families);
@@ -230,9 +230,9 @@ final class EventMetrics implements ChangeListener {
             .sorted(Comparator.comparingDouble((TrackedEvent tracked) -> tracked.score).reversed())
             .toList();
     List<TrackedEvent> rising =
-        byScore.stream().filter(tracked -> tracked.own == null && !tracked.shares).toList();
+        byScore.stream().filter(event -> event.own == null && !event.shares).toList();
     List<TrackedEvent> falling =
-        byScore.reversed().stream().filter(tracked -> tracked.own != null).toList();
+        byScore.reversed().stream().filter(event -> event.own != null).toList();
     int place = 0;
     for (TrackedEvent candidate : rising) {
       if (named < MAX_NAMED) {
@@ -253,21 +253,21 @@ final class EventMetrics implements ChangeListener {
    */
   private void evictEvents(Map<Integer, String> keys) {
     boolean full = events.size() >= MAX_TRACKED;
-    List<Integer> gone = new ArrayList<>();
+    List<Integer> goneEvents = new ArrayList<>();
     for (Map.Entry<Integer, TrackedEvent> event : events.entrySet()) {
-      TrackedEvent tracked = event.getValue();
-      EventCounts own = tracked.own;
+      TrackedEvent trackedEvent = event.getValue();
+      EventCounts ownCounts = trackedEvent.own;
       String key = keys.get(event.getKey());
-      if (OTHER.equals(key) && own != null) {
-        other.add(own);
-        releaseSeries(tracked);
-        tracked.shares = true;
-      } else if (key == null || (full && own == null && tracked.score < IDLE_SCORE)) {
-        gone.add(event.getKey());
-        named -= own == null ? 0 : 1;
+      if (OTHER.equals(key) && ownCounts != null) {
+        other.add(ownCounts);
+        releaseSeries(trackedEvent);
+        trackedEvent.shares = true;
+      } else if (key == null || (full && ownCounts == null && trackedEvent.score < IDLE_SCORE)) {
+        goneEvents.add(event.getKey());
+        named -= ownCounts == null ? 0 : 1;
       }
     }
-    gone.forEach(events::remove);
+    goneEvents.forEach(events::remove);
   }
 
   /** Assigns unused series to events, even before they have any activity. */
@@ -277,9 +277,9 @@ final class EventMetrics implements ChangeListener {
         return;
       }
       if (!event.getValue().equals(OTHER)) {
-        TrackedEvent tracked = events.computeIfAbsent(event.getKey(), _ -> new TrackedEvent());
-        if (tracked.own == null) {
-          assignSeries(tracked);
+        TrackedEvent trackedEvent = events.computeIfAbsent(event.getKey(), _ -> new TrackedEvent());
+        if (trackedEvent.own == null) {
+          assignSeries(trackedEvent);
         }
       }
     }
@@ -287,10 +287,10 @@ final class EventMetrics implements ChangeListener {
 
   private void decayScores() {
     long nowNanos = nanoTime.getAsLong();
-    double kept = Math.pow(0.5, (nowNanos - rankedNanos) / HALF_LIFE_NANOS);
+    double decay = Math.pow(0.5, (nowNanos - rankedNanos) / HALF_LIFE_NANOS);
     rankedNanos = nowNanos;
-    for (TrackedEvent tracked : events.values()) {
-      tracked.score = tracked.score * kept + tracked.activity.sumThenReset();
+    for (TrackedEvent trackedEvent : events.values()) {
+      trackedEvent.score = trackedEvent.score * decay + trackedEvent.activity.sumThenReset();
     }
   }
 }

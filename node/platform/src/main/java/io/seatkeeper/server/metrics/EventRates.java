@@ -122,7 +122,7 @@ public final class EventRates implements ChangeListener {
           nothing, nothing, nothing, nothing, nothing, nothing, PerSecondCounter.SECONDS);
     }
     int end = currentSecond();
-    int changed = counters.saleChanged;
+    int changeSecond = counters.saleChanged;
     return new Series(
         counters.sold.countsBefore(end),
         counters.attempts.countsBefore(end),
@@ -130,9 +130,9 @@ public final class EventRates implements ChangeListener {
         counters.held.countsBefore(end),
         counters.expired.countsBefore(end),
         counters.throttled.countsBefore(end),
-        changed == 0
+        changeSecond == 0
             ? PerSecondCounter.SECONDS
-            : Math.min(PerSecondCounter.SECONDS, end - changed));
+            : Math.min(PerSecondCounter.SECONDS, end - changeSecond));
   }
 
   Set<Integer> trackedEvents() {
@@ -145,8 +145,8 @@ public final class EventRates implements ChangeListener {
   }
 
   private Counters countersOf(int event, int second) {
-    Counters known = events.get(event);
-    Counters counters = known == null ? trackEvent(event) : known;
+    Counters knownCounters = events.get(event);
+    Counters counters = knownCounters == null ? trackEvent(event) : knownCounters;
     if (counters.lastActiveSecond != second) {
       counters.lastActiveSecond = second;
     }
@@ -155,23 +155,23 @@ public final class EventRates implements ChangeListener {
 
   private synchronized Counters trackEvent(int event) {
     if (events.size() >= MAX_EVENTS && !events.containsKey(event)) {
-      Integer idlest = leastRecentEvent();
-      if (idlest != null) {
-        events.remove(idlest);
+      Integer victim = leastRecentEvent();
+      if (victim != null) {
+        events.remove(victim);
       }
     }
     return events.computeIfAbsent(event, _ -> new Counters());
   }
 
   private @Nullable Integer leastRecentEvent() {
-    Integer idlest = null;
-    int least = Integer.MAX_VALUE;
+    Integer oldestEvent = null;
+    int minSecond = Integer.MAX_VALUE;
     for (Map.Entry<Integer, Counters> entry : events.entrySet()) {
-      if (entry.getValue().lastActiveSecond < least) {
-        least = entry.getValue().lastActiveSecond;
-        idlest = entry.getKey();
+      if (entry.getValue().lastActiveSecond < minSecond) {
+        minSecond = entry.getValue().lastActiveSecond;
+        oldestEvent = entry.getKey();
       }
     }
-    return idlest;
+    return oldestEvent;
   }
 }

@@ -28,16 +28,16 @@ public final class HeapUsage {
 
   /** Left by the last collection of each pool, and reserved for the next snapshot. */
   public long neededBytes() {
-    long needed = snapshotBytes();
+    long bytes = snapshotBytes();
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       if (pool.getType() == MemoryType.HEAP) {
         MemoryUsage last = pool.getCollectionUsage();
         long left = last == null ? 0 : last.getUsed();
         // Only the pool of old objects has a threshold. It may not have been collected yet.
-        needed += left == 0 && pool.isUsageThresholdSupported() ? pool.getUsage().getUsed() : left;
+        bytes += left == 0 && pool.isUsageThresholdSupported() ? pool.getUsage().getUsed() : left;
       }
     }
-    return needed;
+    return bytes;
   }
 
   private long snapshotBytes() {

@@ -65,11 +65,11 @@ final class MetricFamilies {
   }
 
   MetricSnapshots snapshots() {
-    MetricSnapshots.Builder all = MetricSnapshots.builder();
-    infos.values().forEach(family -> all.metricSnapshot(family.build()));
-    gauges.values().forEach(family -> all.metricSnapshot(family.build()));
-    counters.values().forEach(family -> all.metricSnapshot(family.build()));
-    summaries.values().forEach(family -> all.metricSnapshot(family.build()));
-    return all.build();
+    MetricSnapshots.Builder builder = MetricSnapshots.builder();
+    infos.values().forEach(family -> builder.metricSnapshot(family.build()));
+    gauges.values().forEach(family -> builder.metricSnapshot(family.build()));
+    counters.values().forEach(family -> builder.metricSnapshot(family.build()));
+    summaries.values().forEach(family -> builder.metricSnapshot(family.build()));
+    return builder.build();
   }
 }

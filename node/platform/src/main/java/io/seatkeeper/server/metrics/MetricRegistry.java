@@ -147,8 +147,8 @@ public final class MetricRegistry implements AutoCloseable {
     countCommand(
         shard,
         command,
-        outcome instanceof Refused refused
-            ? refused.rejection().name()
+        outcome instanceof Refused rejection
+            ? rejection.rejection().name()
             : repeated ? "repeated" : "done");
   }
 
@@ -189,8 +189,8 @@ public final class MetricRegistry implements AutoCloseable {
   }
 
   /** Sets the lookup from event key to number. It returns 0 if unknown, and must not block. */
-  public void setEventLookup(ToIntFunction<String> found) {
-    eventLookup = found;
+  public void setEventLookup(ToIntFunction<String> lookup) {
+    eventLookup = lookup;
   }
 
   public EventRates eventRates() {

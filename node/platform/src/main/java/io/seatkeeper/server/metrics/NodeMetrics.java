@@ -60,13 +60,13 @@ final class NodeMetrics implements MultiCollector {
     MetricFamilies families = new MetricFamilies();
     exportBuild(families);
     EventMetrics.Scrape gathering = new EventMetrics.Scrape();
-    WaitingRoomMetrics.Scrape waiting = new WaitingRoomMetrics.Scrape();
+    WaitingRoomMetrics.Scrape scrape = new WaitingRoomMetrics.Scrape();
     for (Shard shard : node.shards()) {
       exportStatus(shard.status(), families);
-      exportState(shard, gathering, waiting, families);
+      exportState(shard, gathering, scrape, families);
     }
     events.export(gathering, families);
-    rooms.export(waiting, families);
+    rooms.export(scrape, families);
     node.replicationStatuses()
         .forEach(shardReplicationStatus -> exportReplication(shardReplicationStatus, families));
     node.quorumStatuses().forEach(quorumStatus -> exportQuorum(quorumStatus, families));
@@ -123,19 +123,19 @@ final class NodeMetrics implements MultiCollector {
       long fenced,
       ShardView.ArchiveTotals archived) {
     static State of(
-        ShardView view, EventMetrics.Scrape gathering, WaitingRoomMetrics.Scrape waiting) {
-      waiting.addShard(view);
-      long fenced = 0;
+        ShardView view, EventMetrics.Scrape gathering, WaitingRoomMetrics.Scrape scrape) {
+      scrape.addShard(view);
+      long fencedCount = 0;
       for (EventView event : view.residentEvents()) {
         gathering.addEvent(event);
-        fenced += event.fenced() ? 1 : 0;
+        fencedCount += event.fenced() ? 1 : 0;
       }
       return new State(
           view.requestCount(),
           view.pinnedRequestCount(),
           view.requestCapacity(),
           view.orderCount(),
-          fenced,
+          fencedCount,
           view.archiveTotals());
     }
   }
@@ -143,9 +143,9 @@ final class NodeMetrics implements MultiCollector {
   private static void exportState(
       Shard shard,
       EventMetrics.Scrape gathering,
-      WaitingRoomMetrics.Scrape waiting,
+      WaitingRoomMetrics.Scrape scrape,
       MetricFamilies families) {
-    State state = readState(shard, gathering, waiting);
+    State state = readState(shard, gathering, scrape);
     if (state == null) {
       return;
     }
@@ -183,10 +183,10 @@ final class NodeMetrics implements MultiCollector {
   }
 
   private static void exportArchives(
-      Shard shard, ShardView.ArchiveTotals archived, MetricFamilies families) {
+      Shard shard, ShardView.ArchiveTotals totals, MetricFamilies families) {
     String[] labels = {SHARD, shard.name()};
-    families.gauge("archived_events", "Events in archive files", archived.events(), labels);
-    families.gauge("archived_orders", "Orders in archive files", archived.orders(), labels);
+    families.gauge("archived_events", "Events in archive files", totals.events(), labels);
+    families.gauge("archived_orders", "Orders in archive files", totals.orders(), labels);
     families.gauge(
         "archives_damaged",
         "Archive files that are missing or damaged here, and that no other node has supplied",
@@ -195,9 +195,9 @@ final class NodeMetrics implements MultiCollector {
   }
 
   private static @Nullable State readState(
-      Shard shard, EventMetrics.Scrape gathering, WaitingRoomMetrics.Scrape waiting) {
+      Shard shard, EventMetrics.Scrape gathering, WaitingRoomMetrics.Scrape scrape) {
     try {
-      return shard.read(view -> State.of(view, gathering, waiting));
+      return shard.read(view -> State.of(view, gathering, scrape));
     } catch (ShardUnavailableException e) {
       // The node is stopping: there is nothing to look at any more.
       return null;

@@ -24,11 +24,11 @@ public record PublicSaleInventory(long free, long held) {
    * Whether enough inventory remains that demand should lead to sales. With nothing available, a
    * few holds mean a normal sell-out, whereas many mean that nobody can pay.
    */
-  public boolean hasSignificantStock(long booked) {
-    return free > 0 || held > booked / 10;
+  public boolean hasSignificantStock(long bookedCount) {
+    return free > 0 || held > bookedCount / 10;
   }
 
-  PublicSaleInventory plus(PublicSaleInventory more) {
-    return new PublicSaleInventory(free + more.free, held + more.held);
+  PublicSaleInventory plus(PublicSaleInventory other) {
+    return new PublicSaleInventory(free + other.free, held + other.held);
   }
 }

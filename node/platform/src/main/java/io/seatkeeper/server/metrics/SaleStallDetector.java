@@ -23,10 +23,10 @@ final class SaleStallDetector {
   /** Returns the time without a sale despite demand; 0 if the sale is not stalled. */
   static int stallSeconds(Series series) {
     int end = series.sold().size();
-    int opened = Math.max(0, end - series.steadySeconds());
+    int start = Math.max(0, end - series.steadySeconds());
     int first = end;
     long demand = 0;
-    for (int second = end - 1; second >= opened && first - second <= MAX_GAP_SECONDS; second--) {
+    for (int second = end - 1; second >= start && first - second <= MAX_GAP_SECONDS; second--) {
       if (series.sold().get(second) > 0) {
         return stallSeconds(end - second - 1, AFTER_A_SALE_SECONDS, demand);
       }
@@ -37,8 +37,8 @@ final class SaleStallDetector {
     return stallSeconds(end - first, AT_THE_BEGINNING_SECONDS, demand);
   }
 
-  private static int stallSeconds(int still, int atLeast, long demand) {
-    return still >= atLeast && demand >= MIN_DEMAND ? still : 0;
+  private static int stallSeconds(int stillSeconds, int atLeast, long demand) {
+    return stillSeconds >= atLeast && demand >= MIN_DEMAND ? stillSeconds : 0;
   }
 
   /** Requests are counted per node and held seats per cluster, so this takes the larger. */

@@ -53,9 +53,9 @@ final class WaitingRoomMetrics {
     private static final Sample EMPTY =
         new Sample(EventMetrics.OTHER, new WaitingRoomStatistics(0, 0, 0, 0, 0, 0, 0), 0);
 
-    Sample plus(Sample more) {
+    Sample plus(Sample addend) {
       WaitingRoomStatistics one = statistics;
-      WaitingRoomStatistics other = more.statistics;
+      WaitingRoomStatistics other = addend.statistics;
       return new Sample(
           EventMetrics.OTHER,
           new WaitingRoomStatistics(
@@ -66,7 +66,7 @@ final class WaitingRoomMetrics {
               one.choosing() + other.choosing(),
               one.looking() + other.looking(),
               one.free() + other.free()),
-          Math.max(stallSeconds, more.stallSeconds));
+          Math.max(stallSeconds, addend.stallSeconds));
     }
   }
 
@@ -78,13 +78,13 @@ final class WaitingRoomMetrics {
             .sorted(
                 Comparator.comparingLong((Sample room) -> room.statistics().people()).reversed())
             .toList();
-    int named = 0;
+    int namedCount = 0;
     Sample rest = null;
     for (Sample room : rooms) {
       // An event may be called like the rest: it is among them.
-      if (named < MAX_NAMED && !room.event().equals(EventMetrics.OTHER)) {
+      if (namedCount < MAX_NAMED && !room.event().equals(EventMetrics.OTHER)) {
         export(room, families);
-        named++;
+        namedCount++;
       } else {
         rest = rest == null ? room.plus(Sample.EMPTY) : rest.plus(room);
       }

@@ -82,8 +82,8 @@ public record Problem(
   }
 
   /** A rejection by the engine. */
-  public static Problem of(Refused refused) {
-    return of(refused.rejection(), refused.subject());
+  public static Problem of(Refused outcome) {
+    return of(outcome.rejection(), outcome.subject());
   }
 
   /** A rejection with the engine's message about {@code subject}. */
@@ -164,8 +164,8 @@ public record Problem(
     return copyWith(copy -> copy.faults = List.copyOf(drawingFaults));
   }
 
-  public Problem withQuestion(@Nullable SeatListImportQuestion asked) {
-    return copyWith(copy -> copy.question = asked);
+  public Problem withQuestion(@Nullable SeatListImportQuestion newQuestion) {
+    return copyWith(copy -> copy.question = newQuestion);
   }
 
   public Problem withRequestId(String id) {

@@ -30,7 +30,7 @@ public final class Problems {
       cause = cause.getCause();
     }
     return switch (cause) {
-      case ProblemException refusal -> refusal.problem();
+      case ProblemException e -> e.problem();
       case InvalidJsonException exception -> of(exception);
       case ShardException noReply -> of(noReply);
       case CausalTokenException token ->
@@ -47,15 +47,15 @@ public final class Problems {
 
   private static Problem of(ShardException noReply) {
     return switch (noReply) {
-      case ShardOverloadedException overloaded ->
-          overloaded((int) Math.ceilDiv(overloaded.retryAfterMillis(), 1000L));
-      case ShardUnavailableException unavailable ->
+      case ShardOverloadedException e ->
+          overloaded((int) Math.ceilDiv(e.retryAfterMillis(), 1000L));
+      case ShardUnavailableException e ->
           Problem.of(
               ProblemCode.UNAVAILABLE,
-              unavailable.getMessage() + " Nothing was executed: retry shortly.");
+              e.getMessage() + " Nothing was executed: retry shortly.");
       case LapsedException _ -> Problem.of(Rejection.TOKEN_EXPIRED, "");
-      case CommandTooLargeException large ->
-          Problem.of(ProblemCode.REQUEST_TOO_LARGE, String.valueOf(large.getMessage()));
+      case CommandTooLargeException e ->
+          Problem.of(ProblemCode.REQUEST_TOO_LARGE, String.valueOf(e.getMessage()));
       case OutcomeUnknownException _ ->
           Problem.of(
               ProblemCode.OUTCOME_UNKNOWN,

@@ -22,7 +22,7 @@ public record RetryPolicy(Duration initialDelay, Duration maxDelay) {
 
   /** The same, but at least what the service asked for: see {@link RetryAfter}. */
   public Duration delay(int failures, Duration retryAfter) {
-    Duration own = delay(failures);
-    return own.compareTo(retryAfter) > 0 ? own : retryAfter;
+    Duration backoff = delay(failures);
+    return backoff.compareTo(retryAfter) > 0 ? backoff : retryAfter;
   }
 }

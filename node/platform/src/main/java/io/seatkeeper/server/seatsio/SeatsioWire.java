@@ -103,12 +103,12 @@ public final class SeatsioWire {
         ILLEGAL_CHANGES.stream().anyMatch(problem::is)
             ? "ILLEGAL_STATUS_CHANGE"
             : CODES.getOrDefault(problem.code(), "GENERAL_ERROR");
-    String about = problem.objects() == null ? "" : problem.objects().getFirst();
+    String label = problem.objects() == null ? "" : problem.objects().getFirst();
     // Shops compare these three.
     String message =
         switch (code) {
-          case "EVENT_NOT_FOUND" -> "Event not found: " + about + " was not found in workspace";
-          case "CHART_NOT_FOUND" -> "Chart not found: " + about + " was not found in workspace";
+          case "EVENT_NOT_FOUND" -> "Event not found: " + label + " was not found in workspace";
+          case "CHART_NOT_FOUND" -> "Chart not found: " + label + " was not found in workspace";
           case "BEST_AVAILABLE_OBJECTS_NOT_FOUND" -> "Best available objects not found";
           case "WORKSPACE_NOT_FOUND" ->
               "The secret key does not belong to the workspace in X-Workspace-Key. Omit the header,"

@@ -44,18 +44,18 @@ record CommandSpans(Tracer tracer, Context parent, Moment moment) implements Com
   }
 
   @Override
-  public void onDequeued(String shard, Interval waited) {
-    endSpan(spanBuilder("queue", shard, waited.fromNanos()).startSpan(), waited);
+  public void onDequeued(String shard, Interval waitTime) {
+    endSpan(spanBuilder("queue", shard, waitTime.fromNanos()).startSpan(), waitTime);
   }
 
   @Override
-  public void onCommitted(String shard, Interval took, long index, int commands) {
-    recordEntrySpan("commit", shard, took, index, commands);
+  public void onCommitted(String shard, Interval interval, long index, int commands) {
+    recordEntrySpan("commit", shard, interval, index, commands);
   }
 
   @Override
-  public void onApplied(String shard, Interval took, long index, int commands) {
-    recordEntrySpan("apply", shard, took, index, commands);
+  public void onApplied(String shard, Interval interval, long index, int commands) {
+    recordEntrySpan("apply", shard, interval, index, commands);
   }
 
   private void recordEntrySpan(String name, String shard, Interval took, long index, int commands) {
@@ -67,11 +67,11 @@ record CommandSpans(Tracer tracer, Context parent, Moment moment) implements Com
   }
 
   @Override
-  public void onCommitFailed(String shard, Interval took, ShardException why) {
-    Span span = spanBuilder("commit", shard, took.fromNanos()).startSpan();
+  public void onCommitFailed(String shard, Interval interval, ShardException cause) {
+    Span span = spanBuilder("commit", shard, interval.fromNanos()).startSpan();
     span.setStatus(StatusCode.ERROR);
-    span.setAttribute(ERROR, why.getClass().getSimpleName());
-    endSpan(span, took);
+    span.setAttribute(ERROR, cause.getClass().getSimpleName());
+    endSpan(span, interval);
   }
 
   @Override
@@ -90,8 +90,8 @@ record CommandSpans(Tracer tracer, Context parent, Moment moment) implements Com
         .setAttribute(SHARD, shard);
   }
 
-  private void endSpan(Span span, Interval took) {
-    span.end(moment.epochNanosAt(took.toNanos()), TimeUnit.NANOSECONDS);
+  private void endSpan(Span span, Interval interval) {
+    span.end(moment.epochNanosAt(interval.toNanos()), TimeUnit.NANOSECONDS);
   }
 
   /** The span of a command that is forwarded to another node. */
@@ -105,8 +105,8 @@ record CommandSpans(Tracer tracer, Context parent, Moment moment) implements Com
 
     @Override
     public String context() {
-      SpanContext itself = span.getSpanContext();
-      return "00-" + itself.getTraceId() + "-" + itself.getSpanId() + "-01";
+      SpanContext spanContext = span.getSpanContext();
+      return "00-" + spanContext.getTraceId() + "-" + spanContext.getSpanId() + "-01";
     }
 
     @Override

@@ -43,8 +43,8 @@ final class JsonLogLine {
         json.writeStringField(LogFormat.NODE, node);
       }
       json.writeStringField("message", event.getFormattedMessage());
-      for (Map.Entry<String, String> about : event.getMDCPropertyMap().entrySet()) {
-        json.writeStringField(about.getKey(), about.getValue());
+      for (Map.Entry<String, String> entry : event.getMDCPropertyMap().entrySet()) {
+        json.writeStringField(entry.getKey(), entry.getValue());
       }
       List<KeyValuePair> pairs = event.getKeyValuePairs();
       if (pairs != null) {

@@ -15,11 +15,11 @@ public final class LogEncoder extends EncoderBase<ILoggingEvent> {
 
   /** Sets the format by its name; {@code logback.xml} does. */
   public void setFormat(String name) {
-    LogFormat named = LogFormat.fromName(name);
-    if (named == null) {
+    LogFormat logFormat = LogFormat.fromName(name);
+    if (logFormat == null) {
       addError("The log format must be text or json, not '" + name + "'.");
     } else {
-      switchFormat(named);
+      switchFormat(logFormat);
     }
   }
 

@@ -125,8 +125,8 @@ public final class Tracing implements CommandTrace.Source, AutoCloseable {
     if (settings == null || context.length() != CONTEXT_CHARACTERS) {
       return CommandTrace.NONE;
     }
-    UnaryOperator<@Nullable String> carried = name -> name.equals(TRACEPARENT) ? context : null;
-    Context caller = W3C.extract(Context.root(), carried, Headers.INSTANCE);
+    UnaryOperator<@Nullable String> carrier = name -> name.equals(TRACEPARENT) ? context : null;
+    Context caller = W3C.extract(Context.root(), carrier, Headers.INSTANCE);
     return Span.fromContext(caller).getSpanContext().isSampled()
         ? new CommandSpans(tracer, caller, Moment.now(time))
         : CommandTrace.NONE;
@@ -136,13 +136,13 @@ public final class Tracing implements CommandTrace.Source, AutoCloseable {
   private boolean tryAcquirePermit(int perSecond) {
     long now = time.nanos();
     while (true) {
-      long paced = pacedNanos.get();
-      long from = paced - now < 0 ? now : paced;
+      long paceNanos = pacedNanos.get();
+      long from = paceNanos - now < 0 ? now : paceNanos;
       long next = from + SECOND_NANOS / perSecond;
       if (next - now > SECOND_NANOS) {
         return false;
       }
-      if (pacedNanos.compareAndSet(paced, next)) {
+      if (pacedNanos.compareAndSet(paceNanos, next)) {
         return true;
       }
     }

@@ -90,9 +90,9 @@ public final class WebhookClient implements AutoCloseable {
     try {
       URI uri = WebhookUrlPolicy.parseUrl(url);
       for (InetAddress address : webhookUrlPolicy.resolve(uri)) {
-        String read = fetch(requestOptions(uri, address));
-        if (!read.isEmpty()) {
-          return read;
+        String text = fetch(requestOptions(uri, address));
+        if (!text.isEmpty()) {
+          return text;
         }
       }
       return "";
@@ -102,10 +102,10 @@ public final class WebhookClient implements AutoCloseable {
   }
 
   private String fetch(RequestOptions options) throws InterruptedException {
-    Buffer read = Buffer.buffer();
-    Future<HttpClientRequest> pending = client().request(options);
-    Future<Void> completed =
-        pending.compose(
+    Buffer body = Buffer.buffer();
+    Future<HttpClientRequest> requestFuture = client().request(options);
+    Future<Void> completion =
+        requestFuture.compose(
             request ->
                 request
                     .exceptionHandler(_ -> {})
@@ -115,17 +115,17 @@ public final class WebhookClient implements AutoCloseable {
                             response
                                 .handler(
                                     part ->
-                                        read.appendBuffer(
-                                            read.length() < MAX_FETCHED ? part : Buffer.buffer()))
+                                        body.appendBuffer(
+                                            body.length() < MAX_FETCHED ? part : Buffer.buffer()))
                                 .end()));
     try {
-      completed
+      completion
           .toCompletionStage()
           .toCompletableFuture()
           .get(CONNECT_MILLIS, TimeUnit.MILLISECONDS);
-      return read.toString();
+      return body.toString();
     } catch (ExecutionException | TimeoutException _) {
-      pending.onSuccess(HttpClientRequest::reset);
+      requestFuture.onSuccess(HttpClientRequest::reset);
       return "";
     }
   }
@@ -157,9 +157,9 @@ public final class WebhookClient implements AutoCloseable {
   }
 
   private Receipt send(RequestOptions options, byte[] body) throws InterruptedException {
-    Future<HttpClientRequest> pending = client().request(options);
-    Future<Receipt> completed =
-        pending.compose(
+    Future<HttpClientRequest> requestFuture = client().request(options);
+    Future<Receipt> completion =
+        requestFuture.compose(
             request ->
                 request
                     .exceptionHandler(_ -> {})
@@ -167,14 +167,14 @@ public final class WebhookClient implements AutoCloseable {
                     // The body is read and dropped: a receiver can make it as long as it likes.
                     .compose(response -> response.handler(_ -> {}).end().map(receipt(response))));
     try {
-      return completed
+      return completion
           .toCompletionStage()
           .toCompletableFuture()
           .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       return new Receipt(0, e.getCause() instanceof SSLException ? "certificate" : "connection");
     } catch (TimeoutException _) {
-      pending.onSuccess(HttpClientRequest::reset);
+      requestFuture.onSuccess(HttpClientRequest::reset);
       return new Receipt(0, "silence");
     }
   }
@@ -186,18 +186,18 @@ public final class WebhookClient implements AutoCloseable {
 
   /** Most nodes have no webhooks, and need no thread for them. */
   private synchronized HttpClient client() {
-    HttpClient made = client;
-    if (made == null) {
+    HttpClient httpClient = client;
+    if (httpClient == null) {
       vertx =
           Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setInternalBlockingPoolSize(2));
       // Shorter than servers keep a connection, or a message would meet one that is just closed.
-      made =
+      httpClient =
           vertx.createHttpClient(
               new HttpClientOptions().setKeepAliveTimeout(2),
               new PoolOptions().setHttp1MaxSize(4 * MAX_IN_FLIGHT));
-      client = made;
+      client = httpClient;
     }
-    return made;
+    return httpClient;
   }
 
   @Override

@@ -56,14 +56,14 @@ public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
    *
    * @throws IllegalArgumentException with a sentence that says what is wrong
    */
-  public static WebhookUrlPolicy allowingHosts(List<String> own) {
-    Map<Boolean, List<String>> named =
-        own.stream()
-            .map(each -> each.toLowerCase(Locale.ROOT))
+  public static WebhookUrlPolicy allowingHosts(List<String> hosts) {
+    Map<Boolean, List<String>> partition =
+        hosts.stream()
+            .map(host -> host.toLowerCase(Locale.ROOT))
             .collect(Collectors.partitioningBy(NAME.asMatchPredicate()));
     return new WebhookUrlPolicy(
-        named.getOrDefault(true, List.of()),
-        parseNetworks(named.getOrDefault(false, List.of()).toArray(String[]::new)));
+        partition.getOrDefault(true, List.of()),
+        parseNetworks(partition.getOrDefault(false, List.of()).toArray(String[]::new)));
   }
 
   private static List<CidrRange> parseNetworks(String... texts) {
@@ -91,11 +91,11 @@ public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
    */
   public List<InetAddress> resolve(URI url) throws RejectedUrlException {
     try {
-      List<InetAddress> all = List.of(InetAddress.getAllByName(url.getHost()));
-      for (InetAddress address : all) {
+      List<InetAddress> addresses = List.of(InetAddress.getAllByName(url.getHost()));
+      for (InetAddress address : addresses) {
         requireAllowed(url, address);
       }
-      return all;
+      return addresses;
     } catch (UnknownHostException | SocketException _) {
       throw new RejectedUrlException(
           "The host name " + url.getHost() + " cannot be resolved. Check its spelling.");

@@ -286,7 +286,7 @@ public final class AdminCommand implements Runnable {
         throw new CommandException(
             ExitCode.USAGE, "--currency must be an ISO 4217 code, such as EUR.");
       }
-      List<PaymentMethod> chosen =
+      List<PaymentMethod> chosenMethods =
           methods == null
               ? null
               : methods.stream()
@@ -294,7 +294,7 @@ public final class AdminCommand implements Runnable {
                   .distinct()
                   .map(TestStripe::parse)
                   .toList();
-      return prepare().run(chosen, code, Duration.ofSeconds(waitSeconds))
+      return prepare().run(chosenMethods, code, Duration.ofSeconds(waitSeconds))
           ? ExitCode.OK
           : ExitCode.NOT_VERIFIED;
     }

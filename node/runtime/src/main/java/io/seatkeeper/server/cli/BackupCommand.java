@@ -151,16 +151,16 @@ final class BackupCommand extends AdminCommand.Subcommand {
   private static BackupManifest copyStandalone(Path data, FullBackupWriter target)
       throws IOException, InterruptedException {
     LocalNodeClient node = LocalNodeClient.forDataDirectory(data);
-    BackupState begun = requestBackupStep(node, false);
+    BackupState state = requestBackupStep(node, false);
     Map<String, SnapshotId> snapshots = new TreeMap<>();
-    for (LogSnapshot each : begun.snapshots()) {
-      snapshots.put(each.log(), SnapshotId.ofFileName(each.file()).orElseThrow());
+    for (LogSnapshot snapshot : state.snapshots()) {
+      snapshots.put(snapshot.log(), SnapshotId.ofFileName(snapshot.file()).orElseThrow());
     }
     BackupManifest wanted =
         new BackupManifest(
-            begun.cluster(),
-            Long.parseLong(begun.incarnation(), 16),
-            begun.shards(),
+            state.cluster(),
+            Long.parseLong(state.incarnation(), 16),
+            state.shards(),
             snapshots,
             Map.of());
     try {

@@ -158,12 +158,12 @@ final class BackupInput {
   /**
    * Opens the backup at a point in time.
    *
-   * @param wanted null for the latest
+   * @param targetTime null for the latest
    * @param noTime thrown if a time is given but the backup is not continuous
    * @param failure the message prefix if the backup cannot be read
    */
   int open(
-      @Nullable Instant wanted,
+      @Nullable Instant targetTime,
       CommandException noTime,
       String failure,
       ScratchParent parent,
@@ -179,7 +179,7 @@ final class BackupInput {
       Thread afterInterrupt = new Thread(() -> delete(scratch));
       Runtime.getRuntime().addShutdownHook(afterInterrupt);
       try {
-        Reading reading = new Reading(wanted, noTime, scratch.path(), use);
+        Reading reading = new Reading(targetTime, noTime, scratch.path(), use);
         if (keys.isEmpty()) {
           System.err.println(
               "seatkeeper: warning: without --sealing-keys, the backup's signatures could not be"
@@ -218,12 +218,12 @@ final class BackupInput {
 
   /** The erasures that the node's continuous backup and those beside this one record. */
   LaterErasures readErasures(
-      @Nullable BackupSettings configured, BackupCondition condition, Path scratch)
+      @Nullable BackupSettings settings, BackupCondition condition, Path scratch)
       throws InterruptedException {
     OtherBackups.Keys keys =
         new OtherBackups.Keys(
             identity == null ? null : identityFile(), sealingKeys().backupKeys(), scratch);
-    return new OtherBackups(Objects.requireNonNull(from), keys).readErasures(configured, condition);
+    return new OtherBackups(Objects.requireNonNull(from), keys).readErasures(settings, condition);
   }
 
   private Path identityFile() {
@@ -244,10 +244,10 @@ final class BackupInput {
 
   private int readCopy(Path backup, BackupCopier copier, Reading reading)
       throws IOException, InterruptedException {
-    Path plain = reading.scratch.resolve("backup");
+    Path plainFolder = reading.scratch.resolve("backup");
     try {
-      BackupCopier.Report report = copier.copy(backup, plain, acceptLoss);
-      warn(plain, report.omitted());
+      BackupCopier.Report report = copier.copy(backup, plainFolder, acceptLoss);
+      warn(plainFolder, report.omitted());
       if (!report.unusedKeys().isEmpty()) {
         System.err.println(
             "seatkeeper: warning: not all of the backup is signed by the sealing keys "
@@ -255,10 +255,10 @@ final class BackupInput {
                 + ". That is normal if it is older than they are. If somebody may have the other"
                 + " keys, remove their lines from the file, and repeat this command.");
       }
-      return read(plain, report, reading);
+      return read(plainFolder, report, reading);
     } catch (StorageException e) {
       String message = String.valueOf(e.getMessage());
-      throw new StorageException(message.replace(plain.toString(), backup.toString()), e);
+      throw new StorageException(message.replace(plainFolder.toString(), backup.toString()), e);
     }
   }
 
@@ -286,14 +286,14 @@ final class BackupInput {
    */
   private int read(Path folder, BackupCopier.Report signatures, Reading reading)
       throws IOException, InterruptedException {
-    List<String> rejected = signatures.rejected();
-    warn(folder, rejected);
+    List<String> rejections = signatures.rejected();
+    warn(folder, rejections);
     try {
       BackupSource source = openSource(folder, signatures, reading);
       BackupCondition found = source.condition();
       warn(folder, found.damage());
       warn(folder, found.losses());
-      List<String> damage = Stream.concat(rejected.stream(), found.damage().stream()).toList();
+      List<String> damage = Stream.concat(rejections.stream(), found.damage().stream()).toList();
       return reading.use.run(
           source,
           new BackupCondition(found.intactUntil(), damage, found.losses()),

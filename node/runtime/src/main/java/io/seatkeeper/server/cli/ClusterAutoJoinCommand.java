@@ -98,9 +98,9 @@ final class ClusterAutoJoinCommand extends AdminCommand.Subcommand {
   private void joinWithTimeout(ClusterSetup setup) {
     boolean founds = setup.nodeName().equals(founder);
     long timeoutNanos = TimeUnit.SECONDS.toNanos(seconds) / (founds ? 4 : 1);
-    long began = TimeSource.SYSTEM.nanos();
+    long startNanos = TimeSource.SYSTEM.nanos();
     for (var failure = tryJoin(setup); failure != null; failure = tryJoin(setup)) {
-      if (TimeSource.SYSTEM.nanos() - began < timeoutNanos) {
+      if (TimeSource.SYSTEM.nanos() - startNanos < timeoutNanos) {
         pause();
       } else if (founds && failure instanceof PeerUnreachableException) {
         bootstrap(setup);
@@ -112,23 +112,23 @@ final class ClusterAutoJoinCommand extends AdminCommand.Subcommand {
   }
 
   private void joinOrAwaitEmptySeeds(ClusterSetup setup) {
-    long reminded = TimeSource.SYSTEM.nanos() - REMINDER_NANOS;
+    long reminderNanos = TimeSource.SYSTEM.nanos() - REMINDER_NANOS;
     try (EmptySeeds seeds = setup.openEmptySeedsCheck()) {
       for (var failure = tryJoin(setup); failure != null; failure = tryJoin(setup)) {
         String status = "Waiting for a cluster. " + failure.getMessage();
         if (setup.nodeName().equals(founder) && failure instanceof PeerUnreachableException) {
-          List<String> unconfirmed = seeds.unconfirmed();
-          if (unconfirmed.isEmpty()) {
+          List<String> unconfirmedSeeds = seeds.unconfirmed();
+          if (unconfirmedSeeds.isEmpty()) {
             bootstrap(setup);
             return;
           }
           status =
               "Not bootstrapping: %s may hold a cluster's data. %s"
-                  .formatted(String.join(", ", unconfirmed), status);
+                  .formatted(String.join(", ", unconfirmedSeeds), status);
         }
 
-        if (TimeSource.SYSTEM.nanos() - reminded >= REMINDER_NANOS) {
-          reminded = TimeSource.SYSTEM.nanos();
+        if (TimeSource.SYSTEM.nanos() - reminderNanos >= REMINDER_NANOS) {
+          reminderNanos = TimeSource.SYSTEM.nanos();
           System.out.println(status);
         }
         pause();

@@ -59,13 +59,13 @@ final class ClusterStatusTableFormatter {
   }
 
   /** Zones have lines of their own, because scripts read the table by column. */
-  private static List<String> formatPlacement(@Nullable Cluster known) {
-    ClusterResponses.ClusterPlacement placement = known == null ? null : known.placement();
-    if (known == null || placement == null) {
+  private static List<String> formatPlacement(@Nullable Cluster cluster) {
+    ClusterResponses.ClusterPlacement placement = cluster == null ? null : cluster.placement();
+    if (cluster == null || placement == null) {
       return List.of();
     }
     Map<String, String> zones = new TreeMap<>();
-    for (ClusterNode node : known.nodes()) {
+    for (ClusterNode node : cluster.nodes()) {
       if (node.zone() != null) {
         zones.merge(node.zone() + " in " + node.region(), node.name(), (a, b) -> a + ", " + b);
       }
@@ -122,22 +122,22 @@ final class ClusterStatusTableFormatter {
       sentences.computeIfAbsent(describeQuorum(log), _ -> new ArrayList<>()).add(log.shard());
     }
     return sentences.entrySet().stream()
-        .map(each -> String.join(", ", each.getValue()) + ": " + each.getKey())
+        .map(entry -> String.join(", ", entry.getValue()) + ": " + entry.getKey())
         .toList();
   }
 
   private static String describeQuorum(QuorumStatus log) {
     int voters = log.voters().size();
-    int heard = voters - log.missingVoters().size();
-    String answer = heard + " of " + voters + " voters answer.";
-    if (heard <= voters / 2) {
-      return "TAKES NO CHANGES: " + answer;
+    int responsiveCount = voters - log.missingVoters().size();
+    String summary = responsiveCount + " of " + voters + " voters answer.";
+    if (responsiveCount <= voters / 2) {
+      return "TAKES NO CHANGES: " + summary;
     }
     return switch (log.tolerableFailures()) {
       case 0 ->
           voters < QuorumStatus.VOTERS_THAT_SURVIVE_ONE
               ? "stops when a voter is lost. Three voters survive that."
-              : "STOPS WITH THE NEXT LOSS: " + answer;
+              : "STOPS WITH THE NEXT LOSS: " + summary;
       case 1 -> "sells on when one voter is lost.";
       default -> "sells on when " + log.tolerableFailures() + " voters are lost.";
     };
@@ -149,16 +149,16 @@ final class ClusterStatusTableFormatter {
     lines.add(replicaRow("SHARD", "NODE", "ROLE", "TERM", "INDEX", "STATE HASH", ""));
     for (QuorumStatus log : cluster.quorums()) {
       for (PeerStatus node : cluster.nodes()) {
-        for (PeerStatus.Log here : node.groups()) {
-          if (here.group().equals(log.shard())) {
+        for (PeerStatus.Log nodeLog : node.groups()) {
+          if (nodeLog.group().equals(log.shard())) {
             lines.add(
                 replicaRow(
-                    here.group(),
+                    nodeLog.group(),
                     node.name(),
-                    here.role().word(),
-                    here.term(),
-                    here.appliedIndex(),
-                    String.format(Locale.ROOT, "%016x", here.stateHash()),
+                    nodeLog.role().word(),
+                    nodeLog.term(),
+                    nodeLog.appliedIndex(),
+                    String.format(Locale.ROOT, "%016x", nodeLog.stateHash()),
                     ""));
           }
         }

@@ -98,19 +98,19 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
   }
 
   private String findNodeProblem(List<PeerStatus> statuses) throws InterruptedException {
-    Set<String> unheard = new HashSet<>(urls.keySet());
+    Set<String> silentNodes = new HashSet<>(urls.keySet());
     for (PeerStatus status : statuses) {
       if (!urls.containsKey(status.name())) {
         return status.name()
             + " is also a node of the cluster, but its URL was not given. Specify every node.";
       }
-      unheard.remove(status.name());
+      silentNodes.remove(status.name());
       if (status.draining()) {
         return status.name() + " is drained: restart it, or run admin drain --end.";
       }
     }
-    if (!unheard.isEmpty()) {
-      return String.join(", ", unheard)
+    if (!silentNodes.isEmpty()) {
+      return String.join(", ", silentNodes)
           + " does not respond to the other nodes: start it first."
           + (statuses.getFirst().cells().others().isEmpty()
               ? ""
@@ -139,21 +139,21 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
   }
 
   private static String findLogProblem(List<PeerStatus> statuses) {
-    Set<String> live = new HashSet<>();
-    statuses.forEach(status -> live.add(status.node()));
+    Set<String> liveNodes = new HashSet<>();
+    statuses.forEach(status -> liveNodes.add(status.node()));
     for (PeerStatus status : statuses) {
       for (PeerStatus.Log log : status.groups()) {
         List<String> voters =
             log.peers().stream().filter(PeerStatus.Peer::voter).map(PeerStatus.Peer::id).toList();
-        if (voters.stream().filter(live::contains).count() < MIN_VOTERS) {
+        if (voters.stream().filter(liveNodes::contains).count() < MIN_VOTERS) {
           return log.group()
               + " has fewer than three live voters: stopping one would stop sales. Join and start"
               + " another node.";
         }
-        if (!live.containsAll(voters)) {
+        if (!liveNodes.containsAll(voters)) {
           return "A voter of " + log.group() + " is unreachable: start it, or wait for the repair.";
         }
-        if (statuses.stream().filter(each -> leads(each, log.group())).count() != 1) {
+        if (statuses.stream().filter(candidate -> leads(candidate, log.group())).count() != 1) {
           return log.group() + " has no leader just now: try again in a second.";
         }
       }
@@ -207,8 +207,8 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
 
   @Override
   public Optional<RequestCounts> requestCounts(String node) throws InterruptedException {
-    Optional<RequestCounts> reported = reportedCounts(node);
-    return reported.isPresent() ? reported : scrapedCounts(node);
+    Optional<RequestCounts> counts = reportedCounts(node);
+    return counts.isPresent() ? counts : scrapedCounts(node);
   }
 
   /** Asks at the peer port, because the HTTP port of a live node needs a key for metrics. */

@@ -103,19 +103,19 @@ public record Configuration(
     boolean live = workspace.oneOf("mode", "test", "test", "live").equals("live");
     workspace.rejectUnknownKeys();
     YamlSection log = root.section("log");
-    YamlSection itself = root.section("node");
-    long endMillis = itself.number("end-millis", EXIT_DELAY_MILLIS, 0, 60_000);
+    YamlSection nodeSection = root.section("node");
+    long endMillis = nodeSection.number("end-millis", EXIT_DELAY_MILLIS, 0, 60_000);
     NodeConfig node =
         new NodeConfig(
             data,
             readBatching(log),
             readMaintenance(log),
             readTimeouts(log),
-            ClusterSettings.read(root, itself),
+            ClusterSettings.read(root, nodeSection),
             log.number("forget-millis", NodeConfig.FORGET_MILLIS, 1_000, DAY_MILLIS / 2),
             new Scheduler(TimeSource.SYSTEM));
-    boolean gatewayOnly = GatewaySettings.isGatewayOnly(itself);
-    itself.rejectUnknownKeys();
+    boolean gatewayOnly = GatewaySettings.isGatewayOnly(nodeSection);
+    nodeSection.rejectUnknownKeys();
     log.rejectUnknownKeys();
     YamlSection bounds = root.section("http");
     HttpBounds http = readHttpBounds(bounds, gatewayOnly);
@@ -143,7 +143,7 @@ public record Configuration(
     AcmeSettings acme = HttpsSection.read(root, https == null && !gatewayOnly);
     MailSettings mail =
         MailSection.read(root, acme.name().isEmpty() ? "" : acme.origin(acme.name()));
-    IntegrationFileSettings outside =
+    IntegrationFileSettings integrations =
         new IntegrationFileSettings(
             PaymentSection.fakeStripeUrl(root), acme, readWebhookPolicy(root.section("webhooks")));
     BackupSettings backup = BackupSection.read(root);
@@ -170,7 +170,7 @@ public record Configuration(
         https,
         gateway,
         backup,
-        outside,
+        integrations,
         warmUp);
   }
 

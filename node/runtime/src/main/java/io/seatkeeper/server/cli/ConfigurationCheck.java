@@ -65,8 +65,8 @@ final class ConfigurationCheck {
     }
     requireAccess(data);
     try (Stream<Path> files = Files.list(data)) {
-      List<Path> all = files.toList();
-      all.forEach(ConfigurationCheck::requireAccess);
+      List<Path> paths = files.toList();
+      paths.forEach(ConfigurationCheck::requireAccess);
     } catch (IOException e) {
       throw new CommandException(ExitCode.BROKEN, data + " cannot be read: " + e + ".", e);
     }

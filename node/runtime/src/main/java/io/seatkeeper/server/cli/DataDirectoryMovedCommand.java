@@ -22,12 +22,12 @@ final class DataDirectoryMovedCommand extends AdminCommand.Subcommand {
   @Override
   public Integer call() throws InterruptedException {
     BackupSettings backup = configuration().backup();
-    Optional<String> outdated =
+    Optional<String> warning =
         backup == null
             ? Optional.empty()
             : new RollbackCheck(nodeConfig(), backup.folder()).findLaterHistory();
-    if (outdated.isPresent()) {
-      throw new CommandException(ExitCode.NOT_VERIFIED, outdated.get());
+    if (warning.isPresent()) {
+      throw new CommandException(ExitCode.NOT_VERIFIED, warning.get());
     }
     return runOnCluster(
         setup -> {

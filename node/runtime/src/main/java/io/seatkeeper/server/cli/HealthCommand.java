@@ -70,8 +70,8 @@ public final class HealthCommand implements Callable<Integer> {
   }
 
   /** Avoids the usage exit code, which container engines reserve in health checks. */
-  private static CommandException notLiveError(String why, Exception cause) {
-    return new CommandException(ExitCode.NOT_VERIFIED, why, cause);
+  private static CommandException notLiveError(String reason, Exception cause) {
+    return new CommandException(ExitCode.NOT_VERIFIED, reason, cause);
   }
 
   /** Best effort: the status alone is a sufficient result. */

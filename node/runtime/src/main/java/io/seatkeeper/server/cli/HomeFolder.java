@@ -15,11 +15,11 @@ public final class HomeFolder {
   }
 
   public static Path expand(String text, String home) {
-    Path written = Path.of(text);
+    Path path = Path.of(text);
     // Earlier builds made a folder of that name; what they keep in it is still theirs.
-    if (!written.startsWith(HOME) || Files.exists(written)) {
-      return written;
+    if (!path.startsWith(HOME) || Files.exists(path)) {
+      return path;
     }
-    return Path.of(home).resolve(Path.of(HOME).relativize(written));
+    return Path.of(home).resolve(Path.of(HOME).relativize(path));
   }
 }

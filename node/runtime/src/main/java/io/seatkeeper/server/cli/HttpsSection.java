@@ -22,10 +22,10 @@ final class HttpsSection {
     if (root.isText(KEY) && List.of("off", "false").contains(root.text(KEY, ""))) {
       return AcmeSettings.OFF;
     }
-    AcmeSettings usual = AcmeSettings.DEFAULT;
+    AcmeSettings defaults = AcmeSettings.DEFAULT;
     YamlSection https = root.isText(KEY) ? YamlSection.empty() : root.section(KEY);
-    String typed = root.isText(KEY) ? root.text(KEY, "") : https.text("name", "");
-    String name = typed.isEmpty() ? "" : AcmeSettings.parseHostName(typed);
+    String input = root.isText(KEY) ? root.text(KEY, "") : https.text("name", "");
+    String name = input.isEmpty() ? "" : AcmeSettings.parseHostName(input);
     if (name == null) {
       throw root.invalidSetting(
           KEY, "must be a plain host name, such as tickets.example.org, or off");
@@ -35,7 +35,7 @@ final class HttpsSection {
           KEY,
           "applies only to data nodes without 'http.tls': remove one of the conflicting settings");
     }
-    String directory = https.text("directory", usual.directory().toString());
+    String directory = https.text("directory", defaults.directory().toString());
     if (!UrlInput.isWebUrl(directory) || !directory.startsWith("https://")) {
       throw https.invalidSetting("directory", "must be the https:// URL of an ACME directory");
     }
@@ -47,9 +47,9 @@ final class HttpsSection {
         new AcmeSettings(
             possible,
             name,
-            https.text("host", usual.host()),
-            https.number("port", usual.port(), 1, 65_535),
-            https.number("challenge-port", usual.challengePort(), 1, 65_535),
+            https.text("host", defaults.host()),
+            https.number("port", defaults.port(), 1, 65_535),
+            https.number("challenge-port", defaults.challengePort(), 1, 65_535),
             URI.create(directory),
             authorities);
     https.rejectUnknownKeys();

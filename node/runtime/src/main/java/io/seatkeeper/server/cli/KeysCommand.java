@@ -122,17 +122,17 @@ final class KeysCommand implements Callable<Integer> {
   }
 
   private void add(LocalNodeClient node, String name) throws InterruptedException {
-    NewKey wanted = new NewKey(name, forBrowsers ? "public" : "secret", role);
+    NewKey request = new NewKey(name, forBrowsers ? "public" : "secret", role);
     NewAccessKey key =
         Json.type(NewAccessKey.class)
-            .fromJson(node.send("POST", "/v1/keys", Json.type(NewKey.class).toJson(wanted)));
+            .fromJson(node.send("POST", "/v1/keys", Json.type(NewKey.class).toJson(request)));
     System.out.println("The key " + key.name() + ", shown this once:");
     System.out.println("  " + key.key());
   }
 
   private void rotate(LocalNodeClient node) throws InterruptedException {
-    String wanted = Json.type(SigningKeyRotation.class).toJson(new SigningKeyRotation(endsOld));
-    String response = node.send("POST", SIGNING_KEYS, wanted);
+    String request = Json.type(SigningKeyRotation.class).toJson(new SigningKeyRotation(endsOld));
+    String response = node.send("POST", SIGNING_KEYS, request);
     System.out.println(
         endsOld
             ? "The signing key is rotated, and the old ones have ended. Buyers are being emailed"

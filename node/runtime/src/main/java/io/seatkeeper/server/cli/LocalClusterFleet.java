@@ -67,7 +67,7 @@ public final class LocalClusterFleet implements ClusterUpgradeTarget.Fleet {
       return new String(log, from, log.length - from, UTF_8)
           .lines()
           .filter(line -> !line.isBlank())
-          .reduce((_, later) -> later)
+          .reduce((_, last) -> last)
           .orElse("");
     } catch (IOException _) {
       return "";

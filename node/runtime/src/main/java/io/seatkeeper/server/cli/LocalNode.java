@@ -48,18 +48,18 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
    */
   public static List<LocalNode> plan(Path folder, int nodes, int port, UnaryOperator<String> hosts)
       throws IOException {
-    List<LocalNode> planned = readAll(folder);
-    if (!planned.isEmpty()) {
-      if (planned.size() != nodes) {
+    List<LocalNode> plannedNodes = readAll(folder);
+    if (!plannedNodes.isEmpty()) {
+      if (plannedNodes.size() != nodes) {
         throw new CommandException(
             ExitCode.USAGE,
             folder
-                + (" holds a cluster of " + planned.size() + " nodes, not " + nodes)
+                + (" holds a cluster of " + plannedNodes.size() + " nodes, not " + nodes)
                 + ". Pass --nodes "
-                + planned.size()
+                + plannedNodes.size()
                 + ", or use another folder.");
       }
-      return planned;
+      return plannedNodes;
     }
     int nextPort = port;
     int nextClusterPort = FIRST_CLUSTER_PORT;
@@ -68,10 +68,10 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
       int clusterPort = freePortFrom(nextClusterPort);
       nextClusterPort = clusterPort + 1;
       String name = "n" + number;
-      planned.add(
+      plannedNodes.add(
           new LocalNode(name, folder.resolve(name), hosts.apply(name), nextPort, clusterPort));
     }
-    return planned;
+    return plannedNodes;
   }
 
   /** Returns an empty list if the folder contains no cluster. */
@@ -141,10 +141,10 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
       Files.deleteIfExists(buildFile());
     } else {
       Files.createDirectories(folder);
-      Path written = folder.resolve("build.new");
-      Files.writeString(written, build.classPath() + "\n", UTF_8);
+      Path tempFile = folder.resolve("build.new");
+      Files.writeString(tempFile, build.classPath() + "\n", UTF_8);
       Files.move(
-          written,
+          tempFile,
           buildFile(),
           StandardCopyOption.ATOMIC_MOVE,
           StandardCopyOption.REPLACE_EXISTING);
@@ -165,8 +165,8 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
   }
 
   /** Writes its configuration, unless it was written before. */
-  void configure(List<LocalNode> all) throws IOException {
-    configure(all, "");
+  void configure(List<LocalNode> nodes) throws IOException {
+    configure(nodes, "");
   }
 
   /**
@@ -174,8 +174,8 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
    *
    * @param settings more lines, which follow the section {@code cluster}
    */
-  public void configure(List<LocalNode> all, String settings) throws IOException {
-    configure(all, Locality.DEFAULT.region(), "", settings);
+  public void configure(List<LocalNode> nodes, String settings) throws IOException {
+    configure(nodes, Locality.DEFAULT.region(), "", settings);
   }
 
   /**
@@ -183,16 +183,16 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
    *
    * @param cell empty in a cluster without cells
    */
-  public void configure(List<LocalNode> all, String region, String cell, String settings)
+  public void configure(List<LocalNode> nodes, String region, String cell, String settings)
       throws IOException {
     if (Files.exists(config())) {
       return;
     }
     Files.createDirectories(folder);
-    Files.writeString(config(), configYaml(all, region, cell) + settings, UTF_8);
+    Files.writeString(config(), configYaml(nodes, region, cell) + settings, UTF_8);
   }
 
-  private String configYaml(List<LocalNode> all, String region, String cell) {
+  private String configYaml(List<LocalNode> nodes, String region, String cell) {
     return """
     data: '%s'
     host: %s
@@ -213,7 +213,7 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
             region,
             cell.isEmpty() ? "" : "\n  cell: " + cell,
             address(),
-            all.stream().map(LocalNode::address).collect(Collectors.joining(", ")));
+            nodes.stream().map(LocalNode::address).collect(Collectors.joining(", ")));
   }
 
   private static int freePortFrom(int port) {

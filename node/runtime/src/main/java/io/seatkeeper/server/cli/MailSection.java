@@ -87,12 +87,12 @@ final class MailSection {
     return address;
   }
 
-  private static String readSecret(YamlSection mail, String key, String what, Path file) {
+  private static String readSecret(YamlSection mail, String key, String subject, Path file) {
     try {
       String secret = Files.readString(file, UTF_8).strip();
       if (secret.isEmpty() || secret.lines().count() > 1) {
         throw mail.invalidSetting(
-            key, "must name a file that contains only the " + what + ", on one line");
+            key, "must name a file that contains only the " + subject + ", on one line");
       }
       return secret;
     } catch (IOException e) {

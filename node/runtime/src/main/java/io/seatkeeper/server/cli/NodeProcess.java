@@ -151,9 +151,9 @@ public final class NodeProcess implements ProcessSupervisor.Child {
       command.add("-XX:Flags=" + defaults);
     }
     command.add("-cp");
-    String own = program.isEmpty() ? System.getProperty("java.class.path") : program;
+    String classPath = program.isEmpty() ? System.getProperty("java.class.path") : program;
     command.add(
-        Stream.concat(first.stream().map(Path::toString), Stream.of(own))
+        Stream.concat(first.stream().map(Path::toString), Stream.of(classPath))
             .collect(Collectors.joining(File.pathSeparator)));
     command.add(ProgramClasspath.MAIN);
     return command;
@@ -195,9 +195,9 @@ public final class NodeProcess implements ProcessSupervisor.Child {
   @Override
   public String lastOutput() {
     String words;
-    try (InputStream said = Files.newInputStream(log)) {
-      said.skipNBytes(logStartBytes);
-      words = summariseLog(new String(said.readAllBytes(), UTF_8).lines().toList());
+    try (InputStream in = Files.newInputStream(log)) {
+      in.skipNBytes(logStartBytes);
+      words = summariseLog(new String(in.readAllBytes(), UTF_8).lines().toList());
     } catch (IOException e) {
       words = "Its log " + log + " cannot be read: " + e.getMessage();
     }

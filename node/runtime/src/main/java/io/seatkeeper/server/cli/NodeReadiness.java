@@ -64,8 +64,8 @@ public record NodeReadiness(boolean ready, String reason, List<ShardHealth> shar
     try {
       JsonObject response = new JsonObject(json);
       List<ShardHealth> shards = new ArrayList<>();
-      for (Object each : response.getJsonArray("shards", new JsonArray())) {
-        JsonObject shard = (JsonObject) each;
+      for (Object item : response.getJsonArray("shards", new JsonArray())) {
+        JsonObject shard = (JsonObject) item;
         shards.add(
             new ShardHealth(
                 shard.getString("shard"),

@@ -97,20 +97,20 @@ record ObservedCluster(List<PeerStatus> nodes, @Nullable Cluster overview) {
     return overview == null
         ? Optional.empty()
         : overview.shards().stream()
-            .filter(each -> each.shard().equals(shard))
-            .flatMap(each -> each.replicas().stream())
+            .filter(entry -> entry.shard().equals(shard))
+            .flatMap(entry -> entry.replicas().stream())
             .filter(copy -> copy.node().equals(node.name()) && copy.heard() == node.alive())
             .findFirst();
   }
 
   List<Member> unreachableMembers() {
-    Map<String, Member> silent = new LinkedHashMap<>();
+    Map<String, Member> members = new LinkedHashMap<>();
     for (QuorumStatus log : quorums()) {
-      log.voters().forEach(member -> silent.putIfAbsent(member.id(), member));
-      log.followers().forEach(member -> silent.putIfAbsent(member.id(), member));
+      log.voters().forEach(member -> members.putIfAbsent(member.id(), member));
+      log.followers().forEach(member -> members.putIfAbsent(member.id(), member));
     }
-    nodes.forEach(node -> silent.remove(node.node()));
-    return List.copyOf(silent.values());
+    nodes.forEach(node -> members.remove(node.node()));
+    return List.copyOf(members.values());
   }
 
   /** Whether any reachable node follows the given node as the leader of a log. */

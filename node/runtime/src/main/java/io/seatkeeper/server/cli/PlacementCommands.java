@@ -150,14 +150,14 @@ final class PlacementCommands {
           setup -> {
             System.out.printf(
                 Locale.ROOT, "%-32s %-8s %-7s %s%n", "GROUP", "SHARD", "EPOCH", "MOVING TO");
-            for (ShardPlacementView each : setup.placements()) {
-              String movingTo = each.movingTo();
+            for (ShardPlacementView placement : setup.placements()) {
+              String movingTo = placement.movingTo();
               System.out.printf(
                   Locale.ROOT,
                   "%-32s %-8s %-7d %s%n",
-                  each.group(),
-                  each.shard(),
-                  each.epoch(),
+                  placement.group(),
+                  placement.shard(),
+                  placement.epoch(),
                   movingTo == null ? "-" : movingTo);
             }
             return ExitCode.OK;

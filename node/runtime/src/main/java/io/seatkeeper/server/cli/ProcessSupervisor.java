@@ -96,16 +96,16 @@ public final class ProcessSupervisor implements AutoCloseable {
    * @return its process id; 0 when there was none to kill
    */
   public long kill() {
-    Child running;
+    Child runningChild;
     synchronized (lock) {
-      running = child;
-      killed = running != null;
+      runningChild = child;
+      killed = runningChild != null;
     }
-    if (running == null) {
+    if (runningChild == null) {
       return 0;
     }
-    running.kill();
-    return running.pid();
+    runningChild.kill();
+    return runningChild.pid();
   }
 
   /** {@link #kill}, without another start until {@link #resume}. */
@@ -129,19 +129,19 @@ public final class ProcessSupervisor implements AutoCloseable {
    * nothing while it is held.
    */
   public void restart() {
-    Child running;
+    Child runningChild;
     synchronized (lock) {
       if (held) {
         return;
       }
       restarting = true;
-      running = child;
-      if (running == null && !closing) {
+      runningChild = child;
+      if (runningChild == null && !closing) {
         thread.interrupt();
       }
     }
-    if (running != null) {
-      running.close();
+    if (runningChild != null) {
+      runningChild.close();
     }
   }
 
@@ -184,14 +184,14 @@ public final class ProcessSupervisor implements AutoCloseable {
       restarting = false;
       killed = false;
     }
-    try (Child started = launcher.launch()) {
+    try (Child newChild = launcher.launch()) {
       synchronized (lock) {
-        child = started;
+        child = newChild;
         state = State.RUNNING;
       }
       // Not join: whoever closes this may find it here, before the process was theirs to end.
-      started.onExit().get();
-      recordExit(started.lastOutput());
+      newChild.onExit().get();
+      recordExit(newChild.lastOutput());
     } catch (IOException | ExecutionException e) {
       recordExit(String.valueOf(e.getMessage()));
     } finally {
@@ -235,14 +235,14 @@ public final class ProcessSupervisor implements AutoCloseable {
   /** Shuts the program down gracefully and stops supervising it. */
   @Override
   public void close() {
-    Child running;
+    Child runningChild;
     synchronized (lock) {
       closing = true;
       lock.notifyAll();
-      running = child;
+      runningChild = child;
     }
-    if (running != null) {
-      running.close();
+    if (runningChild != null) {
+      runningChild.close();
     } else {
       thread.interrupt();
     }

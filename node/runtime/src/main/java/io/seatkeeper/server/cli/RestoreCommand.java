@@ -53,16 +53,16 @@ final class RestoreCommand extends AdminCommand.Subcommand {
   @Override
   public Integer call() throws InterruptedException {
     Path data = nodeConfig().dataDirectory();
-    Instant wanted = BackupInput.parseTime(until);
+    Instant targetTime = BackupInput.parseTime(until);
     return backup.open(
-        wanted,
+        targetTime,
         backup.notContinuousError(ExitCode.USAGE, "--until"),
         FAILURE,
         _ -> prepareDataDirectory(data),
         (source, condition, scratch) -> {
           if (source instanceof RestorePoint point) {
             System.out.println("Restoring to " + BackupInput.formatTime(point.wallMillis()) + ".");
-            if (wanted != null && wanted.toEpochMilli() != point.wallMillis()) {
+            if (targetTime != null && targetTime.toEpochMilli() != point.wallMillis()) {
               System.out.println("At the requested time, events were moving between shards.");
             }
           }

@@ -161,10 +161,10 @@ final class RestoredClusterCommands {
       if (capacities != null) {
         return LaterCapacity.describe(capacities);
       }
-      Show later = change.later();
-      return later == null
+      Show laterShow = change.later();
+      return laterShow == null
           ? ""
-          : EventChange.valueOf(change.change().toUpperCase(Locale.ROOT)).describe(later);
+          : EventChange.valueOf(change.change().toUpperCase(Locale.ROOT)).describe(laterShow);
     }
 
     /** Shops choose references, and a terminal would obey their control characters. */

@@ -197,12 +197,12 @@ public final class ServeCommand implements Callable<Integer> {
   }
 
   private int serveUntilStopped(String listening, int itsPort) throws InterruptedException {
-    CountDownLatch stopping = new CountDownLatch(1);
+    CountDownLatch stopSignal = new CountDownLatch(1);
     System.out.println(NodeProcess.READY + "http://" + displayHost(listening) + ":" + itsPort);
     if (stopWithParent) {
-      Thread.ofPlatform().name("parent watch").daemon().start(() -> awaitEndOfInput(stopping));
+      Thread.ofPlatform().name("parent watch").daemon().start(() -> awaitEndOfInput(stopSignal));
     }
-    stopping.await();
+    stopSignal.await();
     return ExitCode.OK;
   }
 
@@ -248,7 +248,7 @@ public final class ServeCommand implements Callable<Integer> {
   }
 
   private static void addShutdownHook(
-      Runnable closing, FatalExit fatalExit, SystemdNotifier systemd) {
+      Runnable closer, FatalExit fatalExit, SystemdNotifier systemd) {
     Runtime.getRuntime()
         .addShutdownHook(
             Thread.ofPlatform()
@@ -256,13 +256,13 @@ public final class ServeCommand implements Callable<Integer> {
                 .unstarted(
                     () -> {
                       systemd.notifyStopping("shutting down");
-                      Runtime.getRuntime().halt(close(closing, fatalExit));
+                      Runtime.getRuntime().halt(close(closer, fatalExit));
                     }));
   }
 
-  private static int close(Runnable closing, FatalExit fatalExit) {
+  private static int close(Runnable closer, FatalExit fatalExit) {
     try {
-      closing.run();
+      closer.run();
       return fatalExit.exitCode();
     } catch (RuntimeException e) {
       System.err.println("seatkeeper: the node did not shut down cleanly: " + e);
@@ -321,7 +321,7 @@ public final class ServeCommand implements Callable<Integer> {
     };
   }
 
-  private static void awaitEndOfInput(CountDownLatch stopping) {
+  private static void awaitEndOfInput(CountDownLatch stopSignal) {
     try {
       while (System.in.read() >= 0) {
         // What the parent says does not matter, only that it is there.
@@ -329,6 +329,6 @@ public final class ServeCommand implements Callable<Integer> {
     } catch (IOException _) {
       // The parent is gone just as well.
     }
-    stopping.countDown();
+    stopSignal.countDown();
   }
 }

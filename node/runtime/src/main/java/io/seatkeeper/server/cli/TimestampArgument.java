@@ -31,11 +31,11 @@ final class TimestampArgument {
   /**
    * Parses a timestamp.
    *
-   * @param own the default zone
+   * @param defaultZone the default zone
    * @param now a time without a date means its last occurrence before this instant
    * @throws CommandException if it is invalid, or a clock change skips or repeats it
    */
-  static Instant parse(String text, ZoneId own, Instant now) {
+  static Instant parse(String text, ZoneId defaultZone, Instant now) {
     Matcher form = FORM.matcher(text.strip());
     if (!form.matches()) {
       throw invalidTime(
@@ -43,7 +43,7 @@ final class TimestampArgument {
           "write it as 2026-12-18 20:15:30, optionally followed by +01:00, Z or Europe/Paris");
     }
     try {
-      ZoneId zone = form.group(3) == null ? own : ZoneId.of(form.group(3));
+      ZoneId zone = form.group(3) == null ? defaultZone : ZoneId.of(form.group(3));
       LocalTime time = LocalTime.parse(form.group(2));
       if (form.group(1) != null) {
         return toInstant(text, LocalDate.parse(form.group(1)).atTime(time), zone);
@@ -56,8 +56,8 @@ final class TimestampArgument {
     }
   }
 
-  private static Instant toInstant(String text, LocalDateTime local, ZoneId zone) {
-    List<ZoneOffset> offsets = zone.getRules().getValidOffsets(local);
+  private static Instant toInstant(String text, LocalDateTime localTime, ZoneId zone) {
+    List<ZoneOffset> offsets = zone.getRules().getValidOffsets(localTime);
     if (offsets.isEmpty()) {
       throw invalidTime(text, "the clocks in " + zone + " went forward and skipped it");
     }
@@ -72,7 +72,7 @@ final class TimestampArgument {
               + offsets.get(1)
               + " after it");
     }
-    return local.toInstant(offsets.getFirst());
+    return localTime.toInstant(offsets.getFirst());
   }
 
   private static CommandException invalidTime(String text, String why) {
@@ -80,7 +80,7 @@ final class TimestampArgument {
   }
 
   /** Formats an instant in a zone, followed by UTC. */
-  static String format(Instant moment, ZoneId own) {
-    return OUTPUT_FORMAT.format(moment.atZone(own)) + " (" + moment + ")";
+  static String format(Instant moment, ZoneId defaultZone) {
+    return OUTPUT_FORMAT.format(moment.atZone(defaultZone)) + " (" + moment + ")";
   }
 }

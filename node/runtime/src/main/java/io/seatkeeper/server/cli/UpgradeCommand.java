@@ -145,11 +145,11 @@ final class UpgradeCommand implements Callable<Integer> {
     NumberBounds.check("--watch-seconds", watchSeconds, 1, 600);
     ProgramClasspath target =
         build == null ? ProgramClasspath.current() : ProgramClasspath.at(build);
-    ClusterOptions which = Objects.requireNonNull(where);
+    ClusterOptions options = Objects.requireNonNull(where);
     try {
-      return which.folder == null
-          ? upgrade(Objects.requireNonNull(which.elsewhere), target)
-          : upgrade(which.folder.toAbsolutePath(), target);
+      return options.folder == null
+          ? upgrade(Objects.requireNonNull(options.elsewhere), target)
+          : upgrade(options.folder.toAbsolutePath(), target);
     } catch (PeerUnreachableException | PeerRefusedException | NodeStartException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
@@ -253,12 +253,12 @@ final class UpgradeCommand implements Callable<Integer> {
     OptionalInt knows = target.maxFeatureVersion();
     knows.ifPresent(cells::requireAtMost);
     for (PeerStatus.Log log : nodes.getFirst().groups()) {
-      int needed = ShardVersions.of(nodes, log.group());
-      if (knows.isPresent() && knows.getAsInt() < needed) {
+      int minVersion = ShardVersions.of(nodes, log.group());
+      if (knows.isPresent() && knows.getAsInt() < minVersion) {
         throw new CommandException(
             ExitCode.USAGE,
             log.group()
-                + (" is at feature version " + needed)
+                + (" is at feature version " + minVersion)
                 + (", but " + target.displayName() + " supports only up to " + knows.getAsInt())
                 + ": it could not read the log. Use a build that supports this version.");
       }
@@ -295,11 +295,11 @@ final class UpgradeCommand implements Callable<Integer> {
   private static void adviseToSwitch(List<PeerStatus> nodes) {
     int known = FeatureVersionCommand.maxCommonVersion(nodes);
     for (PeerStatus.Log log : nodes.getFirst().groups()) {
-      int behaviour = ShardVersions.of(nodes, log.group());
-      if (behaviour < known) {
+      int version = ShardVersions.of(nodes, log.group());
+      if (version < known) {
         System.out.println(
             log.group()
-                + (" is still at behaviour version " + behaviour + "; all nodes support " + known)
+                + (" is still at behaviour version " + version + "; all nodes support " + known)
                 + ". Once you no longer need a rollback: seatkeeper admin behaviour --switch");
       }
     }

@@ -42,8 +42,8 @@ public final class YamlSection {
       return;
     }
     if (!(node instanceof MappingNode mapping)) {
-      String what = name.isEmpty() ? "the file" : "'" + name + "'";
-      throw errorAt(node, what + " must hold 'key: value' lines");
+      String subject = name.isEmpty() ? "the file" : "'" + name + "'";
+      throw errorAt(node, subject + " must hold 'key: value' lines");
     }
     for (NodeTuple entry : mapping.getValue()) {
       if (!(entry.getKeyNode() instanceof ScalarNode key)) {

@@ -89,12 +89,12 @@ final class AcmeHttpsPorts implements AutoCloseable {
       renewer.setPortError(null);
       return;
     }
-    StoredCertificate stored = renewer.storedCertificate();
-    proof = stored.proof();
+    StoredCertificate certificate = renewer.storedCertificate();
+    proof = certificate.proof();
     String before = fault;
     fault = "";
     try {
-      Issued issued = stored.issued();
+      Issued issued = certificate.issued();
       // After a change of the domain, the old certificate stays until the new one is issued.
       boolean usable = installCertificate(issued) && issued != null && issued.name().equals(name);
       origin = usable ? settings.origin(name) : null;
@@ -173,11 +173,11 @@ final class AcmeHttpsPorts implements AutoCloseable {
   }
 
   private boolean tryServeChallenge(HttpServerRequest request, String path) {
-    Proof known = proof;
-    if (known == null || !path.equals(CHALLENGE_PATH + known.token())) {
+    Proof current = proof;
+    if (current == null || !path.equals(CHALLENGE_PATH + current.token())) {
       return false;
     }
-    request.response().putHeader(HttpHeaders.CONTENT_TYPE, "text/plain").end(known.answer());
+    request.response().putHeader(HttpHeaders.CONTENT_TYPE, "text/plain").end(current.answer());
     return true;
   }
 

@@ -33,7 +33,7 @@ final class CellPort implements AutoCloseable {
 
   /** The node's limits, with trust in the client addresses that gateways and other cells report. */
   RateLimits limits() {
-    return config.limits().withGatewaysAt(each -> each == config.gatewayPort() || each == port);
+    return config.limits().withGatewaysAt(other -> other == config.gatewayPort() || other == port);
   }
 
   /** Whether a node has already routed a request to this cell. */
@@ -47,11 +47,11 @@ final class CellPort implements AutoCloseable {
 
   /** Fails until the port is open. */
   CellProxy proxyTo(Cell cell) {
-    CellProxy open = proxy;
-    if (open == null) {
+    CellProxy current = proxy;
+    if (current == null) {
       throw Cells.unavailable(cell).toException();
     }
-    return open;
+    return current;
   }
 
   void start(Cells cells, Listeners listeners) {

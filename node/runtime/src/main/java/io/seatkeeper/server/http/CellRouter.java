@@ -79,7 +79,7 @@ record CellRouter(
   private void retryDuringMoves(Exchange exchange, Route route) {
     // Set at the first failure, because a payment may have waited for its provider before.
     AtomicReference<Long> deadline = new AtomicReference<>();
-    Runnable again =
+    Runnable retry =
         () -> {
           try {
             dispatch(exchange, route, route.cells());
@@ -96,7 +96,7 @@ record CellRouter(
           if (retries) {
             exchange
                 .loop()
-                .post(() -> exchange.loop().schedule(CellMoves.RETRY_INTERVAL.toMillis(), again));
+                .post(() -> exchange.loop().schedule(CellMoves.RETRY_INTERVAL.toMillis(), retry));
           }
           return retries;
         });
@@ -139,13 +139,13 @@ record CellRouter(
       case CellRouting.Home home -> {
         List<String> events = routingEvents(exchange, home);
         events.forEach(homes::requireNotPaused);
-        Integer cached = events.size() == 1 ? homes.findCached(events.getFirst()) : null;
+        Integer cachedHome = events.size() == 1 ? homes.findCached(events.getFirst()) : null;
         boolean forwarded = port.hasReceived(exchange.request());
-        if (cached == null || (forwarded && cached != cells.directory().self())) {
+        if (cachedHome == null || (forwarded && cachedHome != cells.directory().self())) {
           exchange.offload(
               () -> forwarded ? homes.findForForwarded(events) : homes.findCommon(events), serve);
         } else {
-          serve.accept(cached);
+          serve.accept(cachedHome);
         }
       }
     }

@@ -86,7 +86,7 @@ final class HttpStack implements AutoCloseable {
       ApiContext context,
       Restores restores,
       ApiKeyCache keys,
-      IntegrationFileSettings outside,
+      IntegrationFileSettings integrations,
       DrainState drain,
       Supplier<@Nullable ContinuousBackup> backup,
       Tracing tracing,
@@ -97,7 +97,7 @@ final class HttpStack implements AutoCloseable {
     MetricRegistry metricRegistry = context.metrics();
     RateLimits limits = cellPort.limits();
     Duration handover = node.cluster().isPresent() ? MAIL_HANDOVER : Duration.ZERO;
-    this.api = new Api(context, restores, keys, drain, outside, handover);
+    this.api = new Api(context, restores, keys, drain, integrations, handover);
     metricRegistry.setEventLookup(api::eventNumber);
     EncodedSeatMapCache cache = new EncodedSeatMapCache(node.router(), liveThreads, time);
     this.feed =
@@ -215,8 +215,8 @@ final class HttpStack implements AutoCloseable {
     Handler<HttpServerRequest> handler =
         https == null ? page : new HttpsRedirect(https.port(), page);
     return request -> {
-      String required = pageCookie;
-      if (required == null || required.equals(request.getHeader("cookie"))) {
+      String requiredCookie = pageCookie;
+      if (requiredCookie == null || requiredCookie.equals(request.getHeader("cookie"))) {
         handler.handle(request);
       } else {
         var _ = request.response().setStatusCode(404).end();

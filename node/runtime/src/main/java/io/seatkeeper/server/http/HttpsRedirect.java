@@ -36,11 +36,11 @@ record HttpsRedirect(int port, Handler<HttpServerRequest> pages)
   }
 
   private static boolean isPlainPageRequest(HttpServerRequest request) {
-    String accepted = request.getHeader(HttpHeaders.ACCEPT);
+    String accept = request.getHeader(HttpHeaders.ACCEPT);
     return request.method().equals(HttpMethod.GET)
         && !request.isSSL()
         && request.getHeader("x-forwarded-proto") == null
-        && accepted != null
-        && accepted.contains("text/html");
+        && accept != null
+        && accept.contains("text/html");
   }
 }

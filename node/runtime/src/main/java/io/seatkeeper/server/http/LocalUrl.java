@@ -16,10 +16,10 @@ public final class LocalUrl {
    */
   public static URI of(String host, int port) throws IOException {
     InetAddress address = InetAddress.getByName(host);
-    String reached =
+    String reachableHost =
         address.isAnyLocalAddress() ? InetAddress.getLoopbackAddress().getHostAddress() : host;
     try {
-      return new URI("http", null, reached, port, "/", null, null);
+      return new URI("http", null, reachableHost, port, "/", null, null);
     } catch (URISyntaxException e) {
       throw new IOException(host + " is not a valid host: " + e.getReason(), e);
     }

@@ -64,19 +64,19 @@ final class LogBootstrap {
     } catch (InterruptedException e) {
       throw interrupted(e);
     }
-    WorkspaceKeys fresh = primary ? ensureFirstWorkspace(config, node.shard(), keysFile) : null;
-    if (fresh != null && node.shard().status().leader()) {
+    WorkspaceKeys newKeys = primary ? ensureFirstWorkspace(config, node.shard(), keysFile) : null;
+    if (newKeys != null && node.shard().status().leader()) {
       try {
         NewWorkspace.storeKeys(
             keyring,
-            fresh,
+            newKeys,
             config.node().time().millis(),
-            each -> submitOrThrow(node.shard(), each));
+            command -> submitOrThrow(node.shard(), command));
       } catch (InterruptedException e) {
         throw interrupted(e);
       }
     }
-    return fresh;
+    return newKeys;
   }
 
   private static NodeStartException interrupted(InterruptedException cause) {

@@ -40,7 +40,7 @@ record MergedRequests(Cells cells, CellPort port, TimeSource time) {
   }
 
   void serveInAll(
-      Exchange exchange, Route route, CellRouting.Merged merged, CellProxy.Received received) {
+      Exchange exchange, Route route, CellRouting.Merged routing, CellProxy.Received received) {
     long beganNanos = time.nanos();
 
     List<Future<CellProxy.Part>> parts =
@@ -66,7 +66,7 @@ record MergedRequests(Cells cells, CellPort port, TimeSource time) {
                           || route.method().equals(HttpMethod.GET)) {
                         requireSettled(parts, beganNanos);
                       }
-                      return merge(exchange, merged, parts);
+                      return merge(exchange, routing, parts);
                     },
                     exchange::respond));
   }
@@ -77,13 +77,13 @@ record MergedRequests(Cells cells, CellPort port, TimeSource time) {
     if (parts.stream().allMatch(Future::succeeded)
         && parts.stream()
             .flatMap(part -> part.result().headers().getAll(SETTLED_HEADER).stream())
-            .anyMatch(settled -> Long.parseLong(settled) < elapsedMillis)) {
+            .anyMatch(value -> Long.parseLong(value) < elapsedMillis)) {
       throw CellMoves.unsettled();
     }
   }
 
   private static ApiResponse merge(
-      Exchange exchange, CellRouting.Merged merged, List<Future<CellProxy.Part>> parts) {
+      Exchange exchange, CellRouting.Merged routing, List<Future<CellProxy.Part>> parts) {
     List<CellProxy.Part> successes = new ArrayList<>();
     List<Problem> errors = new ArrayList<>();
     for (Future<CellProxy.Part> part : parts) {
@@ -96,7 +96,7 @@ record MergedRequests(Cells cells, CellPort port, TimeSource time) {
       }
     }
     ApiResponse response =
-        merged
+        routing
             .merge()
             .apply(
                 exchange,

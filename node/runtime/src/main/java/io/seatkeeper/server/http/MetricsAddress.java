@@ -31,13 +31,13 @@ public record MetricsAddress(@Nullable InetSocketAddress configured, boolean off
     if (text.isEmpty() || text.equals("off")) {
       return new MetricsAddress(null, !text.isEmpty());
     }
-    HostAndPort parsed = HostAndPort.parseAuthority(text, 0);
-    if (parsed == null || parsed.host().isEmpty() || parsed.port() < 1) {
+    HostAndPort authority = HostAndPort.parseAuthority(text, 0);
+    if (authority == null || authority.host().isEmpty() || authority.port() < 1) {
       throw new IllegalArgumentException(
           "(or " + VARIABLE + ") must be host:port, such as 10.0.0.1:7301, or off");
     }
     return new MetricsAddress(
-        InetSocketAddress.createUnresolved(parsed.host(), parsed.port()), false);
+        InetSocketAddress.createUnresolved(authority.host(), authority.port()), false);
   }
 
   /**

@@ -28,7 +28,7 @@ public final class OpenApiExport {
           operation.put(
               "parameters",
               operation.getJsonArray("parameters").stream()
-                  .filter(each -> !KEY.equals(each))
+                  .filter(parameter -> !KEY.equals(parameter))
                   .toList());
         }
       }

@@ -116,7 +116,7 @@ public record RollbackCheck(NodeConfig node, Path backupFolder) {
   private Witness readBackup(OfflineDataDirectory directory)
       throws ExecutionException, TimeoutException, InterruptedException {
     ClusterBackupFolder backup = ClusterBackupFolder.of(backupFolder, directory.identity());
-    FutureTask<Witness> read =
+    FutureTask<Witness> task =
         new FutureTask<>(
             () -> {
               Map<String, Extent> ends = new HashMap<>();
@@ -127,8 +127,8 @@ public record RollbackCheck(NodeConfig node, Path backupFolder) {
               }
               return new Witness(ends, backup.replacedAfter(0));
             });
-    Thread.ofPlatform().name("rollback check").daemon().start(read);
-    return read.get(BACKUP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    Thread.ofPlatform().name("rollback check").daemon().start(task);
+    return task.get(BACKUP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   private static Extent extentOf(OfflineDataDirectory directory, String log) throws IOException {

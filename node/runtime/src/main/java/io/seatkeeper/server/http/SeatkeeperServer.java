@@ -202,9 +202,9 @@ public final class SeatkeeperServer implements AutoCloseable {
    * @throws IOException when the port cannot be listened on
    */
   public static SeatkeeperServer start(
-      ServerConfig config, PaymentSettings payments, IntegrationFileSettings outside)
+      ServerConfig config, PaymentSettings payments, IntegrationFileSettings integrations)
       throws IOException {
-    return start(config, payments, outside, _ -> false);
+    return start(config, payments, integrations, _ -> false);
   }
 
   /**
@@ -217,7 +217,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   public static SeatkeeperServer start(
       ServerConfig config,
       PaymentSettings payments,
-      IntegrationFileSettings outside,
+      IntegrationFileSettings integrations,
       Predicate<WorkspaceKeys> deliverKeys)
       throws IOException {
     return start(
@@ -226,7 +226,7 @@ public final class SeatkeeperServer implements AutoCloseable {
         PlacementGroupMover.EVERY_MILLIS,
         SetupListener.NONE,
         payments,
-        outside,
+        integrations,
         deliverKeys);
   }
 
@@ -236,15 +236,15 @@ public final class SeatkeeperServer implements AutoCloseable {
       long movesEveryMillis,
       SetupListener setups,
       PaymentSettings payments,
-      IntegrationFileSettings outside,
+      IntegrationFileSettings integrations,
       Predicate<WorkspaceKeys> deliverKeys)
       throws IOException {
     // The operator's own certificate goes first.
     IntegrationFileSettings its =
         config.https() == null
-            ? outside
+            ? integrations
             : new IntegrationFileSettings(
-                outside.stripeStandIn(), AcmeSettings.OFF, outside.webhooks());
+                integrations.stripeStandIn(), AcmeSettings.OFF, integrations.webhooks());
     Tracing tracing = Tracing.open(config.telemetry(), config.node().time());
     Node node = null;
     try {
@@ -276,10 +276,10 @@ public final class SeatkeeperServer implements AutoCloseable {
    * @param name the node's name
    */
   public synchronized void startBackup(BackupSettings settings, String name) {
-    ContinuousBackup follows =
+    ContinuousBackup continuousBackup =
         ContinuousBackup.start(node, settings, name, restores::mayContactOutside, backupKeys);
-    BackupMetrics.register(follows, metricRegistry);
-    backup = follows;
+    BackupMetrics.register(continuousBackup, metricRegistry);
+    backup = continuousBackup;
   }
 
   /** Shows the pages that a developer edits in a folder: {@link PageHandler#enableLiveReload}. */
@@ -412,9 +412,9 @@ public final class SeatkeeperServer implements AutoCloseable {
     cellBalancer.close();
     mover.close();
     http.close();
-    ContinuousBackup follows = backup;
-    if (follows != null) {
-      follows.close();
+    ContinuousBackup continuousBackup = backup;
+    if (continuousBackup != null) {
+      continuousBackup.close();
     }
     node.close();
     tracing.close();

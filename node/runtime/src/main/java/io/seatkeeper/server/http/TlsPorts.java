@@ -26,11 +26,11 @@ record TlsPorts(List<TlsPort> ports, List<PeerCertificates> certificates, HttpsA
     List<PeerCertificates> certificates = new ArrayList<>();
     ClusterConfig cluster = config.node().cluster();
     if (cluster != null && config.gatewayPort() > 0) {
-      PeerCertificates own = loadGatewayCertificates(cluster.tls());
-      if (own != null) {
-        certificates.add(own);
+      PeerCertificates gatewayCertificates = loadGatewayCertificates(cluster.tls());
+      if (gatewayCertificates != null) {
+        certificates.add(gatewayCertificates);
       }
-      ports.add(new GatewayPort(cluster.listenHost(), config.gatewayPort(), own));
+      ports.add(new GatewayPort(cluster.listenHost(), config.gatewayPort(), gatewayCertificates));
     }
     HttpsSettings settings = config.https();
     if (settings == null) {

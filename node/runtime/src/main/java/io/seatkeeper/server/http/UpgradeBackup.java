@@ -96,14 +96,14 @@ record UpgradeBackup(Path dataDirectory, TimeSource time) {
 
   /** A full disk would stop the sale, so the backup may take only half of what is free. */
   private void requireSpace(Map<String, SnapshotId> snapshots) throws IOException {
-    long needed = 0;
+    long neededBytes = 0;
     for (Map.Entry<String, SnapshotId> log : snapshots.entrySet()) {
       Path files = DataDirectory.groupFolder(dataDirectory, log.getKey());
-      needed += 2 * Files.size(files.resolve("snapshots").resolve(log.getValue().fileName()));
-      needed += 2 * sizeOf(files.resolve("audit"));
+      neededBytes += 2 * Files.size(files.resolve("snapshots").resolve(log.getValue().fileName()));
+      neededBytes += 2 * sizeOf(files.resolve("audit"));
     }
-    if (Files.getFileStore(dataDirectory).getUsableSpace() < needed) {
-      throw new IOException("its disk needs " + ((needed >> 20) + 1) + " MiB of free space");
+    if (Files.getFileStore(dataDirectory).getUsableSpace() < neededBytes) {
+      throw new IOException("its disk needs " + ((neededBytes >> 20) + 1) + " MiB of free space");
     }
   }
 

@@ -39,8 +39,8 @@ public final class SystemdNotifier implements AutoCloseable {
    */
   public static SystemdNotifier of(Map<String, String> environment, long pid) {
     String socket = environment.getOrDefault("NOTIFY_SOCKET", "");
-    String meant = environment.getOrDefault("WATCHDOG_PID", "");
-    boolean ours = meant.isEmpty() || meant.equals(String.valueOf(pid));
+    String watchdogPid = environment.getOrDefault("WATCHDOG_PID", "");
+    boolean ours = watchdogPid.isEmpty() || watchdogPid.equals(String.valueOf(pid));
     String micros = ours ? environment.getOrDefault("WATCHDOG_USEC", "") : "";
     return new SystemdNotifier(
         socket.startsWith("/") || socket.startsWith("@") ? socket : "",
@@ -61,8 +61,8 @@ public final class SystemdNotifier implements AutoCloseable {
     }
   }
 
-  public void notifyStopping(String why) {
-    send("STOPPING=1\n" + statusField(why));
+  public void notifyStopping(String reason) {
+    send("STOPPING=1\n" + statusField(reason));
   }
 
   private void runWatchdog(BooleanSupplier live, Supplier<String> status) {
@@ -97,9 +97,9 @@ public final class SystemdNotifier implements AutoCloseable {
   @Override
   public void close() {
     closed.countDown();
-    Thread running = thread;
-    if (running != null) {
-      running.interrupt();
+    Thread current = thread;
+    if (current != null) {
+      current.interrupt();
     }
   }
 

@@ -87,7 +87,7 @@ final class UnixDatagram {
       if (descriptor < 0) {
         throw new IOException("cannot create a socket: error " + (int) ERRNO_OF.get(state, 0L));
       }
-      long sent =
+      long sentBytes =
           (long)
               SENDTO.invokeExact(
                   state,
@@ -99,7 +99,7 @@ final class UnixDatagram {
                   addressBytes);
       int error = (int) ERRNO_OF.get(state, 0L);
       int _ = (int) CLOSE.invokeExact(state, descriptor);
-      if (sent != bytes.length) {
+      if (sentBytes != bytes.length) {
         throw new IOException("'" + path + "' did not accept the message: error " + error);
       }
     } catch (IOException | RuntimeException | Error e) {

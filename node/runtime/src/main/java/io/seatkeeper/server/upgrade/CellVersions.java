@@ -71,11 +71,11 @@ public record CellVersions(String own, List<Other> others) {
   /**
    * Queries the other cells.
    *
-   * @param local the nodes of the operator's cell
+   * @param localStatuses the nodes of the operator's cell
    */
-  public static CellVersions fetch(ClusterSetup operator, List<PeerStatus> local) {
-    CellDirectory cells = directoryOf(local);
-    if (cells.find(UUID.fromString(local.getFirst().cluster())).isEmpty()) {
+  public static CellVersions fetch(ClusterSetup operator, List<PeerStatus> localStatuses) {
+    CellDirectory cells = directoryOf(localStatuses);
+    if (cells.find(UUID.fromString(localStatuses.getFirst().cluster())).isEmpty()) {
       return new CellVersions("", List.of());
     }
     return new CellVersions(
@@ -131,12 +131,12 @@ public record CellVersions(String own, List<Other> others) {
    *
    * @throws PeerRefusedException naming a cell whose feature version the build does not support
    */
-  public void requireAtMost(int supported) {
+  public void requireAtMost(int maxVersion) {
     for (Other cell : others) {
-      if (cell.logs().anyMatch(log -> log.behaviour() > supported)) {
+      if (cell.logs().anyMatch(log -> log.behaviour() > maxVersion)) {
         throw new PeerRefusedException(
             "The cell %s is past feature version %d, the newest that this build supports. Use a newer build."
-                .formatted(cell.name, supported));
+                .formatted(cell.name, maxVersion));
       }
     }
   }

@@ -20,25 +20,25 @@ public record RequestCounts(double startSeconds, long total, long failed) {
   /** Parses the response of {@code /metrics}. */
   public static RequestCounts parse(String metrics) {
     double start = 0;
-    long answered = 0;
-    long failed = 0;
+    long responses = 0;
+    long failures = 0;
     for (String line : metrics.lines().toList()) {
       if (line.startsWith(START)) {
         start = Double.parseDouble(line.substring(START.length()).strip());
       } else if (line.startsWith(REQUESTS_METRIC) && !line.contains("route=\"/health/")) {
         long count = Math.round(Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)));
         int status = line.indexOf(STATUS) + STATUS.length();
-        answered += count;
-        failed += line.charAt(status) == '5' ? count : 0;
+        responses += count;
+        failures += line.charAt(status) == '5' ? count : 0;
       }
     }
-    return new RequestCounts(start, answered, failed);
+    return new RequestCounts(start, responses, failures);
   }
 
   /** The increase since an earlier sample, or the full counts if the process has restarted. */
-  public RequestCounts since(RequestCounts earlier) {
-    return startSeconds == earlier.startSeconds
-        ? new RequestCounts(startSeconds, total - earlier.total, failed - earlier.failed)
+  public RequestCounts since(RequestCounts previous) {
+    return startSeconds == previous.startSeconds
+        ? new RequestCounts(startSeconds, total - previous.total, failed - previous.failed)
         : this;
   }
 
@@ -53,7 +53,7 @@ public record RequestCounts(double startSeconds, long total, long failed) {
 
   /** Whether the error rate is significantly above both the node's baseline and its peers'. */
   boolean isWorseThan(RequestCounts before, RequestCounts others) {
-    double usual = Math.max(before.errorRate(), others.errorRate());
-    return failed >= MIN_FAILURES && errorRate() > BASELINE_FACTOR * usual + TOLERATED_SHARE;
+    double baseline = Math.max(before.errorRate(), others.errorRate());
+    return failed >= MIN_FAILURES && errorRate() > BASELINE_FACTOR * baseline + TOLERATED_SHARE;
   }
 }

@@ -134,16 +134,16 @@ public final class RollingUpgrade {
       throw new NodeFailedException(
           "The cluster is unhealthy after upgrading " + node + ": " + problem);
     }
-    Map<String, RequestCounts> watched = monitorRequests(target.nodes());
-    RequestCounts own = Objects.requireNonNull(watched.remove(node));
-    RequestCounts others = watched.values().stream().reduce(NONE, RequestCounts::plus);
+    Map<String, RequestCounts> counts = monitorRequests(target.nodes());
+    RequestCounts nodeCounts = Objects.requireNonNull(counts.remove(node));
+    RequestCounts others = counts.values().stream().reduce(NONE, RequestCounts::plus);
     done.add(
         new UpgradeReport.Node(
             node,
             target.describeBuild(Objects.requireNonNull(previousBuilds.get(node))),
             target.describeBuild(options.build()),
             awayMillis,
-            own,
+            nodeCounts,
             others));
     String words =
         String.format(
@@ -151,13 +151,13 @@ public final class RollingUpgrade {
             "%s: failed on %,d of %,d requests (the others on %,d of %,d, itself before on %,d of"
                 + " %,d)",
             node,
-            own.failed(),
-            own.total(),
+            nodeCounts.failed(),
+            nodeCounts.total(),
             others.failed(),
             others.total(),
             baseline.failed(),
             baseline.total());
-    if (own.isWorseThan(baseline, others)) {
+    if (nodeCounts.isWorseThan(baseline, others)) {
       throw new NodeFailedException(words + ": that is too many.");
     }
     progress.accept(words);
@@ -263,7 +263,7 @@ public final class RollingUpgrade {
     while (target.clockMillis() < untilMillis) {
       target.sleep(POLL_MILLIS);
     }
-    Map<String, RequestCounts> watched = new HashMap<>();
+    Map<String, RequestCounts> result = new HashMap<>();
     Map<String, RequestCounts> last = sampleCounts(nodes);
     for (String node : nodes) {
       RequestCounts from = Objects.requireNonNull(first.get(node));
@@ -272,9 +272,9 @@ public final class RollingUpgrade {
         throw new NodeFailedException(
             node + " exited while it was being monitored. Last output: " + target.lastOutput(node));
       }
-      watched.put(node, to.since(from));
+      result.put(node, to.since(from));
     }
-    return watched;
+    return result;
   }
 
   private Map<String, RequestCounts> sampleCounts(List<String> nodes)
@@ -282,16 +282,16 @@ public final class RollingUpgrade {
     Map<String, RequestCounts> counts = new HashMap<>();
     for (String node : nodes) {
       long untilMillis = target.clockMillis() + HAND_OVER_MILLIS;
-      Optional<RequestCounts> some = target.requestCounts(node);
-      while (some.isEmpty()) {
+      Optional<RequestCounts> sample = target.requestCounts(node);
+      while (sample.isEmpty()) {
         if (target.clockMillis() > untilMillis) {
           throw new NodeFailedException(
               node + " does not serve its metrics. Last output: " + target.lastOutput(node));
         }
         target.sleep(POLL_MILLIS);
-        some = target.requestCounts(node);
+        sample = target.requestCounts(node);
       }
-      counts.put(node, some.get());
+      counts.put(node, sample.get());
     }
     return counts;
   }

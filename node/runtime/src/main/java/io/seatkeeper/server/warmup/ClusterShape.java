@@ -60,8 +60,8 @@ public record ClusterShape(ServerConfig real, int members, int shards, Set<Trait
                   view ->
                       view.workspaces().stream()
                           .anyMatch(
-                              each ->
-                                  !view.documents(each.workspace(), WebhookStore.WEBHOOKS.prefix())
+                              entry ->
+                                  !view.documents(entry.workspace(), WebhookStore.WEBHOOKS.prefix())
                                       .isEmpty()));
       case RATE_LIMITS ->
           server.node().shard().read(ShardView::workspaces).stream()
@@ -79,7 +79,7 @@ public record ClusterShape(ServerConfig real, int members, int shards, Set<Trait
 
   /** The purchases that fit into half of the free heap; 0 if too few do. */
   int purchasesPerRound(long freeHeapBytes) {
-    long fitting = (freeHeapBytes / 2 / nodes() - HEAP_PER_NODE) / HEAP_PER_PURCHASE;
-    return fitting < MIN_PURCHASES ? 0 : (int) Math.min(fitting, MAX_PURCHASES);
+    long capacity = (freeHeapBytes / 2 / nodes() - HEAP_PER_NODE) / HEAP_PER_PURCHASE;
+    return capacity < MIN_PURCHASES ? 0 : (int) Math.min(capacity, MAX_PURCHASES);
   }
 }

@@ -51,8 +51,8 @@ final class ScratchBuyer {
   private void browse(String key) throws IOException, InterruptedException {
     client.actAs(false, true, true);
     client.get("/e/" + key);
-    for (String read : READS) {
-      client.get(ScratchEvents.path(key) + read);
+    for (String path : READS) {
+      client.get(ScratchEvents.path(key) + path);
     }
     client.get(oneIn(4) ? ScratchEvents.path(key) + "/chart" : "/health/serving");
   }

@@ -68,9 +68,9 @@ final class ScratchClient {
   }
 
   /** Reads this client's own writes, and discards the response. */
-  void get(String path, String... more) throws IOException, InterruptedException {
+  void get(String path, String... extraHeaders) throws IOException, InterruptedException {
     List<String> headers = new ArrayList<>(identity);
-    Collections.addAll(headers, more);
+    Collections.addAll(headers, extraHeaders);
     if (!causalToken.isEmpty()) {
       Collections.addAll(headers, ScratchConnection.CAUSAL_TOKEN, causalToken);
     }

@@ -89,10 +89,10 @@ final class ScratchCluster implements AutoCloseable {
     if (shape.has(Trait.PEER_TLS) || shape.has(Trait.HTTPS)) {
       certificate = SelfSignedCertificate.write(folder, ServerConfig.HOST);
       tls = SSLContext.getInstance("TLS");
-      try (PeerCertificates loaded = PeerCertificates.open(certificate)) {
+      try (PeerCertificates certificates = PeerCertificates.open(certificate)) {
         tls.init(
-            new KeyManager[] {loaded.keyManager()},
-            new TrustManager[] {loaded.trustManager()},
+            new KeyManager[] {certificates.keyManager()},
+            new TrustManager[] {certificates.trustManager()},
             null);
       }
     }
@@ -128,7 +128,7 @@ final class ScratchCluster implements AutoCloseable {
   }
 
   private void startServer(NodeConfig node) throws IOException {
-    ServerConfig real = shape.real();
+    ServerConfig realConfig = shape.real();
     int gatewayPort = shape.has(Trait.GATEWAY_PORT) ? freePort() : 0;
     HttpsSettings https =
         certificate != null && shape.has(Trait.HTTPS)
@@ -144,9 +144,9 @@ final class ScratchCluster implements AutoCloseable {
                 Mode.TEST,
                 HttpBounds.DEFAULT,
                 limits(),
-                real.origins(),
+                realConfig.origins(),
                 RetryMemory.DEFAULT,
-                Telemetry.DEFAULT.metered(real.telemetry().metered()),
+                Telemetry.DEFAULT.metered(realConfig.telemetry().metered()),
                 (stop, _) -> onFailure.accept(stop.line()),
                 gatewayPort,
                 https,
@@ -172,15 +172,15 @@ final class ScratchCluster implements AutoCloseable {
 
   /** The real node's limiters run, but reject nothing. */
   private RateLimits limits() {
-    RateLimits real = shape.real().limits();
+    RateLimits realLimits = shape.real().limits();
     return new RateLimits(
         Rate.UNLIMITED,
         Rate.UNLIMITED,
         Rate.UNLIMITED,
-        generousIf(shape.has(Trait.RATE_LIMITS) || real.testAddress().isLimited()),
-        generousIf(real.publicKey().isLimited()),
-        generousIf(real.admission().isLimited()),
-        real.proxies().equals(TrustedProxies.NONE)
+        generousIf(shape.has(Trait.RATE_LIMITS) || realLimits.testAddress().isLimited()),
+        generousIf(realLimits.publicKey().isLimited()),
+        generousIf(realLimits.admission().isLimited()),
+        realLimits.proxies().equals(TrustedProxies.NONE)
             ? TrustedProxies.NONE
             : TrustedProxies.of(List.of(ServerConfig.HOST)),
         false);

@@ -90,8 +90,8 @@ sealed interface ScratchConnection {
         throws IOException {
       StringBuilder request =
           new StringBuilder(method + " " + path + " HTTP/1.1\r\nhost: localhost:" + port);
-      for (int at = 0; at < headers.size(); at += 2) {
-        request.append("\r\n").append(headers.get(at)).append(": ").append(headers.get(at + 1));
+      for (int i = 0; i < headers.size(); i += 2) {
+        request.append("\r\n").append(headers.get(i)).append(": ").append(headers.get(i + 1));
       }
       if (!body.isEmpty()) {
         request.append("\r\ncontent-length: ").append(body.getBytes(UTF_8).length);
@@ -106,20 +106,20 @@ sealed interface ScratchConnection {
     }
 
     private Socket connect() throws IOException {
-      Socket open = socket;
-      if (open == null || open.isClosed()) {
-        open = sockets.createSocket(ServerConfig.HOST, port);
-        socket = open;
-        if (open instanceof SSLSocket tls) {
+      Socket current = socket;
+      if (current == null || current.isClosed()) {
+        current = sockets.createSocket(ServerConfig.HOST, port);
+        socket = current;
+        if (current instanceof SSLSocket tls) {
           SSLParameters parameters = tls.getSSLParameters();
           parameters.setEndpointIdentificationAlgorithm("HTTPS");
           tls.setSSLParameters(parameters);
         }
-        open.setTcpNoDelay(true);
-        open.setSoTimeout((int) TIMEOUT.toMillis());
-        in = new SocketReader(open.getInputStream());
+        current.setTcpNoDelay(true);
+        current.setSoTimeout((int) TIMEOUT.toMillis());
+        in = new SocketReader(current.getInputStream());
       }
-      return open;
+      return current;
     }
 
     private Response readResponse() throws IOException {
@@ -151,10 +151,10 @@ sealed interface ScratchConnection {
 
     @Override
     public void disconnect() {
-      Socket open = socket;
+      Socket current = socket;
       try {
-        if (open != null) {
-          open.close();
+        if (current != null) {
+          current.close();
         }
       } catch (IOException _) {
         // It is unusable either way.

@@ -124,10 +124,10 @@ public final class ScratchRound implements Round {
       threads.add(newThread("warm-up-watcher").start(() -> watch(organiser)));
       // Not virtual threads, which would queue with the real node's requests.
       for (int rank = 0; rank < buyerCount(); rank++) {
-        int own = rank;
+        int buyerRank = rank;
         // Each node has its own limit, so the rest of a surge comes to one of them.
         ScratchClient client = newClient(cluster, rank < CROWD ? rank + 1 : 0);
-        threads.add(newThread("warm-up-buyer").start(() -> buy(client, own)));
+        threads.add(newThread("warm-up-buyer").start(() -> buy(client, buyerRank)));
       }
       runWaves();
     } finally {

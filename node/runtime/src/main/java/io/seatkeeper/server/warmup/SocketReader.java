@@ -33,14 +33,14 @@ final class SocketReader {
 
   /** Consumes a number of bytes, and returns the first few thousand. */
   String readBytes(int count) throws IOException {
-    byte[] kept = new byte[Math.min(count, BUFFER_BYTES)];
-    for (int at = 0; at < count; at++) {
+    byte[] bytes = new byte[Math.min(count, BUFFER_BYTES)];
+    for (int i = 0; i < count; i++) {
       byte next = read();
-      if (at < kept.length) {
-        kept[at] = next;
+      if (i < bytes.length) {
+        bytes[i] = next;
       }
     }
-    return new String(kept, ISO_8859_1);
+    return new String(bytes, ISO_8859_1);
   }
 
   private byte read() throws IOException {

@@ -153,8 +153,8 @@ final class WarmUp implements WarmUpControl {
 
   /** A leaky bucket. */
   private void detectCrowd(long actions, long elapsedNanos) {
-    double leaked = (double) CROWD_RATE * elapsedNanos / TimeUnit.SECONDS.toNanos(1);
-    excessActions = Math.clamp(excessActions + (actions - buyerActions) - leaked, 0, CROWD_BURST);
+    double leak = (double) CROWD_RATE * elapsedNanos / TimeUnit.SECONDS.toNanos(1);
+    excessActions = Math.clamp(excessActions + (actions - buyerActions) - leak, 0, CROWD_BURST);
     buyerActions = actions;
     if (excessActions >= CROWD_BURST) {
       crowdNanos = nowNanos;
@@ -233,15 +233,15 @@ final class WarmUp implements WarmUpControl {
       return spent.compareTo(MAX_DURATION) >= 0;
     }
 
-    private void evaluate(Round finished) {
-      purchases += finished.purchases();
-      String failure = finished.failure();
+    private void evaluate(Round round) {
+      purchases += round.purchases();
+      String failure = round.failure();
       failures += failure == null ? 0 : 1;
       long millis = spent.minus(spentBeforeRound).toMillis();
       long compiling = compilationMillis.getAsLong() - compilationBeforeRound;
       LOG.debug(
           "Warm-up round: {} purchases in {} ms, {} ms of compilation; failure: {}",
-          finished.purchases(),
+          round.purchases(),
           millis,
           compiling,
           failure);

@@ -25,18 +25,18 @@ public final class WarmUpProgress {
   /** Prints a line for each change, and returns whether all nodes became ready. */
   public static boolean startAndAwait(Caller node, TimeSource time, Consumer<String> out)
       throws InterruptedException {
-    String printed = "";
+    String lastLine = "";
     for (String method = "POST"; ; method = "GET") {
       WarmUpStatus status =
           Json.lenientType(WarmUpStatus.class).fromJson(node.send(method, WarmUpEndpoints.PATH));
       String line =
           Stream.concat(
-                  status.nodes().stream().map(each -> each.node() + ": " + each.state()),
+                  status.nodes().stream().map(entry -> entry.node() + ": " + entry.state()),
                   status.missingCells().stream().map(cell -> "cell " + cell + ": unknown"))
               .collect(Collectors.joining(", "));
-      if (!line.equals(printed)) {
+      if (!line.equals(lastLine)) {
         out.accept(line);
-        printed = line;
+        lastLine = line;
       }
       State state = State.fromWord(status.state());
       if (state != State.WARMING && state != State.WAITING) {

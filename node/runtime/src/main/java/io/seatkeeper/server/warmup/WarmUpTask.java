@@ -60,10 +60,10 @@ public final class WarmUpTask implements AutoCloseable {
     } catch (IOException e) {
       LOG.warn("Could not delete the files of an interrupted warm-up", e);
     }
-    WarmUpTask started = new WarmUpTask(server, folder, automatic);
-    server.attachWarmUp(started.warmUp);
-    started.task.start();
-    return started;
+    WarmUpTask task = new WarmUpTask(server, folder, automatic);
+    server.attachWarmUp(task.warmUp);
+    task.task.start();
+    return task;
   }
 
   /** Measures the heap once: later, the garbage of earlier rounds would count as used. */

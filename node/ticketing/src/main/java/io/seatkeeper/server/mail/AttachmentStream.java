@@ -27,14 +27,14 @@ final class AttachmentStream implements ReadStream<Buffer> {
   }
 
   @Override
-  public ReadStream<Buffer> handler(@Nullable Handler<Buffer> wanted) {
-    handler = wanted;
+  public ReadStream<Buffer> handler(@Nullable Handler<Buffer> newHandler) {
+    handler = newHandler;
     return this;
   }
 
   @Override
-  public ReadStream<Buffer> endHandler(@Nullable Handler<Void> wanted) {
-    endHandler = wanted;
+  public ReadStream<Buffer> endHandler(@Nullable Handler<Void> handler) {
+    endHandler = handler;
     return this;
   }
 

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 final class CoalescingTransport extends NioTransport implements Transport {
   @Override
   public ChannelFactory<? extends Channel> channelFactory(boolean domainSocket) {
-    ChannelFactory<? extends Channel> plain = super.channelFactory(domainSocket);
+    ChannelFactory<? extends Channel> delegate = super.channelFactory(domainSocket);
     return () -> {
-      Channel channel = plain.newChannel();
+      Channel channel = delegate.newChannel();
       channel.pipeline().addFirst(new WriteCoalescer());
       return channel;
     };

@@ -63,8 +63,8 @@ public final class GreetingName {
   private GreetingName() {}
 
   /** Returns the name as an email may show it; empty if it must be omitted. */
-  public static String sanitise(String typed) {
-    String name = Normalizer.normalize(typed, Normalizer.Form.NFKC).strip();
+  public static String sanitise(String input) {
+    String name = Normalizer.normalize(input, Normalizer.Form.NFKC).strip();
     boolean foreign =
         FORBIDDEN.matcher(JOINERS.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("")).find()
             || SLASH.matcher(name).replaceAll("").contains("/");
@@ -89,9 +89,9 @@ public final class GreetingName {
   private static boolean isSentence(String name) {
     List<String> words =
         Stream.of(name.split("\\s+")).filter(word -> !PARTICLES.contains(word)).toList();
-    long plain = words.stream().filter(GreetingName::startsLowercase).count();
+    long lowercaseCount = words.stream().filter(GreetingName::startsLowercase).count();
     return words.size() > MAX_WORDS
-        || (plain > MAX_LOWERCASE_WORDS && words.size() > MAX_SHORT_NAME_WORDS)
+        || (lowercaseCount > MAX_LOWERCASE_WORDS && words.size() > MAX_SHORT_NAME_WORDS)
         || SENTENCE_END.matcher(name).find();
   }
 
@@ -101,10 +101,10 @@ public final class GreetingName {
 
   /** Mail programs make links of words that a dot joins. */
   private static boolean hasDomain(String name) {
-    Matcher joined = JOINED.matcher(name);
-    while (joined.find()) {
-      String before = joined.group(1);
-      String after = joined.group(2);
+    Matcher matcher = JOINED.matcher(name);
+    while (matcher.find()) {
+      String before = matcher.group(1);
+      String after = matcher.group(2);
       boolean letters = Character.isLetter(after.codePointAt(0));
       boolean initials = after.length() == 1;
       boolean title =
@@ -122,8 +122,8 @@ public final class GreetingName {
     return JOINED
         .matcher(name)
         .replaceAll(
-            joined ->
+            match ->
                 Matcher.quoteReplacement(
-                    joined.group(1) + (joined.group(2).length() == 1 ? "." : ". ")));
+                    match.group(1) + (match.group(2).length() == 1 ? "." : ". ")));
   }
 }

@@ -59,14 +59,14 @@ final class MailHeaderEncoder {
     StringBuilder part = new StringBuilder();
     int bytes = 0;
     for (int letter : line.codePoints().toArray()) {
-      int more = Character.toString(letter).getBytes(UTF_8).length;
-      if (bytes + more > MAX_BYTES) {
+      int letterBytes = Character.toString(letter).getBytes(UTF_8).length;
+      if (bytes + letterBytes > MAX_BYTES) {
         words.add(encodedWord(part));
         part.setLength(0);
         bytes = 0;
       }
       part.appendCodePoint(letter);
-      bytes += more;
+      bytes += letterBytes;
     }
     words.add(encodedWord(part));
     return words.stream().limit(MAX_WORDS).collect(Collectors.joining(" "));

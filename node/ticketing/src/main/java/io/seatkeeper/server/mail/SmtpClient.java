@@ -263,11 +263,11 @@ public final class SmtpClient implements AutoCloseable {
   }
 
   /** Converts an internationalised domain to ASCII; null if the address is invalid. */
-  private static @Nullable String toAsciiAddress(String typed) {
-    int at = typed.lastIndexOf('@');
+  private static @Nullable String toAsciiAddress(String input) {
+    int at = input.lastIndexOf('@');
     try {
-      String domain = IDN.toASCII(typed.substring(at + 1), IDN.ALLOW_UNASSIGNED);
-      String address = typed.substring(0, at + 1) + domain;
+      String domain = IDN.toASCII(input.substring(at + 1), IDN.ALLOW_UNASSIGNED);
+      String address = input.substring(0, at + 1) + domain;
       return ADDRESS.matcher(address).matches() ? address : null;
     } catch (IllegalArgumentException _) {
       return null;

@@ -23,16 +23,16 @@ public record Charge(
     long remainingMillis) {
 
   /** The charge for one of the order's payments, each of which has its own idempotency id. */
-  Charge withPayment(String its) {
-    return its.equals(payment)
+  Charge withPayment(String newPayment) {
+    return newPayment.equals(payment)
         ? this
         : new Charge(
-            name.withDifference(its),
+            name.withDifference(newPayment),
             mode,
-            idempotencyId + ":" + its,
+            idempotencyId + ":" + newPayment,
             currency,
             amount,
-            its,
+            newPayment,
             remainingMillis);
   }
 

@@ -47,9 +47,9 @@ final class InFlightPayments {
   CompletableFuture<Standing> startOrJoin(
       OrderName name, @Nullable Card card, String approval, Driver driver) {
     CompletableFuture<Standing> flight = new CompletableFuture<>();
-    CompletableFuture<Standing> joined = inFlight.putIfAbsent(name, flight);
-    if (joined != null) {
-      return joined;
+    CompletableFuture<Standing> existingFlight = inFlight.putIfAbsent(name, flight);
+    if (existingFlight != null) {
+      return existingFlight;
     }
     PaymentScheduler.Turn turn;
     try {

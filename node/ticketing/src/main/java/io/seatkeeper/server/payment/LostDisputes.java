@@ -46,21 +46,21 @@ public final class LostDisputes {
    */
   void recordLoss(OrderName name, Dispute dispute) throws InterruptedException {
     for (int steps = 0; steps < MAX_STEPS; steps++) {
-      OrderContext ordered = orders.findLatest(name);
-      if (ordered == null || orders.hasPendingSale(ordered.order())) {
+      OrderContext context = orders.findLatest(name);
+      if (context == null || orders.hasPendingSale(context.order())) {
         return;
       }
-      Step step = nextStep(ordered.order(), dispute);
+      Step step = nextStep(context.order(), dispute);
       if (step == null) {
         return;
       }
-      if (orders.submit(name, step) instanceof Refused refused
-          && refused.rejection() != Rejection.ORDER_CORRECTED) {
+      if (orders.submit(name, step) instanceof Refused outcome
+          && outcome.rejection() != Rejection.ORDER_CORRECTED) {
         LOG.warn(
             "Could not record on order {} that dispute {} was lost: {}",
             name,
             dispute.id(),
-            refused);
+            outcome);
         return;
       }
     }
@@ -69,20 +69,20 @@ public final class LostDisputes {
   private static @Nullable Step nextStep(OrderView order, Dispute dispute) {
     String refund = PREFIX + dispute.id();
     long left = dispute.amount();
-    for (Refund known : order.refunds()) {
-      left -= known.refund().equals(refund) ? known.amount() : 0;
+    for (Refund recordedRefund : order.refunds()) {
+      left -= recordedRefund.refund().equals(refund) ? recordedRefund.amount() : 0;
     }
     String payment = dispute.payment();
     boolean second = order.ledger().secondPayments().contains(payment);
-    List<String> due =
+    List<String> duePayments =
         order.paymentsToRefund().stream()
-            .filter(each -> second == order.ledger().secondPayments().contains(each))
-            .filter(each -> !second || each.equals(payment))
+            .filter(candidate -> second == order.ledger().secondPayments().contains(candidate))
+            .filter(candidate -> !second || candidate.equals(payment))
             .toList();
-    long missing = left - due.stream().mapToLong(order::refundDueOf).sum();
-    if (missing > 0 && !second && order.state() == OrderState.CAPTURED) {
+    long shortfall = left - duePayments.stream().mapToLong(order::refundDueOf).sum();
+    if (shortfall > 0 && !second && order.state() == OrderState.CAPTURED) {
       for (int event : order.events()) {
-        long amount = Math.min(missing, order.amountIn(event));
+        long amount = Math.min(shortfall, order.amountIn(event));
         if (amount > 0) {
           int corrections = order.corrections().count();
           return (_, reference) ->
@@ -90,11 +90,11 @@ public final class LostDisputes {
         }
       }
     }
-    if (left <= 0 || due.isEmpty()) {
+    if (left <= 0 || duePayments.isEmpty()) {
       return null;
     }
-    String of = due.contains(payment) ? payment : due.getFirst();
-    long amount = Math.min(left, order.refundDueOf(of));
-    return (event, reference) -> new RecordRefund(event, reference, refund, of, amount);
+    String target = duePayments.contains(payment) ? payment : duePayments.getFirst();
+    long amount = Math.min(left, order.refundDueOf(target));
+    return (event, reference) -> new RecordRefund(event, reference, refund, target, amount);
   }
 }

@@ -53,13 +53,13 @@ public final class NotDoneException extends RuntimeException {
   /**
    * The provider rejects a refund.
    *
-   * @param why the provider's error code and its reference for the request
+   * @param reason the provider's error code and its reference for the request
    */
-  public static NotDoneException refundRejected(String why) {
+  public static NotDoneException refundRejected(String reason) {
     return new NotDoneException(
         ProblemCode.REFUND_REJECTED,
         "The provider rejected the refund ("
-            + why
+            + reason
             + "). Check the payment in its dashboard. If it cannot be refunded there, repay the"
             + " buyer another way, and record that as a refund.");
   }

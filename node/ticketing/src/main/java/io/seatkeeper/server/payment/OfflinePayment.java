@@ -75,18 +75,18 @@ public record OfflinePayment(Way method, String deadlineOrTill, String order) {
     if (way == null || !parts.group(3).equals(order)) {
       return null;
     }
-    String about = parts.group(2);
-    return way.isDeferred() && !SECONDS.matcher(about).matches()
+    String detail = parts.group(2);
+    return way.isDeferred() && !SECONDS.matcher(detail).matches()
         ? null
-        : new OfflinePayment(way, about, order);
+        : new OfflinePayment(way, detail, order);
   }
 
   /**
    * The payment deadline of this payment's order, which may have been moved, in wall-clock time.
    */
-  public long deadlineMillis(OrderView reserved) {
-    long moved = reserved.annotations().extendedUntilWallMillis();
-    return moved == 0 ? originalDeadlineMillis() : moved;
+  public long deadlineMillis(OrderView order) {
+    long extendedUntil = order.annotations().extendedUntilWallMillis();
+    return extendedUntil == 0 ? originalDeadlineMillis() : extendedUntil;
   }
 
   /** The payment deadline when the order was reserved, in wall-clock time. */

@@ -18,8 +18,8 @@ public record OrderName(String event, String reference, String difference) {
    * The name of one of the order's price difference payments; of its main payment for an empty
    * string.
    */
-  public OrderName withDifference(String which) {
-    return new OrderName(event, reference, which);
+  public OrderName withDifference(String newDifference) {
+    return new OrderName(event, reference, newDifference);
   }
 
   @Override

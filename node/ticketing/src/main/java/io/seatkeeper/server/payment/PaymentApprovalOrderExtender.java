@@ -26,42 +26,42 @@ final class PaymentApprovalOrderExtender {
   private PaymentApprovalOrderExtender() {}
 
   static void extendIfNeeded(
-      PaymentOrderAccess orders, OrderName name, OrderContext ordered, Standing standing)
+      PaymentOrderAccess orders, OrderName name, OrderContext context, Standing standing)
       throws InterruptedException {
-    if (isNeeded(ordered, standing)) {
-      extend(orders, name, ordered, extensionMillis(ordered));
+    if (isNeeded(context, standing)) {
+      extend(orders, name, context, extensionMillis(context));
     }
   }
 
   /** Moves an order's deadline to the given time from now. On failure, the old deadline stays. */
-  static void extend(PaymentOrderAccess orders, OrderName name, OrderContext ordered, long millis)
+  static void extend(PaymentOrderAccess orders, OrderName name, OrderContext context, long millis)
       throws InterruptedException {
-    long payBy = ordered.order().payByLogMillis() - ordered.remainingMillis() + millis;
+    long payBy = context.order().payByLogMillis() - context.remainingMillis() + millis;
     try {
       Outcome outcome =
           orders.submit(name, (event, reference) -> new ProlongOrder(event, reference, payBy));
-      if (outcome instanceof Refused refused) {
-        LOG.debug("Could not extend order {}: {}", name, refused);
+      if (outcome instanceof Refused rejection) {
+        LOG.debug("Could not extend order {}: {}", name, rejection);
       }
     } catch (ProblemException e) {
       LOG.debug("Could not extend order {}: {}", name, e.getMessage());
     }
   }
 
-  private static long extensionMillis(OrderContext ordered) {
-    return Math.min(isRedirected(ordered) ? REDIRECT_MILLIS : MAX_MILLIS, ordered.maxHoldMillis());
+  private static long extensionMillis(OrderContext context) {
+    return Math.min(isRedirected(context) ? REDIRECT_MILLIS : MAX_MILLIS, context.maxHoldMillis());
   }
 
-  private static boolean isRedirected(OrderContext ordered) {
-    return !ordered.order().annotations().attempt().isNone();
+  private static boolean isRedirected(OrderContext context) {
+    return !context.order().annotations().attempt().isNone();
   }
 
   /** Whether the buyer is approving the payment, elsewhere or with little time left. */
-  private static boolean isNeeded(OrderContext ordered, Standing standing) {
+  private static boolean isNeeded(OrderContext context, Standing standing) {
     return standing instanceof AwaitsBuyer
-        && ordered.order().state() == OrderState.OPEN
-        && !ordered.order().annotations().prolonged()
-        && ordered.remainingMillis() > 0
-        && ordered.remainingMillis() <= extensionMillis(ordered) / (isRedirected(ordered) ? 1 : 2);
+        && context.order().state() == OrderState.OPEN
+        && !context.order().annotations().prolonged()
+        && context.remainingMillis() > 0
+        && context.remainingMillis() <= extensionMillis(context) / (isRedirected(context) ? 1 : 2);
   }
 }

@@ -10,7 +10,7 @@ public interface PaymentNews {
    * Reports a payment's status. It may be stale by now, so nothing is done until the provider has
    * been queried.
    */
-  void payment(OrderName order, Standing seen);
+  void payment(OrderName order, Standing standing);
 
   /**
    * Reports that a refund has finished: it reached the buyer, or it failed.

@@ -99,7 +99,7 @@ public final class PaymentProcessor implements AutoCloseable {
         new PaymentScheduler(orders, providers, settings.mostUnderWay(), checkSlots, clock);
     this.payments = new InFlightPayments(scheduler);
     this.pendingChecks = new PendingPaymentChecks(this::tryReconcile, checkSlots.awaited());
-    listening.addAll(providers.listen(each -> each.listen(this::reconcileLater)));
+    listening.addAll(providers.listen(provider -> provider.listen(this::reconcileLater)));
   }
 
   /** The limit for payments that are checked as a routine at once. */
@@ -154,7 +154,7 @@ public final class PaymentProcessor implements AutoCloseable {
    * Pays an order or its price difference after a change, or joins the payment in progress.
    *
    * @param card null for an order that costs nothing
-   * @param offered the methods that the buyer's form offered beside cards
+   * @param methods the methods that the buyer's form offered beside cards
    * @param approval the secret with which the buyer claims to have approved the payment; empty for
    *     none
    * @param key stored in the idempotency cache once the order is confirmed or the difference is
@@ -167,11 +167,11 @@ public final class PaymentProcessor implements AutoCloseable {
   public CompletableFuture<Standing> pay(
       OrderName name,
       @Nullable Card card,
-      List<PaymentMethod> offered,
+      List<PaymentMethod> methods,
       String approval,
       @Nullable RequestKey key) {
     return payments.startOrJoin(
-        name, card, approval, () -> attemptPayment(name, new Attempt(card, offered, key)));
+        name, card, approval, () -> attemptPayment(name, new Attempt(card, methods, key)));
   }
 
   /** A buyer's request to pay. */
@@ -199,28 +199,28 @@ public final class PaymentProcessor implements AutoCloseable {
     if (orders.isOnHold(name)) {
       return ReconcileResult.ON_HOLD;
     }
-    OrderContext ordered = orders.find(name);
-    if (ordered != null && isPollDeferred(name, ordered)) {
+    OrderContext context = orders.find(name);
+    if (context != null && isPollDeferred(name, context)) {
       return ReconcileResult.RECONCILED;
     }
-    OfflinePayment own = ordered == null ? null : OfflinePayment.of(ordered.order());
-    if (ordered == null || own == null) {
+    OfflinePayment own = context == null ? null : OfflinePayment.of(context.order());
+    if (context == null || own == null) {
       return reconcileWithProvider(name);
     }
-    if (!own.method().isDeferred() && AWAITS_RECORD.contains(ordered.order().state())) {
+    if (!own.method().isDeferred() && AWAITS_RECORD.contains(context.order().state())) {
       submitWithRetry(name, (event, order) -> new RecordPayment(event, order, own.reference()));
     }
-    return ordered.order().annotations().attempt().isNone()
+    return context.order().annotations().attempt().isNone()
         ? ReconcileResult.NO_PAYMENT
         : reconcileWithProvider(name);
   }
 
-  private boolean isPollDeferred(OrderName name, OrderContext ordered) {
-    PaymentProvider provider = providers.of(ordered.mode());
+  private boolean isPollDeferred(OrderName name, OrderContext context) {
+    PaymentProvider provider = providers.of(context.mode());
     return provider != null
-        && ordered.order().state() == OrderState.OPEN
-        && !ordered.order().annotations().attempt().isNone()
-        && provider.defersPoll(ordered.toCharge(name));
+        && context.order().state() == OrderState.OPEN
+        && !context.order().annotations().attempt().isNone()
+        && provider.defersPoll(context.toCharge(name));
   }
 
   /**
@@ -274,43 +274,43 @@ public final class PaymentProcessor implements AutoCloseable {
       throws InterruptedException {
     Card card = attempt == null ? null : attempt.card;
     RequestKey key = attempt == null ? null : attempt.key;
-    OrderContext ordered = orders.find(name);
-    if (ordered == null) {
+    OrderContext context = orders.find(name);
+    if (context == null) {
       return null;
     }
-    OrderState state = ordered.order().state();
-    if (ordered.order().isFree()) {
+    OrderState state = context.order().state();
+    if (context.order().isFree()) {
       if (attempt != null && state == OrderState.OPEN) {
         submitWithRetry(
             name, new KeyedStep((event, order) -> new ConfirmOrder(event, order, ""), key));
       }
       return null;
     }
-    PaymentProvider provider = providers.of(ordered.mode());
+    PaymentProvider provider = providers.of(context.mode());
     if (provider == null) {
       return null;
     }
-    if (state == OrderState.REFUND_DUE && !ordered.order().payment().isEmpty()) {
+    if (state == OrderState.REFUND_DUE && !context.order().payment().isEmpty()) {
       // The money may be back, and the answer that said so lost: nobody is to return it twice.
-      refundCheck.check(name, ordered.order().payment());
-      ordered = Objects.requireNonNullElse(orders.find(name), ordered);
+      refundCheck.check(name, context.order().payment());
+      context = Objects.requireNonNullElse(orders.find(name), context);
     }
     if (!name.difference().isEmpty()) {
-      return differences.resume(name, ordered, provider);
+      return differences.resume(name, context, provider);
     }
-    if (card != null && ordered.order().owed() > 0) {
-      return differences.pay(name, ordered, provider, card, key);
+    if (card != null && context.order().owed() > 0) {
+      return differences.pay(name, context, provider, card, key);
     }
-    Charge charge = ordered.toCharge(name);
-    PaymentAttempt started = ordered.order().annotations().attempt();
-    if (!started.isNone()) {
-      provider.resumeAttempt(charge, started);
+    Charge charge = context.toCharge(name);
+    PaymentAttempt lastAttempt = context.order().annotations().attempt();
+    if (!lastAttempt.isNone()) {
+      provider.resumeAttempt(charge, lastAttempt);
     }
     Standing standing =
         attempt != null && card != null && state == OrderState.OPEN
             ? calls.call(() -> provider.authorise(charge, card, attempt.offered))
             : calls.call(() -> provider.find(charge));
-    return steps.run(name, ordered, provider, standing, key);
+    return steps.run(name, context, provider, standing, key);
   }
 
   /**
@@ -321,15 +321,15 @@ public final class PaymentProcessor implements AutoCloseable {
    */
   public void abandon(OrderName name) throws InterruptedException {
     try {
-      OrderContext ordered = orders.findLatest(name);
-      PaymentProvider provider = ordered == null ? null : providers.of(ordered.mode());
-      if (ordered != null
+      OrderContext context = orders.findLatest(name);
+      PaymentProvider provider = context == null ? null : providers.of(context.mode());
+      if (context != null
           && provider != null
           && !orders.isOnHold(name)
-          && (ordered.order().state() == OrderState.OPEN || tryBeginRefresh(name))
+          && (context.order().state() == OrderState.OPEN || tryBeginRefresh(name))
           && advancePayment(name, null) instanceof Standing.AwaitsBuyer) {
-        Standing voided = calls.call(() -> provider.giveUp(ordered.toCharge(name)));
-        steps.run(name, ordered, provider, voided, null);
+        Standing result = calls.call(() -> provider.giveUp(context.toCharge(name)));
+        steps.run(name, context, provider, result, null);
       }
     } catch (NotDoneException e) {
       throw e.toProblem();
@@ -345,13 +345,13 @@ public final class PaymentProcessor implements AutoCloseable {
 
   /** Reconciles a payment that somebody is watching, at most once in a few seconds. */
   public void refresh(OrderName name) {
-    OrderContext ordered = orders.find(name);
-    PaymentProvider provider = ordered == null ? null : providers.of(ordered.mode());
+    OrderContext context = orders.find(name);
+    PaymentProvider provider = context == null ? null : providers.of(context.mode());
     boolean waits =
-        ordered != null
+        context != null
             && provider != null
-            && ordered.order().state() == OrderState.OPEN
-            && provider.prefersNotification(ordered.toCharge(name));
+            && context.order().state() == OrderState.OPEN
+            && provider.prefersNotification(context.toCharge(name));
     if (!waits && tryBeginRefresh(name)) {
       reconcileLater(name);
     }
@@ -373,14 +373,14 @@ public final class PaymentProcessor implements AutoCloseable {
   /** Submits a step, retrying while the log is unavailable; steps are idempotent. */
   private Outcome submitWithRetry(OrderName name, PaymentOrderAccess.Step step)
       throws InterruptedException {
-    for (int tried = 1; true; tried++) {
+    for (int attempt = 1; true; attempt++) {
       try {
         return orders.submit(name, step);
       } catch (ProblemException e) {
-        if (tried == MAX_ATTEMPTS || closed || e.problem().status() < 500) {
+        if (attempt == MAX_ATTEMPTS || closed || e.problem().status() < 500) {
           throw e;
         }
-        time.sleep(Duration.ofMillis(PAUSE_MILLIS * tried));
+        time.sleep(Duration.ofMillis(PAUSE_MILLIS * attempt));
       }
     }
   }

@@ -43,7 +43,7 @@ public interface PaymentProvider {
    * beside cards. An immediate method becomes {@link Standing.Taken} without a capture, but only
    * after {@link Standing.AwaitsBuyer}.
    */
-  default Standing authorise(Charge charge, Card card, List<PaymentMethod> offered)
+  default Standing authorise(Charge charge, Card card, List<PaymentMethod> methods)
       throws InterruptedException {
     return authorise(charge, card);
   }
@@ -117,10 +117,10 @@ public interface PaymentProvider {
    * does not know of, its response was lost: that refund is returned, and no new one is made.
    *
    * @param amount in minor units
-   * @param known the references of the payment's refunds that the order knows of
+   * @param knownRefunds the references of the payment's refunds that the order knows of
    * @return null if the provider only makes full refunds, or has no such payment
    */
-  default @Nullable PartRefund refundPart(Charge charge, long amount, Set<String> known)
+  default @Nullable PartRefund refundPart(Charge charge, long amount, Set<String> knownRefunds)
       throws InterruptedException {
     return null;
   }

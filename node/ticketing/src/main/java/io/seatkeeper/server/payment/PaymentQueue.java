@@ -98,9 +98,9 @@ final class PaymentQueue {
   }
 
   /** The estimated wait with the given number of entries ahead. */
-  synchronized long waitMillis(int ahead) {
+  synchronized long waitMillis(int position) {
     long firstNanos = Math.max(0, begunNanos + (long) intervalNanos - clock.nanos());
-    return TimeUnit.NANOSECONDS.toMillis(firstNanos + (long) (ahead * intervalNanos));
+    return TimeUnit.NANOSECONDS.toMillis(firstNanos + (long) (position * intervalNanos));
   }
 
   private void drain() {
@@ -140,15 +140,15 @@ final class PaymentQueue {
   }
 
   /** Releases and removes entries whose orders no longer need payment. */
-  private synchronized void dropEntries(List<Entry> over) {
-    over.forEach(entry -> entry.turn.countDown());
+  private synchronized void dropEntries(List<Entry> droppedEntries) {
+    droppedEntries.forEach(entry -> entry.turn.countDown());
     entries.removeIf(Entry::isReleased);
     released = 0;
     int rank = 0;
     for (Entry entry : entries) {
       entry.rank = rank++;
     }
-    updateSpeedEstimate(over.size());
+    updateSpeedEstimate(droppedEntries.size());
   }
 
   private void updateSpeedEstimate(int count) {

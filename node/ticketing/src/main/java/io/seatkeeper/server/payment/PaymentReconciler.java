@@ -107,10 +107,10 @@ public final class PaymentReconciler implements AutoCloseable {
       for (int shard = 0; shard < schedules.all().size(); shard++) {
         ReconciliationSchedule schedule =
             schedules.all().get((int) ((begun + shard) % schedules.all().size()));
-        ReconciliationSchedule.DueCheck due = schedule.pollDue(urgency);
-        if (due != null) {
+        ReconciliationSchedule.DueCheck check = schedule.pollDue(urgency);
+        if (check != null) {
           begun++;
-          Thread.ofVirtual().name("payment-settling").start(() -> reconcile(schedule, due));
+          Thread.ofVirtual().name("payment-settling").start(() -> reconcile(schedule, check));
           return true;
         }
       }
@@ -118,10 +118,10 @@ public final class PaymentReconciler implements AutoCloseable {
     return false;
   }
 
-  private void reconcile(ReconciliationSchedule schedule, ReconciliationSchedule.DueCheck due) {
+  private void reconcile(ReconciliationSchedule schedule, ReconciliationSchedule.DueCheck check) {
     ReconcileResult result = ReconcileResult.UNKNOWN;
     try {
-      OrderName name = schedule.orderNameOf(due);
+      OrderName name = schedule.orderNameOf(check);
       if (name == null) {
         result = ReconcileResult.NO_PAYMENT;
       } else {
@@ -135,7 +135,7 @@ public final class PaymentReconciler implements AutoCloseable {
     } catch (RuntimeException e) {
       LOG.warn("Payment reconciliation failed; will retry", e);
     } finally {
-      schedule.reschedule(due, result);
+      schedule.reschedule(check, result);
       slots.release();
     }
   }

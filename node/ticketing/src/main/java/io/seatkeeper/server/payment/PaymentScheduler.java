@@ -120,10 +120,10 @@ final class PaymentScheduler implements AutoCloseable {
 
   /** An order with an attempt stays open, but another node has already started its payment. */
   private boolean needsTurn(OrderName name) {
-    OrderContext ordered = orders.find(name);
-    return ordered != null
-        && ordered.order().state() == OrderState.OPEN
-        && ordered.order().annotations().attempt().isNone();
+    OrderContext context = orders.find(name);
+    return context != null
+        && context.order().state() == OrderState.OPEN
+        && context.order().annotations().attempt().isNone();
   }
 
   /**
@@ -135,8 +135,8 @@ final class PaymentScheduler implements AutoCloseable {
   Turn acquireTurn(OrderName name, @Nullable Card card, String approval) {
     Turn turn = new Turn(name, approval);
     if (!closed && card != null && isPaced()) {
-      OrderContext ordered = orders.find(name);
-      if (ordered != null && queueFor(ordered) != null) {
+      OrderContext context = orders.find(name);
+      if (context != null && queueFor(context) != null) {
         if (approval.isEmpty()) {
           enqueue(turn);
         }
@@ -151,22 +151,22 @@ final class PaymentScheduler implements AutoCloseable {
   }
 
   /** Returns null if payments are not paced, or there is nothing to pay. */
-  private @Nullable PaymentQueue queueFor(OrderContext ordered) {
-    boolean payable = ordered.order().state() == OrderState.OPEN && !ordered.order().isFree();
-    return payable && !closed && paceNanos(ordered.mode()) > 0
+  private @Nullable PaymentQueue queueFor(OrderContext context) {
+    boolean payable = context.order().state() == OrderState.OPEN && !context.order().isFree();
+    return payable && !closed && paceNanos(context.mode()) > 0
         ? queues.computeIfAbsent(
-            ordered.mode(), mode -> new PaymentQueue(() -> paceNanos(mode), this::needsTurn, clock))
+            context.mode(), mode -> new PaymentQueue(() -> paceNanos(mode), this::needsTurn, clock))
         : null;
   }
 
   /** Queues a turn, unless its payment has already started. */
   private void enqueue(Turn turn) {
-    OrderContext ordered = orders.find(turn.name);
-    PaymentQueue queue = ordered == null ? null : queueFor(ordered);
-    if (ordered == null || queue == null || isBegun(turn.name, ordered)) {
+    OrderContext context = orders.find(turn.name);
+    PaymentQueue queue = context == null ? null : queueFor(context);
+    if (context == null || queue == null || isBegun(turn.name, context)) {
       return;
     }
-    if (!isInTime(ordered, queue.waitMillis(queue.length()))) {
+    if (!isInTime(context, queue.waitMillis(queue.length()))) {
       throw Problem.of(
               ProblemCode.PAYMENT_LINE_TOO_LONG,
               "So many people are paying that this order would expire before its turn. This request"
@@ -177,35 +177,35 @@ final class PaymentScheduler implements AutoCloseable {
     entries.put(turn.name, turn.place);
   }
 
-  private boolean isBegun(OrderName name, OrderContext ordered) {
-    PaymentProvider provider = providers.of(ordered.mode());
-    return !ordered.order().annotations().attempt().isNone()
-        || (provider != null && provider.isBegun(ordered.toCharge(name)));
+  private boolean isBegun(OrderName name, OrderContext context) {
+    PaymentProvider provider = providers.of(context.mode());
+    return !context.order().annotations().attempt().isNone()
+        || (provider != null && provider.isBegun(context.toCharge(name)));
   }
 
   private void reportApproval(OrderName name, String approval) throws InterruptedException {
-    OrderContext ordered = orders.find(name);
-    PaymentProvider provider = ordered == null ? null : providers.of(ordered.mode());
-    if (ordered != null && provider != null) {
-      provider.hearOfApproval(ordered.toCharge(name), approval);
+    OrderContext context = orders.find(name);
+    PaymentProvider provider = context == null ? null : providers.of(context.mode());
+    if (context != null && provider != null) {
+      provider.hearOfApproval(context.toCharge(name), approval);
     }
   }
 
-  private static boolean isInTime(OrderContext ordered, long waitMillis) {
-    long spareMillis = extensionMillis(ordered) - extendThresholdMillis(ordered);
+  private static boolean isInTime(OrderContext context, long waitMillis) {
+    long spareMillis = extensionMillis(context) - extendThresholdMillis(context);
     long neededMillis = waitMillis + Math.min(waitMillis, APPROVAL_MILLIS);
-    return waitMillis < SOON_MILLIS || neededMillis <= ordered.remainingMillis() + spareMillis;
+    return waitMillis < SOON_MILLIS || neededMillis <= context.remainingMillis() + spareMillis;
   }
 
-  private static long extendThresholdMillis(OrderContext ordered) {
-    return Math.min(THRESHOLD_MILLIS, extensionMillis(ordered) / THRESHOLD_DIVISOR);
+  private static long extendThresholdMillis(OrderContext context) {
+    return Math.min(THRESHOLD_MILLIS, extensionMillis(context) / THRESHOLD_DIVISOR);
   }
 
   /** The extension that an order can get, from any moment; 0 if it was already extended. */
-  private static long extensionMillis(OrderContext ordered) {
-    return ordered.order().annotations().prolonged()
+  private static long extensionMillis(OrderContext context) {
+    return context.order().annotations().prolonged()
         ? 0
-        : Math.min(EXTENSION_MILLIS, ordered.maxHoldMillis());
+        : Math.min(EXTENSION_MILLIS, context.maxHoldMillis());
   }
 
   /**
@@ -215,26 +215,26 @@ final class PaymentScheduler implements AutoCloseable {
    */
   private boolean waitInQueue(OrderName name, Entry place) throws InterruptedException {
     boolean prolonged = false;
-    OrderContext ordered = orders.find(name);
-    while (ordered != null && ordered.remainingMillis() > 0) {
-      boolean more = !prolonged && extensionMillis(ordered) > 0;
-      long leftMillis = ordered.remainingMillis();
+    OrderContext context = orders.find(name);
+    while (context != null && context.remainingMillis() > 0) {
+      boolean more = !prolonged && extensionMillis(context) > 0;
+      long leftMillis = context.remainingMillis();
       long millis =
           more
               ? Math.max(
-                  leftMillis - extendThresholdMillis(ordered),
+                  leftMillis - extendThresholdMillis(context),
                   Math.min(leftMillis / 2, SOON_MILLIS))
               : leftMillis + 1;
       if (place.await(clock.realNanos(TimeUnit.MILLISECONDS.toNanos(millis)))) {
         // If another node has started the payment, this one still fetches the buyer's approval.
-        ordered = orders.find(name);
-        return ordered != null && ordered.order().state() == OrderState.OPEN;
+        context = orders.find(name);
+        return context != null && context.order().state() == OrderState.OPEN;
       }
-      ordered = orders.find(name);
-      if (more && ordered != null && ordered.remainingMillis() > 0) {
+      context = orders.find(name);
+      if (more && context != null && context.remainingMillis() > 0) {
         prolonged = true;
-        PaymentApprovalOrderExtender.extend(orders, name, ordered, extensionMillis(ordered));
-        ordered = orders.find(name);
+        PaymentApprovalOrderExtender.extend(orders, name, context, extensionMillis(context));
+        context = orders.find(name);
       }
     }
     return false;
@@ -260,18 +260,18 @@ final class PaymentScheduler implements AutoCloseable {
 
   /** Returns null if the wait is negligible. */
   @Nullable PaymentQueuePosition queuePosition(OrderName name) {
-    OrderContext ordered = isPaced() ? orders.find(name) : null;
-    PaymentQueue queue = ordered == null ? null : queueFor(ordered);
+    OrderContext context = isPaced() ? orders.find(name) : null;
+    PaymentQueue queue = context == null ? null : queueFor(context);
     Entry place = entries.get(name);
-    if (ordered == null || queue == null || (place == null && isBegun(name, ordered))) {
+    if (context == null || queue == null || (place == null && isBegun(name, context))) {
       return null;
     }
-    int ahead = queue.countAhead(place);
-    long waitMillis = queue.waitMillis(ahead);
+    int countAhead = queue.countAhead(place);
+    long waitMillis = queue.waitMillis(countAhead);
     return waitMillis < SOON_MILLIS
         ? null
         : new PaymentQueuePosition(
-            ahead, waitMillis, place != null || isInTime(ordered, waitMillis));
+            countAhead, waitMillis, place != null || isInTime(context, waitMillis));
   }
 
   @Override

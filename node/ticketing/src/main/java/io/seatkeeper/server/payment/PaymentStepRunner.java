@@ -62,71 +62,71 @@ final class PaymentStepRunner {
       Standing firstStanding,
       @Nullable RequestKey key)
       throws InterruptedException {
-    OrderContext ordered = recordAttempt(name, first, provider);
+    OrderContext context = recordAttempt(name, first, provider);
     boolean triedLate = false;
     Standing standing = firstStanding;
     for (int steps = 0; steps < MAX_STEPS; steps++) {
       NextPaymentStep.Step step =
           triedLate
-              ? NextPaymentStep.decideWithoutLateBooking(ordered.order(), standing)
-              : NextPaymentStep.decide(ordered.order(), standing);
+              ? NextPaymentStep.decideWithoutLateBooking(context.order(), standing)
+              : NextPaymentStep.decide(context.order(), standing);
       if (step == NextPaymentStep.Step.CONFIRM_LATE) {
         triedLate = true;
-        ordered = confirmLate(name, ordered);
+        context = confirmLate(name, context);
         continue;
       }
       if (step == NextPaymentStep.Step.NOTHING) {
-        PaymentApprovalOrderExtender.extendIfNeeded(orders, name, ordered, standing);
+        PaymentApprovalOrderExtender.extendIfNeeded(orders, name, context, standing);
         return standing;
       }
-      PaymentOrderAccess.Step logged = toLogStep(step, standing, key);
-      if (logged == null) {
-        Standing next = runProviderStep(step, provider, ordered.toCharge(name));
+      PaymentOrderAccess.Step logStep = toLogStep(step, standing, key);
+      if (logStep == null) {
+        Standing next = runProviderStep(step, provider, context.toCharge(name));
         if (next.equals(standing)) {
           return standing;
         }
         standing = next;
         continue;
       }
-      Outcome outcome = log.submit(name, logged);
-      OrderContext then = orders.find(name);
-      boolean still = then != null && then.order().state() == ordered.order().state();
-      if (then == null || (still && outcome instanceof Refused)) {
+      Outcome outcome = log.submit(name, logStep);
+      OrderContext latest = orders.find(name);
+      boolean still = latest != null && latest.order().state() == context.order().state();
+      if (latest == null || (still && outcome instanceof Refused)) {
         LOG.warn("The payment of {} has stalled at {}: {}", name, step, outcome);
         return standing;
       }
-      ordered = then;
+      context = latest;
     }
     return standing;
   }
 
   /** A failure here keeps the approval from the buyer, so no money moves for an unknown attempt. */
-  private OrderContext recordAttempt(OrderName name, OrderContext ordered, PaymentProvider provider)
+  private OrderContext recordAttempt(OrderName name, OrderContext context, PaymentProvider provider)
       throws InterruptedException {
-    PaymentAttempt attempt = provider.attemptOf(ordered.toCharge(name));
-    if (attempt.isNone() || !ordered.order().annotations().attempt().isNone()) {
-      return ordered;
+    PaymentAttempt attempt = provider.attemptOf(context.toCharge(name));
+    if (attempt.isNone() || !context.order().annotations().attempt().isNone()) {
+      return context;
     }
     Outcome outcome =
         log.submit(
             name,
             (event, order) ->
                 new RecordPaymentAttempt(event, order, attempt.payment(), attempt.method()));
-    if (outcome instanceof Refused refused) {
-      throw Problem.of(refused).toException();
+    if (outcome instanceof Refused rejection) {
+      throw Problem.of(rejection).toException();
     }
-    return Objects.requireNonNullElse(orders.find(name), ordered);
+    return Objects.requireNonNullElse(orders.find(name), context);
   }
 
-  private OrderContext confirmLate(OrderName name, OrderContext expired)
+  private OrderContext confirmLate(OrderName name, OrderContext context)
       throws InterruptedException {
     int codeLimit = orders.promoCodeLimit(name);
     if (orders.allowsLateBooking(name)
         && log.submit(name, (event, order) -> new ConfirmExpiredOrder(event, order, codeLimit))
-            instanceof Refused refused) {
-      LOG.info("{} was paid after its expiry, and cannot have its places: {}", name, refused);
+            instanceof Refused rejection) {
+      LOG.info("{} was paid after its expiry, and cannot have its places: {}", name, rejection);
     }
-    return Objects.requireNonNullElse(orders.findLatest(name), expired);
+    return Objects.requireNonNullElse(orders.findLatest(name), context);
   }
 
   /** The command for a step in the log; null for a step at the provider. */
@@ -159,8 +159,8 @@ final class PaymentStepRunner {
       throws InterruptedException {
     return switch (step) {
       case CAPTURE -> {
-        Standing captured = calls.call(() -> provider.capture(charge));
-        yield captured instanceof Declined ? new GivenUp(charge.payment()) : captured;
+        Standing result = calls.call(() -> provider.capture(charge));
+        yield result instanceof Declined ? new GivenUp(charge.payment()) : result;
       }
       case GIVE_UP -> calls.call(() -> provider.giveUp(charge));
       case REFUND_LATE -> calls.call(() -> provider.refund(charge));

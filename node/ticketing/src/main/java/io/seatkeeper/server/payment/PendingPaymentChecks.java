@@ -53,10 +53,10 @@ final class PendingPaymentChecks implements AutoCloseable {
     }
   }
 
-  private @Nullable Semaphore signalOrStart(OrderName order, @Nullable Semaphore known) {
-    if (known != null) {
-      known.release();
-      return known;
+  private @Nullable Semaphore signalOrStart(OrderName order, @Nullable Semaphore signal) {
+    if (signal != null) {
+      signal.release();
+      return signal;
     }
     if (hints.size() >= MAX_PENDING) {
       return null;

@@ -16,9 +16,9 @@ record PriceDifferencePaymentAttempt(
     int corrections, int payments, long amount, int declinedAttempts) {
   private static final int PARTS = 4;
 
-  static PriceDifferencePaymentAttempt of(OrderView order, int tried) {
+  static PriceDifferencePaymentAttempt of(OrderView order, int attempt) {
     return new PriceDifferencePaymentAttempt(
-        order.corrections().count(), order.corrections().payments().size(), order.owed(), tried);
+        order.corrections().count(), order.corrections().payments().size(), order.owed(), attempt);
   }
 
   /** Returns null if the text is malformed. */

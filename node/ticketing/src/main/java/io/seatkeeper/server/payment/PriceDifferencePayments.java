@@ -47,15 +47,15 @@ final class PriceDifferencePayments {
   /** Pays the amount that an order owes, or resumes a payment in progress. */
   Standing pay(
       OrderName order,
-      OrderContext ordered,
+      OrderContext context,
       PaymentProvider provider,
       Card card,
       @Nullable RequestKey key)
       throws InterruptedException {
-    for (int tried = 0; tried < MAX_TRIES; tried++) {
+    for (int tries = 0; tries < MAX_TRIES; tries++) {
       PriceDifferencePaymentAttempt attempt =
-          PriceDifferencePaymentAttempt.of(ordered.order(), tried);
-      Charge charge = chargeFor(order, ordered, attempt);
+          PriceDifferencePaymentAttempt.of(context.order(), tries);
+      Charge charge = chargeFor(order, context, attempt);
       Standing known = calls.call(() -> provider.find(charge));
       if (known instanceof Declined || known instanceof GivenUp || known instanceof Returned) {
         continue;
@@ -74,25 +74,25 @@ final class PriceDifferencePayments {
   }
 
   /** Resumes a payment that was interrupted, or that its provider reported. */
-  Standing resume(OrderName name, OrderContext ordered, PaymentProvider provider)
+  Standing resume(OrderName name, OrderContext context, PaymentProvider provider)
       throws InterruptedException {
     PriceDifferencePaymentAttempt attempt = PriceDifferencePaymentAttempt.parse(name.difference());
     if (attempt == null) {
       LOG.warn("The provider reported payment {}, which was never started", name);
       return new Unknown();
     }
-    Charge charge = chargeFor(name, ordered, attempt);
+    Charge charge = chargeFor(name, context, attempt);
     return runSteps(charge, attempt, provider, calls.call(() -> provider.find(charge)), null);
   }
 
   private static Charge chargeFor(
-      OrderName order, OrderContext ordered, PriceDifferencePaymentAttempt attempt) {
+      OrderName order, OrderContext context, PriceDifferencePaymentAttempt attempt) {
     String text = attempt.encode();
     return new Charge(
         order.withDifference(text),
-        ordered.mode(),
-        ordered.order().idempotencyId() + ":" + text,
-        ordered.order().currency(),
+        context.mode(),
+        context.order().idempotencyId() + ":" + text,
+        context.order().currency(),
         attempt.amount(),
         "",
         0);
@@ -131,15 +131,15 @@ final class PriceDifferencePayments {
 
   /** Somebody may have changed the order again, or taken the money at the counter. */
   private boolean isStillOwed(OrderName name, PriceDifferencePaymentAttempt attempt) {
-    OrderContext ordered = orders.findLatest(name);
-    return ordered != null && ordered.order().owed() == attempt.amount();
+    OrderContext context = orders.findLatest(name);
+    return context != null && context.order().owed() == attempt.amount();
   }
 
   /** Any amount that the order no longer owes becomes due for refund. */
   private void recordPayment(OrderName name, String payment, long amount, @Nullable RequestKey key)
       throws InterruptedException {
-    OrderContext ordered = orders.find(name);
-    OrderView order = ordered == null ? null : ordered.order();
+    OrderContext context = orders.find(name);
+    OrderView order = context == null ? null : context.order();
     if (order == null || order.extraPaymentAmount(payment) > 0) {
       return;
     }

@@ -18,9 +18,9 @@ record ProviderCalls(PaymentSettings settings, CoarseTimeouts timeouts) {
   <T extends @Nullable Object> T call(Callable<T> call) throws InterruptedException {
     Duration bound = settings.providers().callTimeout(settings.answer());
     FutureTask<T> task = new FutureTask<>(call);
-    CompletableFuture<Boolean> over =
+    CompletableFuture<Boolean> timeout =
         timeouts.orTimeout(new CompletableFuture<>(), bound.toMillis());
-    var _ = over.whenComplete((_, _) -> task.cancel(true));
+    var _ = timeout.whenComplete((_, _) -> task.cancel(true));
     Thread.ofVirtual().name("payment-provider").start(task);
     try {
       return task.get();
@@ -29,12 +29,12 @@ record ProviderCalls(PaymentSettings settings, CoarseTimeouts timeouts) {
     } catch (ExecutionException e) {
       throw switch (e.getCause()) {
         case UnansweredException unanswered -> unanswered;
-        case NotDoneException refused -> refused;
+        case NotDoneException rejection -> rejection;
         case null, default ->
             new UnansweredException("The provider call failed: " + e.getCause(), e);
       };
     } finally {
-      over.complete(true);
+      timeout.complete(true);
     }
   }
 }

@@ -57,7 +57,7 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
     this.disputes = disputes;
     this.refunds = new RefundCheck(orders, settings);
     this.lostDisputes = new LostDisputes(orders);
-    listening.addAll(settings.providers().listen(each -> each.listen(this)));
+    listening.addAll(settings.providers().listen(provider -> provider.listen(this)));
   }
 
   @Override
@@ -70,9 +70,9 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
             if (orders.isInAnotherCell(order)) {
               return;
             }
-            OrderContext ordered = orders.find(order);
-            if (ordered == null
-                || NextPaymentStep.decide(ordered.order(), seen) != NextPaymentStep.Step.NOTHING) {
+            OrderContext context = orders.find(order);
+            if (context == null
+                || NextPaymentStep.decide(context.order(), seen) != NextPaymentStep.Step.NOTHING) {
               reconcileLater.accept(order);
             }
           } catch (ProblemException e) {
@@ -83,15 +83,15 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
   }
 
   /** No node is working on such a payment, so there is nothing to wait for. */
-  private boolean completesRedirect(OrderName order, Standing seen) {
-    if (!(seen instanceof Standing.Taken(String payment))) {
+  private boolean completesRedirect(OrderName order, Standing standing) {
+    if (!(standing instanceof Standing.Taken(String payment))) {
       return false;
     }
     try {
-      OrderContext ordered = orders.isInAnotherCell(order) ? null : orders.find(order);
-      return ordered != null
-          && ordered.order().state() == OrderState.OPEN
-          && ordered.order().annotations().attempt().payment().equals(payment);
+      OrderContext context = orders.isInAnotherCell(order) ? null : orders.find(order);
+      return context != null
+          && context.order().state() == OrderState.OPEN
+          && context.order().annotations().attempt().payment().equals(payment);
     } catch (ProblemException _) {
       return false;
     }

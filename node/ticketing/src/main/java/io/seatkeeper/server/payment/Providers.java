@@ -71,8 +71,8 @@ public final class Providers {
 
   /** The provider for a mode; null when there is none. */
   public @Nullable PaymentProvider of(Mode mode) {
-    ProviderChoice.Selection chosen = choice(mode).selection();
-    return chosen == null || isFixed(mode) ? configuredProvider(mode) : chosen.provider();
+    ProviderChoice.Selection selection = choice(mode).selection();
+    return selection == null || isFixed(mode) ? configuredProvider(mode) : selection.provider();
   }
 
   /** The rate limit of a mode's provider; null for none. */
@@ -130,11 +130,11 @@ public final class Providers {
   }
 
   /** The timeout of a call: a chosen provider may need longer than the node's own. */
-  Duration callTimeout(Duration usual) {
+  Duration callTimeout(Duration defaultTimeout) {
     return Stream.of(testChoice.selection(), liveChoice.selection())
         .filter(Objects::nonNull)
         .map(ProviderChoice.Selection::timeout)
-        .reduce(usual, BinaryOperator.maxBy(Comparator.naturalOrder()));
+        .reduce(defaultTimeout, BinaryOperator.maxBy(Comparator.naturalOrder()));
   }
 
   private @Nullable PaymentProvider configuredProvider(Mode mode) {

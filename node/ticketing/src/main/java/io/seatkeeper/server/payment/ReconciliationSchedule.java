@@ -153,14 +153,14 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   }
 
   private static Map<Ref, OrderView> withApproval(ShardView view, Set<Ref> refs) {
-    Map<Ref, OrderView> found = new HashMap<>();
+    Map<Ref, OrderView> orders = new HashMap<>();
     for (Ref ref : refs) {
       OrderView order = view.order(ref.event, ref.reference);
       if (order != null && wasSentToApprove(order)) {
-        found.put(ref, order);
+        orders.put(ref, order);
       }
     }
-    return found;
+    return orders;
   }
 
   @Override
@@ -196,14 +196,14 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   }
 
   /** Returns null if the order no longer needs reconciling. */
-  @Nullable OrderName orderNameOf(DueCheck due) {
+  @Nullable OrderName orderNameOf(DueCheck check) {
     return shard.read(
         view -> {
-          EventView event = view.event(due.event);
-          OrderView order = view.order(due.event, due.reference);
+          EventView event = view.event(check.event);
+          OrderView order = view.order(check.event, check.reference);
           return event == null || order == null || !needsCheck(order)
               ? null
-              : new OrderName(event.key(), due.reference);
+              : new OrderName(event.key(), check.reference);
         });
   }
 
@@ -254,7 +254,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   private void scheduleFinalCheck(Ref ref, OrderView order) {
     if (order.state() == OrderState.OPEN && wasSentToApprove(order)) {
       long leftNanos = TimeUnit.MILLISECONDS.toNanos(order.payByLogMillis() - shard.logMillis());
-      DueCheck due =
+      DueCheck check =
           new DueCheck(
               ref.event,
               ref.reference,
@@ -262,8 +262,8 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
               0,
               0,
               time.nanos() + leftNanos - waitNanos);
-      finalChecks.put(ref, due);
-      Objects.requireNonNull(queues.get(Urgency.EXPIRING)).add(due);
+      finalChecks.put(ref, check);
+      Objects.requireNonNull(queues.get(Urgency.EXPIRING)).add(check);
     }
   }
 
@@ -274,22 +274,22 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
 
   /** Does not postpone a check that is scheduled: groups may move in one after the other. */
   private void scheduleIfAbsent(Ref ref, OrderState state, int checks) {
-    DueCheck known = current.get(ref);
-    if (known == null || known.state != state) {
+    DueCheck check = current.get(ref);
+    if (check == null || check.state != state) {
       scheduleCheck(ref, state, checks);
     }
   }
 
   private void scheduleCheck(Ref ref, OrderState state, int checks) {
-    DueCheck due =
+    DueCheck check =
         new DueCheck(
             ref.event, ref.reference, state, checks, 0, time.nanos() + waitNanos(state, checks, 0));
-    current.put(ref, due);
-    enqueue(due);
+    current.put(ref, check);
+    enqueue(check);
   }
 
-  private void enqueue(DueCheck due) {
-    Objects.requireNonNull(queues.get(Urgency.of(due.state))).add(due);
+  private void enqueue(DueCheck check) {
+    Objects.requireNonNull(queues.get(Urgency.of(check.state))).add(check);
   }
 
   private long waitNanos(OrderState state, int checks, int failures) {
@@ -314,10 +314,10 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
     List<Integer> events =
         shard.read(
             view -> {
-              List<Integer> all = new ArrayList<>();
-              view.residentEvents().forEach(event -> all.add(event.event()));
-              view.deletedEvents().forEach(event -> all.add(event.event()));
-              return all;
+              List<Integer> eventNumbers = new ArrayList<>();
+              view.residentEvents().forEach(event -> eventNumbers.add(event.event()));
+              view.deletedEvents().forEach(event -> eventNumbers.add(event.event()));
+              return eventNumbers;
             });
     for (int event : events) {
       for (OrderView order : shard.read(view -> unsettledOrders(view, event))) {

@@ -33,8 +33,8 @@ final class RefundCheck {
 
   /** Compares a payment's refunds with those that its order knows. */
   void check(OrderName name, String payment) throws InterruptedException {
-    OrderContext ordered = orders.findLatest(name);
-    if (ordered == null) {
+    OrderContext context = orders.findLatest(name);
+    if (context == null) {
       LOG.warn(
           "The provider refunded payment {}, but its order {} does not exist or was deleted; check"
               + " with the provider whether the refund failed",
@@ -42,47 +42,47 @@ final class RefundCheck {
           name);
       return;
     }
-    PaymentProvider provider = providers.of(ordered.mode());
+    PaymentProvider provider = providers.of(context.mode());
     if (provider == null || orders.isOnHold(name)) {
       return;
     }
-    Charge charge = ordered.toCharge(name);
+    Charge charge = context.toCharge(name);
     recordOutcomes(name, payment, calls.call(() -> provider.refunds(charge, payment)));
   }
 
   /** Records those of a payment's refunds that have succeeded or failed. */
   void recordOutcomes(OrderName name, String payment, List<MadeRefund> refunds)
       throws InterruptedException {
-    for (MadeRefund made : refunds) {
+    for (MadeRefund refund : refunds) {
       OrderContext now = orders.find(name);
-      Step step = now == null ? null : stepFor(now.order(), payment, made);
-      if (step != null && orders.submit(name, step) instanceof Refused refused) {
-        throw Problem.of(refused).toException();
+      Step step = now == null ? null : stepFor(now.order(), payment, refund);
+      if (step != null && orders.submit(name, step) instanceof Refused rejection) {
+        throw Problem.of(rejection).toException();
       }
     }
   }
 
   /** The step that records a refund's status on the order; null if none is needed. */
-  private static @Nullable Step stepFor(OrderView order, String payment, MadeRefund made) {
-    boolean counted = isRecorded(order, made.refund());
-    return switch (made.state()) {
+  private static @Nullable Step stepFor(OrderView order, String payment, MadeRefund refund) {
+    boolean counted = isRecorded(order, refund.refund());
+    return switch (refund.state()) {
       case UNDER_WAY -> null;
       case FAILED ->
-          counted || failedWhilePending(order, payment, made)
-              ? failureStep(order, made)
+          counted || failedWhilePending(order, payment, refund)
+              ? failureStep(order, refund)
               : duplicatePaymentStep(order, payment);
-      case RETURNED -> counted ? null : refundStep(order, payment, made);
+      case RETURNED -> counted ? null : refundStep(order, payment, refund);
     };
   }
 
   static boolean isRecorded(OrderView order, String refund) {
-    return order.refunds().stream().anyMatch(known -> known.refund().equals(refund));
+    return order.refunds().stream().anyMatch(other -> other.refund().equals(refund));
   }
 
   /** Unless the order knows of such a failure, automatic refunds would repeat it for ever. */
-  private static boolean failedWhilePending(OrderView order, String payment, MadeRefund made) {
+  private static boolean failedWhilePending(OrderView order, String payment, MadeRefund refund) {
     return order.refundDueOf(payment) > 0
-        && !order.annotations().failedRefunds().contains(made.refund());
+        && !order.annotations().failedRefunds().contains(refund.refund());
   }
 
   private static Step failureStep(OrderView order, MadeRefund made) {

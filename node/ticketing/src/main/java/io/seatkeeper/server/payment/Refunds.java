@@ -65,21 +65,21 @@ final class Refunds {
    *     refund
    */
   void refund(OrderName name) throws InterruptedException {
-    OrderContext ordered = findLatest(name);
-    if (ordered.order().refundDue() == 0) {
-      if (ordered.order().state() == OrderState.REFUNDED) {
+    OrderContext context = findLatest(name);
+    if (context.order().refundDue() == 0) {
+      if (context.order().state() == OrderState.REFUNDED) {
         return;
       }
       throw Problem.of(Rejection.REFUND_NOT_DUE, name.reference()).toException();
     }
-    OrderView order = ordered.order();
+    OrderView order = context.order();
     List<String> payments =
-        order.paymentsToRefund().stream().filter(each -> obstacle(ordered, each) == null).toList();
-    PaymentProvider provider = providers.of(ordered.mode());
+        order.paymentsToRefund().stream().filter(each -> obstacle(context, each) == null).toList();
+    PaymentProvider provider = providers.of(context.mode());
     if (payments.isEmpty() || provider == null) {
-      rejectUnlessRefunded(name, ordered);
+      rejectUnlessRefunded(name, context);
     } else if (order.refundDueOf(payments.getFirst()) == order.charged() && !order.isCorrected()) {
-      refundWhole(ordered.toCharge(name), provider);
+      refundWhole(context.toCharge(name), provider);
     } else {
       boolean finished = true;
       for (String payment : payments) {
@@ -93,23 +93,23 @@ final class Refunds {
 
   /** Somebody may have recorded a refund of which this node has not heard yet. */
   private OrderContext findLatest(OrderName name) {
-    OrderContext ordered = orders.findLatest(name);
-    if (ordered == null) {
+    OrderContext context = orders.findLatest(name);
+    if (context == null) {
       throw Problem.of(Rejection.ORDER_UNKNOWN, name.reference()).toException();
     }
-    return ordered;
+    return context;
   }
 
   /** The single rule for whether the provider can refund a payment; null if it can. */
-  private @Nullable RefundObstacle obstacle(OrderContext ordered, String payment) {
-    OrderView order = ordered.order();
+  private @Nullable RefundObstacle obstacle(OrderContext context, String payment) {
+    OrderView order = context.order();
     if (order.ledger().secondPayments().contains(payment)) {
       return RefundObstacle.UNSUPPORTED;
     }
     if (OfflinePayment.of(payment, order.reference()) != null) {
       return RefundObstacle.PAID_OFFLINE;
     }
-    PaymentProvider provider = providers.of(ordered.mode());
+    PaymentProvider provider = providers.of(context.mode());
     if (provider == null) {
       return RefundObstacle.NO_PROVIDER;
     }
@@ -124,14 +124,14 @@ final class Refunds {
   /**
    * Null if the provider can refund some of what is due or, with nothing due, what would be next.
    */
-  private @Nullable RefundObstacle nextObstacle(OrderContext ordered) {
-    List<String> due = ordered.order().paymentsToRefund();
-    if (due.isEmpty()) {
-      return obstacle(ordered, nextPayment(ordered.order()));
+  private @Nullable RefundObstacle nextObstacle(OrderContext context) {
+    List<String> duePayments = context.order().paymentsToRefund();
+    if (duePayments.isEmpty()) {
+      return obstacle(context, nextPayment(context.order()));
     }
-    return due.stream().anyMatch(payment -> obstacle(ordered, payment) == null)
+    return duePayments.stream().anyMatch(payment -> obstacle(context, payment) == null)
         ? null
-        : obstacle(ordered, due.getFirst());
+        : obstacle(context, duePayments.getFirst());
   }
 
   /** Earlier payments are refunded first. */
@@ -139,19 +139,19 @@ final class Refunds {
     return Stream.concat(
             Stream.of(new FurtherPayment(order.payment(), order.charged())),
             order.corrections().payments().stream())
-        .filter(each -> each.amount() > order.ledger().refundedOf(each.payment()))
+        .filter(payment -> payment.amount() > order.ledger().refundedOf(payment.payment()))
         .map(FurtherPayment::payment)
         .findFirst()
         .orElse(order.payment());
   }
 
   /** Staff must not be told to repay what the provider accepted before the period ended. */
-  private void rejectUnlessRefunded(OrderName name, OrderContext ordered)
+  private void rejectUnlessRefunded(OrderName name, OrderContext context)
       throws InterruptedException {
     RefundObstacle obstacle =
-        Objects.requireNonNullElse(nextObstacle(ordered), RefundObstacle.NO_PROVIDER);
+        Objects.requireNonNullElse(nextObstacle(context), RefundObstacle.NO_PROVIDER);
     if (obstacle == RefundObstacle.PERIOD_ENDED) {
-      RefundProgress progress = askProvider(name, ordered);
+      RefundProgress progress = askProvider(name, context);
       if (progress.order().refundDue() == 0) {
         return;
       }
@@ -164,54 +164,54 @@ final class Refunds {
 
   /** Asks the provider only if a refund is due, and records the refunds that it has completed. */
   RefundProgress progress(OrderName name) throws InterruptedException {
-    OrderContext ordered = findLatest(name);
+    OrderContext context = findLatest(name);
     try {
-      return askProvider(name, ordered);
+      return askProvider(name, context);
     } catch (NotDoneException | UnansweredException _) {
-      return new RefundProgress(ordered.order(), nextObstacle(ordered), null);
+      return new RefundProgress(context.order(), nextObstacle(context), null);
     }
   }
 
   private RefundProgress askProvider(OrderName name, OrderContext first)
       throws InterruptedException {
     PaymentProvider provider = providers.of(first.mode());
-    List<MadeRefund> all = new ArrayList<>();
+    List<MadeRefund> result = new ArrayList<>();
     for (String payment : first.order().paymentsToRefund()) {
       if (provider != null && OfflinePayment.of(payment, name.reference()) == null) {
         List<MadeRefund> made = calls.call(() -> provider.refunds(first.toCharge(name), payment));
         if (!orders.isOnHold(name)) {
           check.recordOutcomes(name, payment, made);
         }
-        all.addAll(made);
+        result.addAll(made);
       }
     }
     OrderContext now = Objects.requireNonNullElse(orders.find(name), first);
-    long underWay = unrecordedAmount(now.order(), all);
+    long underWay = unrecordedAmount(now.order(), result);
     return new RefundProgress(
         now.order(), nextObstacle(now), Math.min(underWay, now.order().refundDue()));
   }
 
   private static long unrecordedAmount(OrderView order, List<MadeRefund> refunds) {
     return refunds.stream()
-        .filter(made ->
-            made.state() != MadeRefund.State.FAILED
-                && !RefundCheck.isRecorded(order, made.refund()))
+        .filter(refund ->
+            refund.state() != MadeRefund.State.FAILED
+                && !RefundCheck.isRecorded(order, refund.refund()))
         .mapToLong(MadeRefund::amount)
         .sum();
   }
 
   /** The refunds of an order's own payment at its provider; none if that cannot tell now. */
   List<MadeRefund> listAtProvider(OrderName name) throws InterruptedException {
-    OrderContext ordered = orders.find(name);
-    PaymentProvider provider = ordered == null ? null : providers.of(ordered.mode());
-    if (ordered == null
+    OrderContext context = orders.find(name);
+    PaymentProvider provider = context == null ? null : providers.of(context.mode());
+    if (context == null
         || provider == null
-        || !ordered.order().isPaid()
-        || OfflinePayment.of(ordered.order()) != null) {
+        || !context.order().isPaid()
+        || OfflinePayment.of(context.order()) != null) {
       return List.of();
     }
     try {
-      return calls.call(() -> provider.refunds(ordered.toCharge(name), ordered.order().payment()));
+      return calls.call(() -> provider.refunds(context.toCharge(name), context.order().payment()));
     } catch (NotDoneException | UnansweredException _) {
       return List.of();
     }
@@ -231,26 +231,26 @@ final class Refunds {
       throws InterruptedException {
     List<MadeRefund> pending = new ArrayList<>();
     for (int parts = 0; parts < MAX_PARTS; parts++) {
-      OrderContext ordered = findLatest(name);
-      long due = ordered.order().refundDueOf(payment);
-      long uncovered = due - unrecordedAmount(ordered.order(), pending);
-      if (uncovered <= 0) {
-        return due == 0;
+      OrderContext context = findLatest(name);
+      long amountDue = context.order().refundDueOf(payment);
+      long shortfall = amountDue - unrecordedAmount(context.order(), pending);
+      if (shortfall <= 0) {
+        return amountDue == 0;
       }
-      Set<String> known =
+      Set<String> knownRefunds =
           Stream.concat(
-                  ordered.order().refunds().stream()
+                  context.order().refunds().stream()
                       .filter(refund -> refund.payment().equals(payment))
                       .map(OrderLedger.Refund::refund),
                   pending.stream().map(MadeRefund::refund))
               .collect(Collectors.toUnmodifiableSet());
-      Charge charge = ordered.toCharge(name).withPayment(payment);
-      PartRefund part = calls.call(() -> provider.refundPart(charge, uncovered, known));
+      Charge charge = context.toCharge(name).withPayment(payment);
+      PartRefund part = calls.call(() -> provider.refundPart(charge, shortfall, knownRefunds));
       if (part == null) {
         throw pending.isEmpty() ? RefundObstacle.UNSUPPORTED.toException() : refundPendingProblem();
       }
       if (part.finished()) {
-        long amount = Math.min(part.amount(), due);
+        long amount = Math.min(part.amount(), amountDue);
         recordRefund(
             name, (event, order) -> new RecordRefund(event, order, part.refund(), payment, amount));
       } else {
@@ -262,8 +262,8 @@ final class Refunds {
 
   private void recordRefund(OrderName name, PaymentOrderAccess.Step step)
       throws InterruptedException {
-    if (log.submit(name, step) instanceof Refused refused) {
-      throw Problem.of(refused).toException();
+    if (log.submit(name, step) instanceof Refused rejection) {
+      throw Problem.of(rejection).toException();
     }
   }
 
@@ -272,11 +272,11 @@ final class Refunds {
    * the order than the one that is due.
    */
   private static String refundReference(Charge charge, Standing standing) {
-    String due = charge.payment();
+    String duePayment = charge.payment();
     return switch (standing) {
-      case Returned(String its, String refund) when its.equals(due) -> refund;
-      case Taken(String its) when its.equals(due) -> throw refundPendingProblem();
-      case Authorised(String its) when its.equals(due) -> throw refundPendingProblem();
+      case Returned(String payment, String refund) when payment.equals(duePayment) -> refund;
+      case Taken(String payment) when payment.equals(duePayment) -> throw refundPendingProblem();
+      case Authorised(String its) when its.equals(duePayment) -> throw refundPendingProblem();
       case Pending _ -> throw refundPendingProblem();
       case Returned _, Taken _, Authorised _, GivenUp _, Declined _, AwaitsBuyer _, Unknown _ ->
           throw RefundObstacle.PAID_ELSEWHERE.toException();

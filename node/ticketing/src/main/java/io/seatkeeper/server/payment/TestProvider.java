@@ -68,9 +68,9 @@ public final class TestProvider implements PaymentProvider {
     /** The test card with the given number, ignoring spaces; null for any other number. */
     public static @Nullable TestCard of(Card card) {
       String digits = card.number().replace(" ", "");
-      for (TestCard each : values()) {
-        if (each.number.equals(digits)) {
-          return each;
+      for (TestCard testCard : values()) {
+        if (testCard.number.equals(digits)) {
+          return testCard;
         }
       }
       return null;
@@ -141,9 +141,9 @@ public final class TestProvider implements PaymentProvider {
       throw new IllegalArgumentException("not a test card");
     }
     synchronized (accounts) {
-      Account known = findAccount(charge);
-      if (known != null) {
-        return known;
+      Account existingAccount = findAccount(charge);
+      if (existingAccount != null) {
+        return existingAccount;
       }
       Account account = new Account(scheduleOutcome(charge, kind), kind == TestCard.TWICE);
       accounts.put(charge.idempotencyId(), account);
@@ -203,12 +203,12 @@ public final class TestProvider implements PaymentProvider {
    * Partial refunds are numbered from the order, so every node gives the next one the same name.
    */
   @Override
-  public @Nullable PartRefund refundPart(Charge charge, long amount, Set<String> known) {
+  public @Nullable PartRefund refundPart(Charge charge, long amount, Set<String> knownRefunds) {
     // A payment from another node, or from before a restart, is only known as authorised.
     boolean taken =
         Set.of(new Taken(charge.payment()), new Authorised(charge.payment()))
             .contains(find(charge));
-    String refund = REFUND + idOf(charge) + "_" + (known.size() + 1);
+    String refund = REFUND + idOf(charge) + "_" + (knownRefunds.size() + 1);
     return taken ? new PartRefund(refund, amount, true) : null;
   }
 
@@ -250,9 +250,9 @@ public final class TestProvider implements PaymentProvider {
   private @Nullable Account findAccount(Charge charge) {
     String id = idOf(charge);
     String payment = PAYMENT + id;
-    Account known = accounts.get(id);
-    if (known != null || !charge.payment().equals(payment)) {
-      return known;
+    Account account = accounts.get(id);
+    if (account != null || !charge.payment().equals(payment)) {
+      return account;
     }
     Account rebuilt =
         new Account(CompletableFuture.completedFuture(new Authorised(payment)), false);

@@ -23,7 +23,7 @@ final class UnpaidOrderDeadlines extends LeaderOrderTracker {
   private final TreeSet<UnpaidOrder> waiting =
       new TreeSet<>(
           Comparator.comparingLong(UnpaidOrder::untilMillis)
-              .thenComparing(unpaid -> unpaid.name().toString()));
+              .thenComparing(order -> order.name().toString()));
 
   UnpaidOrderDeadlines(Shard shard) {
     super(shard);
@@ -66,25 +66,25 @@ final class UnpaidOrderDeadlines extends LeaderOrderTracker {
   }
 
   private static List<UnpaidOrder> findAllUnpaid(ShardView view) {
-    List<UnpaidOrder> found = new ArrayList<>();
+    List<UnpaidOrder> unpaidOrders = new ArrayList<>();
     for (EventView event : view.residentEvents()) {
       for (OrderView order : view.orders(event.event())) {
-        addIfUnpaid(found, event, order);
+        addIfUnpaid(unpaidOrders, event, order);
       }
     }
-    return found;
+    return unpaidOrders;
   }
 
   private static List<UnpaidOrder> findUnpaidAmong(ShardView view, List<Ref> refs) {
-    List<UnpaidOrder> found = new ArrayList<>();
+    List<UnpaidOrder> unpaidOrders = new ArrayList<>();
     for (Ref ref : refs) {
       EventView event = view.event(ref.event);
       OrderView order = view.order(ref.event, ref.order);
       if (event != null && order != null) {
-        addIfUnpaid(found, event, order);
+        addIfUnpaid(unpaidOrders, event, order);
       }
     }
-    return found;
+    return unpaidOrders;
   }
 
   private static void addIfUnpaid(List<UnpaidOrder> found, EventView event, OrderView order) {
@@ -102,7 +102,7 @@ final class UnpaidOrderDeadlines extends LeaderOrderTracker {
     return waiting.isEmpty() ? null : waiting.first();
   }
 
-  void remove(UnpaidOrder unpaid) {
-    waiting.remove(unpaid);
+  void remove(UnpaidOrder order) {
+    waiting.remove(order);
   }
 }

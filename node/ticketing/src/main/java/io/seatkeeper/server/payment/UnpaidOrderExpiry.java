@@ -64,10 +64,10 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
   private void checkDeadlines() throws InterruptedException {
     boolean tickDue = time.nanos() - tickedNanos > TICK_NANOS;
     tickedNanos = tickDue ? time.nanos() : tickedNanos;
-    for (UnpaidOrder unpaid : List.copyOf(onHold)) {
-      if (!orders.isOnHold(unpaid.name())) {
-        expireOrder(unpaid);
-        onHold.remove(unpaid);
+    for (UnpaidOrder order : List.copyOf(onHold)) {
+      if (!orders.isOnHold(order.name())) {
+        expireOrder(order);
+        onHold.remove(order);
       }
     }
     for (UnpaidOrderDeadlines deadlines : shardDeadlines.all()) {
@@ -83,8 +83,8 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
   private void expireOverdue(UnpaidOrderDeadlines deadlines, boolean tickDue)
       throws InterruptedException {
     UnpaidOrder first = deadlines.earliest();
-    long logged = first == null ? 0 : deadlines.shard.read(ShardView::wallMillis);
-    while (first != null && first.untilMillis() <= logged) {
+    long shardMillis = first == null ? 0 : deadlines.shard.read(ShardView::wallMillis);
+    while (first != null && first.untilMillis() <= shardMillis) {
       if (orders.isOnHold(first.name())) {
         onHold.add(first);
       } else {
@@ -100,24 +100,24 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
   }
 
   /** A rejection means that the order was paid or has otherwise ended. */
-  private void expireOrder(UnpaidOrder unpaid) throws InterruptedException {
+  private void expireOrder(UnpaidOrder order) throws InterruptedException {
     try {
-      if (!isExtended(unpaid)) {
-        LOG.debug("{}: {}", unpaid.name(), orders.submit(unpaid.name(), VoidOrder::new));
+      if (!isExtended(order)) {
+        LOG.debug("{}: {}", order.name(), orders.submit(order.name(), VoidOrder::new));
       }
     } catch (ProblemException e) {
       if (e.problem().status() >= 500) {
         throw e;
       }
-      LOG.debug("Order {} no longer exists: {}", unpaid.name(), e.getMessage());
+      LOG.debug("Order {} no longer exists: {}", order.name(), e.getMessage());
     }
   }
 
   /** The log accepts no extension after the deadline, so none can follow this check. */
-  private boolean isExtended(UnpaidOrder unpaid) {
-    PaymentOrderAccess.OrderContext ordered = orders.find(unpaid.name());
-    return ordered != null
-        && ordered.order().annotations().extendedUntilWallMillis() > unpaid.untilMillis();
+  private boolean isExtended(UnpaidOrder order) {
+    PaymentOrderAccess.OrderContext context = orders.find(order.name());
+    return context != null
+        && context.order().annotations().extendedUntilWallMillis() > order.untilMillis();
   }
 
   @Override

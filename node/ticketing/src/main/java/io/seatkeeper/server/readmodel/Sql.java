@@ -168,8 +168,8 @@ public final class Sql implements AutoCloseable {
       statement = connection.prepareStatement(text);
       statements.put(text, statement);
     }
-    for (int at = 0; at < values.length; at++) {
-      statement.setObject(at + 1, values[at]);
+    for (int i = 0; i < values.length; i++) {
+      statement.setObject(i + 1, values[i]);
     }
     return statement;
   }

@@ -45,36 +45,36 @@ final class AcknowledgedBookings {
   private final Set<HeldObjectRef> touched = new LinkedHashSet<>();
 
   /** Records the bookings that a response adds or removes. Not for repeated responses. */
-  void recordResponse(Request request, ApplyResult applied, ShardView view, List<String> faults) {
+  void recordResponse(Request request, ApplyResult result, ShardView view, List<String> faults) {
     if (request.command() instanceof BookObjects book
-        && applied.outcome() instanceof ObjectsBooked done) {
-      recordBooking(book, done, view, faults);
-    } else if (applied.outcome() instanceof Outcome.Done) {
+        && result.outcome() instanceof ObjectsBooked booking) {
+      recordBooking(book, booking, view, faults);
+    } else if (result.outcome() instanceof Outcome.Done) {
       switch (request.command()) {
         case ReleaseObjects release -> recordRelease(release);
         case ChangeObjectStatus status -> recordStatusChange(status);
         case ChangePlaces change -> change.steps().forEach(step -> recordStep(step, view));
         case RestoreBookings restore -> recordRestore(restore, view);
         case ConfirmOrder confirm -> {
-          if (IdempotencyInvariant.orderChanged(applied)) {
+          if (IdempotencyInvariant.orderChanged(result)) {
             recordOrder(confirm, 1, view);
           }
         }
-        case OrderCommand.ConfirmExpiredOrder late -> {
-          if (IdempotencyInvariant.orderChanged(applied)) {
-            recordOrder(late, 1, view);
+        case OrderCommand.ConfirmExpiredOrder confirmation -> {
+          if (IdempotencyInvariant.orderChanged(result)) {
+            recordOrder(confirmation, 1, view);
           }
         }
         case OrderCommand.ChangeTicket ticket -> {
-          if (applied.outcome() instanceof Outcome.OrderConfirmed done && done.objects() > 0) {
+          if (result.outcome() instanceof Outcome.OrderConfirmed done && done.objects() > 0) {
             add(
                 new HeldObjectRef(ticket.event(), ticket.object()),
                 ticket.order(),
                 ticket.action() == TicketAction.OFFER_RETURN ? -1 : 1);
           }
         }
-        case CancelOrder cancel -> recordOrderEnd(cancel, applied, view);
-        case VoidOrder voidOrder -> recordOrderEnd(voidOrder, applied, view);
+        case CancelOrder cancel -> recordOrderEnd(cancel, result, view);
+        case VoidOrder voidOrder -> recordOrderEnd(voidOrder, result, view);
         case CorrectOrder correct -> {
           correct.returned().forEach(item -> add(item, correct, -1));
           correct.taken().forEach(place -> add(place.item(), correct, 1));
@@ -96,11 +96,11 @@ final class AcknowledgedBookings {
 
   private void add(HeldObjectRef place, String order, int quantity) {
     touched.add(place);
-    Map<String, Integer> here = booked.computeIfAbsent(place, unknown -> new TreeMap<>());
-    if (here.merge(order, quantity, Integer::sum) <= 0) {
-      here.remove(order);
+    Map<String, Integer> owners = booked.computeIfAbsent(place, unknown -> new TreeMap<>());
+    if (owners.merge(order, quantity, Integer::sum) <= 0) {
+      owners.remove(order);
     }
-    if (here.isEmpty()) {
+    if (owners.isEmpty()) {
       booked.remove(place);
     }
   }
@@ -115,9 +115,9 @@ final class AcknowledgedBookings {
   }
 
   /** An order that was not booked had nothing to lose. */
-  private void recordOrderEnd(OrderCommand command, ApplyResult applied, ShardView view) {
+  private void recordOrderEnd(OrderCommand command, ApplyResult result, ShardView view) {
     boolean wasBooked =
-        applied.changes().stream()
+        result.changes().stream()
             .anyMatch(
                 change ->
                     change instanceof ObjectChanged object
@@ -141,8 +141,8 @@ final class AcknowledgedBookings {
   }
 
   private void recordRestore(RestoreBookings command, ShardView view) {
-    for (RestoredOrder restored : command.orders()) {
-      OrderView order = OrderCodec.decode(restored.order());
+    for (RestoredOrder restoredOrder : command.orders()) {
+      OrderView order = OrderCodec.decode(restoredOrder.order());
       for (HeldObjectRef place : List.copyOf(booked.keySet())) {
         EventView event = view.event(place.event());
         if (event != null && event.group().equals(order.group())) {
@@ -165,25 +165,25 @@ final class AcknowledgedBookings {
   }
 
   private void recordBooking(
-      BookObjects book, ObjectsBooked done, ShardView view, List<String> faults) {
+      BookObjects book, ObjectsBooked booking, ShardView view, List<String> faults) {
     boolean allHad = true;
-    int selected = 0;
+    int selectedCount = 0;
     for (Selection selection : book.selections()) {
       for (int position = 0; position < selection.size(); position++) {
-        selected++;
+        selectedCount++;
         HeldObjectRef place = new HeldObjectRef(selection.event(), selection.object(position));
         int quantity = isArea(place, view) ? selection.quantity(position) : 1;
         allHad &= bookedQuantity(place, book.order()) >= quantity;
-        if (done.objects() > 0) {
+        if (booking.objects() > 0) {
           add(place, book.order(), quantity);
         }
       }
     }
-    if (allHad != (done.objects() == 0)) {
-      faults.add("I3: order " + book.order() + " was booked twice, or not at all: " + done);
+    if (allHad != (booking.objects() == 0)) {
+      faults.add("I3: order " + book.order() + " was booked twice, or not at all: " + booking);
     }
-    if (done.objects() != 0 && done.objects() != selected) {
-      faults.add("I5: only some of the objects were booked: " + done);
+    if (booking.objects() != 0 && booking.objects() != selectedCount) {
+      faults.add("I5: only some of the objects were booked: " + booking);
     }
   }
 
@@ -232,60 +232,60 @@ final class AcknowledgedBookings {
   void compareTouched(ShardView view, List<String> faults) {
     for (HeldObjectRef place : touched) {
       EventView event = view.event(place.event());
-      Map<String, Integer> found = new TreeMap<>();
+      Map<String, Integer> actual = new TreeMap<>();
       if (event != null) {
-        addBookings(event, place.object(), found);
+        addBookings(event, place.object(), actual);
       }
-      compare(place, found, faults);
+      compare(place, actual, faults);
     }
     touched.clear();
   }
 
   /** Adds to {@code faults} every acknowledged booking that is not there, or there twice. */
   void compare(Iterable<EventView> events, List<String> faults) {
-    Map<HeldObjectRef, Map<String, Integer>> found = new HashMap<>();
+    Map<HeldObjectRef, Map<String, Integer>> actual = new HashMap<>();
     for (EventView event : events) {
       for (int object = 0; object < event.venue().objectCount(); object++) {
-        Map<String, Integer> here = new TreeMap<>();
-        addBookings(event, object, here);
-        if (!here.isEmpty()) {
-          found.put(new HeldObjectRef(event.event(), object), here);
+        Map<String, Integer> owners = new TreeMap<>();
+        addBookings(event, object, owners);
+        if (!owners.isEmpty()) {
+          actual.put(new HeldObjectRef(event.event(), object), owners);
         }
       }
     }
-    if (!found.equals(booked)) {
-      booked.keySet().forEach(place -> compare(place, found.get(place), faults));
-      found.forEach((place, here) -> compare(place, here, faults));
+    if (!actual.equals(booked)) {
+      booked.keySet().forEach(place -> compare(place, actual.get(place), faults));
+      actual.forEach((place, owners) -> compare(place, owners, faults));
     }
   }
 
   private void compare(
-      HeldObjectRef place, @Nullable Map<String, Integer> found, List<String> faults) {
-    Map<String, Integer> acknowledged = booked.getOrDefault(place, Map.of());
-    if (!acknowledged.equals(found == null ? Map.of() : found)) {
-      faults.add("I3: acknowledged of " + place + ": " + acknowledged + ", there is " + found);
+      HeldObjectRef place, @Nullable Map<String, Integer> actual, List<String> faults) {
+    Map<String, Integer> expected = booked.getOrDefault(place, Map.of());
+    if (!expected.equals(actual == null ? Map.of() : actual)) {
+      faults.add("I3: acknowledged of " + place + ": " + expected + ", there is " + actual);
     }
   }
 
-  private static void addBookings(EventView event, int object, Map<String, Integer> found) {
+  private static void addBookings(EventView event, int object, Map<String, Integer> actual) {
     if (event.venue().areaOf(object) < 0) {
       if (!event.order(object).isEmpty()) {
-        found.put(event.order(object), 1);
+        actual.put(event.order(object), 1);
       }
       return;
     }
     for (AreaShareView share : event.areaShares(object)) {
       if (!share.order().isEmpty()) {
-        found.merge(share.order(), share.quantity(), Integer::sum);
+        actual.merge(share.order(), share.quantity(), Integer::sum);
       }
     }
   }
 
   Map<HeldObjectRef, Map<String, Integer>> extractEvents(Set<Integer> events) {
-    Map<HeldObjectRef, Map<String, Integer>> taken = new LinkedHashMap<>(booked);
-    taken.keySet().removeIf(place -> !events.contains(place.event()));
-    booked.keySet().removeAll(taken.keySet());
-    return taken;
+    Map<HeldObjectRef, Map<String, Integer>> result = new LinkedHashMap<>(booked);
+    result.keySet().removeIf(place -> !events.contains(place.event()));
+    booked.keySet().removeAll(result.keySet());
+    return result;
   }
 
   void importBookings(Map<HeldObjectRef, Map<String, Integer>> notes) {

@@ -21,14 +21,14 @@ import java.util.List;
 final class AtomicityInvariant {
   private AtomicityInvariant() {}
 
-  static void check(Request request, ApplyResult applied, List<String> faults) {
+  static void check(Request request, ApplyResult result, List<String> faults) {
     boolean own = false;
     int objects = 0;
-    for (Change change : applied.changes()) {
+    for (Change change : result.changes()) {
       boolean republished =
           own
               && change instanceof OrderChanged order
-              && DeadlineInvariant.republishes(request, applied, order.order());
+              && DeadlineInvariant.republishes(request, result, order.order());
       boolean expiry =
           isCausedByTime(change)
               && !republished
@@ -39,39 +39,39 @@ final class AtomicityInvariant {
       own |= !expiry;
       objects += !expiry && change instanceof ObjectChanged ? 1 : 0;
     }
-    boolean nothing = applied.repeated() || applied.outcome() instanceof Outcome.Refused;
+    boolean nothing = result.repeated() || result.outcome() instanceof Outcome.Refused;
     if (nothing && own) {
-      faults.add("I5: not carried out, yet it changed " + applied.changes());
+      faults.add("I5: not carried out, yet it changed " + result.changes());
     }
-    int promised =
-        switch (applied.outcome()) {
+    int promisedCount =
+        switch (result.outcome()) {
           case ObjectsHeld done -> done.selections().stream().mapToInt(Selection::size).sum();
-          case ObjectsBooked done -> done.objects();
-          case Outcome.ObjectsReleased done -> done.objects();
-          case Outcome.StatusChanged done -> done.objects();
-          case Outcome.TokenEnded done -> done.objects();
-          case Outcome.ObjectsUpdated done -> done.objects();
-          case Outcome.OrderConfirmed done -> done.objects();
-          case Outcome.OrderCancelled done -> done.objects();
-          case Outcome.OrderVoided done -> done.objects();
-          case Outcome.OrderCorrected done -> done.objects();
+          case ObjectsBooked booking -> booking.objects();
+          case Outcome.ObjectsReleased release -> release.objects();
+          case Outcome.StatusChanged statusChange -> statusChange.objects();
+          case Outcome.TokenEnded end -> end.objects();
+          case Outcome.ObjectsUpdated update -> update.objects();
+          case Outcome.OrderConfirmed confirmation -> confirmation.objects();
+          case Outcome.OrderCancelled cancellation -> cancellation.objects();
+          case Outcome.OrderVoided voiding -> voiding.objects();
+          case Outcome.OrderCorrected correction -> correction.objects();
           case Outcome.OrderOpened _
               when request.command() instanceof StartPurchase start
-                  && DeadlineInvariant.hasOpenedOrder(applied) ->
+                  && DeadlineInvariant.hasOpenedOrder(result) ->
               start.hold() instanceof HoldObjects hold
                   ? hold.selections().stream().mapToInt(Selection::size).sum()
                   : Math.max(1, objects);
           default -> 0;
         };
-    if (!nothing && !isGroupCommand(request) && objects != promised) {
-      faults.add("I5: another number of objects changed than the answer says: " + applied);
+    if (!nothing && !isGroupCommand(request) && objects != promisedCount) {
+      faults.add("I5: another number of objects changed than the answer says: " + result);
     }
   }
 
   /** Returns the index of the first change that the request caused, rather than the clock. */
-  static int firstOwnChangeIndex(ApplyResult applied) {
+  static int firstOwnChangeIndex(ApplyResult result) {
     int at = 0;
-    while (at < applied.changes().size() && isCausedByTime(applied.changes().get(at))) {
+    while (at < result.changes().size() && isCausedByTime(result.changes().get(at))) {
       at++;
     }
     return at;
@@ -89,7 +89,7 @@ final class AtomicityInvariant {
 
   private static boolean isCausedByTime(Change change) {
     return switch (change) {
-      case ObjectChanged changed -> changed.reason() == Reason.EXPIRED;
+      case ObjectChanged objectChange -> objectChange.reason() == Reason.EXPIRED;
       case EventChanged fact ->
           fact.fact() == Change.EventFact.SALE_OPENED
               || fact.fact() == Change.EventFact.FORGOTTEN

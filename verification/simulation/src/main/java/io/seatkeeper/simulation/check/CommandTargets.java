@@ -45,7 +45,7 @@ record CommandTargets(Map<Integer, ShadowEventState> events) {
       case Command.StopSale stop -> groupOfEvent(stop.event());
       case Command.SetSaleEnded end -> groupOfEvent(end.event());
       case Command.DeleteEvent delete -> groupOfEvent(delete.event());
-      case Command.BringEventBack back -> groupOfEvent(back.event());
+      case Command.BringEventBack undeletion -> groupOfEvent(undeletion.event());
       case Command.ForgetEvent forget -> groupOfEvent(forget.event());
       case Command.UpdateObjects update -> groupOfEvent(update.event());
       case Command.ChangeChart change -> groupOfEvent(change.event());

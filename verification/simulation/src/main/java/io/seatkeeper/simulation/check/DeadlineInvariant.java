@@ -65,22 +65,22 @@ final class DeadlineInvariant {
    */
   record Tombstone(long token, long least, long most) {}
 
-  static boolean hasOpenedOrder(ApplyResult applied) {
-    return applied.changes().stream()
+  static boolean hasOpenedOrder(ApplyResult result) {
+    return result.changes().stream()
         .anyMatch(
             change -> change instanceof OrderChanged order && order.state() == OrderState.OPEN);
   }
 
   /** Whether a request publishes an order that may have expired long ago. */
-  static boolean republishes(Request request, ApplyResult applied, String reference) {
-    return applied.outcome() instanceof Outcome.Done
-        && !applied.repeated()
+  static boolean republishes(Request request, ApplyResult result, String reference) {
+    return result.outcome() instanceof Outcome.Done
+        && !result.repeated()
         && switch (request.command()) {
           case RecordPaymentAttempt attempt -> attempt.order().equals(reference);
           case AdvanceOrderLink advance -> advance.order().equals(reference);
           case Command.RestoreBookings restore ->
               restore.orders().stream()
-                  .map(restored -> OrderCodec.decode(restored.order()))
+                  .map(restoredOrder -> OrderCodec.decode(restoredOrder.order()))
                   .anyMatch(
                       order ->
                           order.reference().equals(reference)
@@ -123,17 +123,17 @@ final class DeadlineInvariant {
     if (earliestDeadline > logMillis) {
       return Set.of();
     }
-    Set<Long> passed = new LinkedHashSet<>();
+    Set<Long> expiredTokens = new LinkedHashSet<>();
     earliestDeadline = Long.MAX_VALUE;
     tokens.forEach(
         (token, deadline) -> {
           if (deadline <= logMillis) {
-            passed.add(token);
+            expiredTokens.add(token);
           } else {
             earliestDeadline = Math.min(earliestDeadline, deadline);
           }
         });
-    for (long token : passed) {
+    for (long token : expiredTokens) {
       Long deadline = tokens.remove(token);
       if (deadline != null && ended.remove(token)) {
         expiredTombstones.put(token, deadline);
@@ -141,7 +141,7 @@ final class DeadlineInvariant {
     }
     orders.values().removeIf(deadline -> deadline <= logMillis);
     orders.values().forEach(deadline -> earliestDeadline = Math.min(earliestDeadline, deadline));
-    return passed;
+    return expiredTokens;
   }
 
   /**
@@ -150,48 +150,48 @@ final class DeadlineInvariant {
    */
   void recordResponse(
       Request request,
-      ApplyResult applied,
+      ApplyResult result,
       String groupOfOrder,
       long logMillis,
       List<String> faults) {
     if (request.command() instanceof SetTokenDeadline(TokenLease lease)
-        && applied.outcome() instanceof TokenExtended) {
+        && result.outcome() instanceof TokenExtended) {
       tokens.put(lease.token(), lease.deadlineLogMillis());
       earliestDeadline = Math.min(earliestDeadline, lease.deadlineLogMillis());
     } else if (request.command()
             instanceof WaitingListCommand.StartOffer(_, _, long token, long deadline)
-        && applied.changes().stream().anyMatch(DeadlineInvariant::isWaitingListEntryChange)) {
+        && result.changes().stream().anyMatch(DeadlineInvariant::isWaitingListEntryChange)) {
       tokens.put(token, deadline);
       earliestDeadline = Math.min(earliestDeadline, deadline);
-    } else if (applied.outcome() instanceof TokenExtended extended) {
-      extendTokenDeadline(extended.token(), extended.deadlineLogMillis());
+    } else if (result.outcome() instanceof TokenExtended extension) {
+      extendTokenDeadline(extension.token(), extension.deadlineLogMillis());
     }
-    if (request.command() instanceof StartPurchase start && hasOpenedOrder(applied)) {
+    if (request.command() instanceof StartPurchase start && hasOpenedOrder(result)) {
       TokenLease lease = start.hold().lease();
       long deadline = tokens.getOrDefault(lease.token(), lease.deadlineLogMillis());
       recordHold(request, new ObjectsHeld(lease.token(), deadline, List.of()), logMillis, faults);
-      recordResponse(Request.unkeyed(start.open()), applied, groupOfOrder, logMillis, faults);
+      recordResponse(Request.unkeyed(start.open()), result, groupOfOrder, logMillis, faults);
     }
-    if (applied.outcome() instanceof OrderOpened opened
+    if (result.outcome() instanceof OrderOpened opening
         && request.command() instanceof OpenOrder open
-        && hasOpenedOrder(applied)
-        && opened.payByLogMillis() > logMillis) {
+        && hasOpenedOrder(result)
+        && opening.payByLogMillis() > logMillis) {
       setOrderDeadline(
-          new OpenOrderKey(open.token(), groupOfOrder, opened.order()), opened.payByLogMillis());
-      extendTokenDeadline(open.token(), opened.payByLogMillis() + AFTER_ORDER_MILLIS);
+          new OpenOrderKey(open.token(), groupOfOrder, opening.order()), opening.payByLogMillis());
+      extendTokenDeadline(open.token(), opening.payByLogMillis() + AFTER_ORDER_MILLIS);
     }
-    if (applied.outcome() instanceof OrderOpened opened
+    if (result.outcome() instanceof OrderOpened orderOpened
         && request.command() instanceof ProlongOrder
-        && hasOpenedOrder(applied)) {
-      extendOrderDeadline(groupOfOrder, opened);
+        && hasOpenedOrder(result)) {
+      extendOrderDeadline(groupOfOrder, orderOpened);
     }
-    if (applied.outcome() instanceof ObjectsHeld held) {
-      recordHold(request, held, logMillis, faults);
+    if (result.outcome() instanceof ObjectsHeld hold) {
+      recordHold(request, hold, logMillis, faults);
     }
     if (request.command() instanceof BookObjects book
         && book.token() != 0
-        && applied.outcome() instanceof ObjectsBooked booked
-        && booked.objects() > 0
+        && result.outcome() instanceof ObjectsBooked booking
+        && booking.objects() > 0
         && (!tokens.containsKey(book.token()) || ended.contains(book.token()))) {
       faults.add("I4: booked after the hold's deadline: " + book);
     }
@@ -207,9 +207,9 @@ final class DeadlineInvariant {
 
   /** A token was ended, which leaves its deadline as it is. */
   void recordTokenEnd(TokenView token, List<String> faults) {
-    Long known = tokens.get(token.token());
-    if (known != null && known != token.deadlineLogMillis()) {
-      faults.add("I4: ending a token moved its deadline from " + known + ": " + token);
+    Long knownDeadline = tokens.get(token.token());
+    if (knownDeadline != null && knownDeadline != token.deadlineLogMillis()) {
+      faults.add("I4: ending a token moved its deadline from " + knownDeadline + ": " + token);
     }
     registerToken(token);
     ended.add(token.token());
@@ -219,8 +219,8 @@ final class DeadlineInvariant {
   void recordAddedTime(TokenView token, long millis, List<String> faults) {
     Long known = tokens.get(token.token());
     long deadline = token.deadlineLogMillis();
-    long allowed = ended.contains(token.token()) ? 0 : millis;
-    if (known != null && (deadline < known || deadline - known > allowed)) {
+    long allowedMillis = ended.contains(token.token()) ? 0 : millis;
+    if (known != null && (deadline < known || deadline - known > allowedMillis)) {
       faults.add("I4: " + millis + " more moved a deadline from " + known + " to " + deadline);
     }
     extendTokenDeadline(token.token(), deadline);
@@ -228,25 +228,25 @@ final class DeadlineInvariant {
 
   private void recordHold(Request request, ObjectsHeld held, long logMillis, List<String> faults) {
     HoldCommand hold = Command.holdOf(request.command());
-    long leased = hold == null ? Long.MIN_VALUE : hold.lease().deadlineLogMillis();
-    if (!tokens.containsKey(held.token()) && held.deadlineLogMillis() > leased) {
+    long leaseDeadline = hold == null ? Long.MIN_VALUE : hold.lease().deadlineLogMillis();
+    if (!tokens.containsKey(held.token()) && held.deadlineLogMillis() > leaseDeadline) {
       faults.add("I4: held for longer than the lease allows: " + held);
     }
     if (held.deadlineLogMillis() <= logMillis || ended.contains(held.token())) {
       faults.add("I4: held for a token that has ended: " + held);
     }
-    Long known = tokens.putIfAbsent(held.token(), held.deadlineLogMillis());
+    Long knownDeadline = tokens.putIfAbsent(held.token(), held.deadlineLogMillis());
     earliestDeadline = Math.min(earliestDeadline, held.deadlineLogMillis());
-    if (known != null && known != held.deadlineLogMillis()) {
-      faults.add("I4: a deadline moved from " + known + " to " + held.deadlineLogMillis());
+    if (knownDeadline != null && knownDeadline != held.deadlineLogMillis()) {
+      faults.add("I4: a deadline moved from " + knownDeadline + " to " + held.deadlineLogMillis());
     }
   }
 
-  private void extendOrderDeadline(String group, OrderOpened prolonged) {
+  private void extendOrderDeadline(String group, OrderOpened opening) {
     for (OpenOrderKey order : List.copyOf(orders.keySet())) {
-      if (order.group().equals(group) && order.order().equals(prolonged.order())) {
-        setOrderDeadline(order, prolonged.payByLogMillis());
-        extendTokenDeadline(order.token(), prolonged.payByLogMillis() + AFTER_ORDER_MILLIS);
+      if (order.group().equals(group) && order.order().equals(opening.order())) {
+        setOrderDeadline(order, opening.payByLogMillis());
+        extendTokenDeadline(order.token(), opening.payByLogMillis() + AFTER_ORDER_MILLIS);
       }
     }
   }
@@ -267,15 +267,15 @@ final class DeadlineInvariant {
 
   /** Removes a group's open orders, and returns each with its remaining time. */
   Map<OpenOrderKey, Long> extractOrders(String group, long logMillis) {
-    Map<OpenOrderKey, Long> taken = new LinkedHashMap<>();
+    Map<OpenOrderKey, Long> result = new LinkedHashMap<>();
     orders.forEach(
         (order, deadline) -> {
           if (order.group().equals(group)) {
-            taken.put(order, deadline - logMillis);
+            result.put(order, deadline - logMillis);
           }
         });
-    orders.keySet().removeAll(taken.keySet());
-    return taken;
+    orders.keySet().removeAll(result.keySet());
+    return result;
   }
 
   /** Moves a token's deadline to at least {@code remaining} milliseconds from now. */
@@ -300,16 +300,16 @@ final class DeadlineInvariant {
   List<Tombstone> leavingTombstones(Map<Long, Long> atFreeze, long since, long logMillis) {
     Map<Long, Long> latest = new LinkedHashMap<>(expiredTombstones);
     latest.putAll(tombstones());
-    List<Tombstone> leaving = new ArrayList<>();
+    List<Tombstone> tombstones = new ArrayList<>();
     latest.forEach(
         (token, deadline) -> {
-          long frozen = atFreeze.getOrDefault(token, since);
+          long frozenDeadline = atFreeze.getOrDefault(token, since);
           if (deadline > since) {
-            long least = frozen > logMillis ? frozen - since : 0;
-            leaving.add(new Tombstone(token, least, deadline - since));
+            long minMillis = frozenDeadline > logMillis ? frozenDeadline - since : 0;
+            tombstones.add(new Tombstone(token, minMillis, deadline - since));
           }
         });
-    return leaving;
+    return tombstones;
   }
 
   /**
@@ -326,9 +326,9 @@ final class DeadlineInvariant {
       }
       return;
     }
-    long known = tokens.getOrDefault(token.token(), logMillis);
-    long earliest = Math.max(known, logMillis + tombstone.least());
-    long latest = Math.max(known, logMillis + tombstone.most());
+    long knownDeadline = tokens.getOrDefault(token.token(), logMillis);
+    long earliest = Math.max(knownDeadline, logMillis + tombstone.least());
+    long latest = Math.max(knownDeadline, logMillis + tombstone.most());
     long deadline = token.deadlineLogMillis();
     if (deadline < earliest || deadline > latest) {
       faults.add(
@@ -340,7 +340,7 @@ final class DeadlineInvariant {
   }
 
   /** Resumes open orders with their remaining time. */
-  void resumeOrders(Map<OpenOrderKey, Long> given, long logMillis) {
-    given.forEach((order, remaining) -> setOrderDeadline(order, logMillis + remaining));
+  void resumeOrders(Map<OpenOrderKey, Long> remainingMillis, long logMillis) {
+    remainingMillis.forEach((order, remaining) -> setOrderDeadline(order, logMillis + remaining));
   }
 }

@@ -54,17 +54,17 @@ final class FrozenGroupTracker {
   }
 
   /** Called after expiries and before the request's own changes. */
-  void resumeIfActivated(ApplyResult applied, ShardView view, List<String> faults) {
+  void resumeIfActivated(ApplyResult result, ShardView view, List<String> faults) {
     long logMillis = view.logMillis();
-    if (applied.outcome() instanceof GroupUnfrozen unfrozen) {
+    if (result.outcome() instanceof GroupUnfrozen unfrozen) {
       if (movedGroups.contains(unfrozen.group())) {
         faults.add("I1: a stale copy of a group that has left was unfrozen: " + unfrozen);
       }
-      FrozenGroup here = frozenGroups.remove(unfrozen.group());
-      if (here != null) {
-        resumeGroup(here, logMillis);
+      FrozenGroup frozenGroup = frozenGroups.remove(unfrozen.group());
+      if (frozenGroup != null) {
+        resumeGroup(frozenGroup, logMillis);
       }
-    } else if (applied.outcome() instanceof GroupActivated && arriving != null) {
+    } else if (result.outcome() instanceof GroupActivated && arriving != null) {
       resumeGroup(arriving.frozen, logMillis);
       for (Tombstone tombstone : arriving.tombstones) {
         deadlineInvariant.importTombstone(
@@ -76,42 +76,42 @@ final class FrozenGroupTracker {
 
   /** Called after the request's own changes. */
   void suspendIfFrozen(
-      Request request, ApplyResult applied, Set<Integer> eventsOfGroup, long logMillis) {
-    if (applied.outcome() instanceof GroupFrozen frozen
+      Request request, ApplyResult result, Set<Integer> eventsOfGroup, long logMillis) {
+    if (result.outcome() instanceof GroupFrozen freeze
         && request.command() instanceof FreezeGroup
-        && !frozenGroups.containsKey(frozen.group())
-        && !movedGroups.contains(frozen.group())) {
-      frozenGroups.put(frozen.group(), suspendGroup(frozen.group(), eventsOfGroup, logMillis));
-    } else if (applied.outcome() instanceof GroupForgotten forgotten) {
-      movedGroups.remove(forgotten.group());
+        && !frozenGroups.containsKey(freeze.group())
+        && !movedGroups.contains(freeze.group())) {
+      frozenGroups.put(freeze.group(), suspendGroup(freeze.group(), eventsOfGroup, logMillis));
+    } else if (result.outcome() instanceof GroupForgotten erasure) {
+      movedGroups.remove(erasure.group());
     }
   }
 
   FrozenGroup extractGroup(String group) {
-    FrozenGroup taken = frozenGroups.remove(group);
-    if (taken == null) {
+    FrozenGroup frozenGroup = frozenGroups.remove(group);
+    if (frozenGroup == null) {
       throw new IllegalStateException("a group left that was not stopped: " + group);
     }
     movedGroups.add(group);
-    return taken;
+    return frozenGroup;
   }
 
   private FrozenGroup suspendGroup(String group, Set<Integer> events, long logMillis) {
-    List<SuspendedToken> parked = new ArrayList<>();
+    List<SuspendedToken> parkedTokens = new ArrayList<>();
     for (long token : List.copyOf(holdingsInvariant.tokens())) {
-      Map<HeldObjectRef, Integer> taken = holdingsInvariant.extractHoldings(token, events);
-      if (!taken.isEmpty()) {
-        parked.add(
+      Map<HeldObjectRef, Integer> holdings = holdingsInvariant.extractHoldings(token, events);
+      if (!holdings.isEmpty()) {
+        parkedTokens.add(
             new SuspendedToken(
                 token,
                 limitInvariant.buyerOf(token),
                 deadlineInvariant.remainingMillis(token, logMillis),
-                taken));
+                holdings));
       }
     }
     return new FrozenGroup(
         logMillis,
-        parked,
+        parkedTokens,
         deadlineInvariant.extractOrders(group, logMillis),
         deadlineInvariant.tombstones());
   }

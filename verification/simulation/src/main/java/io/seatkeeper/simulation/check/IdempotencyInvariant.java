@@ -70,7 +70,7 @@ final class IdempotencyInvariant {
   /** Records a response and checks it against earlier ones. */
   void recordResponse(
       Request request,
-      ApplyResult applied,
+      ApplyResult result,
       @Nullable String group,
       ShardView view,
       List<String> faults) {
@@ -93,8 +93,8 @@ final class IdempotencyInvariant {
           view.behaviourVersion() >= CacheEvictionRules.BEHAVIOUR
               && CacheEvictionRules.isEvictable(request.command());
       recordResponse(
-          new Response(key, applied.outcome(), view.logMillis(), group, light),
-          applied,
+          new Response(key, result.outcome(), view.logMillis(), group, light),
+          result,
           view,
           faults);
     }
@@ -106,31 +106,31 @@ final class IdempotencyInvariant {
   }
 
   private void recordResponse(
-      Response response, ApplyResult applied, ShardView view, List<String> faults) {
+      Response response, ApplyResult result, ShardView view, List<String> faults) {
     RequestKey key = response.key();
     Identity identity = Identity.of(key);
-    Response earlier = responses.get(identity);
-    if (earlier == null) {
-      if (applied.repeated()) {
+    Response earlierResponse = responses.get(identity);
+    if (earlierResponse == null) {
+      if (result.repeated()) {
         // A moved answer may be remembered for longer than was promised, not for shorter.
         if (!movedEver) {
           faults.add("I3: answered from memory, though nothing was acknowledged under this key");
         }
-      } else if (changedSomething(key, applied, view)) {
+      } else if (changedSomething(key, result, view)) {
         uncertain.remove(identity);
         evictIfFull(view);
-        earlier = response;
-        responses.put(identity, earlier);
+        earlierResponse = response;
+        responses.put(identity, earlierResponse);
       }
-    } else if (earlier.key().equals(key)) {
-      if (!applied.repeated() || !applied.outcome().equals(earlier.outcome())) {
-        faults.add("I3: another outcome than acknowledged: " + earlier.outcome());
+    } else if (earlierResponse.key().equals(key)) {
+      if (!result.repeated() || !result.outcome().equals(earlierResponse.outcome())) {
+        faults.add("I3: another outcome than acknowledged: " + earlierResponse.outcome());
       }
-    } else if (applied.outcome() instanceof Outcome.Done) {
+    } else if (result.outcome() instanceof Outcome.Done) {
       faults.add("I3: a key was accepted with another body");
     }
-    if (earlier != null) {
-      checkStillCached(earlier, view, faults);
+    if (earlierResponse != null) {
+      checkStillCached(earlierResponse, view, faults);
     }
   }
 
@@ -180,46 +180,46 @@ final class IdempotencyInvariant {
   }
 
   /** Only responses that changed something must be cached. */
-  private static boolean changedSomething(RequestKey key, ApplyResult applied, ShardView view) {
-    return switch (applied.outcome()) {
-      case Outcome.Refused refused -> false;
-      case ObjectsBooked done -> done.objects() > 0;
-      case Outcome.StatusChanged done -> done.objects() > 0 || view.outcomeOf(key) != null;
-      case Outcome.ObjectsUpdated done -> done.objects() > 0;
-      case Outcome.EventUpdated done -> eventChanged(applied);
-      case Outcome.EventDeleted done -> view.outcomeOf(key) != null;
-      case Outcome.TokenEnded done -> done.objects() > 0 || view.outcomeOf(key) != null;
+  private static boolean changedSomething(RequestKey key, ApplyResult result, ShardView view) {
+    return switch (result.outcome()) {
+      case Outcome.Refused rejection -> false;
+      case ObjectsBooked booking -> booking.objects() > 0;
+      case Outcome.StatusChanged change -> change.objects() > 0 || view.outcomeOf(key) != null;
+      case Outcome.ObjectsUpdated update -> update.objects() > 0;
+      case Outcome.EventUpdated update -> eventChanged(result);
+      case Outcome.EventDeleted deletion -> view.outcomeOf(key) != null;
+      case Outcome.TokenEnded end -> end.objects() > 0 || view.outcomeOf(key) != null;
       // The change for an expired order's payment attempt looks like an expiry.
-      case Outcome.PaymentRecorded done when done.state() == OrderState.EXPIRED ->
+      case Outcome.PaymentRecorded payment when payment.state() == OrderState.EXPIRED ->
           view.outcomeOf(key) != null;
-      case Outcome.OrderDone done -> orderChanged(applied);
-      case Outcome.Ticked done -> false;
-      case Outcome.CheckpointPassed done -> false;
-      case Outcome.ChartChanged done -> view.outcomeOf(key) != null;
-      case Outcome.SaleDone done -> view.outcomeOf(key) != null;
-      case TokenExtended done -> view.outcomeOf(key) != null;
-      case Outcome.RoomDone done -> view.outcomeOf(key) != null;
-      case Outcome.BehaviourSwitched done -> view.outcomeOf(key) != null;
-      case Outcome.ShardConfigured done -> view.outcomeOf(key) != null;
-      case Outcome.EventsNumbered done -> view.outcomeOf(key) != null;
-      case Outcome.GroupPlaced done -> view.outcomeOf(key) != null;
-      case Outcome.MoveBegun done -> view.outcomeOf(key) != null;
-      case Outcome.MoveFinished done -> view.outcomeOf(key) != null;
-      case Outcome.MoveAbandoned done -> view.outcomeOf(key) != null;
-      case Outcome.GroupFrozen done -> view.outcomeOf(key) != null;
-      case Outcome.GroupUnfrozen done -> view.outcomeOf(key) != null;
-      case Outcome.GroupChunkStored done -> view.outcomeOf(key) != null;
-      case Outcome.GroupActivated done -> view.outcomeOf(key) != null;
-      case Outcome.GroupForgotten done -> view.outcomeOf(key) != null;
-      case Outcome.Archived done -> view.outcomeOf(key) != null;
-      case Outcome.Unarchived done -> view.outcomeOf(key) != null;
+      case Outcome.OrderDone order -> orderChanged(result);
+      case Outcome.Ticked tick -> false;
+      case Outcome.CheckpointPassed checkpoint -> false;
+      case Outcome.ChartChanged change -> view.outcomeOf(key) != null;
+      case Outcome.SaleDone sale -> view.outcomeOf(key) != null;
+      case TokenExtended extension -> view.outcomeOf(key) != null;
+      case Outcome.RoomDone room -> view.outcomeOf(key) != null;
+      case Outcome.BehaviourSwitched versionSwitch -> view.outcomeOf(key) != null;
+      case Outcome.ShardConfigured configuration -> view.outcomeOf(key) != null;
+      case Outcome.EventsNumbered numbering -> view.outcomeOf(key) != null;
+      case Outcome.GroupPlaced placement -> view.outcomeOf(key) != null;
+      case Outcome.MoveBegun move -> view.outcomeOf(key) != null;
+      case Outcome.MoveFinished move -> view.outcomeOf(key) != null;
+      case Outcome.MoveAbandoned move -> view.outcomeOf(key) != null;
+      case Outcome.GroupFrozen freeze -> view.outcomeOf(key) != null;
+      case Outcome.GroupUnfrozen unfreeze -> view.outcomeOf(key) != null;
+      case Outcome.GroupChunkStored chunk -> view.outcomeOf(key) != null;
+      case Outcome.GroupActivated activation -> view.outcomeOf(key) != null;
+      case Outcome.GroupForgotten erasure -> view.outcomeOf(key) != null;
+      case Outcome.Archived archival -> view.outcomeOf(key) != null;
+      case Outcome.Unarchived archival -> view.outcomeOf(key) != null;
       default -> true;
     };
   }
 
   /** A scheduled sale that opens during the request does not count as an update. */
-  private static boolean eventChanged(ApplyResult applied) {
-    return applied.changes().stream()
+  private static boolean eventChanged(ApplyResult result) {
+    return result.changes().stream()
         .anyMatch(
             change ->
                 change instanceof Change.EventChanged event
@@ -227,8 +227,8 @@ final class IdempotencyInvariant {
                         || event.fact() == Change.EventFact.BROUGHT_BACK));
   }
 
-  static boolean orderChanged(ApplyResult applied) {
-    return applied.changes().stream()
+  static boolean orderChanged(ApplyResult result) {
+    return result.changes().stream()
         .anyMatch(
             change ->
                 change instanceof Change.OrderChanged order
@@ -242,7 +242,7 @@ final class IdempotencyInvariant {
    */
   List<Response> extractGroup(String group, long sinceLogMillis) {
     movedEver = true;
-    List<Response> taken = new ArrayList<>(uncertain.values());
+    List<Response> result = new ArrayList<>(uncertain.values());
     responses
         .entrySet()
         .removeIf(
@@ -250,7 +250,7 @@ final class IdempotencyInvariant {
               Response response = entry.getValue();
               boolean leaves = response.group() == null || response.group().equals(group);
               if (leaves || "".equals(response.group())) {
-                taken.add(
+                result.add(
                     new Response(
                         response.key(),
                         TimeShift.shift(response.outcome(), -sinceLogMillis),
@@ -260,19 +260,19 @@ final class IdempotencyInvariant {
               }
               return leaves;
             });
-    taken.stream()
+    result.stream()
         .filter(response -> response.group() == null)
         .forEach(response -> uncertain.put(Identity.of(response.key()), response));
-    return taken;
+    return result;
   }
 
   /**
    * Adds another shard's responses. Of two with one identity the later stays, but from behaviour
    * version 15 on, one that belongs to no group replaces nothing.
    */
-  void importResponses(List<Response> given, long logMillis) {
+  void importResponses(List<Response> imports, long logMillis) {
     movedEver = true;
-    for (Response response : given) {
+    for (Response response : imports) {
       Identity identity = Identity.of(response.key());
       if (keepsOwn && "".equals(response.group())) {
         continue;
@@ -285,8 +285,8 @@ final class IdempotencyInvariant {
         continue;
       }
       long at = logMillis - Math.max(0, response.logMillis());
-      Response known = responses.get(identity);
-      if (known == null || known.logMillis() < at) {
+      Response knownResponse = responses.get(identity);
+      if (knownResponse == null || knownResponse.logMillis() < at) {
         responses.put(
             identity,
             new Response(
@@ -297,9 +297,9 @@ final class IdempotencyInvariant {
                 response.evictable()));
       }
     }
-    List<Map.Entry<Identity, Response>> all = new ArrayList<>(responses.entrySet());
-    all.sort(Comparator.comparingLong(entry -> entry.getValue().logMillis()));
+    List<Map.Entry<Identity, Response>> entries = new ArrayList<>(responses.entrySet());
+    entries.sort(Comparator.comparingLong(entry -> entry.getValue().logMillis()));
     responses.clear();
-    all.forEach(entry -> responses.put(entry.getKey(), entry.getValue()));
+    entries.forEach(entry -> responses.put(entry.getKey(), entry.getValue()));
   }
 }

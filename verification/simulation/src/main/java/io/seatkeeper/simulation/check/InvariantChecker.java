@@ -52,7 +52,7 @@ public final class InvariantChecker {
 
   /** Checks one step, and returns one sentence per violation. */
   public List<String> check(Request request, ApplyResult all, ShardView view) {
-    ApplyResult applied = withoutFollowUps(all);
+    ApplyResult result = withoutFollowUps(all);
     faults = new ArrayList<>();
     position++;
     expect(view.position() == position, "the position is ", view.position());
@@ -60,22 +60,22 @@ public final class InvariantChecker {
     logMillis = view.logMillis();
     expect(view.nextDeadlineLogMillis() > logMillis, "I4: nothing ended at ", logMillis);
 
-    AtomicityInvariant.check(request, applied, faults);
+    AtomicityInvariant.check(request, result, faults);
     Set<HeldObjectRef> areas = new LinkedHashSet<>();
     Set<Long> tokens = new LinkedHashSet<>();
     tokens.add(CommandTargets.tokenOf(request.command()));
     // First of all: an event that the request forgets is in a group until it is followed.
     String group = new CommandTargets(events).groupOf(request.command(), view);
-    int own = AtomicityInvariant.firstOwnChangeIndex(all);
-    trackExpiries(request, applied, all.changes().subList(0, own), view, areas, tokens);
-    int next = own;
+    int firstOwnIndex = AtomicityInvariant.firstOwnChangeIndex(all);
+    trackExpiries(request, result, all.changes().subList(0, firstOwnIndex), view, areas, tokens);
+    int next = firstOwnIndex;
     while (next < all.changes().size() && all.followUps().contains(all.changes().get(next))) {
       trackFollowUp(all.changes().get(next++), view, areas, tokens);
     }
-    if (!applied.repeated()) {
-      frozenGroupTracker.resumeIfActivated(applied, view, faults);
+    if (!result.repeated()) {
+      frozenGroupTracker.resumeIfActivated(result, view, faults);
     }
-    purchases.recordRequestBuyer(request, applied, view);
+    purchases.recordRequestBuyer(request, result, view);
     for (Change change : all.changes().subList(next, all.changes().size())) {
       if (all.followUps().contains(change)) {
         trackFollowUp(change, view, areas, tokens);
@@ -83,15 +83,15 @@ public final class InvariantChecker {
         trackChange(change, view, areas, tokens);
       }
     }
-    if (!applied.repeated()) {
+    if (!result.repeated()) {
       deadlineInvariant.recordResponse(
-          request, applied, group == null ? "" : group, logMillis, faults);
-      trackWaitingRoom(request, applied, view);
-      trackTokenEnd(request, applied, view);
-      String stopped = FrozenGroupTracker.groupOf(request);
+          request, result, group == null ? "" : group, logMillis, faults);
+      trackWaitingRoom(request, result, view);
+      trackTokenEnd(request, result, view);
+      String frozenGroup = FrozenGroupTracker.groupOf(request);
       frozenGroupTracker.suspendIfFrozen(
-          request, applied, stopped == null ? Set.of() : eventsOf(stopped), logMillis);
-      acknowledgedBookings.recordResponse(request, applied, view, faults);
+          request, result, frozenGroup == null ? Set.of() : eventsOf(frozenGroup), logMillis);
+      acknowledgedBookings.recordResponse(request, result, view, faults);
     }
     compareEvents(view, areas);
     for (long token : tokens) {
@@ -100,8 +100,8 @@ public final class InvariantChecker {
       }
     }
     acknowledgedBookings.compareTouched(view, faults);
-    idempotency.recordResponse(request, applied, group, view, faults);
-    purchases.check(request, applied, view, faults);
+    idempotency.recordResponse(request, result, group, view, faults);
+    purchases.check(request, result, view, faults);
     payments.check(request, all, view, faults);
     ResaleInvariant.check(all, view, faults);
     return faults;
@@ -119,11 +119,11 @@ public final class InvariantChecker {
           "I6: the incremental hash is %x, from scratch %x"
               .formatted(view.stateHash(), computedHash));
     }
-    List<EventView> here = new ArrayList<>();
+    List<EventView> localEvents = new ArrayList<>();
     for (ShadowEventState shadowEventState : events.values()) {
       EventView event = view.event(shadowEventState.event);
       if (event != null) {
-        here.add(event);
+        localEvents.add(event);
         for (int area = 0; area < event.venue().areaCount(); area++) {
           ShadowEventState.checkArea(event, event.venue().objectOfArea(area), faults);
           shadowEventState.compareOwners(event, event.venue().objectOfArea(area), faults);
@@ -139,12 +139,12 @@ public final class InvariantChecker {
     for (long token : holdings.tokens()) {
       holdings.check(token, view.token(token), logMillis, faults);
     }
-    acknowledgedBookings.compare(here, faults);
+    acknowledgedBookings.compare(localEvents, faults);
     idempotency.checkStillCached(view, faults);
     purchases.checkAll(view, faults);
-    Set<String> stopped = new LinkedHashSet<>(frozenGroupTracker.groups());
-    leaving.values().forEach(shadowEventState -> stopped.add(shadowEventState.group));
-    payments.checkAll(view, stopped, faults);
+    Set<String> stoppedGroups = new LinkedHashSet<>(frozenGroupTracker.groups());
+    leaving.values().forEach(shadowEventState -> stoppedGroups.add(shadowEventState.group));
+    payments.checkAll(view, stoppedGroups, faults);
     return faults;
   }
 
@@ -193,23 +193,23 @@ public final class InvariantChecker {
   /** A waiting list issues its own tokens, so no response has announced them. */
   private void trackFollowUp(
       Change change, ShardView view, Set<HeldObjectRef> areas, Set<Long> tokens) {
-    if (change instanceof ObjectChanged held && held.reason() == Reason.HELD) {
-      TokenView token = Objects.requireNonNull(view.token(held.token()));
+    if (change instanceof ObjectChanged objectChange && objectChange.reason() == Reason.HELD) {
+      TokenView token = Objects.requireNonNull(view.token(objectChange.token()));
       deadlineInvariant.registerToken(token);
       purchases.registerToken(token.token(), token.buyer());
     }
     trackChange(change, view, areas, tokens);
   }
 
-  private void trackWaitingRoom(Request request, ApplyResult applied, ShardView view) {
-    TokenView entered =
-        applied.outcome() instanceof Outcome.Entered in ? view.token(in.token()) : null;
-    if (entered != null && !entered.ended()) {
-      deadlineInvariant.registerToken(entered);
-      purchases.registerToken(entered.token(), entered.buyer());
+  private void trackWaitingRoom(Request request, ApplyResult result, ShardView view) {
+    TokenView tokenView =
+        result.outcome() instanceof Outcome.Entered in ? view.token(in.token()) : null;
+    if (tokenView != null && !tokenView.ended()) {
+      deadlineInvariant.registerToken(tokenView);
+      purchases.registerToken(tokenView.token(), tokenView.buyer());
     }
     if (request.command() instanceof RoomCommand.AddTime(int number, long millis)
-        && applied.outcome() instanceof Outcome.Done) {
+        && result.outcome() instanceof Outcome.Done) {
       WaitingRoomView room =
           Objects.requireNonNull(Objects.requireNonNull(view.event(number)).room());
       for (int entry = 0; entry < room.admissionCount(); entry++) {
@@ -221,8 +221,8 @@ public final class InvariantChecker {
     }
   }
 
-  private void trackTokenEnd(Request request, ApplyResult applied, ShardView view) {
-    if (request.command() instanceof EndToken end && applied.outcome() instanceof Outcome.Done) {
+  private void trackTokenEnd(Request request, ApplyResult result, ShardView view) {
+    if (request.command() instanceof EndToken end && result.outcome() instanceof Outcome.Done) {
       TokenView token = view.token(end.lease().token());
       if (token != null) {
         expect(token.ended(), "I4: a token lives on after it was ended: ", token);
@@ -231,9 +231,9 @@ public final class InvariantChecker {
     }
   }
 
-  private void expect(boolean holds, String fault, Object about) {
+  private void expect(boolean holds, String fault, Object subject) {
     if (!holds) {
-      faults.add(fault + about);
+      faults.add(fault + subject);
     }
   }
 
@@ -249,7 +249,7 @@ public final class InvariantChecker {
 
   private void trackExpiries(
       Request request,
-      ApplyResult applied,
+      ApplyResult result,
       List<Change> changes,
       ShardView view,
       Set<HeldObjectRef> areas,
@@ -257,18 +257,18 @@ public final class InvariantChecker {
     for (Change change : changes) {
       trackChange(change, view, areas, tokens);
       if (change instanceof OrderChanged order
-          && !DeadlineInvariant.republishes(request, applied, order.order())) {
+          && !DeadlineInvariant.republishes(request, result, order.order())) {
         deadlineInvariant.checkExpiry(order, logMillis, faults);
       }
     }
-    Set<Long> passed = deadlineInvariant.expireDeadlines(logMillis);
-    for (long token : passed) {
+    Set<Long> expiredTokens = deadlineInvariant.expireDeadlines(logMillis);
+    for (long token : expiredTokens) {
       expect(
           holdings.holdingsOf(token).isEmpty(),
           "I4: its deadline has passed, and it holds: token ",
           token);
     }
-    purchases.stopTracking(passed);
+    purchases.stopTracking(expiredTokens);
   }
 
   private void compareEvents(ShardView view, Set<HeldObjectRef> areas) {
@@ -298,14 +298,14 @@ public final class InvariantChecker {
     ShadowEventState shadowEventState =
         events.getOrDefault(change.event(), leaving.get(change.event()));
     if (shadowEventState == null) {
-      EventView created = view.event(change.event());
+      EventView newEvent = view.event(change.event());
       boolean expected =
           change instanceof EventChanged fact && fact.fact() == Change.EventFact.CREATED;
-      if (created == null || !expected) {
+      if (newEvent == null || !expected) {
         faults.add("a change of an event that does not exist: " + change);
         return;
       }
-      shadowEventState = new ShadowEventState(created);
+      shadowEventState = new ShadowEventState(newEvent);
       events.put(change.event(), shadowEventState);
     }
     boolean left = !events.containsKey(change.event());
@@ -316,15 +316,15 @@ public final class InvariantChecker {
     shadowEventState.version++;
     expect(change.eventVersion() == shadowEventState.version, "a version was skipped: ", change);
     switch (change) {
-      case ObjectChanged changed -> {
-        boolean area = shadowEventState.isArea(changed.object());
-        shadowEventState.applyChange(changed, faults);
-        holdings.trackChange(changed, area);
-        purchases.trackChange(changed, shadowEventState.venue);
-        deadlineInvariant.checkExpiry(changed, logMillis, faults);
-        tokens.add(changed.token());
+      case ObjectChanged objectChange -> {
+        boolean area = shadowEventState.isArea(objectChange.object());
+        shadowEventState.applyChange(objectChange, faults);
+        holdings.trackChange(objectChange, area);
+        purchases.trackChange(objectChange, shadowEventState.venue);
+        deadlineInvariant.checkExpiry(objectChange, logMillis, faults);
+        tokens.add(objectChange.token());
         if (area) {
-          areas.add(new HeldObjectRef(changed.event(), changed.object()));
+          areas.add(new HeldObjectRef(objectChange.event(), objectChange.object()));
         }
       }
       case OrderChanged order -> {

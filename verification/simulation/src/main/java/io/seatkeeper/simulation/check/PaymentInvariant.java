@@ -51,37 +51,37 @@ final class PaymentInvariant {
   }
 
   /** Records a response, and checks the orders that it and its changes refer to. */
-  void check(Request request, ApplyResult applied, ShardView view, List<String> faults) {
+  void check(Request request, ApplyResult result, ShardView view, List<String> faults) {
     if (request.command() instanceof OrderCommand command
-        && applied.outcome() instanceof Outcome.Done done
-        && !applied.repeated()) {
+        && result.outcome() instanceof Outcome.Done success
+        && !result.repeated()) {
       boolean changed =
-          applied.changes().stream()
+          result.changes().stream()
               .anyMatch(
                   change ->
                       change instanceof OrderChanged order
                           && order.state() != OrderState.EXPIRED
                           && order.action() == TicketAction.NONE);
-      recordResponse(command, done, changed);
+      recordResponse(command, success, changed);
       OrderView order = view.order(command.event(), command.order());
       if (order != null && changed) {
-        recordNewPrice(command, done, order);
+        recordNewPrice(command, success, order);
       }
       Reference reference = new Reference(command.event(), command.order());
       checkEntry(reference, entries.getOrDefault(reference, Entry.NOTHING), view, faults);
     }
     if (request.command() instanceof RestoreBookings restore
-        && applied.outcome() instanceof Outcome.Done
-        && !applied.repeated()) {
-      for (RestoredOrder restored : restore.orders()) {
-        String order = OrderCodec.decode(restored.order()).reference();
+        && result.outcome() instanceof Outcome.Done
+        && !result.repeated()) {
+      for (RestoredOrder restoredOrder : restore.orders()) {
+        String order = OrderCodec.decode(restoredOrder.order()).reference();
         entries.keySet().removeIf(reference -> reference.order().equals(order));
       }
     }
     Map<Reference, OrderChanged> latest = new LinkedHashMap<>();
-    for (Change change : applied.changes()) {
-      if (change instanceof OrderChanged changed) {
-        latest.put(new Reference(changed.event(), changed.order()), changed);
+    for (Change change : result.changes()) {
+      if (change instanceof OrderChanged orderChange) {
+        latest.put(new Reference(orderChange.event(), orderChange.order()), orderChange);
       } else if (change instanceof EventChanged fact
           && isEventRemoval(fact)
           && view.event(fact.event()) == null) {
@@ -89,7 +89,7 @@ final class PaymentInvariant {
         latest.keySet().removeIf(reference -> reference.event() == fact.event());
       }
     }
-    latest.values().forEach(changed -> checkOrderChange(changed, view, faults));
+    latest.values().forEach(orderChange -> checkOrderChange(orderChange, view, faults));
   }
 
   /** A deleted event can be restored for some time, with its orders. */
@@ -110,51 +110,51 @@ final class PaymentInvariant {
   /**
    * Checks all orders against the recorded responses.
    *
-   * @param stopped frozen groups, whose deadlines are suspended
+   * @param stoppedGroups frozen groups, whose deadlines are suspended
    */
-  void checkAll(ShardView view, Set<String> stopped, List<String> faults) {
-    Set<OrderView> due = new LinkedHashSet<>();
-    List<EventView> deleted = view.deletedEvents();
+  void checkAll(ShardView view, Set<String> stoppedGroups, List<String> faults) {
+    Set<OrderView> dueOrders = new LinkedHashSet<>();
+    List<EventView> deletedEvents = view.deletedEvents();
     for (WorkspaceView workspace : view.workspaces()) {
       String name = workspace.workspace();
-      List<OrderView> listed = view.refundsDue(name);
+      List<OrderView> listedOrders = view.refundsDue(name);
       List<EventView> events = new ArrayList<>(view.events(name));
-      deleted.stream().filter(event -> event.workspace().equals(name)).forEach(events::add);
+      deletedEvents.stream().filter(event -> event.workspace().equals(name)).forEach(events::add);
       for (EventView event : events) {
-        checkEvent(event, view, stopped, faults);
+        checkEvent(event, view, stoppedGroups, faults);
         view.orders(event.event()).stream()
             .filter(order -> order.refundDue() > 0)
-            .forEach(due::add);
+            .forEach(dueOrders::add);
       }
-      for (OrderView order : listed) {
-        if (!due.remove(order)) {
+      for (OrderView order : listedOrders) {
+        if (!dueOrders.remove(order)) {
           faults.add("money is listed to be returned, but is not: " + order);
         }
       }
     }
-    if (!due.isEmpty()) {
-      faults.add("money is to be returned, but not listed: " + due);
+    if (!dueOrders.isEmpty()) {
+      faults.add("money is to be returned, but not listed: " + dueOrders);
     }
     entries.forEach((reference, entry) -> checkEntry(reference, entry, view, faults));
   }
 
-  private void recordResponse(OrderCommand command, Outcome.Done done, boolean changed) {
+  private void recordResponse(OrderCommand command, Outcome.Done success, boolean changed) {
     Reference reference = new Reference(command.event(), command.order());
     Entry before = entries.getOrDefault(reference, Entry.NOTHING);
-    switch (done) {
-      case Outcome.OrderOpened opened -> {
+    switch (success) {
+      case Outcome.OrderOpened opening -> {
         // One that was opened before may have been corrected since: its answer has the new total.
         if (changed) {
-          entries.put(reference, new Entry(opened.total(), before.payments(), before.refunds()));
+          entries.put(reference, new Entry(opening.total(), before.payments(), before.refunds()));
         }
       }
-      case Outcome.PaymentRecorded recorded -> {
+      case Outcome.PaymentRecorded paymentRecord -> {
         if (command instanceof RecordPayment payment) {
           Set<String> payments = withReference(before.payments(), payment.payment());
           entries.put(reference, new Entry(before.total(), payments, before.refunds()));
         }
       }
-      case Outcome.RefundRecorded recorded -> {
+      case Outcome.RefundRecorded refundRecord -> {
         if (command instanceof RecordRefund refund) {
           Set<String> refunds = withReference(before.refunds(), refund.refund());
           entries.put(reference, new Entry(before.total(), before.payments(), refunds));
@@ -167,16 +167,16 @@ final class PaymentInvariant {
   }
 
   /** Only a correction before the payment changes an order's price, and then the payment itself. */
-  private void recordNewPrice(OrderCommand command, Outcome.Done done, OrderView order) {
+  private void recordNewPrice(OrderCommand command, Outcome.Done success, OrderView order) {
     long price;
-    if (done instanceof Outcome.OrderCorrected corrected
-        && corrected.state() == OrderState.CONFIRMED) {
-      price = corrected.total();
-    } else if (command instanceof RecordPayment paid
-        && paid.taken() > 0
-        && paid.payment().equals(order.payment())
+    if (success instanceof Outcome.OrderCorrected correction
+        && correction.state() == OrderState.CONFIRMED) {
+      price = correction.total();
+    } else if (command instanceof RecordPayment payment
+        && payment.taken() > 0
+        && payment.payment().equals(order.payment())
         && order.corrections().count() > 0) {
-      price = paid.taken();
+      price = payment.taken();
     } else {
       return;
     }
@@ -204,17 +204,17 @@ final class PaymentInvariant {
       }
     }
     for (String refund : entry.refunds()) {
-      if (order.refunds().stream().noneMatch(known -> known.refund().equals(refund))
+      if (order.refunds().stream().noneMatch(other -> other.refund().equals(refund))
           && !order.annotations().failedRefunds().contains(refund)) {
         faults.add("money: refund " + refund + " was forgotten: " + order);
       }
     }
   }
 
-  private static Set<String> withReference(Set<String> references, String one) {
-    Set<String> more = new LinkedHashSet<>(references);
-    more.add(one);
-    return more;
+  private static Set<String> withReference(Set<String> references, String reference) {
+    Set<String> copy = new LinkedHashSet<>(references);
+    copy.add(reference);
+    return copy;
   }
 
   private static void checkOrder(OrderView order, EventView event, List<String> faults) {
@@ -236,40 +236,40 @@ final class PaymentInvariant {
 
   /** Every amount captured for an order is accounted for exactly once. */
   private static void checkSums(OrderView order, List<String> faults) {
-    long taken = MONEY_TAKEN.contains(order.state()) ? order.charged() : 0;
-    taken += order.charged() * order.ledger().secondPayments().size();
+    long takenAmount = MONEY_TAKEN.contains(order.state()) ? order.charged() : 0;
+    takenAmount += order.charged() * order.ledger().secondPayments().size();
     for (OrderCorrectionHistory.FurtherPayment payment : order.corrections().payments()) {
-      taken += payment.amount();
+      takenAmount += payment.amount();
     }
-    long returned = order.refunds().stream().mapToLong(OrderLedger.Refund::amount).sum();
+    long returnedAmount = order.refunds().stream().mapToLong(OrderLedger.Refund::amount).sum();
     EventRevenueView sum = EventRevenueView.NONE;
     for (int event : order.events()) {
       EventRevenueView part = EventRevenueView.NONE.plus(order, event);
-      long least = Math.min(Math.min(part.captured(), part.retained()), part.owed());
-      if (Math.min(least, Math.min(part.refundDue(), part.refunded())) < 0) {
+      long min = Math.min(Math.min(part.captured(), part.retained()), part.owed());
+      if (Math.min(min, Math.min(part.refundDue(), part.refunded())) < 0) {
         faults.add("money: less than nothing in event " + event + ": " + order);
       }
       sum = sum.plus(order, event);
     }
-    if (sum.captured() + sum.retained() + sum.refundDue() + sum.refunded() != taken
-        || sum.refunded() != returned
+    if (sum.captured() + sum.retained() + sum.refundDue() + sum.refunded() != takenAmount
+        || sum.refunded() != returnedAmount
         || sum.refundDue() != order.refundDue()
         || sum.owed() != order.owed()) {
-      faults.add("money: " + taken + " was taken, which is not in " + sum + ": " + order);
+      faults.add("money: " + takenAmount + " was taken, which is not in " + sum + ": " + order);
     }
   }
 
   private static void checkEvent(
-      EventView event, ShardView view, Set<String> stopped, List<String> faults) {
+      EventView event, ShardView view, Set<String> stoppedGroups, List<String> faults) {
     ReceiptAndPromoInvariant.check(event, view.orders(event.event()), faults);
     EventRevenueView sum = EventRevenueView.NONE;
-    List<OrderView> open = new ArrayList<>();
+    List<OrderView> openOrders = new ArrayList<>();
     for (OrderView order : view.orders(event.event())) {
       sum = sum.plus(order, event.event());
       checkOrder(order, event, faults);
       if (order.state() == OrderState.OPEN) {
-        open.add(order);
-        if (order.payByLogMillis() <= view.logMillis() && !stopped.contains(event.group())) {
+        openOrders.add(order);
+        if (order.payByLogMillis() <= view.logMillis() && !stoppedGroups.contains(event.group())) {
           faults.add("I4: open past its deadline: " + order);
         }
       }
@@ -277,16 +277,16 @@ final class PaymentInvariant {
     if (!sum.equals(view.revenue(event.event()))) {
       faults.add("money of event " + event.event() + " is not " + view.revenue(event.event()));
     }
-    if (open.stream().map(OrderView::token).distinct().count() < open.size()) {
-      faults.add("a token has two open orders: " + open);
+    if (openOrders.stream().map(OrderView::token).distinct().count() < openOrders.size()) {
+      faults.add("a token has two open orders: " + openOrders);
     }
   }
 
   Map<Reference, Entry> extractEvents(Set<Integer> events) {
-    Map<Reference, Entry> taken = new LinkedHashMap<>(entries);
-    taken.keySet().removeIf(reference -> !events.contains(reference.event()));
-    entries.keySet().removeAll(taken.keySet());
-    return taken;
+    Map<Reference, Entry> result = new LinkedHashMap<>(entries);
+    result.keySet().removeIf(reference -> !events.contains(reference.event()));
+    entries.keySet().removeAll(result.keySet());
+    return result;
   }
 
   void importEntries(Map<Reference, Entry> notes) {
@@ -298,17 +298,17 @@ final class PaymentInvariant {
     if (!open && !order.state().isBooked()) {
       return true;
     }
-    int has = order.annotations().tickets().offeredCount(event.event(), object);
+    int quantity = order.annotations().tickets().offeredCount(event.event(), object);
     if (event.venue().object(object).kind() != ObjectKind.AREA) {
       return open
           ? event.token(object) == order.token()
-          : has > 0 || event.order(object).equals(order.reference());
+          : quantity > 0 || event.order(object).equals(order.reference());
     }
 
     for (AreaShareView share : event.areaShares(object)) {
       boolean own = open ? share.token() == order.token() : share.order().equals(order.reference());
-      has += own ? share.quantity() : 0;
+      quantity += own ? share.quantity() : 0;
     }
-    return has >= order.quantityOf(event.event(), object);
+    return quantity >= order.quantityOf(event.event(), object);
   }
 }

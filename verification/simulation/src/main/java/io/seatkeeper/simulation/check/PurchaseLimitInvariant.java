@@ -67,12 +67,12 @@ final class PurchaseLimitInvariant {
       Map<OrderKey, String> buyerOfOrder) {}
 
   /** Must be called before the request's changes are applied. */
-  void recordRequestBuyer(Request request, ApplyResult applied, ShardView view) {
+  void recordRequestBuyer(Request request, ApplyResult result, ShardView view) {
     restoredBuyers.clear();
     if (request.command() instanceof RestoreBookings restore
-        && applied.outcome() instanceof Outcome.Done) {
-      for (RestoredOrder restored : restore.orders()) {
-        OrderView order = OrderCodec.decode(restored.order());
+        && result.outcome() instanceof Outcome.Done) {
+      for (RestoredOrder restoredOrder : restore.orders()) {
+        OrderView order = OrderCodec.decode(restoredOrder.order());
         restoredBuyers.put(order.reference(), order.buyer());
         for (int event : order.events()) {
           buyerOfOrder.put(new OrderKey(event, order.reference()), order.buyer());
@@ -80,8 +80,8 @@ final class PurchaseLimitInvariant {
       }
     }
     if (request.command() instanceof Command.SetTokenDeadline(TokenLease lease)
-        && applied.outcome() instanceof Outcome.TokenExtended
-        && !applied.repeated()) {
+        && result.outcome() instanceof Outcome.TokenExtended
+        && !result.repeated()) {
       registerToken(lease.token(), lease.buyer());
     }
     buyerInRequest =
@@ -89,7 +89,7 @@ final class PurchaseLimitInvariant {
           case Command.HoldCommand hold -> hold.lease().buyer();
           case StartPurchase start -> start.hold().lease().buyer();
           case BookObjects book -> book.buyer();
-          case ConfirmExpiredOrder late when isBooking(applied) -> orderOf(late, view).buyer();
+          case ConfirmExpiredOrder late when isBooking(result) -> orderOf(late, view).buyer();
           case CorrectOrder correct ->
               buyerOfOrder.getOrDefault(new OrderKey(correct.event(), correct.order()), "");
           case OrderCommand.ChangeTicket ticket ->
@@ -166,17 +166,17 @@ final class PurchaseLimitInvariant {
   }
 
   /** Checks the counts that just changed, and the limit of a buyer who held or booked. */
-  void check(Request request, ApplyResult applied, ShardView view, List<String> faults) {
+  void check(Request request, ApplyResult result, ShardView view, List<String> faults) {
     for (BuyerKey count : touched) {
       compareBuyerCount(view, count.event(), count.buyer(), faults);
     }
     touched.clear();
     boolean took =
-        applied.outcome() instanceof ObjectsHeld
-            || DeadlineInvariant.hasOpenedOrder(applied)
-            || isBooking(applied)
-            || (applied.outcome() instanceof ObjectsBooked booked && booked.objects() > 0);
-    if (took && !applied.repeated()) {
+        result.outcome() instanceof ObjectsHeld
+            || DeadlineInvariant.hasOpenedOrder(result)
+            || isBooking(result)
+            || (result.outcome() instanceof ObjectsBooked booking && booking.objects() > 0);
+    if (took && !result.repeated()) {
       checkLimits(request.command(), view, faults);
     }
   }
@@ -201,10 +201,10 @@ final class PurchaseLimitInvariant {
   }
 
   MovedState extractEvents(Set<Integer> events) {
-    Map<Integer, Map<String, Integer>> taken = new TreeMap<>(quantities);
-    taken.keySet().retainAll(events);
-    Set<Integer> unclear = new LinkedHashSet<>(uncertain.keySet());
-    unclear.retainAll(events);
+    Map<Integer, Map<String, Integer>> result = new TreeMap<>(quantities);
+    result.keySet().retainAll(events);
+    Set<Integer> unclearEvents = new LinkedHashSet<>(uncertain.keySet());
+    unclearEvents.retainAll(events);
     Map<Place, String> places = new LinkedHashMap<>(buyerOfPlace);
     places.keySet().removeIf(place -> !events.contains(place.event()));
     quantities.keySet().removeAll(events);
@@ -213,7 +213,7 @@ final class PurchaseLimitInvariant {
     Map<OrderKey, String> orders = new LinkedHashMap<>(buyerOfOrder);
     orders.keySet().removeIf(order -> !events.contains(order.event()));
     buyerOfOrder.keySet().removeAll(orders.keySet());
-    return new MovedState(taken, unclear, places, orders);
+    return new MovedState(result, unclearEvents, places, orders);
   }
 
   void importState(MovedState part) {
@@ -236,8 +236,8 @@ final class PurchaseLimitInvariant {
         checkLimit(hold.event(), buyer, view, faults);
       }
       case StartPurchase start -> checkLimits(start.hold(), view, faults);
-      case ConfirmExpiredOrder late ->
-          orderOf(late, view)
+      case ConfirmExpiredOrder confirmation ->
+          orderOf(confirmation, view)
               .events()
               .forEach(event -> checkLimit(event, buyerInRequest, view, faults));
       case BookObjects book when book.token() == 0 -> {
@@ -264,10 +264,10 @@ final class PurchaseLimitInvariant {
     }
   }
 
-  private static boolean isBooking(ApplyResult applied) {
-    return !applied.repeated()
-        && applied.outcome() instanceof Outcome.OrderConfirmed done
-        && done.objects() > 0;
+  private static boolean isBooking(ApplyResult result) {
+    return !result.repeated()
+        && result.outcome() instanceof Outcome.OrderConfirmed confirmation
+        && confirmation.objects() > 0;
   }
 
   private static OrderView orderOf(OrderCommand command, ShardView view) {

@@ -32,8 +32,8 @@ final class ReceiptAndPromoInvariant {
         codes.merge(
             order.code(),
             new PromoCodeUsage(order.code(), 1, order.discount()),
-            (all, one) ->
-                new PromoCodeUsage(all.code(), all.orders() + 1, all.saved() + one.saved()));
+            (total, use) ->
+                new PromoCodeUsage(total.code(), total.orders() + 1, total.saved() + use.saved()));
       }
     }
     receipts.forEach(

@@ -22,18 +22,18 @@ import org.jspecify.annotations.Nullable;
 final class ResaleInvariant {
   private ResaleInvariant() {}
 
-  static void check(ApplyResult applied, ShardView view, List<String> faults) {
-    for (int number : applied.changes().stream().map(Change::event).distinct().toList()) {
+  static void check(ApplyResult result, ShardView view, List<String> faults) {
+    for (int number : result.changes().stream().map(Change::event).distinct().toList()) {
       EventView event = view.event(number);
       if (event != null) {
         event.returnOffers().stream()
             .map(offer -> offer.ticket().object())
             .distinct()
             .forEach(object -> checkTickets(event, object, view, faults));
-        checkNothingWantedIsPublic(event, applied, faults);
+        checkNothingWantedIsPublic(event, result, faults);
       }
     }
-    for (Change change : applied.changes()) {
+    for (Change change : result.changes()) {
       if (change instanceof OrderChanged changed && changed.action() == TicketAction.RESELL) {
         checkSeller(view.order(changed.event(), changed.order()), faults);
       }
@@ -73,32 +73,32 @@ final class ResaleInvariant {
 
   /** A released seat is not left on public sale while the list has less than it wants. */
   private static void checkNothingWantedIsPublic(
-      EventView event, ApplyResult applied, List<String> faults) {
+      EventView event, ApplyResult result, List<String> faults) {
     Header header = event.waitingList().header();
     if (header.mode() == Mode.CLOSED
         || event.sale().state() == SaleState.CLOSED
         || event.deleted()) {
       return;
     }
-    for (Change change : applied.changes()) {
+    for (Change change : result.changes()) {
 
-      if (change instanceof ObjectChanged freed
-          && freed.event() == event.event()
-          && freed.reason() == Reason.RELEASED
-          && !applied.followUps().contains(change)) {
-        VenueObject seat = event.venue().object(freed.object());
+      if (change instanceof ObjectChanged objectChange
+          && objectChange.event() == event.event()
+          && objectChange.reason() == Reason.RELEASED
+          && !result.followUps().contains(change)) {
+        VenueObject seat = event.venue().object(objectChange.object());
         boolean isPublic =
             seat.kind() == ObjectKind.SEAT
                 && !seat.accessible()
                 && !seat.companion()
-                && event.stateByte(freed.object()) == EventView.FREE
-                && event.channel(freed.object()).isEmpty();
+                && event.stateByte(objectChange.object()) == EventView.FREE
+                && event.channel(objectChange.object()).isEmpty();
         if (isPublic
             && countSetAsidePlaces(event, seat.category())
                 < event
                     .waitingList()
                     .ticketsWanted(event.venue().categories().get(seat.category()).key())) {
-          faults.add("I9: a seat that the waiting list wants is on public sale: " + freed);
+          faults.add("I9: a seat that the waiting list wants is on public sale: " + objectChange);
         }
       }
     }

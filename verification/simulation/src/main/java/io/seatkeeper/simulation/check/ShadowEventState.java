@@ -37,10 +37,10 @@ final class ShadowEventState {
     }
   }
 
-  ShadowEventState(EventView created) {
-    this.event = created.event();
-    this.group = created.group();
-    this.venue = created.venue();
+  ShadowEventState(EventView newEvent) {
+    this.event = newEvent.event();
+    this.group = newEvent.group();
+    this.venue = newEvent.venue();
     int size = venue.objectCount();
     this.status = new String[size];
     this.closed = new boolean[size];
@@ -99,7 +99,7 @@ final class ShadowEventState {
     this.order = old.order.clone();
     this.areaHeld = old.areaHeld.clone();
     this.areaBooked = old.areaBooked.clone();
-    old.owners.forEach((area, here) -> owners.put(area, new TreeMap<>(here)));
+    old.owners.forEach((area, shares) -> owners.put(area, new TreeMap<>(shares)));
   }
 
   /** Returns an independent copy for the target shard of a move. */
@@ -176,9 +176,9 @@ final class ShadowEventState {
   }
 
   private void adjustShare(ObjectChanged change, Owner owner, int sign) {
-    Map<Owner, Integer> here = owners.computeIfAbsent(change.object(), area -> new TreeMap<>());
-    if (here.merge(owner, sign * change.quantity(), Integer::sum) == 0) {
-      here.remove(owner);
+    Map<Owner, Integer> shares = owners.computeIfAbsent(change.object(), area -> new TreeMap<>());
+    if (shares.merge(owner, sign * change.quantity(), Integer::sum) == 0) {
+      shares.remove(owner);
     }
   }
 
@@ -232,11 +232,11 @@ final class ShadowEventState {
 
   /** Adds to {@code faults} if an area's owners differ from those in its changes. */
   void compareOwners(EventView view, int area, List<String> faults) {
-    Map<Owner, Integer> found = new TreeMap<>();
+    Map<Owner, Integer> actual = new TreeMap<>();
     for (AreaShareView share : view.areaShares(area)) {
-      found.merge(new Owner(share.token(), share.order()), share.quantity(), Integer::sum);
+      actual.merge(new Owner(share.token(), share.order()), share.quantity(), Integer::sum);
     }
-    if (!found.equals(owners.getOrDefault(area, Map.of()))) {
+    if (!actual.equals(owners.getOrDefault(area, Map.of()))) {
       faults.add(describeMismatch(area));
     }
   }
@@ -253,28 +253,28 @@ final class ShadowEventState {
   /** I2: no area is sold beyond its capacity, in total or for a channel. */
   static void checkArea(EventView event, int area, List<String> faults) {
     HeldObjectRef place = new HeldObjectRef(event.event(), area);
-    Map<String, Integer> held = new TreeMap<>();
-    Map<String, Integer> booked = new TreeMap<>();
+    Map<String, Integer> holds = new TreeMap<>();
+    Map<String, Integer> bookings = new TreeMap<>();
     for (AreaShareView share : event.areaShares(area)) {
       boolean hold = share.token() != 0;
       if (hold != share.order().isEmpty() || share.quantity() < 1) {
         faults.add("I1: " + place + " has a share of nobody, of two, or of none: " + share);
       }
-      (hold ? held : booked).merge(share.channel(), share.quantity(), Integer::sum);
+      (hold ? holds : bookings).merge(share.channel(), share.quantity(), Integer::sum);
     }
     int capacity = 0;
     for (AllotmentView allotment : event.allotments(area)) {
       capacity += allotment.capacity();
-      if (allotment.held() != held.getOrDefault(allotment.channel(), 0)
-          || allotment.booked() != booked.getOrDefault(allotment.channel(), 0)) {
+      if (allotment.held() != holds.getOrDefault(allotment.channel(), 0)
+          || allotment.booked() != bookings.getOrDefault(allotment.channel(), 0)) {
         faults.add("I2: the shares of " + place + " do not add up to " + allotment);
       }
       if (allotment.held() + allotment.booked() > allotment.capacity()) {
         faults.add("I2: " + place + " is over an allotment: " + allotment);
       }
     }
-    int heldTotal = held.values().stream().mapToInt(Integer::intValue).sum();
-    int bookedTotal = booked.values().stream().mapToInt(Integer::intValue).sum();
+    int heldTotal = holds.values().stream().mapToInt(Integer::intValue).sum();
+    int bookedTotal = bookings.values().stream().mapToInt(Integer::intValue).sum();
     if (heldTotal != event.areaHeld(area) || bookedTotal != event.areaBooked(area)) {
       faults.add("I2: the shares of " + place + " do not add up");
     }

@@ -24,11 +24,11 @@ final class TokenHoldingsInvariant {
   }
 
   void add(long token, HeldObjectRef place, int quantity) {
-    Map<HeldObjectRef, Integer> held =
+    Map<HeldObjectRef, Integer> holdings =
         byToken.computeIfAbsent(token, unknown -> new LinkedHashMap<>());
-    if (held.merge(place, quantity, Integer::sum) == 0) {
-      held.remove(place);
-      if (held.isEmpty()) {
+    if (holdings.merge(place, quantity, Integer::sum) == 0) {
+      holdings.remove(place);
+      if (holdings.isEmpty()) {
         byToken.remove(token);
       }
     }
@@ -48,38 +48,38 @@ final class TokenHoldingsInvariant {
   }
 
   Map<HeldObjectRef, Integer> extractHoldings(long token, Set<Integer> events) {
-    Map<HeldObjectRef, Integer> taken = new LinkedHashMap<>(holdingsOf(token));
-    taken.keySet().removeIf(place -> !events.contains(place.event()));
-    taken.forEach((place, quantity) -> add(token, place, -quantity));
-    return taken;
+    Map<HeldObjectRef, Integer> result = new LinkedHashMap<>(holdingsOf(token));
+    result.keySet().removeIf(place -> !events.contains(place.event()));
+    result.forEach((place, quantity) -> add(token, place, -quantity));
+    return result;
   }
 
   /** A token lists exactly what it holds, and holds nothing past its deadline. */
   void check(long token, @Nullable TokenView view, long logMillis, List<String> faults) {
-    Map<HeldObjectRef, Integer> held = holdingsOf(token);
+    Map<HeldObjectRef, Integer> holdings = holdingsOf(token);
     if (view == null) {
-      if (!held.isEmpty()) {
-        faults.add("I1: token " + token + " holds " + held + ", but is not known");
+      if (!holdings.isEmpty()) {
+        faults.add("I1: token " + token + " holds " + holdings + ", but is not known");
       }
       return;
     }
-    Map<HeldObjectRef, Integer> listed = new LinkedHashMap<>();
+    Map<HeldObjectRef, Integer> listedHoldings = new LinkedHashMap<>();
     for (Selection selection : view.selections()) {
-      for (int at = 0; at < selection.size(); at++) {
-        HeldObjectRef place = new HeldObjectRef(selection.event(), selection.object(at));
-        if (listed.put(place, selection.quantity(at)) != null) {
+      for (int i = 0; i < selection.size(); i++) {
+        HeldObjectRef place = new HeldObjectRef(selection.event(), selection.object(i));
+        if (listedHoldings.put(place, selection.quantity(i)) != null) {
           faults.add("I1: token " + token + " lists " + place + " twice");
         }
       }
     }
-    if (!listed.equals(held)) {
-      faults.add("I1: token " + token + " lists " + listed + ", holds " + held);
+    if (!listedHoldings.equals(holdings)) {
+      faults.add("I1: token " + token + " lists " + listedHoldings + ", holds " + holdings);
     }
     if (view.deadlineLogMillis() <= logMillis) {
       faults.add("I4: token " + token + " outlived its deadline");
     }
-    if (view.ended() && !held.isEmpty()) {
-      faults.add("I4: token " + token + " was ended and still holds " + held);
+    if (view.ended() && !holdings.isEmpty()) {
+      faults.add("I4: token " + token + " was ended and still holds " + holdings);
     }
   }
 }

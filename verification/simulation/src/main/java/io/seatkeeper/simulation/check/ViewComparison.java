@@ -67,25 +67,25 @@ public final class ViewComparison {
    * token and key.
    */
   public static List<String> differencesAfterStep(
-      ShardView expected, ShardView actual, Request request, ApplyResult applied) {
+      ShardView expected, ShardView actual, Request request, ApplyResult result) {
     ViewComparison comparison = new ViewComparison(expected, actual);
     comparison.compareCounts();
-    for (Change change : applied.changes()) {
+    for (Change change : result.changes()) {
       comparison.compareChanged(change);
     }
     if (request.key() != null) {
       comparison.expectEqual(
           "outcome of a key", expected.outcomeOf(request.key()), actual.outcomeOf(request.key()));
     }
-    if (request.command() instanceof RoomCommand about) {
-      EventView wanted = expected.event(about.event());
-      EventView found = actual.event(about.event());
+    if (request.command() instanceof RoomCommand roomCommand) {
+      EventView expectedEvent = expected.event(roomCommand.event());
+      EventView actualEvent = actual.event(roomCommand.event());
       comparison.expectEqual(
           "event",
-          about.event(),
+          roomCommand.event(),
           "waiting room",
-          waitingRoomState(wanted),
-          waitingRoomState(found));
+          waitingRoomState(expectedEvent),
+          waitingRoomState(actualEvent));
     }
     long token = CommandTargets.tokenOf(request.command());
     if (token != 0) {
@@ -96,15 +96,15 @@ public final class ViewComparison {
 
   private void compareChanged(Change change) {
     int number = change.event();
-    EventView wanted = expected.event(number);
-    EventView found = actual.event(number);
-    if (wanted == null || found == null) {
-      expectEqual("event", number, "there", wanted != null, found != null);
+    EventView expectedEvent = expected.event(number);
+    EventView actualEvent = actual.event(number);
+    if (expectedEvent == null || actualEvent == null) {
+      expectEqual("event", number, "there", expectedEvent != null, actualEvent != null);
       return;
     }
-    expectEqual("event", number, "version", wanted.version(), found.version());
+    expectEqual("event", number, "version", expectedEvent.version(), actualEvent.version());
     switch (change) {
-      case ObjectChanged object -> compareObject(wanted, found, object.object());
+      case ObjectChanged object -> compareObject(expectedEvent, actualEvent, object.object());
       case OrderChanged order ->
           expectEqual(
               "event",
@@ -113,11 +113,11 @@ public final class ViewComparison {
               expected.order(number, order.order()),
               actual.order(number, order.order()));
       case EventChanged _ -> {
-        expectEqual("event", number, "settings", wanted.settings(), found.settings());
-        expectEqual("event", number, "sale", wanted.sale(), found.sale());
-        expectEqual("event", number, "prices", wanted.prices(), found.prices());
-        expectEqual("event", number, "name", wanted.name(), found.name());
-        expectEqual("event", number, "deletion", wanted.deletion(), found.deletion());
+        expectEqual("event", number, "settings", expectedEvent.settings(), actualEvent.settings());
+        expectEqual("event", number, "sale", expectedEvent.sale(), actualEvent.sale());
+        expectEqual("event", number, "prices", expectedEvent.prices(), actualEvent.prices());
+        expectEqual("event", number, "name", expectedEvent.name(), actualEvent.name());
+        expectEqual("event", number, "deletion", expectedEvent.deletion(), actualEvent.deletion());
       }
     }
   }
@@ -126,15 +126,15 @@ public final class ViewComparison {
   public record Identifiers(
       Collection<Long> tokens, Collection<RequestKey> keys, Collection<String> buyers) {}
 
-  private void expectEqual(String what, @Nullable Object wanted, @Nullable Object found) {
-    expectEqual("shard", 0, what, wanted, found);
+  private void expectEqual(String subject, @Nullable Object expectedValue, @Nullable Object found) {
+    expectEqual("shard", 0, subject, expectedValue, found);
   }
 
   private void expectEqual(
-      String of, long number, String what, @Nullable Object wanted, @Nullable Object found) {
+      String kind, long number, String subject, @Nullable Object wanted, @Nullable Object found) {
     if (!Objects.equals(wanted, found)) {
       differences.add(
-          "%s %d %s: %s was expected, found %s".formatted(of, number, what, wanted, found));
+          "%s %d %s: %s was expected, found %s".formatted(kind, number, subject, wanted, found));
     }
   }
 
@@ -190,14 +190,14 @@ public final class ViewComparison {
 
   /** All documents; and one of them by name and by a prefix, another at each position. */
   private void compareDocuments(String workspace) {
-    List<StoredDocument> all = expected.documents(workspace, "");
-    expectEqual("papers", all, actual.documents(workspace, ""));
-    if (!all.isEmpty()) {
-      StoredDocument document = all.get((int) (expected.position() % all.size()));
+    List<StoredDocument> documents = expected.documents(workspace, "");
+    expectEqual("papers", documents, actual.documents(workspace, ""));
+    if (!documents.isEmpty()) {
+      StoredDocument document = documents.get((int) (expected.position() % documents.size()));
       String name = document.name();
       expectEqual("paper", document, actual.document(workspace, name));
       String prefix =
-          name.substring(0, (int) (expected.position() / all.size() % (name.length() + 1)));
+          name.substring(0, (int) (expected.position() / documents.size() % (name.length() + 1)));
       expectEqual(
           "papers of " + prefix,
           expected.documents(workspace, prefix),
@@ -222,12 +222,12 @@ public final class ViewComparison {
       expectEqual("events", eventNumbers(expected.events(name)), eventNumbers(actual.events(name)));
       expectEqual("refunds due", expected.refundsDue(name), actual.refundsDue(name));
       for (EventView event : expected.events(name)) {
-        EventView found = actual.event(event.event());
+        EventView actualEvent = actual.event(event.event());
         EventView byKey = actual.eventByKey(event.key());
-        if (found == null || byKey == null || byKey.event() != event.event()) {
+        if (actualEvent == null || byKey == null || byKey.event() != event.event()) {
           differences.add("event " + event.event() + " is not found by number and key");
         } else {
-          compareEvent(event, found, buyers);
+          compareEvent(event, actualEvent, buyers);
           compareMoney(event.event());
         }
       }
@@ -237,9 +237,9 @@ public final class ViewComparison {
         eventNumbers(expected.deletedEvents()),
         eventNumbers(actual.deletedEvents()));
     for (EventView event : expected.deletedEvents()) {
-      EventView found = actual.event(event.event());
-      if (found != null) {
-        compareEvent(event, found, buyers);
+      EventView actualEvent = actual.event(event.event());
+      if (actualEvent != null) {
+        compareEvent(event, actualEvent, buyers);
         compareMoney(event.event());
       }
     }
@@ -321,24 +321,24 @@ public final class ViewComparison {
     if (room == null) {
       return List.of();
     }
-    List<Object> all = new ArrayList<>();
-    all.addAll(
+    List<Object> state = new ArrayList<>();
+    state.addAll(
         List.of(
             room.settings(),
             room.policy(),
             room.draws(),
             room.calledCount(),
             room.admissionLimit()));
-    all.addAll(List.of(room.joinedCount(), room.guestCount()));
+    state.addAll(List.of(room.joinedCount(), room.guestCount()));
     for (int batch = 0; batch < room.batchCount(); batch++) {
-      all.add(room.batch(batch));
-      all.add(room.joinedBefore(batch));
+      state.add(room.batch(batch));
+      state.add(room.joinedBefore(batch));
     }
     for (int entry = 0; entry < room.admissionCount(); entry++) {
-      all.add(room.admission(entry));
-      all.add(Objects.requireNonNull(room.admissionOf(room.admission(entry).token())));
+      state.add(room.admission(entry));
+      state.add(Objects.requireNonNull(room.admissionOf(room.admission(entry).token())));
     }
-    return all;
+    return state;
   }
 
   private void compareObject(EventView wanted, EventView found, int object) {
@@ -359,15 +359,15 @@ public final class ViewComparison {
     }
   }
 
-  private static boolean sameState(EventView wanted, EventView found, int object) {
-    String status = wanted.statusName(wanted.statusCode(object));
-    return status.equals(found.statusName(found.statusCode(object)))
-        && wanted.forSale(object) == found.forSale(object)
-        && wanted.blockReason(object).equals(found.blockReason(object))
-        && wanted.channel(object).equals(found.channel(object))
-        && wanted.extraData(object).equals(found.extraData(object))
-        && wanted.token(object) == found.token(object)
-        && wanted.order(object).equals(found.order(object));
+  private static boolean sameState(EventView expectedEvent, EventView actualEvent, int object) {
+    String status = expectedEvent.statusName(expectedEvent.statusCode(object));
+    return status.equals(actualEvent.statusName(actualEvent.statusCode(object)))
+        && expectedEvent.forSale(object) == actualEvent.forSale(object)
+        && expectedEvent.blockReason(object).equals(actualEvent.blockReason(object))
+        && expectedEvent.channel(object).equals(actualEvent.channel(object))
+        && expectedEvent.extraData(object).equals(actualEvent.extraData(object))
+        && expectedEvent.token(object) == actualEvent.token(object)
+        && expectedEvent.order(object).equals(actualEvent.order(object));
   }
 
   private static String describe(EventView view, int object) {
@@ -389,10 +389,10 @@ public final class ViewComparison {
     for (AreaShareView share : shares) {
       sums.merge(share, share.quantity(), Integer::sum);
     }
-    List<AreaShareView> added = new ArrayList<>();
+    List<AreaShareView> result = new ArrayList<>();
     sums.forEach(
         (share, sum) ->
-            added.add(new AreaShareView(share.channel(), share.token(), share.order(), sum)));
-    return added;
+            result.add(new AreaShareView(share.channel(), share.token(), share.order(), sum)));
+    return result;
   }
 }

@@ -166,16 +166,16 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
   @Override
   public @Nullable TokenView token(long token) {
     for (SimulatedShard shard : shards) {
-      TokenView known = view(shard).token(token);
-      if (known != null) {
+      TokenView tokenView = view(shard).token(token);
+      if (tokenView != null) {
         return new TokenView(
             token,
-            known.workspace(),
-            known.buyer(),
-            known.deadlineLogMillis() - logTimeOffset(shard),
-            known.ended(),
-            known.lifecycle(),
-            known.selections());
+            tokenView.workspace(),
+            tokenView.buyer(),
+            tokenView.deadlineLogMillis() - logTimeOffset(shard),
+            tokenView.ended(),
+            tokenView.lifecycle(),
+            tokenView.selections());
       }
     }
     return null;
@@ -184,8 +184,8 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
   @Override
   public List<OrderView> orders(int event) {
     for (SimulatedShard shard : shards) {
-      EventView known = view(shard).event(event);
-      if (known != null && ownerOf(known.group()) == shard) {
+      EventView eventView = view(shard).event(event);
+      if (eventView != null && ownerOf(eventView.group()) == shard) {
         return view(shard).orders(event);
       }
     }
@@ -194,9 +194,9 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
 
   @Override
   public List<OrderView> refundsDue(String workspace) {
-    List<OrderView> due = new ArrayList<>();
-    shards.forEach(shard -> due.addAll(view(shard).refundsDue(workspace)));
-    return due;
+    List<OrderView> orders = new ArrayList<>();
+    shards.forEach(shard -> orders.addAll(view(shard).refundsDue(workspace)));
+    return orders;
   }
 
   @Override
@@ -235,7 +235,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
           case Command.StopSale stop -> groupOf(stop.event());
           case Command.SetSaleEnded end -> groupOf(end.event());
           case Command.DeleteEvent delete -> groupOf(delete.event());
-          case Command.BringEventBack back -> groupOf(back.event());
+          case Command.BringEventBack undeletion -> groupOf(undeletion.event());
           case Command.ForgetEvent forget -> groupOf(forget.event());
           case Command.UpdateObjects update -> groupOf(update.event());
           case Command.ChangeChart change -> groupOf(change.event());
@@ -255,9 +255,9 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
 
   private @Nullable String groupOf(int event) {
     for (SimulatedShard shard : shards) {
-      EventView known = view(shard).event(event);
-      if (known != null) {
-        return known.group();
+      EventView eventView = view(shard).event(event);
+      if (eventView != null) {
+        return eventView.group();
       }
     }
     return null;
@@ -275,7 +275,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
       case CatalogueCommand catalogue -> new Tick();
       case PlacementCommand placement -> new Tick();
       case NumberEvents numbers -> new Tick();
-      case SwitchBehaviour behaviour -> new Tick();
+      case SwitchBehaviour versionSwitch -> new Tick();
       case HoldObjects hold ->
           new HoldObjects(withSignedIdentity(hold.lease()), hold.selections(), hold.access());
       case HoldBestAvailable best -> TimeShift.withLease(best, withSignedIdentity(best.lease()));

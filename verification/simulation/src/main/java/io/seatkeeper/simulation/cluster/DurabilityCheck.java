@@ -35,13 +35,13 @@ final class DurabilityCheck {
   }
 
   static void checkAcknowledged(
-      List<ReceivedResponse> received,
+      List<ReceivedResponse> responses,
       ClientClusterView clientClusterView,
       SimulationTrace trace,
       List<String> faults) {
     DurabilityCheck durabilityCheck = new DurabilityCheck(clientClusterView, trace, faults);
     Map<Object, ApplyResult> byPosition = new HashMap<>();
-    for (ReceivedResponse one : received) {
+    for (ReceivedResponse one : responses) {
       Object at = List.of(one.shard().name, one.position());
       ApplyResult before = byPosition.putIfAbsent(at, one.result());
       if ((before != null && !before.equals(one.result()))
@@ -52,20 +52,20 @@ final class DurabilityCheck {
     }
   }
 
-  private void checkAcknowledged(ReceivedResponse received) {
-    if (received.result().repeated()) {
+  private void checkAcknowledged(ReceivedResponse response) {
+    if (response.result().repeated()) {
       return;
     }
-    int step = received.shard().agreementCheck.stepAt(received.position());
-    if (received.result().outcome() instanceof ObjectsBooked
-        && received.request().command() instanceof BookObjects book) {
+    int step = response.shard().agreementCheck.stepAt(response.position());
+    if (response.result().outcome() instanceof ObjectsBooked
+        && response.request().command() instanceof BookObjects book) {
       for (Selection selection : book.selections()) {
-        for (int at = 0; at < selection.size(); at++) {
-          checkAcknowledged(selection.event(), selection.object(at), book.order(), step);
+        for (int i = 0; i < selection.size(); i++) {
+          checkAcknowledged(selection.event(), selection.object(i), book.order(), step);
         }
       }
-    } else if (received.result().outcome() instanceof OrderConfirmed
-        && received.request().command() instanceof OrderCommand confirm
+    } else if (response.result().outcome() instanceof OrderConfirmed
+        && response.request().command() instanceof OrderCommand confirm
         && (confirm instanceof ConfirmOrder || confirm instanceof ConfirmExpiredOrder)) {
       EventView event = findEvent(confirm.event());
       OrderView order =
@@ -73,7 +73,7 @@ final class DurabilityCheck {
               ? null
               : ClientClusterView.view(clientClusterView.ownerOf(event.group()))
                   .order(confirm.event(), confirm.order());
-      for (OrderLine line : received.shard().agreementCheck.linesConfirmedAt(received.position())) {
+      for (OrderLine line : response.shard().agreementCheck.linesConfirmedAt(response.position())) {
         checkAcknowledged(line.event(), line.object(), confirm.order(), step);
       }
       if (order == null && !trace.wasReleased(confirm.event(), 0, confirm.order(), step)) {

@@ -22,35 +22,35 @@ public final class FailureReport {
    *
    * @param replay the command that shows it again
    */
-  public static String of(Result failed, String replay) {
-    return new FailureReport().explain(failed, replay);
+  public static String of(Result failure, String replay) {
+    return new FailureReport().explain(failure, replay);
   }
 
-  private String explain(Result failed, String replay) {
+  private String explain(Result failure, String replay) {
     StringBuilder text = new StringBuilder();
-    List<LoggedStep> log = failed.log();
-    text.append("seed ").append(failed.seed()).append(", step ").append(log.size());
+    List<LoggedStep> log = failure.log();
+    text.append("seed ").append(failure.seed()).append(", step ").append(log.size());
     if (!log.isEmpty()) {
       text.append(": ").append(describe(log.getLast()));
     }
     text.append('\n');
-    failed.faults().stream()
+    failure.faults().stream()
         .limit(FAULTS_SHOWN)
         .forEach(fault -> text.append("  ").append(fault).append('\n'));
     text.append("run it again: ").append(replay).append('\n');
     text.append("what happened to machines and logs last:\n");
-    failed.notes().forEach(note -> text.append("  ").append(note).append('\n'));
-    List<LoggedStep> shown = log;
+    failure.notes().forEach(note -> text.append("  ").append(note).append('\n'));
+    List<LoggedStep> steps = log;
     int prefix = StepReplay.run(log);
     if (prefix > 0) {
-      shown = shrink(log.subList(0, prefix));
-      text.append("shrunk from ").append(log.size()).append(" to ").append(shown.size());
+      steps = shrink(log.subList(0, prefix));
+      text.append("shrunk from ").append(log.size()).append(" to ").append(steps.size());
       text.append(" steps, which fail by themselves; the last of them:\n");
     } else {
       text.append("the smallest failing prefix has ").append(log.size());
       text.append(" steps: without what happened to the machines they do not fail; the last:\n");
     }
-    for (LoggedStep step : shown.subList(Math.max(0, shown.size() - STEPS_SHOWN), shown.size())) {
+    for (LoggedStep step : steps.subList(Math.max(0, steps.size() - STEPS_SHOWN), steps.size())) {
       text.append("  ").append(describe(step)).append('\n');
     }
     return text.toString();
@@ -67,31 +67,31 @@ public final class FailureReport {
 
   /** Leaves out runs of steps, long ones first, for as long as what remains still fails. */
   private List<LoggedStep> shrink(List<LoggedStep> failing) {
-    List<LoggedStep> smallest = failing;
+    List<LoggedStep> best = failing;
     for (int length = failing.size() / 2; length >= 1; length /= 2) {
-      smallest = removeStepRuns(smallest, length);
+      best = removeStepRuns(best, length);
     }
     int before;
     do {
-      before = smallest.size();
-      smallest = removeStepRuns(smallest, 1);
-    } while (smallest.size() < before);
-    return smallest;
+      before = best.size();
+      best = removeStepRuns(best, 1);
+    } while (best.size() < before);
+    return best;
   }
 
   private List<LoggedStep> removeStepRuns(List<LoggedStep> failing, int length) {
-    List<LoggedStep> smallest = failing;
-    int start = smallest.size() - 1 - length;
+    List<LoggedStep> best = failing;
+    int start = best.size() - 1 - length;
     while (start >= 0 && attempts > 0) {
       attempts--;
-      List<LoggedStep> shorter = new ArrayList<>(smallest);
+      List<LoggedStep> shorter = new ArrayList<>(best);
       shorter.subList(start, start + length).clear();
       int prefix = StepReplay.run(shorter);
       if (prefix > 0) {
-        smallest = shorter.subList(0, prefix);
+        best = shorter.subList(0, prefix);
       }
-      start = Math.min(start, smallest.size() - 1) - length;
+      start = Math.min(start, best.size() - 1) - length;
     }
-    return smallest;
+    return best;
   }
 }

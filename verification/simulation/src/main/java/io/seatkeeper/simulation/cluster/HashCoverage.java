@@ -31,15 +31,15 @@ final class HashCoverage {
 
   /** Returns a fault if an altered copy is accepted, otherwise null. */
   static @Nullable String check(SeatEngine engine, SeededRandom random, SimulationTrace trace) {
-    Alteration altered = alter(engine.image(), random);
-    if (altered == null) {
+    Alteration alteration = alter(engine.image(), random);
+    if (alteration == null) {
       return null;
     }
     trace.countEvent(SimulationEvent.ALTERED_COPY);
     try {
-      SeatEngine.fromSnapshot(altered.image());
-      return "I6: the state hash does not see " + altered.what();
-    } catch (StateDivergedException | InvariantBrokenException refused) {
+      SeatEngine.fromSnapshot(alteration.image());
+      return "I6: the state hash does not see " + alteration.what();
+    } catch (StateDivergedException | InvariantBrokenException e) {
       return null;
     }
   }
@@ -96,9 +96,9 @@ final class HashCoverage {
       return null;
     }
     boolean time = random.chance(50);
-    int altered = random.nextIndex(requests.size());
+    int index = random.nextIndex(requests.size());
     IdempotencyCacheSnapshot others = new IdempotencyCacheSnapshot();
-    int left = altered;
+    int left = index;
     for (CachedOutcome cachedOutcome : requests) {
       others.add(
           left-- != 0

@@ -99,12 +99,12 @@ final class ReplicaAgreementCheck {
     return confirmedLines.getOrDefault(position, List.of());
   }
 
-  void beforeApply(SimulatedEntry applied) {
-    entry = applied;
+  void beforeApply(SimulatedEntry newEntry) {
+    entry = newEntry;
   }
 
-  void fail(String who, RuntimeException e) {
-    trace.fail(List.of(shard + ": " + who + ": " + ModelComparisonRun.describeException(e)));
+  void fail(String subject, RuntimeException e) {
+    trace.fail(List.of(shard + ": " + subject + ": " + ModelComparisonRun.describeException(e)));
   }
 
   void onApplied(SimulatedReplica replica, Request request, ApplyResult result) {
@@ -187,7 +187,7 @@ final class ReplicaAgreementCheck {
 
   /** Whether the latest command added or removed an archive. */
   private boolean countArchives(ShardView view, ApplyResult result) {
-    if (result.outcome() instanceof Refused refused && refused.rejection() == Rejection.ARCHIVED) {
+    if (result.outcome() instanceof Refused outcome && outcome.rejection() == Rejection.ARCHIVED) {
       trace.countEvent(SimulationEvent.ARCHIVE_NEEDED);
     }
     ShardView.ArchiveTotals before = archived;

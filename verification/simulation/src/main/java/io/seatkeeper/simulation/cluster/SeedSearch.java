@@ -40,18 +40,18 @@ public final class SeedSearch {
       throws InterruptedException {
     AtomicLong next = new AtomicLong(first);
     try (ExecutorService workers = Executors.newFixedThreadPool(cores)) {
-      List<Future<@Nullable Result>> found = new ArrayList<>();
+      List<Future<@Nullable Result>> futures = new ArrayList<>();
       for (int core = 0; core < cores; core++) {
-        found.add(workers.submit(() -> runWorker(next, first + seeds, shouldStop)));
+        futures.add(workers.submit(() -> runWorker(next, first + seeds, shouldStop)));
       }
-      Result lowest = null;
-      for (Future<@Nullable Result> one : found) {
-        Result failed = one.get();
-        if (failed != null && (lowest == null || failed.seed() < lowest.seed())) {
-          lowest = failed;
+      Result firstFailure = null;
+      for (Future<@Nullable Result> future : futures) {
+        Result failure = future.get();
+        if (failure != null && (firstFailure == null || failure.seed() < firstFailure.seed())) {
+          firstFailure = failure;
         }
       }
-      return lowest;
+      return firstFailure;
     } catch (ExecutionException e) {
       throw new IllegalStateException("a world broke instead of failing", e.getCause());
     }

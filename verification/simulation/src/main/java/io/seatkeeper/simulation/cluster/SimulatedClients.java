@@ -71,17 +71,17 @@ final class SimulatedClients implements SimulatedResponseChannel {
       retryRequest();
       return;
     }
-    Request wished = workload.nextRequest();
-    Command command = clientClusterView.toAllowedCommand(wished.command(), oldestBuild);
-    send(new InFlightRequest(new Request(command, wished.key())));
+    Request request = workload.nextRequest();
+    Command command = clientClusterView.toAllowedCommand(request.command(), oldestBuild);
+    send(new InFlightRequest(new Request(command, request.key())));
   }
 
   private void deliverDelayed() {
-    for (int at = delayed.size() - 1; at >= 0; at--) {
-      DelayedRequest one = delayed.get(at);
-      if (one.round() <= round) {
-        delayed.remove(at);
-        one.shard().receive(one.flight(), one.request());
+    for (int i = delayed.size() - 1; i >= 0; i--) {
+      DelayedRequest request = delayed.get(i);
+      if (request.round() <= round) {
+        delayed.remove(i);
+        request.shard().receive(request.flight(), request.request());
       }
     }
   }
@@ -96,8 +96,8 @@ final class SimulatedClients implements SimulatedResponseChannel {
   }
 
   void send(InFlightRequest flight) {
-    SimulatedShard only = flight.targetShard;
-    send(flight, only == null ? clientClusterView.shardFor(flight.request.command()) : only);
+    SimulatedShard target = flight.targetShard;
+    send(flight, target == null ? clientClusterView.shardFor(flight.request.command()) : target);
   }
 
   void send(InFlightRequest flight, SimulatedShard shard) {
@@ -132,15 +132,15 @@ final class SimulatedClients implements SimulatedResponseChannel {
       onNoResponse(flight);
       return;
     }
-    ApplyResult answer = shard.agreementCheck.resultAt(position);
+    ApplyResult result = shard.agreementCheck.resultAt(position);
     trace.countEvent(SimulationEvent.ANSWER);
-    if (answer.repeated()) {
+    if (result.repeated()) {
       trace.countEvent(SimulationEvent.REPEATED);
     }
-    flight.onResponse(answer.outcome());
-    responses.add(new ReceivedResponse(flight.request, shard, position, answer));
-    if (answer.outcome() instanceof Refused refused
-        && TRY_AGAIN.contains(refused.rejection())
+    flight.onResponse(result.outcome());
+    responses.add(new ReceivedResponse(flight.request, shard, position, result));
+    if (result.outcome() instanceof Refused outcome
+        && TRY_AGAIN.contains(outcome.rejection())
         && random.chance(60)) {
       onNoResponse(flight);
     }

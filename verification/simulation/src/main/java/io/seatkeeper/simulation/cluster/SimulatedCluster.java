@@ -146,8 +146,8 @@ public final class SimulatedCluster {
     if (result.passed()) {
       return result;
     }
-    Result exact = new SimulatedCluster(options, seed, true).run();
-    return exact.passed() ? result : exact;
+    Result exactResult = new SimulatedCluster(options, seed, true).run();
+    return exactResult.passed() ? result : exactResult;
   }
 
   private Result run() {

@@ -46,8 +46,8 @@ final class SimulatedEntry {
   List<Request> requests() {
     if (requests == null) {
       requests = new ArrayList<>(bytes.size());
-      for (byte[] one : bytes) {
-        requests.add(CommandCodec.decode(one, 0, one.length));
+      for (byte[] command : bytes) {
+        requests.add(CommandCodec.decode(command, 0, command.length));
       }
     }
     return requests;

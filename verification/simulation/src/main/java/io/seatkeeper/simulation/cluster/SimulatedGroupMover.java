@@ -64,9 +64,9 @@ final class SimulatedGroupMover {
     for (EventView event : clientClusterView.events()) {
       groups.add(event.group());
     }
-    for (ShardPlacementView placed :
+    for (ShardPlacementView placement :
         ClientClusterView.view(clientClusterView.catalogueShard()).placements()) {
-      groups.add(placed.group());
+      groups.add(placement.group());
     }
     if (!groups.isEmpty()) {
       advanceMove(random.oneOf(new ArrayList<>(groups)));
@@ -75,29 +75,29 @@ final class SimulatedGroupMover {
 
   private void advanceMove(String group) {
     SimulatedShard home = clientClusterView.catalogueShard();
-    ShardPlacementView placed = ClientClusterView.view(home).placement(group);
-    if (placed == null) {
+    ShardPlacementView placement = ClientClusterView.view(home).placement(group);
+    if (placement == null) {
       send(home, new PlaceGroup(group, home.name));
       return;
     }
-    SimulatedShard source = shard(placed.shard());
+    SimulatedShard source = shard(placement.shard());
     SimulatedShard destination = clientClusterView.otherShard(source);
-    String to = placed.movingTo();
+    String to = placement.movingTo();
     if (to == null) {
       send(home, new BeginMove(group, destination.name));
       return;
     }
-    long epoch = placed.movingEpoch();
-    PlacementGroupView there = ClientClusterView.view(destination).group(group);
-    PlacementGroupView here = ClientClusterView.view(source).group(group);
-    if (there.state() == GroupState.ACTIVE && there.epoch() == epoch) {
-      boolean forgotten = here.state() == GroupState.MOVED;
+    long epoch = placement.movingEpoch();
+    PlacementGroupView salesGroup = ClientClusterView.view(destination).group(group);
+    PlacementGroupView catalogueGroup = ClientClusterView.view(source).group(group);
+    if (salesGroup.state() == GroupState.ACTIVE && salesGroup.epoch() == epoch) {
+      boolean forgotten = catalogueGroup.state() == GroupState.MOVED;
       send(
           forgotten ? home : source,
           forgotten ? new FinishMove(group, epoch) : new ForgetGroup(group, epoch));
-    } else if (here.state() == GroupState.FROZEN && here.epoch() == epoch) {
+    } else if (catalogueGroup.state() == GroupState.FROZEN && catalogueGroup.epoch() == epoch) {
       continueFrozenMove(group, epoch, source, destination);
-    } else if (here.state() == GroupState.ACTIVE) {
+    } else if (catalogueGroup.state() == GroupState.ACTIVE) {
       boolean over = abandonedMoves.containsKey(group + '@' + epoch) || random.chance(3);
       if (!over) {
         send(source, new FreezeGroup(group, epoch, destination.name));
@@ -129,24 +129,24 @@ final class SimulatedGroupMover {
   /** Whether the destination has said that it will not make the group active any more. */
   private boolean abortAtDestination(String group, long epoch, SimulatedShard destination) {
     String move = group + '@' + epoch;
-    InFlightRequest sent = abandonedMoves.get(move);
-    if (sent == null || sent.lastOutcome() == null) {
+    InFlightRequest request = abandonedMoves.get(move);
+    if (request == null || request.lastOutcome() == null) {
       abandonedMoves.put(move, send(destination, new UnfreezeGroup(group, epoch)));
       return false;
     }
-    if (sent.lastOutcome() instanceof Refused refused
-        && refused.rejection() == Rejection.MOVE_UNDER_WAY) {
+    if (request.lastOutcome() instanceof Refused outcome
+        && outcome.rejection() == Rejection.MOVE_UNDER_WAY) {
       purgeStaleCopy(group, epoch, destination);
       abandonedMoves.put(move, send(destination, new UnfreezeGroup(group, epoch)));
     }
-    return sent.lastOutcome() instanceof GroupUnfrozen;
+    return request.lastOutcome() instanceof GroupUnfrozen;
   }
 
   /** A frozen copy from an earlier move blocks the destination, even for an abort. */
   private void purgeStaleCopy(String group, long epoch, SimulatedShard destination) {
-    PlacementGroupView there = ClientClusterView.view(destination).group(group);
-    if (there.state() == GroupState.FROZEN && there.epoch() < epoch) {
-      send(destination, new ForgetGroup(group, there.epoch()));
+    PlacementGroupView salesGroup = ClientClusterView.view(destination).group(group);
+    if (salesGroup.state() == GroupState.FROZEN && salesGroup.epoch() < epoch) {
+      send(destination, new ForgetGroup(group, salesGroup.epoch()));
     }
   }
 
@@ -160,11 +160,11 @@ final class SimulatedGroupMover {
       if (export == null) {
         continue;
       }
-      byte[] exported = export.bytes();
-      if (bytes != null && !Arrays.equals(bytes, exported)) {
+      byte[] exportBytes = export.bytes();
+      if (bytes != null && !Arrays.equals(bytes, exportBytes)) {
         trace.fail(List.of("I6: two replicas export other bytes of group " + group));
       }
-      bytes = exported;
+      bytes = exportBytes;
       if (random.chance(70)) {
         break;
       }

@@ -57,8 +57,8 @@ final class SimulatedReplica {
     EngineUnderTest engine = requireNonNull(engineUnderTest);
     while (applied < end && !agreementCheck.hasFailed()) {
       SimulatedEntry entry = log.get(applied++);
-      for (int at = 0; at < entry.requests().size() && !agreementCheck.hasFailed(); at++) {
-        apply(engine, entry, entry.requests().get(at));
+      for (int i = 0; i < entry.requests().size() && !agreementCheck.hasFailed(); i++) {
+        apply(engine, entry, entry.requests().get(i));
       }
     }
   }
@@ -66,8 +66,8 @@ final class SimulatedReplica {
   private void apply(EngineUnderTest engine, SimulatedEntry entry, Request request) {
     try {
       agreementCheck.beforeApply(entry);
-      ApplyResult answer = engine.apply(entry.index, entry.logMillis, entry.wallMillis, request);
-      agreementCheck.onApplied(this, request, answer);
+      ApplyResult result = engine.apply(entry.index, entry.logMillis, entry.wallMillis, request);
+      agreementCheck.onApplied(this, request, result);
     } catch (RuntimeException e) {
       agreementCheck.fail(name, e);
     }

@@ -156,8 +156,8 @@ final class SimulatedShard {
   /** Commands in the first entries of the log. */
   private int countCommands(int entries) {
     int commands = countedCommands;
-    for (int at = countedEntries; at < entries; at++) {
-      commands += log.get(at).flights.size();
+    for (int i = countedEntries; i < entries; i++) {
+      commands += log.get(i).flights.size();
     }
     countedCommands = commands;
     countedEntries = entries;
@@ -197,9 +197,9 @@ final class SimulatedShard {
     leader = null;
     int survivors =
         random.chance(40) ? random.between(0, uncommitted.size()) : uncommitted.size() / 2;
-    for (SimulatedEntry lost : uncommitted.subList(survivors, uncommitted.size())) {
+    for (SimulatedEntry lostEntry : uncommitted.subList(survivors, uncommitted.size())) {
       trace.countEvent(SimulationEvent.ENTRY_LOST);
-      lost.flights.forEach(responseChannel::onNoResponse);
+      lostEntry.flights.forEach(responseChannel::onNoResponse);
     }
     uncommitted
         .subList(0, survivors)
@@ -217,13 +217,13 @@ final class SimulatedShard {
     if (leader != null || candidates.size() * 2 <= machines.size()) {
       return;
     }
-    SimulatedMachine elected = random.oneOf(candidates);
+    SimulatedMachine winner = random.oneOf(candidates);
     term++;
-    SimulatedReplica replica = replicas.get(elected.number);
+    SimulatedReplica replica = replicas.get(winner.number);
     replica.applyUpTo(log, log.size());
     long logMillis = lastLogMillis;
     long wallMillis = lastWallMillis;
-    leader = elected;
+    leader = winner;
     boolean clockFirst = random.chance(50);
     if (clockFirst) {
       clock.continueFrom(logMillis, wallMillis, worldMillis);
@@ -233,7 +233,7 @@ final class SimulatedShard {
       clock.continueFrom(lastLogMillis, lastWallMillis, worldMillis);
     }
     trace.countEvent(SimulationEvent.ELECTION);
-    trace.addNote(elected + " leads " + name + " in term " + term);
+    trace.addNote(winner + " leads " + name + " in term " + term);
   }
 
   boolean isLedBy(SimulatedMachine machine) {

@@ -87,11 +87,11 @@ final class SimulationTrace {
   }
 
   /** Records an incident of a machine or log; only the latest are kept. */
-  void addNote(String what) {
+  void addNote(String note) {
     if (notes.size() == NOTES) {
       notes.removeFirst();
     }
-    notes.addLast("after step " + steps.size() + ": " + what);
+    notes.addLast("after step " + steps.size() + ": " + note);
   }
 
   void countEvent(SimulationEvent simulationEvent) {
@@ -106,9 +106,9 @@ final class SimulationTrace {
     return List.copyOf(notes);
   }
 
-  void fail(List<String> what) {
+  void fail(List<String> messages) {
     if (faults.isEmpty()) {
-      faults = List.copyOf(what);
+      faults = List.copyOf(messages);
     }
   }
 

@@ -59,13 +59,13 @@ final class StepReplay {
   /** Returns the number of steps up to and including the first failure; -1 if there is none. */
   static int run(List<LoggedStep> steps) {
     StepReplay stepReplay = new StepReplay(steps);
-    for (int at = 0; at < steps.size(); at++) {
-      stepReplay.applyStep(steps.get(at));
-      if (at == steps.size() / 2) {
+    for (int i = 0; i < steps.size(); i++) {
+      stepReplay.applyStep(steps.get(i));
+      if (i == steps.size() / 2) {
         stepReplay.restartFromSnapshots();
       }
       if (stepReplay.trace.hasFailed()) {
-        return at + 1;
+        return i + 1;
       }
     }
     return -1;
@@ -80,13 +80,13 @@ final class StepReplay {
     }
   }
 
-  private void applyStep(LoggedStep logged) {
-    ReplayShard side = shards.get(logged.shard());
-    Request request = side == null ? null : adaptRequest(logged, side);
+  private void applyStep(LoggedStep loggedStep) {
+    ReplayShard side = shards.get(loggedStep.shard());
+    Request request = side == null ? null : adaptRequest(loggedStep, side);
     if (side == null || request == null) {
       return;
     }
-    SimulationStep step = logged.step();
+    SimulationStep step = loggedStep.step();
     side.log()
         .add(
             new SimulatedEntry(
@@ -96,8 +96,8 @@ final class StepReplay {
   }
 
   /** Recomputes the hash or export in a request; null if the request no longer applies. */
-  private @Nullable Request adaptRequest(LoggedStep logged, ReplayShard side) {
-    Request request = logged.step().request();
+  private @Nullable Request adaptRequest(LoggedStep loggedStep, ReplayShard side) {
+    Request request = loggedStep.step().request();
     Command command = request.command();
     if (command instanceof Checkpoint) {
       int position = side.agreementCheck().position();

@@ -15,14 +15,14 @@ final class AreaRules {
 
   /** The allotments a caller may use, in the order in which they are used up. */
   static List<ChannelCapacity> usableAllotments(NaiveObject area, ChannelAccess access) {
-    List<ChannelCapacity> all = area.allotments();
+    List<ChannelCapacity> allotments = area.allotments();
     NaiveSale sale = area.event.saleScopeFor(access);
     if (sale.everyChannel()) {
-      return all;
+      return allotments;
     }
     List<ChannelCapacity> usable = new ArrayList<>();
     for (String channel : sale.channels()) {
-      for (ChannelCapacity allotment : all) {
+      for (ChannelCapacity allotment : allotments) {
         boolean named = !channel.isEmpty() && allotment.channel().equals(channel);
         if (named && !usable.contains(allotment)) {
           usable.add(allotment);
@@ -30,7 +30,7 @@ final class AreaRules {
       }
     }
     if (sale.general()) {
-      usable.add(all.getFirst());
+      usable.add(allotments.getFirst());
     }
     return usable;
   }
@@ -53,9 +53,9 @@ final class AreaRules {
       String buyer) {
     int left = quantity;
     for (ChannelCapacity allotment : usableAllotments(area, access)) {
-      int here = Math.min(left, allotment.capacity() - area.takenInChannel(allotment.channel()));
-      addShare(area, allotment.channel(), token, order, buyer, here);
-      left -= here;
+      int count = Math.min(left, allotment.capacity() - area.takenInChannel(allotment.channel()));
+      addShare(area, allotment.channel(), token, order, buyer, count);
+      left -= count;
     }
   }
 
@@ -74,7 +74,7 @@ final class AreaRules {
    * @return what was taken away, a share for each part
    */
   static List<Share> releasePlaces(NaiveObject area, int quantity, Predicate<Share> whose) {
-    List<Share> gone = new ArrayList<>();
+    List<Share> releasedShares = new ArrayList<>();
     int left = quantity;
     for (ChannelCapacity allotment : area.allotments()) {
       List<Share> byBuyer = new ArrayList<>(area.shares);
@@ -84,12 +84,12 @@ final class AreaRules {
           int here = Math.min(left, share.quantity);
           share.quantity -= here;
           left -= here;
-          gone.add(new Share(share.channel, share.token, share.order, share.buyer, here));
+          releasedShares.add(new Share(share.channel, share.token, share.order, share.buyer, here));
         }
       }
     }
     area.shares.removeIf(share -> share.quantity == 0);
-    return gone;
+    return releasedShares;
   }
 
   private static void addShare(

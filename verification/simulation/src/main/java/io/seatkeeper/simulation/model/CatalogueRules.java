@@ -55,9 +55,9 @@ final class CatalogueRules {
     }
 
     Upload withChunk(Bytes piece, long now) {
-      List<Bytes> more = new ArrayList<>(pieces);
-      more.add(piece);
-      return new Upload(first, more, now);
+      List<Bytes> newPieces = new ArrayList<>(pieces);
+      newPieces.add(piece);
+      return new Upload(first, newPieces, now);
     }
   }
 
@@ -110,7 +110,7 @@ final class CatalogueRules {
         command.chunk() == 0
             ? new Upload(command)
             : uploads.stream()
-                .filter(open -> open.continuesWith(command) && !isAbandoned(open))
+                .filter(other -> other.continuesWith(command) && !isAbandoned(other))
                 .findFirst()
                 .orElse(null);
     if (upload == null) {
@@ -118,23 +118,23 @@ final class CatalogueRules {
     }
     if (command.chunk() < command.chunks() - 1) {
       shard.beginChange();
-      uploads.removeIf(open -> open.isFor(command));
+      uploads.removeIf(other -> other.isFor(command));
       uploads.add(upload.withChunk(command.bytes(), shard.now));
       return new Outcome.ChartChunkStored(command.chunk());
     }
 
     Venue venue = decodeVenue(upload.withChunk(command.bytes(), shard.now));
     checkSize(venue);
-    if (IntStream.range(0, venue.objectCount()).anyMatch(at -> venue.object(at).companion())) {
+    if (IntStream.range(0, venue.objectCount()).anyMatch(i -> venue.object(i).companion())) {
       shard.checkBehaviour(5);
     }
     if (venue.hasInheritedIndexes()
         || IntStream.range(0, venue.objectCount())
-            .anyMatch(at -> venue.object(at).restrictedView())) {
+            .anyMatch(i -> venue.object(i).restrictedView())) {
       shard.checkBehaviour(8);
     }
     shard.beginChange();
-    uploads.removeIf(open -> open.isFor(command));
+    uploads.removeIf(other -> other.isFor(command));
     int version = 1 + newestVersion(command.workspace(), chart);
     charts.add(new ChartView(command.workspace(), chart, version, venue));
     return new Outcome.ChartStored(chart, version);
@@ -146,8 +146,8 @@ final class CatalogueRules {
     String chart = command.chart();
     int version = command.version();
     String name = chart + " in version " + version;
-    ChartView there = version < 1 ? null : chart(workspace, chart, version);
-    ModelRejection.throwIf(there == null, Rejection.CHART_UNKNOWN, name);
+    ChartView storedChart = version < 1 ? null : chart(workspace, chart, version);
+    ModelRejection.throwIf(storedChart == null, Rejection.CHART_UNKNOWN, name);
     boolean used =
         shard.events.values().stream()
             .filter(event -> event.workspace.equals(workspace) && event.chart.equals(chart))
@@ -156,7 +156,7 @@ final class CatalogueRules {
         used || version == newestVersion(workspace, chart), Rejection.CHART_VERSION_IN_USE, name);
 
     shard.beginChange();
-    charts.remove(there);
+    charts.remove(storedChart);
     return new Outcome.ChartVersionRemoved(chart, version);
   }
 
@@ -194,9 +194,9 @@ final class CatalogueRules {
   /** The newest versions of a workspace's charts, by key. */
   List<ChartView> newestCharts(String workspace) {
     SortedMap<String, ChartView> newest = new TreeMap<>();
-    for (ChartView stored : charts) {
-      if (stored.workspace().equals(workspace)) {
-        newest.put(stored.chart(), stored);
+    for (ChartView storedChart : charts) {
+      if (storedChart.workspace().equals(workspace)) {
+        newest.put(storedChart.chart(), storedChart);
       }
     }
     return List.copyOf(newest.values());
@@ -211,14 +211,14 @@ final class CatalogueRules {
 
   /** A version of a chart; 0 asks for the newest. */
   @Nullable ChartView chart(String workspace, String chart, int version) {
-    ChartView found = null;
-    for (ChartView stored : charts) {
-      boolean same = stored.workspace().equals(workspace) && stored.chart().equals(chart);
-      if (same && (version == 0 || stored.version() == version)) {
-        found = stored;
+    ChartView actualChart = null;
+    for (ChartView storedChart : charts) {
+      boolean same = storedChart.workspace().equals(workspace) && storedChart.chart().equals(chart);
+      if (same && (version == 0 || storedChart.version() == version)) {
+        actualChart = storedChart;
       }
     }
-    return found;
+    return actualChart;
   }
 
   private Outcome applyDocumentCommand(PaperCommand command) {
@@ -242,26 +242,26 @@ final class CatalogueRules {
         !shard.workspaces.containsKey(workspace), Rejection.WORKSPACE_UNKNOWN, workspace);
     shard.archiveRules.checkDocument(workspace, name);
     shard.archiveRules.checkDocument(workspace, newName);
-    StoredDocument there = shard.document(workspace, name);
+    StoredDocument current = shard.document(workspace, name);
     boolean stores = command instanceof StorePaper;
-    ModelRejection.throwIf(!stores && there == null, Rejection.PAPER_UNKNOWN, name);
-    long revision = there == null ? 0 : there.revision();
+    ModelRejection.throwIf(!stores && current == null, Rejection.PAPER_UNKNOWN, name);
+    long revision = current == null ? 0 : current.revision();
     boolean changed = command.revision() != -1 && command.revision() != revision;
     ModelRejection.throwIf(changed, Rejection.PAPER_CHANGED, name);
     boolean empty = command instanceof StorePaper(_, _, _, var bytes) && bytes.length() == 0;
     ModelRejection.throwIf(empty, Rejection.MALFORMED_COMMAND, "bytes");
 
     shard.beginChange();
-    shard.documents.remove(there);
+    shard.documents.remove(current);
     if (command instanceof StorePaper store) {
       shard.documents.add(
           new StoredDocument(workspace, name, shard.position, wallMillis, store.bytes()));
       return new Outcome.PaperStored(name, shard.position);
     }
-    if (command instanceof Command.RenamePaper && there != null) {
+    if (command instanceof Command.RenamePaper && current != null) {
       shard.documents.remove(shard.document(workspace, newName));
       shard.documents.add(
-          new StoredDocument(workspace, newName, shard.position, wallMillis, there.bytes()));
+          new StoredDocument(workspace, newName, shard.position, wallMillis, current.bytes()));
       return new Outcome.PaperStored(newName, shard.position);
     }
     return new Outcome.PaperRemoved(name);

@@ -42,13 +42,13 @@ final class ChartChangeRules {
     event.chartVersion = version;
     event.venue = chart.venue();
     for (int index = 0; index < chart.venue().objectCount(); index++) {
-      VenueObject drawn = chart.venue().object(index);
+      VenueObject venueObject = chart.venue().object(index);
       if (index == event.objects.size()) {
-        event.objects.add(new NaiveObject(event, index, drawn));
-      } else if (drawn.isRemoved() || event.objects.get(index).definition.isRemoved()) {
-        event.objects.set(index, new NaiveObject(event, index, drawn));
+        event.objects.add(new NaiveObject(event, index, venueObject));
+      } else if (venueObject.isRemoved() || event.objects.get(index).definition.isRemoved()) {
+        event.objects.set(index, new NaiveObject(event, index, venueObject));
       } else {
-        event.objects.get(index).definition = drawn;
+        event.objects.get(index).definition = venueObject;
       }
     }
     shard.recordChange(event.eventChanged(EventFact.CHART_CHANGED, String.valueOf(version)));
@@ -60,14 +60,14 @@ final class ChartChangeRules {
         next.objectCount() >= event.objects.size()
             && event.objects.stream().allMatch(object -> isSameObject(object, next));
     ModelRejection.throwIf(!same, Rejection.CHART_NOT_CONTINUED, event.key);
-    List<String> lost =
+    List<String> lostLabels =
         event.objects.stream()
             .filter(object -> !fitsCapacity(object, next.object(object.index).capacity()))
             .map(object -> object.definition.label())
             .toList();
-    String more = lost.size() > 10 ? " and " + (lost.size() - 10) + " more" : "";
-    String named = String.join(", ", lost.subList(0, Math.min(10, lost.size())));
-    ModelRejection.throwIf(!lost.isEmpty(), Rejection.PLACES_IN_USE, named + more);
+    String suffix = lostLabels.size() > 10 ? " and " + (lostLabels.size() - 10) + " more" : "";
+    String names = String.join(", ", lostLabels.subList(0, Math.min(10, lostLabels.size())));
+    ModelRejection.throwIf(!lostLabels.isEmpty(), Rejection.PLACES_IN_USE, names + suffix);
     event.objects.forEach(
         object ->
             shard.ticketRules.checkLeavesReturns(

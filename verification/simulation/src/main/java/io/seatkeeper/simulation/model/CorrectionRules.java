@@ -60,8 +60,8 @@ final class CorrectionRules {
     }
   }
 
-  private static void checkAmount(long amount, String what) {
-    ModelRejection.throwIf(amount < 0 || amount > MAX_MONEY, Rejection.MALFORMED_COMMAND, what);
+  private static void checkAmount(long amount, String subject) {
+    ModelRejection.throwIf(amount < 0 || amount > MAX_MONEY, Rejection.MALFORMED_COMMAND, subject);
   }
 
   /** The corrected order, and the places that it returns and takes. */
@@ -76,46 +76,46 @@ final class CorrectionRules {
       ModelRejection.throwIf(touched, Rejection.RETURN_PENDING, order.reference());
     }
     command.returned().forEach(item -> selectionRules.event(item.event()));
-    for (int at = 0; at < command.taken().size(); at++) {
-      checkPlace(command, at, order);
+    for (int i = 0; i < command.taken().size(); i++) {
+      checkPlace(command, i, order);
     }
     List<OrderLine> left = new ArrayList<>(order.lines());
-    List<OrderLine> returned = new ArrayList<>();
-    command.returned().forEach(item -> returnTickets(item, left, returned));
-    List<OrderLine> freed = new TierRules(shard).freedLines(order, returned, command.taken());
-    List<OrderLine> taken =
+    List<OrderLine> returnedLines = new ArrayList<>();
+    command.returned().forEach(item -> returnTickets(item, left, returnedLines));
+    List<OrderLine> freed = new TierRules(shard).freedLines(order, returnedLines, command.taken());
+    List<OrderLine> takenLines =
         new ExchangeRules(
                 shard,
                 order.currency(),
                 (place, before) ->
                     priceNewPlace(
                         new TierRules(shard).withCurrentTier(place, order, freed, before), order))
-            .priceNewPlaces(command.taken(), returned);
-    ModelRejection.throwIf(left.size() + taken.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
+            .priceNewPlaces(command.taken(), returnedLines);
+    ModelRejection.throwIf(left.size() + takenLines.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
 
     long value = 0;
-    for (OrderLine line : returned) {
+    for (OrderLine line : returnedLines) {
       value += cost(line);
     }
     String reference = order.reference();
-    new TierRules(shard).checkCorrection(order, freed, taken);
-    boolean last = left.isEmpty() && taken.isEmpty();
+    new TierRules(shard).checkCorrection(order, freed, takenLines);
+    boolean last = left.isEmpty() && takenLines.isEmpty();
     ModelRejection.throwIf(
         command.kept() > value || (last && command.allowance() > 0),
         Rejection.CORRECTION_TOO_LARGE,
         reference);
-    left.addAll(taken);
+    left.addAll(takenLines);
     OrderView corrected =
         last
             ? fullyReturnedOrder(command, order)
-            : correctedOrder(command, order, left, returned, taken);
+            : correctedOrder(command, order, left, returnedLines, takenLines);
     for (int event : corrected.events()) {
       ModelRejection.throwIf(
           costInEvent(corrected, event) < 0, Rejection.CORRECTION_TOO_LARGE, reference);
     }
     ModelRejection.throwIf(
         order.payment().isEmpty() && corrected.total() > 0, Rejection.ORDER_WAS_FREE, reference);
-    return new Correction(corrected, returned, taken);
+    return new Correction(corrected, returnedLines, takenLines);
   }
 
   /** An order without a resold ticket. */
@@ -170,41 +170,41 @@ final class CorrectionRules {
     }
     boolean bookedBefore =
         !order.events().contains(event.number)
-            && event.objects.stream().anyMatch(each -> each.bookedBy(order.reference()) > 0);
+            && event.objects.stream().anyMatch(other -> other.bookedBy(order.reference()) > 0);
     ModelRejection.throwIf(bookedBefore, Rejection.ORDER_EXISTS, order.reference());
-    int more = item.quantity();
-    for (OrderItem returned : command.returned()) {
-      if (returned.event() == item.event() && returned.object() == item.object()) {
-        more -= returned.quantity();
+    int extraQuantity = item.quantity();
+    for (OrderItem returnedItem : command.returned()) {
+      if (returnedItem.event() == item.event() && returnedItem.object() == item.object()) {
+        extraQuantity -= returnedItem.quantity();
       }
     }
-    if (more > 0) {
+    if (extraQuantity > 0) {
       SelectionRules.checkOnSale(object, ChannelAccess.EVERY);
-      SelectionRules.checkFree(object, more, ChannelAccess.EVERY);
-      shard.ticketRules.checkBookable(object, more, ChannelAccess.EVERY);
+      SelectionRules.checkFree(object, extraQuantity, ChannelAccess.EVERY);
+      shard.ticketRules.checkBookable(object, extraQuantity, ChannelAccess.EVERY);
     }
   }
 
   /** Takes tickets out of the lines that are left: the first ones that fit. */
-  private void returnTickets(OrderItem item, List<OrderLine> left, List<OrderLine> returned) {
-    int missing = item.quantity();
+  private void returnTickets(OrderItem item, List<OrderLine> left, List<OrderLine> returnedLines) {
+    int shortfall = item.quantity();
     for (OrderLine line : List.copyOf(left)) {
       boolean named =
           line.event() == item.event()
               && line.object() == item.object()
               && (item.ticketType().isEmpty() || item.ticketType().equals(line.ticketType()));
-      int given = named ? Math.min(missing, line.quantity()) : 0;
-      if (given > 0) {
+      int quantity = named ? Math.min(shortfall, line.quantity()) : 0;
+      if (quantity > 0) {
         int at = left.indexOf(line);
         left.remove(at);
-        if (given < line.quantity()) {
-          left.add(at, withQuantity(line, line.quantity() - given));
+        if (quantity < line.quantity()) {
+          left.add(at, withQuantity(line, line.quantity() - quantity));
         }
-        returned.add(withQuantity(line, given));
-        missing -= given;
+        returnedLines.add(withQuantity(line, quantity));
+        shortfall -= quantity;
       }
     }
-    if (missing > 0) {
+    if (shortfall > 0) {
       NaiveEvent event = selectionRules.event(item.event());
       boolean exists = event.hasObject(item.object());
       throw ModelRejection.of(
@@ -232,9 +232,9 @@ final class CorrectionRules {
     if (type.isEmpty() && !prices.ticketTypes().isEmpty()) {
       type = prices.ticketTypes().getFirst().key();
     }
-    List<String> offered = prices.ticketTypes().stream().map(TicketType::key).toList();
+    List<String> offeredTypes = prices.ticketTypes().stream().map(TicketType::key).toList();
     ModelRejection.throwIf(
-        !type.isEmpty() && !offered.contains(type),
+        !type.isEmpty() && !offeredTypes.contains(type),
         Rejection.TICKET_TYPE_NOT_OFFERED,
         event.objects.get(item.object()).definition.label());
     return new OrderLine(
@@ -251,11 +251,11 @@ final class CorrectionRules {
       CorrectOrder command,
       OrderView order,
       List<OrderLine> lines,
-      List<OrderLine> returned,
-      List<OrderLine> taken) {
+      List<OrderLine> returnedLines,
+      List<OrderLine> takenLines) {
     OrderCorrectionHistory before = historyOf(order);
     List<OrderLine> allReturned = new ArrayList<>(before.returned());
-    for (OrderLine line : returned) {
+    for (OrderLine line : returnedLines) {
       allReturned.add(
           isUnpaid(order)
               ? new OrderLine(
@@ -269,13 +269,13 @@ final class CorrectionRules {
               : line);
     }
     List<Adjustment> adjustments = new ArrayList<>(before.adjustments());
-    long kept = command.kept();
-    for (OrderLine line : returned) {
-      long here = Math.min(kept, cost(line));
-      if (here > 0) {
-        adjustments.add(new Adjustment(line.event(), here));
+    long keptAmount = command.kept();
+    for (OrderLine line : returnedLines) {
+      long share = Math.min(keptAmount, cost(line));
+      if (share > 0) {
+        adjustments.add(new Adjustment(line.event(), share));
       }
-      kept -= here;
+      keptAmount -= share;
     }
     if (command.allowance() > 0) {
       adjustments.add(new Adjustment(command.event(), -command.allowance()));
@@ -296,15 +296,15 @@ final class CorrectionRules {
             adjustments,
             before.retainedAtEnd(),
             before.payments());
-    OrderView changed =
+    OrderView newOrder =
         copyOrder(
             shard.ticketRules.withTicketNumbers(order), order.state(), lines, total, corrections);
     if (shard.behaviourVersion < 12 || order.discount() == 0) {
-      return changed;
+      return newOrder;
     }
-    long had = returned.stream().mapToLong(this::discountOf).sum();
-    long has = taken.stream().mapToLong(this::discountOf).sum();
-    return had > has ? changed.withDiscount(Math.max(0, order.discount() - had + has)) : changed;
+    long had = returnedLines.stream().mapToLong(this::discountOf).sum();
+    long has = takenLines.stream().mapToLong(this::discountOf).sum();
+    return had > has ? newOrder.withDiscount(Math.max(0, order.discount() - had + has)) : newOrder;
   }
 
   /** Returns the amount by which a line is below its current list price. */
@@ -331,10 +331,10 @@ final class CorrectionRules {
             before.payments());
     OrderState next =
         order.state() == OrderState.CAPTURED ? OrderState.REFUND_DUE : OrderState.CANCELLED;
-    OrderView ended = copyOrder(order, next, order.lines(), order.total(), corrections);
-    return next == OrderState.REFUND_DUE && BalanceRules.netBalance(ended) <= 0
+    OrderView endedOrder = copyOrder(order, next, order.lines(), order.total(), corrections);
+    return next == OrderState.REFUND_DUE && BalanceRules.netBalance(endedOrder) <= 0
         ? copyOrder(order, OrderState.REFUNDED, order.lines(), order.total(), corrections)
-        : ended;
+        : endedOrder;
   }
 
   /** A corrected order whose first payment took an amount. */
@@ -370,11 +370,11 @@ final class CorrectionRules {
   }
 
   private static OrderCorrectionHistory historyOf(OrderView order) {
-    OrderCorrectionHistory known = order.ledger().corrections();
-    return known.equals(OrderCorrectionHistory.NONE)
+    OrderCorrectionHistory history = order.ledger().corrections();
+    return history.equals(OrderCorrectionHistory.NONE)
         ? new OrderCorrectionHistory(
             0, order.lines().getFirst().event(), order.total(), List.of(), List.of(), 0, List.of())
-        : known;
+        : history;
   }
 
   private OrderView copyOrder(

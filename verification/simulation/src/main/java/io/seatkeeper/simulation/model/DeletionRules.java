@@ -119,12 +119,12 @@ final class DeletionRules {
 
   /** A workspace keeps a hundred deleted events of which nothing was ever sold. */
   private void purgeOldestIfFull(NaiveEvent event) {
-    List<NaiveEvent> unsold =
+    List<NaiveEvent> unsoldEvents =
         deletedEventsByExpiry().stream()
             .filter(other -> other.workspace.equals(event.workspace) && isUnsold(other))
             .toList();
-    if (isUnsold(event) && unsold.size() == 100) {
-      purge(unsold.getFirst(), EventFact.FORGOTTEN);
+    if (isUnsold(event) && unsoldEvents.size() == 100) {
+      purge(unsoldEvents.getFirst(), EventFact.FORGOTTEN);
     }
   }
 

@@ -104,21 +104,21 @@ final class EventRules {
     ModelRejection.throwIf(command.updates().isEmpty(), Rejection.NOTHING_SELECTED, "");
     ModelRejection.throwIf(command.updates().size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
     NaiveEvent event = event(command.event());
-    Set<Integer> seen = new LinkedHashSet<>();
+    Set<Integer> seenObjects = new LinkedHashSet<>();
     for (ObjectUpdate update : command.updates()) {
       ModelRejection.throwIf(
           !event.hasObject(update.object()), Rejection.OBJECT_UNKNOWN, update.object());
       NaiveObject object = event.objects.get(update.object());
       ModelRejection.throwIf(
-          !seen.add(object.index), Rejection.OBJECT_REPEATED, object.definition.label());
+          !seenObjects.add(object.index), Rejection.OBJECT_REPEATED, object.definition.label());
       checkUpdate(object, update);
     }
-    List<ObjectUpdate> needed = new ArrayList<>(command.updates());
-    needed.removeIf(update -> !wouldChange(event.objects.get(update.object()), update));
-    if (!needed.isEmpty()) {
+    List<ObjectUpdate> neededUpdates = new ArrayList<>(command.updates());
+    neededUpdates.removeIf(update -> !wouldChange(event.objects.get(update.object()), update));
+    if (!neededUpdates.isEmpty()) {
       shard.beginChange();
     }
-    for (ObjectUpdate update : needed) {
+    for (ObjectUpdate update : neededUpdates) {
       NaiveObject object = event.objects.get(update.object());
       applyUpdate(object, update);
       int quantity = object.isArea() ? 0 : 1;
@@ -126,7 +126,7 @@ final class EventRules {
           event.objectChanged(
               object, Change.Reason.UPDATED, object.status, quantity, object.token, object.order));
     }
-    return new Outcome.ObjectsUpdated(event.number, needed.size());
+    return new Outcome.ObjectsUpdated(event.number, neededUpdates.size());
   }
 
   private static void checkUpdate(NaiveObject object, ObjectUpdate update) {

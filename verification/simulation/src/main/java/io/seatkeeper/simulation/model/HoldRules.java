@@ -44,12 +44,12 @@ final class HoldRules {
 
   /** A purchase is a hold and then an order. Unlike the engine, the model undoes a rejected one. */
   Outcome startPurchase(StartPurchase command, OpenOrderRules openRules) {
-    OpenOrder open = command.open();
+    OpenOrder openOrder = command.open();
     ModelRejection.throwIf(
-        command.hold().lease().token() != open.token(), Rejection.MALFORMED_COMMAND, "token");
-    Outcome repeated = openRules.repeatedOutcome(open, List.of());
-    if (repeated != null) {
-      return repeated;
+        command.hold().lease().token() != openOrder.token(), Rejection.MALFORMED_COMMAND, "token");
+    Outcome repeat = openRules.repeatedOutcome(openOrder, List.of());
+    if (repeat != null) {
+      return repeat;
     }
     List<Runnable> undo = new ArrayList<>();
     try {
@@ -59,10 +59,10 @@ final class HoldRules {
             new OrderItem(
                 pick.object().event.number, pick.index(), pick.quantity(), command.ticketType()));
       }
-      return openRules.openNew(open, open.items().isEmpty() ? held : open.items());
-    } catch (ModelRejection rejected) {
+      return openRules.openNew(openOrder, openOrder.items().isEmpty() ? held : openOrder.items());
+    } catch (ModelRejection e) {
       undo.reversed().forEach(Runnable::run);
-      throw rejected;
+      throw e;
     }
   }
 

@@ -71,15 +71,15 @@ final class NaiveBestAvailable {
 
   /** The chosen places in the order of their indexes, or a refusal. */
   List<Pick> choose() {
-    List<NaiveObject> found = searchByCategory(this::findAdjacentSeats);
-    if (found == null && command.scattered()) {
-      found = searchByCategory(this::findInOneSection);
+    List<NaiveObject> seats = searchByCategory(this::findAdjacentSeats);
+    if (seats == null && command.scattered()) {
+      seats = searchByCategory(this::findInOneSection);
     }
-    if (found == null && command.acrossSections()) {
-      found = searchByCategory(this::findAcrossSections);
+    if (seats == null && command.acrossSections()) {
+      seats = searchByCategory(this::findAcrossSections);
     }
-    if (found != null) {
-      return found.stream()
+    if (seats != null) {
+      return seats.stream()
           .sorted(Comparator.comparingInt(seat -> seat.index))
           .map(seat -> new Pick(event, seat.index, 1))
           .toList();
@@ -98,21 +98,21 @@ final class NaiveBestAvailable {
 
   /** Tries one category after the other; without categories all objects at once. */
   private @Nullable List<NaiveObject> searchByCategory(Strategy strategy) {
-    List<NaiveObject> drawn =
+    List<NaiveObject> objects =
         event.objects.stream()
             .filter(object -> !object.definition.isRemoved())
             .sorted(Comparator.comparingInt(NaiveObject::spot))
             .toList();
     if (command.categories().isEmpty()) {
-      return strategy.choose(drawn);
+      return strategy.choose(objects);
     }
     for (String category : command.categories()) {
-      int wanted = event.venue.categoryIndexOf(category);
+      int categoryIndex = event.venue.categoryIndexOf(category);
       List<NaiveObject> ofCategory =
-          drawn.stream().filter(object -> object.definition.category() == wanted).toList();
-      List<NaiveObject> found = strategy.choose(ofCategory);
-      if (found != null) {
-        return found;
+          objects.stream().filter(object -> object.definition.category() == categoryIndex).toList();
+      List<NaiveObject> seats = strategy.choose(ofCategory);
+      if (seats != null) {
+        return seats;
       }
     }
     return null;
@@ -126,8 +126,8 @@ final class NaiveBestAvailable {
       }
     }
     List<Choice> choices = new ArrayList<>();
-    for (int at = 0; at + command.count() <= eligible.size(); at++) {
-      List<NaiveObject> seats = eligible.subList(at, at + command.count());
+    for (int i = 0; i + command.count() <= eligible.size(); i++) {
+      List<NaiveObject> seats = eligible.subList(i, i + command.count());
       if (areAdjacent(seats)) {
         choices.add(new Choice(seats, leavesOrphan(seats)));
       }
@@ -169,20 +169,20 @@ final class NaiveBestAvailable {
   private @Nullable List<NaiveObject> findInOneSection(List<NaiveObject> ofCategory) {
     TreeMap<Long, List<NaiveObject>> bySum = new TreeMap<>();
     for (int section : IntStream.range(0, event.venue.sections().size()).toArray()) {
-      List<NaiveObject> nearest =
+      List<NaiveObject> seats =
           findAcrossSections(
               ofCategory.stream().filter(seat -> seat.definition.section() == section).toList());
-      if (nearest != null) {
-        bySum.putIfAbsent(new Choice(nearest, false).distance(), nearest);
+      if (seats != null) {
+        bySum.putIfAbsent(new Choice(seats, false).distance(), seats);
       }
     }
     return bySum.isEmpty() ? null : bySum.firstEntry().getValue();
   }
 
   private @Nullable List<NaiveObject> findAcrossSections(List<NaiveObject> ofCategory) {
-    List<NaiveObject> nearest =
+    List<NaiveObject> seats =
         ofCategory.stream().filter(this::isEligible).sorted(NEARER).limit(command.count()).toList();
-    return nearest.size() < command.count() ? null : nearest;
+    return seats.size() < command.count() ? null : seats;
   }
 
   private @Nullable List<NaiveObject> findArea(List<NaiveObject> ofCategory) {

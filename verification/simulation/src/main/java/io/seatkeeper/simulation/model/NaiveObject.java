@@ -86,10 +86,10 @@ public final class NaiveObject {
     for (ChannelCapacity allotment : channelAllotments) {
       rest -= allotment.capacity();
     }
-    List<ChannelCapacity> all = new ArrayList<>();
-    all.add(new ChannelCapacity("", rest));
-    all.addAll(channelAllotments);
-    return all;
+    List<ChannelCapacity> result = new ArrayList<>();
+    result.add(new ChannelCapacity("", rest));
+    result.addAll(channelAllotments);
+    return result;
   }
 
   int takenInChannel(String ofChannel) {
@@ -124,10 +124,10 @@ public final class NaiveObject {
     return sumShares(share -> share.order.equals(ofOrder) && !share.isHold());
   }
 
-  private int sumShares(Predicate<Share> which) {
+  private int sumShares(Predicate<Share> filter) {
     int sum = 0;
     for (Share share : shares) {
-      sum += which.test(share) ? share.quantity : 0;
+      sum += filter.test(share) ? share.quantity : 0;
     }
     return sum;
   }

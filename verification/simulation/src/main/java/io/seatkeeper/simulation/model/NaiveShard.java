@@ -117,17 +117,17 @@ public final class NaiveShard extends NaiveView {
     deletionRules.purgeExpired();
     saleRules.openDueSales();
     applyFollowUps(0);
-    int own = changes.size();
+    int ownCount = changes.size();
     requestLog.removeIf(old -> now - old.logMillis() >= requestWindowMillis);
 
     RequestKey key = request.key();
-    CachedResponse earlier = key == null ? null : findCachedResponse(key);
-    if (key != null && earlier != null) {
+    CachedResponse cachedResponse = key == null ? null : findCachedResponse(key);
+    if (key != null && cachedResponse != null) {
       boolean sameBody =
-          earlier.key().digestHigh() == key.digestHigh()
-              && earlier.key().digestLow() == key.digestLow();
+          cachedResponse.key().digestHigh() == key.digestHigh()
+              && cachedResponse.key().digestLow() == key.digestLow();
       return sameBody
-          ? new ApplyResult(earlier.outcome(), true, changes, followUps)
+          ? new ApplyResult(cachedResponse.outcome(), true, changes, followUps)
           : new ApplyResult(
               new Outcome.Refused(Rejection.REQUEST_KEY_REUSED, ""), false, changes, followUps);
     }
@@ -149,7 +149,7 @@ public final class NaiveShard extends NaiveView {
       requestLog.add(new CachedResponse(key, outcome, now, light));
     }
     actor = "";
-    applyFollowUps(own);
+    applyFollowUps(ownCount);
     return new ApplyResult(outcome, false, changes, followUps);
   }
 
@@ -166,11 +166,11 @@ public final class NaiveShard extends NaiveView {
 
   private Outcome applyCommand(Command command) {
     return switch (command) {
-      case CatalogueCommand about -> catalogue.apply(about);
+      case CatalogueCommand catalogueCommand -> catalogue.apply(catalogueCommand);
       case CreateEvent create -> eventRules.create(create);
       case UpdateEvent update -> eventRules.update(update);
       case DeleteEvent delete -> deletionRules.delete(delete);
-      case BringEventBack back -> deletionRules.restore(back);
+      case BringEventBack undeletion -> deletionRules.restore(undeletion);
       case ForgetEvent forget -> deletionRules.purge(forget);
       case ChangeChart change -> new ChartChangeRules(this).change(change);
       case UpdateObjects update -> eventRules.updateObjects(update);
@@ -194,7 +194,7 @@ public final class NaiveShard extends NaiveView {
       case RoomCommand room -> waitingRoomRules.apply(room);
       case Tick tick -> new Outcome.Ticked();
       case Checkpoint checkpoint -> new Outcome.CheckpointPassed(checkpoint.position());
-      case SwitchBehaviour behaviour -> switchBehaviour(behaviour);
+      case SwitchBehaviour versionSwitch -> switchBehaviour(versionSwitch);
       case ConfigureShard configure -> configure(configure);
       case NumberEvents numbers -> numberEvents(numbers);
       case PlacementCommand placement -> placementRules.apply(placement);
@@ -277,8 +277,8 @@ public final class NaiveShard extends NaiveView {
   }
 
   /** Commands that came with a behaviour version are refused before it. */
-  void checkBehaviour(int needed) {
-    ModelRejection.throwIf(behaviourVersion < needed, Rejection.BEHAVIOUR_TOO_OLD, needed);
+  void checkBehaviour(int minVersion) {
+    ModelRejection.throwIf(behaviourVersion < minVersion, Rejection.BEHAVIOUR_TOO_OLD, minVersion);
   }
 
   /** The event that a command is about, deleted or not. */
@@ -317,13 +317,13 @@ public final class NaiveShard extends NaiveView {
   }
 
   /** Replaces an order, and publishes that in the first of its events that is left. */
-  void replaceOrder(OrderView order, OrderView turned, TicketAction action) {
-    orders.set(orders.indexOf(order), turned);
-    turned.events().stream()
+  void replaceOrder(OrderView order, OrderView newOrder, TicketAction action) {
+    orders.set(orders.indexOf(order), newOrder);
+    newOrder.events().stream()
         .map(number -> events.get(number))
         .filter(Objects::nonNull)
         .findFirst()
-        .ifPresent(event -> recordChange(event.orderChanged(turned, action)));
+        .ifPresent(event -> recordChange(event.orderChanged(newOrder, action)));
   }
 
   void recordChange(Change change) {

@@ -42,16 +42,16 @@ final class NaiveToken {
     for (NaiveEvent event : events) {
       int[] objects = new int[held.size()];
       int[] quantities = new int[held.size()];
-      int here = 0;
+      int size = 0;
       for (NaiveObject object : held) {
         if (object.event == event) {
-          objects[here] = object.index;
-          quantities[here++] = object.heldBy(token);
+          objects[size] = object.index;
+          quantities[size++] = object.heldBy(token);
         }
       }
       selections.add(
           Selection.withQuantities(
-              event.number, Arrays.copyOf(objects, here), Arrays.copyOf(quantities, here)));
+              event.number, Arrays.copyOf(objects, size), Arrays.copyOf(quantities, size)));
     }
     return new TokenView(token, workspace, buyer, deadlineLogMillis, ended, lifecycle, selections);
   }

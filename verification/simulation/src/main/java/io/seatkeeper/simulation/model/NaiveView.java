@@ -70,9 +70,9 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
   }
 
   @Nullable NaiveToken knownToken(long token) {
-    for (NaiveToken known : tokens) {
-      if (known.token == token) {
-        return known;
+    for (NaiveToken naiveToken : tokens) {
+      if (naiveToken.token == token) {
+        return naiveToken;
       }
     }
     return null;
@@ -236,16 +236,16 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
 
   @Override
   public List<OrderView> orders(int event) {
-    List<OrderView> found = new ArrayList<>();
+    List<OrderView> result = new ArrayList<>();
     if (events.containsKey(event)) {
       for (OrderView order : orders) {
         if (order.hasEvent(event)) {
-          found.add(order);
+          result.add(order);
         }
       }
     }
-    found.sort(BY_REFERENCE);
-    return found;
+    result.sort(BY_REFERENCE);
+    return result;
   }
 
   @Override
@@ -299,8 +299,8 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
 
   @Override
   public @Nullable TokenView token(long token) {
-    NaiveToken known = knownToken(token);
-    return known == null ? null : known.view();
+    NaiveToken naiveToken = knownToken(token);
+    return naiveToken == null ? null : naiveToken.view();
   }
 
   @Override

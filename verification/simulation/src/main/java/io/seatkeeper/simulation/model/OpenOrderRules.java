@@ -45,19 +45,19 @@ final class OpenOrderRules {
   }
 
   /** The first behaviour version that has all of an opening. */
-  static int requiredVersion(OpenOrder open) {
-    if (!open.note().source().isEmpty()) {
+  static int requiredVersion(OpenOrder openOrder) {
+    if (!openOrder.note().source().isEmpty()) {
       return 29;
     }
-    if (open.withoutFees() || !open.note().equals(ShopNote.NONE)) {
+    if (openOrder.withoutFees() || !openOrder.note().equals(ShopNote.NONE)) {
       return 13;
     }
-    return open.code().equals(OrderCode.NONE) ? 3 : 10;
+    return openOrder.code().equals(OrderCode.NONE) ? 3 : 10;
   }
 
   Outcome open(OpenOrder command) {
-    Outcome repeated = repeatedOutcome(command, command.items());
-    return repeated == null ? openNew(command, command.items()) : repeated;
+    Outcome repeat = repeatedOutcome(command, command.items());
+    return repeat == null ? openNew(command, command.items()) : repeat;
   }
 
   /** Null if the order is new. */
@@ -65,34 +65,34 @@ final class OpenOrderRules {
     String reference = command.order();
     checkShape(command);
     String group = selectionRules.event(command.event()).group();
-    for (OrderView known : shard.orders) {
-      if (known.group().equals(group) && known.reference().equals(reference)) {
-        return handleRepeatedOpen(known, command, items);
+    for (OrderView order : shard.orders) {
+      if (order.group().equals(group) && order.reference().equals(reference)) {
+        return handleRepeatedOpen(order, command, items);
       }
     }
     return null;
   }
 
-  Outcome openNew(OpenOrder command, List<OrderItem> wanted) {
+  Outcome openNew(OpenOrder command, List<OrderItem> requestedItems) {
     String reference = command.order();
     String group = selectionRules.event(command.event()).group();
     NaiveToken token = requireUsableToken(command, group);
-    List<OrderItem> items = wanted.isEmpty() ? allHeldItems(token, group) : wanted;
+    List<OrderItem> items = requestedItems.isEmpty() ? allHeldItems(token, group) : requestedItems;
     checkItems(items, command, group);
     annotationRules.checkPromoCodeLimit(
         command.event(), command.code().code(), command.code().mostOrders());
-    ClaimRules.PricedOrder priced =
-        new ClaimRules(shard, command, some -> linesAtListPrice(command, some)).price(items);
+    ClaimRules.PricedOrder pricedOrder =
+        new ClaimRules(shard, command, subset -> linesAtListPrice(command, subset)).price(items);
     String currency =
         items.stream()
             .map(item -> selectionRules.event(item.event()).prices.currency())
             .max(Comparator.naturalOrder())
             .orElseThrow();
-    List<OrderLine> lines = withFees(command, priced.listed());
+    List<OrderLine> lines = withFees(command, pricedOrder.listed());
     List<OrderLine> reduced = new ArrayList<>(OrderAnnotationRules.applyDiscount(command, lines));
-    for (OrderLine returned : withFees(command, priced.returned())) {
-      returned.appendTo(lines);
-      returned.appendTo(reduced);
+    for (OrderLine returnedLine : withFees(command, pricedOrder.returned())) {
+      returnedLine.appendTo(lines);
+      returnedLine.appendTo(reduced);
     }
     ModelRejection.throwIf(
         command.payByLogMillis() <= shard.now, Rejection.MALFORMED_COMMAND, "payByLogMillis");
@@ -111,7 +111,7 @@ final class OpenOrderRules {
     shard.beginChange();
     OrderView order = buildOrder(command, token, group, reduced, currency);
     if (!command.code().equals(OrderCode.NONE)) {
-      long saved = buildOrder(command, token, group, lines, currency).total() - order.total();
+      long discount = buildOrder(command, token, group, lines, currency).total() - order.total();
       String code = command.code().code();
       order =
           OrderAnnotationRules.withAnnotations(
@@ -119,7 +119,7 @@ final class OpenOrderRules {
               new OrderAnnotations(
                   code,
                   command.event(),
-                  saved,
+                  discount,
                   false,
                   0,
                   0,
@@ -138,7 +138,7 @@ final class OpenOrderRules {
     token.lifecycle =
         new TokenLifecycle(token.lifecycle.extensions(), token.lifecycle.extendedMillis(), orders);
     shard.orders.add(order);
-    priced
+    pricedOrder
         .claims()
         .forEach(
             offer ->
@@ -154,8 +154,8 @@ final class OpenOrderRules {
     return lines;
   }
 
-  private List<OrderLine> withFees(OpenOrder command, List<OrderLine> priced) {
-    List<OrderLine> lines = new ArrayList<>(priced);
+  private List<OrderLine> withFees(OpenOrder command, List<OrderLine> pricedLines) {
+    List<OrderLine> lines = new ArrayList<>(pricedLines);
     lines.replaceAll(
         line ->
             hasFees(line.price()) && !command.withoutFees()
@@ -194,15 +194,15 @@ final class OpenOrderRules {
     }
   }
 
-  private Outcome handleRepeatedOpen(OrderView known, OpenOrder command, List<OrderItem> items) {
+  private Outcome handleRepeatedOpen(OrderView order, OpenOrder command, List<OrderItem> items) {
     boolean same =
-        known.token() == command.token()
-            && known.events().contains(command.event())
-            && known.idempotencyId().equals(command.idempotencyId())
-            && known.annotations().code().equals(command.code().code());
+        order.token() == command.token()
+            && order.events().contains(command.event())
+            && order.idempotencyId().equals(command.idempotencyId())
+            && order.annotations().code().equals(command.code().code());
     if (!items.isEmpty()
-        && (known.state() != OrderState.OPEN || shard.returnsClaimedBy(known).isEmpty())) {
-      List<OrderLine> left = new ArrayList<>(known.lines());
+        && (order.state() != OrderState.OPEN || shard.returnsClaimedBy(order).isEmpty())) {
+      List<OrderLine> left = new ArrayList<>(order.lines());
       for (OrderItem item : items) {
         boolean split =
             item.ticketType().isEmpty() && shard.behaviourVersion >= TierRules.BEHAVIOUR;
@@ -221,9 +221,9 @@ final class OpenOrderRules {
     }
     ModelRejection.throwIf(!same, Rejection.ORDER_EXISTS, command.order());
     boolean stands =
-        List.of(OrderState.OPEN, OrderState.CONFIRMED, OrderState.CAPTURED).contains(known.state());
-    ModelRejection.throwIf(!stands, Rejection.ORDER_ENDED, known.state());
-    return toOutcome(known);
+        List.of(OrderState.OPEN, OrderState.CONFIRMED, OrderState.CAPTURED).contains(order.state());
+    ModelRejection.throwIf(!stands, Rejection.ORDER_ENDED, order.state());
+    return toOutcome(order);
   }
 
   private NaiveToken requireUsableToken(OpenOrder command, String group) {
@@ -231,13 +231,13 @@ final class OpenOrderRules {
     if (token == null || token.ended) {
       throw ModelRejection.of(Rejection.TOKEN_EXPIRED, "");
     }
-    for (OrderView open : shard.openOrders(command.token())) {
-      String basket = open.annotations().note().basket();
+    for (OrderView openOrder : shard.openOrders(command.token())) {
+      String basket = openOrder.annotations().note().basket();
       boolean together =
           !basket.isEmpty()
               && basket.equals(command.note().basket())
-              && !open.group().equals(group);
-      ModelRejection.throwIf(!together, Rejection.ORDER_STILL_OPEN, open.reference());
+              && !openOrder.group().equals(group);
+      ModelRejection.throwIf(!together, Rejection.ORDER_STILL_OPEN, openOrder.reference());
     }
     ModelRejection.throwIf(
         shard.openOrders(command.token()).isEmpty()
@@ -270,18 +270,18 @@ final class OpenOrderRules {
           !event.group().equals(group), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
       saleRules.checkOpen(event, command.caller());
     }
-    for (int at = 0; at < items.size(); at++) {
-      OrderItem item = items.get(at);
+    for (int i = 0; i < items.size(); i++) {
+      OrderItem item = items.get(i);
       NaiveObject object =
           new Pick(selectionRules.event(item.event()), item.object(), item.quantity()).object();
       int sum = item.quantity();
-      for (OrderItem earlier : items.subList(0, at)) {
-        if (earlier.event() == item.event() && earlier.object() == item.object()) {
+      for (OrderItem earlierItem : items.subList(0, i)) {
+        if (earlierItem.event() == item.event() && earlierItem.object() == item.object()) {
           ModelRejection.throwIf(
-              !object.isArea() || earlier.ticketType().equals(item.ticketType()),
+              !object.isArea() || earlierItem.ticketType().equals(item.ticketType()),
               Rejection.OBJECT_REPEATED,
               object.definition.label());
-          sum += earlier.quantity();
+          sum += earlierItem.quantity();
         }
       }
       ModelRejection.throwIf(

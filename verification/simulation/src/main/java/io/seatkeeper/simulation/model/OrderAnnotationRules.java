@@ -84,7 +84,7 @@ final class OrderAnnotationRules {
   /** An order's lines with the prices that its code leaves. */
   static List<OrderLine> applyDiscount(OpenOrder command, List<OrderLine> lines) {
     OrderCode code = command.code();
-    List<OrderLine> reduced = new ArrayList<>();
+    List<OrderLine> result = new ArrayList<>();
     for (OrderLine line : lines) {
       boolean named =
           code.ticketTypes().isEmpty() || code.ticketTypes().contains(line.ticketType());
@@ -94,7 +94,7 @@ final class OrderAnnotationRules {
         price -= (price * code.percent() + 99) / 100 + code.amount();
       }
       price = Math.max(0, price);
-      reduced.add(
+      result.add(
           new OrderLine(
               line.event(),
               line.object(),
@@ -104,7 +104,7 @@ final class OrderAnnotationRules {
               price == 0 && line.price() > 0 ? 0 : line.fee(),
               line.typeName()));
     }
-    return reduced;
+    return result;
   }
 
   /** An open order with more time; the same one when it has just that already. */
@@ -209,19 +209,19 @@ final class OrderAnnotationRules {
     long until = command.untilWallMillis();
     long moved = order.annotations().extendedUntilWallMillis();
     boolean mayShorten = shard.behaviourVersion >= 32;
-    List<Long> earlier =
+    List<Long> deadlines =
         mayShorten && moved != 0 ? List.of(moved) : List.of(command.originalWallMillis(), moved);
     boolean shortens =
-        mayShorten && earlier.contains(command.originalWallMillis()) && until > shard.wallMillis;
+        mayShorten && deadlines.contains(command.originalWallMillis()) && until > shard.wallMillis;
     ModelRejection.throwIf(
-        !shortens && earlier.stream().anyMatch(each -> each > until),
+        !shortens && deadlines.stream().anyMatch(deadline -> deadline > until),
         Rejection.MALFORMED_COMMAND,
         "untilWallMillis");
-    if (earlier.contains(until)) {
+    if (deadlines.contains(until)) {
       return order;
     }
     ModelRejection.throwIf(
-        earlier.stream().allMatch(each -> each <= shard.wallMillis),
+        deadlines.stream().allMatch(deadline -> deadline <= shard.wallMillis),
         Rejection.ORDER_ENDED,
         OrderState.EXPIRED);
     return withAnnotations(
@@ -268,9 +268,9 @@ final class OrderAnnotationRules {
         !known && BalanceRules.refundDue(order) == 0, Rejection.REFUND_NOT_DUE, order.reference());
     ModelRejection.throwIf(
         marks.failedRefunds().size() >= 50, Rejection.TOO_MUCH_STATE, "refunds of an order");
-    List<String> all = new ArrayList<>(marks.failedRefunds());
-    all.add(failed);
-    OrderView marked =
+    List<String> refundIds = new ArrayList<>(marks.failedRefunds());
+    refundIds.add(failed);
+    OrderView markedOrder =
         withAnnotations(
             order,
             new OrderAnnotations(
@@ -280,34 +280,34 @@ final class OrderAnnotationRules {
                 marks.prolonged(),
                 marks.receipt(),
                 marks.receiptSeries(),
-                all,
+                refundIds,
                 marks.note(),
                 marks.extendedUntilWallMillis(),
                 marks.tickets(),
                 marks.attempt(),
                 marks.link()));
 
-    OrderView open =
-        marked
+    OrderView openOrder =
+        markedOrder
             .withPayment(OrderState.REFUND_DUE, shard.wallMillis, order.payment(), "")
             .withLedger(ledgerWithoutRefund(failed, order.refunds(), order), shard.wallMillis);
-    long due = open.total();
-    for (Refund refund : open.ledger().refunds()) {
-      due -= refund.payment().equals(order.payment()) ? refund.amount() : 0;
+    long amountDue = openOrder.total();
+    for (Refund refund : openOrder.ledger().refunds()) {
+      amountDue -= refund.payment().equals(order.payment()) ? refund.amount() : 0;
     }
-    due = BalanceRules.isCorrected(order) ? BalanceRules.netBalance(open) : due;
-    if (order.state() == OrderState.REFUNDED && due > 0) {
-      return open;
+    amountDue = BalanceRules.isCorrected(order) ? BalanceRules.netBalance(openOrder) : amountDue;
+    if (order.state() == OrderState.REFUNDED && amountDue > 0) {
+      return openOrder;
     }
     String settledBy = order.refund().equals(failed) ? "" : order.refund();
-    return marked
+    return markedOrder
         .withLedger(ledgerWithoutRefund(failed, order.ledger().refunds(), order), shard.wallMillis)
         .withPayment(order.state(), shard.wallMillis, order.payment(), settledBy);
   }
 
   private static OrderLedger ledgerWithoutRefund(
       String failed, List<Refund> refunds, OrderView order) {
-    List<Refund> left = refunds.stream().filter(each -> !each.refund().equals(failed)).toList();
+    List<Refund> left = refunds.stream().filter(refund -> !refund.refund().equals(failed)).toList();
     return new OrderLedger(order.ledger().secondPayments(), left, order.ledger().corrections());
   }
 

@@ -56,13 +56,13 @@ final class OrderRules {
   }
 
   Outcome apply(OrderCommand command) {
-    int needed =
+    int minVersion =
         switch (command) {
           case ProlongOrder prolong -> 10;
           case OrderCommand.ChangeTicket it -> it.action() == TicketAction.EXPIRE_RETURN ? 24 : 22;
           case ExtendReservation extend -> 21;
           case RecordRefundFailure failure -> 10;
-          case OpenOrder open -> OpenOrderRules.requiredVersion(open);
+          case OpenOrder openOrder -> OpenOrderRules.requiredVersion(openOrder);
           case OrderCommand.StartPurchase start -> 28;
           case RecordPaymentAttempt _, ConfirmExpiredOrder _ -> 29;
           case OrderCommand.AdvanceOrderLink _ -> 31;
@@ -71,9 +71,9 @@ final class OrderRules {
           case RecordRefund refund -> refund.payment().isEmpty() && refund.amount() == 0 ? 3 : 5;
           default -> 3;
         };
-    shard.checkBehaviour(needed);
+    shard.checkBehaviour(minVersion);
     return switch (command) {
-      case OpenOrder open -> openRules.open(open);
+      case OpenOrder openOrder -> openRules.open(openOrder);
       case OrderCommand.StartPurchase start -> shard.holdRules.startPurchase(start, openRules);
       case ConfirmOrder confirm -> confirm(confirm);
       case FailOrder fail -> fail(fail);
@@ -89,21 +89,21 @@ final class OrderRules {
               update(extend, annotationRules::extendReservation).reference(), 0);
       case RecordPaymentAttempt attempt -> recordAttempt(attempt);
       case OrderCommand.AdvanceOrderLink advance -> annotationRules.advanceLink(advance, this);
-      case ConfirmExpiredOrder late -> shard.bookingRules.confirmExpired(late);
+      case ConfirmExpiredOrder confirmation -> shard.bookingRules.confirmExpired(confirmation);
       case RecordRefundFailure failure -> recordRefundFailure(failure);
     };
   }
 
   private Outcome prolong(ProlongOrder command) {
-    OrderView prolonged = update(command, annotationRules::prolongOrder);
-    annotationRules.extendTokenPastOrder(prolonged);
-    return OpenOrderRules.toOutcome(prolonged);
+    OrderView updatedOrder = update(command, annotationRules::prolongOrder);
+    annotationRules.extendTokenPastOrder(updatedOrder);
+    return OpenOrderRules.toOutcome(updatedOrder);
   }
 
   private Outcome recordRefundFailure(RecordRefundFailure command) {
     checkText(command.refund(), 1, "refund");
-    OrderView failed = update(command, annotationRules::withFailedRefund);
-    return new Outcome.RefundFailureRecorded(failed.reference(), failed.state());
+    OrderView updatedOrder = update(command, annotationRules::withFailedRefund);
+    return new Outcome.RefundFailureRecorded(updatedOrder.reference(), updatedOrder.state());
   }
 
   private Outcome recordAttempt(RecordPaymentAttempt command) {
@@ -187,39 +187,39 @@ final class OrderRules {
 
     shard.beginChange();
     OrderState next = state == OrderState.CAPTURED ? OrderState.REFUND_DUE : OrderState.CANCELLED;
-    OrderView due = order.withState(OrderState.REFUND_DUE, 0);
+    OrderView updatedOrder = order.withState(OrderState.REFUND_DUE, 0);
     if (next == OrderState.REFUND_DUE
         && BalanceRules.isCorrected(order)
-        && BalanceRules.netBalance(due) == 0) {
+        && BalanceRules.netBalance(updatedOrder) == 0) {
       next = OrderState.REFUNDED;
     }
-    int freed = releasePlaces(order, Change.Reason.RELEASED);
+    int freedCount = releasePlaces(order, Change.Reason.RELEASED);
     transition(order, next, order.payment(), "");
-    return new Outcome.OrderCancelled(order.reference(), next, freed);
+    return new Outcome.OrderCancelled(order.reference(), next, freedCount);
   }
 
   private Outcome correct(CorrectOrder command) {
     CorrectionRules.checkShape(command);
     OrderView order = requireOrder(command);
-    CorrectionRules.Correction corrected = correctionRules.correct(command, order);
+    CorrectionRules.Correction correction = correctionRules.correct(command, order);
 
     shard.beginChange();
-    for (OrderLine line : corrected.returned()) {
+    for (OrderLine line : correction.returned()) {
       releasePlaces(line, order, Change.Reason.RELEASED);
     }
-    for (OrderLine line : corrected.taken()) {
+    for (OrderLine line : correction.taken()) {
       correctionRules.book(line, order);
     }
-    OrderView turned = corrected.order();
-    replace(order, turned);
-    long left = BalanceRules.netBalance(turned);
+    OrderView newOrder = correction.order();
+    replace(order, newOrder);
+    long left = BalanceRules.netBalance(newOrder);
     return new Outcome.OrderCorrected(
-        turned.reference(),
-        turned.state(),
-        turned.total(),
-        BalanceRules.refundDue(turned),
+        newOrder.reference(),
+        newOrder.state(),
+        newOrder.total(),
+        BalanceRules.refundDue(newOrder),
         Math.max(0, -left),
-        corrected.returned().size() + corrected.taken().size());
+        correction.returned().size() + correction.taken().size());
   }
 
   private Outcome voidOrder(VoidOrder command) {
@@ -234,9 +234,9 @@ final class OrderRules {
     ModelRejection.throwIf(order.total() == 0, Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
 
     shard.beginChange();
-    int freed = releasePlaces(order, Change.Reason.RELEASED);
+    int freedCount = releasePlaces(order, Change.Reason.RELEASED);
     transition(order, OrderState.VOIDED, order.payment(), "");
-    return new Outcome.OrderVoided(order.reference(), freed);
+    return new Outcome.OrderVoided(order.reference(), freedCount);
   }
 
   private Outcome recordPayment(RecordPayment command) {
@@ -269,9 +269,9 @@ final class OrderRules {
     if (next != order.state()) {
       shard.beginChange();
       boolean ofAmount = command.taken() != 0 && BalanceRules.takesAnyAmount(order);
-      OrderView charged =
+      OrderView chargedOrder =
           ofAmount ? correctionRules.withChargedAmount(order, command.taken()) : order;
-      OrderView paid = charged.withPayment(next, shard.wallMillis, command.payment(), "");
+      OrderView paid = chargedOrder.withPayment(next, shard.wallMillis, command.payment(), "");
       replace(order, next == OrderState.CAPTURED ? annotationRules.withReceiptNumber(paid) : paid);
     }
     return new Outcome.PaymentRecorded(order.reference(), next);
@@ -288,16 +288,16 @@ final class OrderRules {
   }
 
   private void recordSecondPayment(RecordPayment command, OrderView order) {
-    long known =
+    long knownAmount =
         BalanceRules.isSecondPayment(order, command.payment())
             ? BalanceRules.chargedAmount(order)
             : 0;
     for (FurtherPayment payment : order.ledger().corrections().payments()) {
-      known = payment.payment().equals(command.payment()) ? payment.amount() : known;
+      knownAmount = payment.payment().equals(command.payment()) ? payment.amount() : knownAmount;
     }
-    if (known > 0) {
+    if (knownAmount > 0) {
       ModelRejection.throwIf(
-          command.taken() != 0 && command.taken() != known,
+          command.taken() != 0 && command.taken() != knownAmount,
           Rejection.PAYMENT_DIFFERS,
           order.reference());
       return;
@@ -323,11 +323,11 @@ final class OrderRules {
     if (order.annotations().failedRefunds().contains(command.refund())) {
       return new Outcome.RefundRecorded(order.reference());
     }
-    for (Refund known : order.refunds()) {
-      if (known.refund().equals(command.refund())
-          && (command.payment().isEmpty() || command.payment().equals(known.payment()))) {
+    for (Refund refund : order.refunds()) {
+      if (refund.refund().equals(command.refund())
+          && (command.payment().isEmpty() || command.payment().equals(refund.payment()))) {
         ModelRejection.throwIf(
-            command.amount() != 0 && command.amount() != known.amount(),
+            command.amount() != 0 && command.amount() != refund.amount(),
             Rejection.PAYMENT_DIFFERS,
             order.reference());
         return new Outcome.RefundRecorded(order.reference());
@@ -336,8 +336,8 @@ final class OrderRules {
     String payment = command.payment();
     if (payment.isEmpty()) {
       payment = order.payment();
-      for (FurtherPayment further : order.ledger().corrections().payments()) {
-        payment = BalanceRules.refundDue(order, payment) > 0 ? payment : further.payment();
+      for (FurtherPayment furtherPayment : order.ledger().corrections().payments()) {
+        payment = BalanceRules.refundDue(order, payment) > 0 ? payment : furtherPayment.payment();
       }
       for (String second : order.ledger().secondPayments()) {
         payment = BalanceRules.refundDue(order, payment) > 0 ? payment : second;
@@ -393,15 +393,15 @@ final class OrderRules {
   }
 
   private int releasePlaces(OrderView order, Change.Reason reason) {
-    int freed = 0;
+    int freedCount = 0;
     for (OrderLine line : order.annotations().tickets().withoutOffered(order.lines())) {
       NaiveEvent event = shard.events.get(line.event());
       if (event != null && !WaitingListOfferRules.keepsPlaces(event, order)) {
         releasePlaces(line, order, reason);
-        freed++;
+        freedCount++;
       }
     }
-    return freed;
+    return freedCount;
   }
 
   private void releasePlaces(OrderLine line, OrderView order, Change.Reason reason) {
@@ -437,8 +437,8 @@ final class OrderRules {
     replace(order, order.withLedger(ledger, shard.wallMillis));
   }
 
-  private void replace(OrderView order, OrderView turned) {
-    shard.replaceOrder(order, turned, TicketAction.NONE);
+  private void replace(OrderView order, OrderView newOrder) {
+    shard.replaceOrder(order, newOrder, TicketAction.NONE);
   }
 
   private void pruneHolds(OrderView order) {
@@ -460,13 +460,13 @@ final class OrderRules {
     return shard.requireOrder(command);
   }
 
-  private static void checkText(String text, int minLength, String what) {
+  private static void checkText(String text, int minLength, String subject) {
     ModelRejection.throwIf(
-        text.length() < minLength || text.length() > 128, Rejection.MALFORMED_COMMAND, what);
+        text.length() < minLength || text.length() > 128, Rejection.MALFORMED_COMMAND, subject);
   }
 
-  private static void checkSamePayment(String known, String given, OrderView order) {
-    ModelRejection.throwIf(!known.equals(given), Rejection.PAYMENT_DIFFERS, order.reference());
+  private static void checkSamePayment(String expected, String actual, OrderView order) {
+    ModelRejection.throwIf(!expected.equals(actual), Rejection.PAYMENT_DIFFERS, order.reference());
   }
 
   private static void rejectInStates(OrderView order, OrderState... others) {

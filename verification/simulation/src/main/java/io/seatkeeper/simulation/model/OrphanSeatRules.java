@@ -50,10 +50,10 @@ final class OrphanSeatRules {
   }
 
   /** Whether the chosen seats on one side of a seat could be moved by one to take it. */
-  private boolean canShiftToFill(int seat, int side, Set<Integer> chosen) {
+  private boolean canShiftToFill(int seat, int side, Set<Integer> chosenSpots) {
     int last = seat;
     boolean ordinary = isOrdinary(seat);
-    while (inOneRow(seat, last + side) && chosen.contains(last + side)) {
+    while (inOneRow(seat, last + side) && chosenSpots.contains(last + side)) {
       last += side;
       ordinary &= isOrdinary(last);
     }
@@ -61,7 +61,7 @@ final class OrphanSeatRules {
     if (last == seat || !ordinary || category != event.venue.objectAtSpot(last).category()) {
       return false;
     }
-    Set<Integer> moved = new HashSet<>(chosen);
+    Set<Integer> moved = new HashSet<>(chosenSpots);
     moved.remove(last);
     moved.add(seat);
     return !isOrphan(last, moved) && !(inOneRow(seat, seat - side) && isOrphan(seat - side, moved));
@@ -72,21 +72,21 @@ final class OrphanSeatRules {
         && !event.venue.objectAtSpot(seat).companion();
   }
 
-  private boolean isOrphan(int seat, Set<Integer> chosen) {
-    return remainsAvailable(seat, seat, chosen)
-        && !remainsAvailable(seat, seat - 1, chosen)
-        && !remainsAvailable(seat, seat + 1, chosen);
+  private boolean isOrphan(int seat, Set<Integer> chosenSpots) {
+    return remainsAvailable(seat, seat, chosenSpots)
+        && !remainsAvailable(seat, seat - 1, chosenSpots)
+        && !remainsAvailable(seat, seat + 1, chosenSpots);
   }
 
   /** Whether a seat in the row of another can still be had. */
-  private boolean remainsAvailable(int of, int seat, Set<Integer> chosen) {
-    return inOneRow(of, seat) && !chosen.contains(seat) && isOpen.test(seat);
+  private boolean remainsAvailable(int origin, int seat, Set<Integer> chosenSpots) {
+    return inOneRow(origin, seat) && !chosenSpots.contains(seat) && isOpen.test(seat);
   }
 
-  private boolean inOneRow(int one, int other) {
+  private boolean inOneRow(int first, int other) {
     return other >= 0
         && other < event.venue.spotCount()
-        && event.venue.runAt(one) >= 0
-        && event.venue.runAt(one) == event.venue.runAt(other);
+        && event.venue.runAt(first) >= 0
+        && event.venue.runAt(first) == event.venue.runAt(other);
   }
 }

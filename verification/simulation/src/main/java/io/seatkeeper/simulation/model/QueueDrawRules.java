@@ -69,12 +69,12 @@ final class QueueDrawRules {
     }
     QueueDraw draw =
         room.draws.stream()
-            .filter(each -> each.closed() && each.queueHash().equals(command.line()))
+            .filter(candidate -> candidate.closed() && candidate.queueHash().equals(command.line()))
             .findFirst()
             .orElseThrow(() -> ModelRejection.of(Rejection.SEED_DIFFERS, event.key));
-    QueueDraw seeded = draw.withSeed(command.beaconValue(), command.milestones());
+    QueueDraw seededDraw = draw.withSeed(command.beaconValue(), command.milestones());
     if (draw.milestones().length() > 0) {
-      ModelRejection.throwIf(!seeded.equals(draw), Rejection.SEED_DIFFERS, event.key);
+      ModelRejection.throwIf(!seededDraw.equals(draw), Rejection.SEED_DIFFERS, event.key);
     } else {
       boolean mixed = command.beaconValue().length() > 0;
       boolean wanted = !draw.beacon().isEmpty() && !room.plan.beacon().isEmpty();
@@ -83,7 +83,7 @@ final class QueueDrawRules {
           Rejection.SEED_DIFFERS,
           event.key);
       shard.beginChange();
-      room.draws.set(room.draws.indexOf(draw), seeded);
+      room.draws.set(room.draws.indexOf(draw), seededDraw);
     }
     return new Outcome.SeedRecorded(event.number);
   }
@@ -94,11 +94,11 @@ final class QueueDrawRules {
     for (JoinBatch batch : room.batches) {
       line = hashes.line(line, batch.root().toArray(), batch.people());
     }
-    QueueDraw open = room.draws.removeLast();
+    QueueDraw openDraw = room.draws.removeLast();
     room.draws.add(
-        open.closedWith(
+        openDraw.closedWith(
             room.batchCount(),
-            room.joinedCount() - room.joinedBefore(open.firstBatch()),
+            room.joinedCount() - room.joinedBefore(openDraw.firstBatch()),
             Bytes.copyOf(line),
             shard.behaviourVersion < 14 ? 0 : shard.wallMillis,
             room.plan.beacon()));

@@ -100,8 +100,8 @@ final class ReleaseRules {
         !token.workspace.equals(lease.workspace()),
         Rejection.TOKEN_OF_ANOTHER_WORKSPACE,
         lease.workspace());
-    for (OrderView open : shard.openOrders(lease.token())) {
-      throw ModelRejection.of(Rejection.ORDER_STILL_OPEN, open.reference());
+    for (OrderView openOrder : shard.openOrders(lease.token())) {
+      throw ModelRejection.of(Rejection.ORDER_STILL_OPEN, openOrder.reference());
     }
     if (token.ended) {
       return new Outcome.TokenEnded(0);
@@ -114,8 +114,8 @@ final class ReleaseRules {
 
   /** Releases a token's holds, oldest first, and returns the number of objects. */
   int freeEverythingHeld(NaiveToken token, Change.Reason reason) {
-    List<NaiveObject> held = List.copyOf(token.held);
-    for (NaiveObject object : held) {
+    List<NaiveObject> objects = List.copyOf(token.held);
+    for (NaiveObject object : objects) {
       if (object.isArea()) {
         int quantity = object.heldBy(token.token);
         AreaRules.releasePlaces(
@@ -126,7 +126,7 @@ final class ReleaseRules {
       }
     }
     token.held.clear();
-    return held.size();
+    return objects.size();
   }
 
   /** Gives a seat, table or booth a status that has no owner, whoever has it. */

@@ -68,29 +68,29 @@ final class RestoreRules {
         "allocation");
     wanted.forEach((claim, quantity) -> checkPlace(home, claim, quantity));
     wanted.keySet().forEach(this::checkCapacity);
-    List<Claim> released =
+    List<Claim> releases =
         wanted.keySet().stream().filter(claim -> quantityDelta(claim) < 0).toList();
-    List<Claim> booked =
+    List<Claim> claims =
         wanted.keySet().stream().filter(claim -> quantityDelta(claim) > 0).toList();
 
-    if (!released.isEmpty() || !booked.isEmpty() || !changed.isEmpty()) {
+    if (!releases.isEmpty() || !claims.isEmpty() || !changed.isEmpty()) {
       shard.beginChange();
     }
-    released.forEach(this::release);
+    releases.forEach(this::release);
     command.allocations().forEach(this::bookInChannel);
-    booked.forEach(claim -> book(claim, quantityDelta(claim), ChannelAccess.EVERY));
+    claims.forEach(claim -> book(claim, quantityDelta(claim), ChannelAccess.EVERY));
     for (OrderView order : changed) {
       shard.orders.remove(findExistingOrder(order));
       shard.orders.add(order);
       shard.recordChange(events(order).getFirst().orderChanged(order));
     }
-    return new Outcome.StatusChanged(released.size() + bookings);
+    return new Outcome.StatusChanged(releases.size() + bookings);
   }
 
-  private void planRestore(NaiveEvent home, RestoredOrder restored) {
+  private void planRestore(NaiveEvent home, RestoredOrder restoredOrder) {
     OrderView order;
     try {
-      order = OrderCodec.decode(restored.order()).withDeadline(shard.now);
+      order = OrderCodec.decode(restoredOrder.order()).withDeadline(shard.now);
     } catch (UnreadableException _) {
       throw ModelRejection.of(Rejection.MALFORMED_COMMAND, "order");
     }
@@ -109,16 +109,16 @@ final class RestoreRules {
       order =
           OrderAnnotationRules.withAnnotations(order, order.annotations().withLink(before.link()));
     }
-    planReplacement(before, order, restored);
+    planReplacement(before, order, restoredOrder);
   }
 
   private void planReplacement(
-      @Nullable OrderView before, OrderView order, RestoredOrder restored) {
+      @Nullable OrderView before, OrderView order, RestoredOrder restoredOrder) {
     if (before != null && before.withDeadline(shard.now).equals(order)) {
       return;
     }
     ModelRejection.throwIf(
-        restored.replacesWallMillis() != (before == null ? 0 : before.changedWallMillis())
+        restoredOrder.replacesWallMillis() != (before == null ? 0 : before.changedWallMillis())
             || (before != null && before.state() == OrderState.OPEN),
         Rejection.ORDER_CORRECTED,
         order.reference());
@@ -142,18 +142,18 @@ final class RestoreRules {
     if (before != null && before.receipt() > 0) {
       return isSameReceipt(before, order);
     }
-    Stream<OrderView> issued =
+    Stream<OrderView> candidates =
         shard.events.containsKey(order.event()) ? shard.orders.stream() : Stream.of();
     return order.receipt() == 0
         || (order.annotations().receiptSeries() != shard.receiptSeries
-            && Stream.concat(issued, changed.stream())
+            && Stream.concat(candidates, changed.stream())
                 .noneMatch(other -> isSameReceipt(other, order)));
   }
 
-  private static boolean isSameReceipt(OrderView one, OrderView other) {
-    return one.event() == other.event()
-        && one.receipt() == other.receipt()
-        && one.annotations().receiptSeries() == other.annotations().receiptSeries();
+  private static boolean isSameReceipt(OrderView first, OrderView other) {
+    return first.event() == other.event()
+        && first.receipt() == other.receipt()
+        && first.annotations().receiptSeries() == other.annotations().receiptSeries();
   }
 
   private void planRestore(NaiveEvent home, RestoredBooking booking) {
@@ -256,8 +256,8 @@ final class RestoreRules {
 
   private @Nullable OrderView findExistingOrder(OrderView order) {
     return shard.orders.stream()
-        .filter(each -> each.group().equals(order.group()))
-        .filter(each -> each.reference().equals(order.reference()))
+        .filter(other -> other.group().equals(order.group()))
+        .filter(other -> other.reference().equals(order.reference()))
         .findFirst()
         .orElse(null);
   }

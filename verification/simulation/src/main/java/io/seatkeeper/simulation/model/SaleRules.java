@@ -131,10 +131,10 @@ final class SaleRules {
     }
     requireValidPrices(prices.prices().size() <= 1024, "more than 1024 prices");
     List<String> categories = venue.categories().stream().map(Category::key).toList();
-    Set<List<String>> seen = new LinkedHashSet<>();
+    Set<List<String>> seenKeys = new LinkedHashSet<>();
     boolean twice = false;
     for (Price price : prices.prices()) {
-      boolean again = !seen.add(List.of(price.category(), price.ticketType()));
+      boolean again = !seenKeys.add(List.of(price.category(), price.ticketType()));
       boolean sameAgain = again && price.equals(prices.price(price.category(), price.ticketType()));
       twice |= sameAgain;
       requireValidPrices(
@@ -147,8 +147,8 @@ final class SaleRules {
     requireValidPrices(!twice, "a price that is named twice");
   }
 
-  private static void requireValidPrices(boolean possible, String what) {
-    ModelRejection.throwIf(!possible, Rejection.PRICES_NOT_POSSIBLE, what);
+  private static void requireValidPrices(boolean possible, String subject) {
+    ModelRejection.throwIf(!possible, Rejection.PRICES_NOT_POSSIBLE, subject);
   }
 
   private static boolean isValidAmount(long amount) {
@@ -170,9 +170,9 @@ final class SaleRules {
     if (next == SaleState.DRAFT) {
       next = sale.stopped() ? SaleState.PAUSED : SaleState.SCHEDULED;
     }
-    EventSale scheduled = new EventSale(next, sale.opened(), schedule, sale.stopped());
-    if (!scheduled.equals(sale)) {
-      updateSale(event, scheduled);
+    EventSale newSale = new EventSale(next, sale.opened(), schedule, sale.stopped());
+    if (!newSale.equals(sale)) {
+      updateSale(event, newSale);
     }
     return new Outcome.SaleScheduled(event.number, next);
   }
@@ -197,8 +197,8 @@ final class SaleRules {
     }
   }
 
-  private static void requireValidSchedule(boolean possible, String what) {
-    ModelRejection.throwIf(!possible, Rejection.SCHEDULE_NOT_POSSIBLE, what);
+  private static void requireValidSchedule(boolean possible, String subject) {
+    ModelRejection.throwIf(!possible, Rejection.SCHEDULE_NOT_POSSIBLE, subject);
   }
 
   Outcome setState(SetSaleState command) {
@@ -244,9 +244,9 @@ final class SaleRules {
     EventSale sale = event.sale;
     List<SaleState> buying = List.of(SaleState.ON_SALE, SaleState.SCHEDULED);
     SaleState next = buying.contains(sale.state()) ? SaleState.PAUSED : sale.state();
-    SaleState later = buying.contains(sale.reopensAs()) ? SaleState.PAUSED : sale.reopensAs();
+    SaleState reopenState = buying.contains(sale.reopensAs()) ? SaleState.PAUSED : sale.reopensAs();
     if (!sale.stopped()) {
-      updateSale(event, new EventSale(next, sale.opened(), sale.schedule(), true, later));
+      updateSale(event, new EventSale(next, sale.opened(), sale.schedule(), true, reopenState));
     }
     return new Outcome.SaleStateSet(event.number, next);
   }
@@ -255,10 +255,10 @@ final class SaleRules {
     shard.checkBehaviour(32);
     NaiveEvent event = selectionRules.event(command.event());
     EventSale sale = event.sale;
-    SaleState open = command.ended() ? sale.state() : sale.reopensAs();
-    if (open != SaleState.CLOSED) {
-      SaleState state = command.ended() ? SaleState.CLOSED : open;
-      SaleState reopensAs = command.ended() ? open : SaleState.CLOSED;
+    SaleState openState = command.ended() ? sale.state() : sale.reopensAs();
+    if (openState != SaleState.CLOSED) {
+      SaleState state = command.ended() ? SaleState.CLOSED : openState;
+      SaleState reopensAs = command.ended() ? openState : SaleState.CLOSED;
       updateSale(
           event, new EventSale(state, sale.opened(), sale.schedule(), sale.stopped(), reopensAs));
     }
@@ -268,8 +268,8 @@ final class SaleRules {
   private void updateSale(NaiveEvent event, EventSale sale) {
     shard.beginChange();
     event.sale = sale;
-    String what = sale.stopped() ? "STOPPED" : sale.state().name();
-    shard.recordChange(event.eventChanged(EventFact.SALE_CHANGED, what));
+    String stateName = sale.stopped() ? "STOPPED" : sale.state().name();
+    shard.recordChange(event.eventChanged(EventFact.SALE_CHANGED, stateName));
     drawRules.onSaleChanged(event);
   }
 

@@ -72,7 +72,7 @@ final class SelectionRules {
    */
   List<Pick> resolveSelections(List<Selection> selections, @Nullable TokenLease lease) {
     List<Pick> picks = new ArrayList<>();
-    Set<ObjectOfEvent> seen = new HashSet<>();
+    Set<ObjectOfEvent> seenObjects = new HashSet<>();
     NaiveEvent first = null;
     for (Selection selection : selections) {
       NaiveEvent event = event(selection.event());
@@ -84,7 +84,7 @@ final class SelectionRules {
           !event.group().equals(first.group()), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
       for (int position = 0; position < selection.size(); position++) {
         int object = selection.object(position);
-        if (!seen.add(new ObjectOfEvent(event.number, object))) {
+        if (!seenObjects.add(new ObjectOfEvent(event.number, object))) {
           throw ModelRejection.of(Rejection.OBJECT_REPEATED, label(event, object));
         }
         picks.add(new Pick(event, object, selection.quantity(position)));
@@ -95,8 +95,8 @@ final class SelectionRules {
 
   /** A token holds only in its own workspace. A known token's workspace overrides the lease's. */
   void checkWorkspace(TokenLease lease, NaiveEvent event) {
-    NaiveToken known = shard.knownToken(lease.token());
-    String workspace = known == null ? lease.workspace() : known.workspace;
+    NaiveToken naiveToken = shard.knownToken(lease.token());
+    String workspace = naiveToken == null ? lease.workspace() : naiveToken.workspace;
     ModelRejection.throwIf(
         !event.workspace.equals(workspace), Rejection.TOKEN_OF_ANOTHER_WORKSPACE, event.key);
   }

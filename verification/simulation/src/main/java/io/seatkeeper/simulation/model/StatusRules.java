@@ -71,9 +71,9 @@ final class StatusRules {
       NaiveObject object = pick.object();
       String label = object.definition.label();
       ModelRejection.throwIf(object.isArea(), Rejection.AREA_HAS_NO_STATUS, label);
-      List<String> allowed = command.allowedPrevious();
+      List<String> allowedStatuses = command.allowedPrevious();
       boolean wrong =
-          (!allowed.isEmpty() && !allowed.contains(object.status))
+          (!allowedStatuses.isEmpty() && !allowedStatuses.contains(object.status))
               || command.rejectedPrevious().contains(object.status);
       ModelRejection.throwIf(wrong, Rejection.STATUS_NOT_ALLOWED, label);
       if (!object.status.equals(status)) {
@@ -88,15 +88,15 @@ final class StatusRules {
           Rejection.EVENT_NAMES_USED_UP,
           "custom statuses");
     }
-    List<NaiveObject> needed = new ArrayList<>(picks.stream().map(Pick::object).toList());
-    needed.removeIf(object -> object.status.equals(status));
-    if (!needed.isEmpty()) {
+    List<NaiveObject> objects = new ArrayList<>(picks.stream().map(Pick::object).toList());
+    objects.removeIf(object -> object.status.equals(status));
+    if (!objects.isEmpty()) {
       shard.beginChange();
     }
-    for (NaiveObject object : needed) {
+    for (NaiveObject object : objects) {
       releaseRules.setStatus(object, status, Change.Reason.STATUS_CHANGED);
     }
-    return new Outcome.StatusChanged(needed.size());
+    return new Outcome.StatusChanged(objects.size());
   }
 
   Outcome change(ChangePlaces command) {

@@ -120,15 +120,15 @@ final class TicketRules {
                         && line.ticketType().equals(command.ticketType()))
             .mapToInt(OrderLine::quantity)
             .sum();
-    long offered =
+    long offeredCount =
         history.offeredTickets().stream()
             .filter(
-                each ->
-                    each.event() == event.number
-                        && each.object() == command.object()
-                        && each.ticketType().equals(command.ticketType()))
+                offer ->
+                    offer.event() == event.number
+                        && offer.object() == command.object()
+                        && offer.ticketType().equals(command.ticketType()))
             .count();
-    ModelRejection.throwIf(tickets <= offered, Rejection.NOT_BOOKED_BY_ORDER, label);
+    ModelRejection.throwIf(tickets <= offeredCount, Rejection.NOT_BOOKED_BY_ORDER, label);
     NaiveObject object = event.objects.get(command.object());
     boolean general =
         object.shares.stream()
@@ -161,10 +161,10 @@ final class TicketRules {
             "");
     List<TicketChange> kept = new ArrayList<>(history.changes());
     kept.removeIf(
-        each ->
+        other ->
             returning
-                && each.action() == TicketAction.EXPIRE_RETURN
-                && each.isForTicket(event.number, command.object(), command.ordinal()));
+                && other.action() == TicketAction.EXPIRE_RETURN
+                && other.isForTicket(event.number, command.object(), command.ordinal()));
     shard.replaceOrder(
         order, withHistory(order, new TicketHistory(kept).withChange(change)), command.action());
     return returning ? 1 : 0;
@@ -238,12 +238,12 @@ final class TicketRules {
         object, Math.min(quantity - inChannels, WaitingListOfferRules.freeCapacity(object)));
   }
 
-  void checkLeavesReturns(NaiveObject object, int taken) {
+  void checkLeavesReturns(NaiveObject object, int takenCount) {
     ModelRejection.throwIf(
         shard.behaviourVersion >= 24
-            && taken > 0
+            && takenCount > 0
             && offers(object, false).size()
-                > Math.max(0, WaitingListOfferRules.freeCapacity(object) - taken),
+                > Math.max(0, WaitingListOfferRules.freeCapacity(object) - takenCount),
         Rejection.PLACE_OFFERED,
         object.definition.label());
   }
@@ -283,10 +283,10 @@ final class TicketRules {
         }
       }
       for (Change change : changes) {
-        if (change instanceof ObjectChanged booked
-            && booked.object() == index
-            && booked.reason() == Reason.BOOKED) {
-          claimOffers(object, booked);
+        if (change instanceof ObjectChanged booking
+            && booking.object() == index
+            && booking.reason() == Reason.BOOKED) {
+          claimOffers(object, booking);
         }
       }
       while (hasMoreOffersThanPlaces(object)) {
@@ -301,28 +301,28 @@ final class TicketRules {
     }
   }
 
-  private void claimOffers(NaiveObject object, ObjectChanged booked) {
-    for (int ticket = 0; ticket < booked.quantity() && hasMoreOffersThanPlaces(object); ticket++) {
-      long claimed =
+  private void claimOffers(NaiveObject object, ObjectChanged booking) {
+    for (int ticket = 0; ticket < booking.quantity() && hasMoreOffersThanPlaces(object); ticket++) {
+      long claimCount =
           offers(object, true).stream()
-              .filter(offer -> offer.ticket().buyerOrder().equals(booked.order()))
+              .filter(offer -> offer.ticket().buyerOrder().equals(booking.order()))
               .count();
-      if (claimed < object.bookedBy(booked.order())) {
-        assignBuyer(object.event, offers(object, false).getFirst(), booked.order());
+      if (claimCount < object.bookedBy(booking.order())) {
+        assignBuyer(object.event, offers(object, false).getFirst(), booking.order());
       }
     }
   }
 
   private boolean hasMoreOffersThanPlaces(NaiveObject object) {
-    int held = object.isArea() ? object.heldInChannel("") : object.token == 0 ? 0 : 1;
-    long claimed =
+    int heldCount = object.isArea() ? object.heldInChannel("") : object.token == 0 ? 0 : 1;
+    long claimCount =
         offers(object, true).stream()
             .filter(offer -> quantityInOpenOrder(object, offer) > 0)
             .count();
     return offers(object, false).size()
         > (object.definition.isRemoved()
             ? 0
-            : Math.max(0, WaitingListOfferRules.freeCapacity(object) + held - claimed));
+            : Math.max(0, WaitingListOfferRules.freeCapacity(object) + heldCount - claimCount));
   }
 
   private static List<Offer> offers(NaiveObject object, boolean booked) {
@@ -347,16 +347,16 @@ final class TicketRules {
 
   private void resell(NaiveEvent event, Offer offer) {
     OrderView seller = Objects.requireNonNull(order(event, offer.order()));
-    TicketChange resold = offer.ticket().asResold(seller.corrections().count(), shard.wallMillis);
-    OrderView after = correctionRules.withoutTicket(resold, seller);
+    TicketChange resale = offer.ticket().asResold(seller.corrections().count(), shard.wallMillis);
+    OrderView after = correctionRules.withoutTicket(resale, seller);
     TicketHistory history =
-        after.annotations().tickets().withoutChange(offer.ticket()).withChange(resold);
+        after.annotations().tickets().withoutChange(offer.ticket()).withChange(resale);
     if (shard.behaviourVersion >= 24
         && seller.lines().stream().mapToInt(OrderLine::quantity).sum() == 1) {
       history =
           history.withChange(
-              resold.followedBy(
-                  TicketAction.END_BY_RESALE, resold.corrections(), shard.wallMillis));
+              resale.followedBy(
+                  TicketAction.END_BY_RESALE, resale.corrections(), shard.wallMillis));
     }
     shard.replaceOrder(seller, withHistory(after, history), TicketAction.RESELL);
   }

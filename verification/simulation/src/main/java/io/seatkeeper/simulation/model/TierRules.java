@@ -59,7 +59,7 @@ final class TierRules {
         || countInLines(buyer.lines(), event, type) == 0) {
       return 0;
     }
-    List<Integer> claimed = new ArrayList<>();
+    List<Integer> claimedObjects = new ArrayList<>();
     for (OrderView seller : shard.orders) {
       if (seller.state().isBooked() && !seller.code().equals(COMPLIMENTARY)) {
         seller.annotations().tickets().offeredTickets().stream()
@@ -68,15 +68,15 @@ final class TierRules {
                     ticket.event() == event
                         && ticket.ticketType().equals(type)
                         && ticket.buyerOrder().equals(buyer.reference()))
-            .forEach(ticket -> claimed.add(ticket.object()));
+            .forEach(ticket -> claimedObjects.add(ticket.object()));
       }
     }
-    return claimed.stream()
+    return claimedObjects.stream()
         .distinct()
         .mapToInt(
             object ->
                 Math.min(
-                    Collections.frequency(claimed, object),
+                    Collections.frequency(claimedObjects, object),
                     countInLines(
                         buyer.lines().stream().filter(line -> line.object() == object).toList(),
                         event,
@@ -85,13 +85,13 @@ final class TierRules {
   }
 
   /** The room that returned tickets leave in their tiers: none for a claim that is given up. */
-  List<OrderLine> freedLines(OrderView order, List<OrderLine> returned, List<NewPlace> taken) {
-    List<OrderLine> freed = new ArrayList<>(returned);
+  List<OrderLine> freedLines(OrderView order, List<OrderLine> returnedLines, List<NewPlace> taken) {
+    List<OrderLine> result = new ArrayList<>(returnedLines);
     for (ReturnIndex.Offer offer :
         shard.behaviourVersion < 24
             ? List.<ReturnIndex.Offer>of()
             : shard.returnsClaimedBy(order)) {
-      returned.stream()
+      returnedLines.stream()
           .filter(offer.ticket()::matchesLine)
           .filter(
               line ->
@@ -101,9 +101,9 @@ final class TierRules {
                               place.item().event() == line.event()
                                   && place.item().object() == line.object()))
           .findFirst()
-          .ifPresent(line -> freed.add(line.withQuantity(-1)));
+          .ifPresent(line -> result.add(line.withQuantity(-1)));
     }
-    return freed;
+    return result;
   }
 
   /** The name that a new line keeps of its type. */
@@ -117,26 +117,26 @@ final class TierRules {
   }
 
   /** The items of a new order, with the ticket types that the tiers give them. */
-  List<OrderItem> allocate(List<OrderItem> requested, String code) {
+  List<OrderItem> allocate(List<OrderItem> requestedItems, String code) {
     if (code.equals(COMPLIMENTARY)) {
-      return requested;
+      return requestedItems;
     }
-    List<OrderItem> counted = new ArrayList<>(requested);
+    List<OrderItem> countedItems = new ArrayList<>(requestedItems);
     List<OrderItem> items = new ArrayList<>();
-    for (OrderItem item : requested) {
+    for (OrderItem item : requestedItems) {
       boolean tiered =
           types(item.event()).stream().anyMatch(type -> !type.tier().equals(Tier.NONE));
       if (!tiered || !item.ticketType().isEmpty()) {
         items.add(item);
         continue;
       }
-      List<String> chosen = new ArrayList<>();
+      List<String> chosenTiers = new ArrayList<>();
       for (int ticket = 0; ticket < item.quantity(); ticket++) {
-        chosen.add(currentTier(item.event(), types(item.event()).getFirst(), counted));
-        counted.add(new OrderItem(item.event(), item.object(), 1, chosen.getLast()));
+        chosenTiers.add(currentTier(item.event(), types(item.event()).getFirst(), countedItems));
+        countedItems.add(new OrderItem(item.event(), item.object(), 1, chosenTiers.getLast()));
       }
-      for (String type : chosen.stream().distinct().toList()) {
-        int tickets = (int) chosen.stream().filter(type::equals).count();
+      for (String type : chosenTiers.stream().distinct().toList()) {
+        int tickets = (int) chosenTiers.stream().filter(type::equals).count();
         items.add(new OrderItem(item.event(), item.object(), tickets, type));
       }
     }
@@ -145,11 +145,11 @@ final class TierRules {
     return items;
   }
 
-  private String currentTier(int event, TicketType type, List<OrderItem> counted) {
+  private String currentTier(int event, TicketType type, List<OrderItem> countedItems) {
     for (TicketType next : types(event)) {
       if (next.tier().after().equals(type.key())) {
-        return isEndedOrSoldOut(event, type, counted)
-            ? currentTier(event, next, counted)
+        return isEndedOrSoldOut(event, type, countedItems)
+            ? currentTier(event, next, countedItems)
             : type.key();
       }
     }
@@ -187,7 +187,7 @@ final class TierRules {
 
   /** The next ticket of a correction, with the current tier if it has no type. */
   NewPlace withCurrentTier(
-      NewPlace place, OrderView order, List<OrderLine> returned, List<OrderLine> taken) {
+      NewPlace place, OrderView order, List<OrderLine> returnedLines, List<OrderLine> takenLines) {
     OrderItem item = place.item();
     if (shard.behaviourVersion < 24
         || order.code().equals(COMPLIMENTARY)
@@ -195,14 +195,14 @@ final class TierRules {
         || types(item.event()).isEmpty()) {
       return place;
     }
-    List<OrderItem> counted = new ArrayList<>();
+    List<OrderItem> countedItems = new ArrayList<>();
     for (TicketType type : types(item.event())) {
-      int more =
-          countInLines(taken, item.event(), type.key())
-              - countInLines(returned, item.event(), type.key());
-      counted.add(new OrderItem(item.event(), item.object(), more, type.key()));
+      int delta =
+          countInLines(takenLines, item.event(), type.key())
+              - countInLines(returnedLines, item.event(), type.key());
+      countedItems.add(new OrderItem(item.event(), item.object(), delta, type.key()));
     }
-    String type = currentTier(item.event(), types(item.event()).getFirst(), counted);
+    String type = currentTier(item.event(), types(item.event()).getFirst(), countedItems);
     NaiveEvent event = selectionRules.event(item.event());
     String category =
         event.venue.categories().get(event.venue.object(item.object()).category()).key();
@@ -210,7 +210,7 @@ final class TierRules {
         place.price() == -1
             && List.of("", event.prices.currency()).contains(order.currency())
             && types(item.event()).stream()
-                .anyMatch(each -> each.key().equals(type) && hasEnded(each.tier()))
+                .anyMatch(other -> other.key().equals(type) && hasEnded(other.tier()))
             && types(item.event()).stream()
                 .anyMatch(
                     each ->
@@ -221,15 +221,15 @@ final class TierRules {
   }
 
   /** A correction adds no ticket to a tier beyond its quantity. */
-  void checkCorrection(OrderView order, List<OrderLine> returned, List<OrderLine> taken) {
+  void checkCorrection(OrderView order, List<OrderLine> returnedLines, List<OrderLine> taken) {
     for (OrderLine line : taken) {
       int event = line.event();
       for (TicketType type : types(event)) {
-        int more =
-            countInLines(taken, event, type.key()) - countInLines(returned, event, type.key());
+        int delta =
+            countInLines(taken, event, type.key()) - countInLines(returnedLines, event, type.key());
         int quantity = type.tier().quantity();
         boolean exceeds =
-            quantity > 0 && more > 0 && ticketsOrdered(event, type.key()) + more > quantity;
+            quantity > 0 && delta > 0 && ticketsOrdered(event, type.key()) + delta > quantity;
         ModelRejection.throwIf(
             exceeds && type.key().equals(line.ticketType()) && !order.code().equals(COMPLIMENTARY),
             Rejection.TICKET_TYPE_SOLD_OUT,
@@ -242,15 +242,15 @@ final class TierRules {
               line.ticketType(),
               type ->
                   countInLines(taken, line.event(), type)
-                      - countInLines(returned, line.event(), type));
+                      - countInLines(returnedLines, line.event(), type));
     }
   }
 
-  private boolean isEndedOrSoldOut(int event, TicketType type, List<OrderItem> counted) {
+  private boolean isEndedOrSoldOut(int event, TicketType type, List<OrderItem> countedItems) {
     int quantity = type.tier().quantity();
     return hasEnded(type.tier())
         || (quantity > 0
-            && ticketsOrdered(event, type.key()) + countInItems(counted, event, type.key())
+            && ticketsOrdered(event, type.key()) + countInItems(countedItems, event, type.key())
                 >= quantity);
   }
 

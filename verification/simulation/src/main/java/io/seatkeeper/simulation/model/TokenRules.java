@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class TokenRules {
   private static final Comparator<NaiveToken> BY_DEADLINE =
-      Comparator.<NaiveToken>comparingLong(known -> known.deadlineLogMillis)
-          .thenComparing(known -> known.token, Long::compareUnsigned);
+      Comparator.<NaiveToken>comparingLong(token -> token.deadlineLogMillis)
+          .thenComparing(token -> token.token, Long::compareUnsigned);
 
   private final NaiveShard shard;
 
@@ -71,8 +71,8 @@ final class TokenRules {
     } else if (!token.held.isEmpty() && deadline > token.deadlineLogMillis) {
       return extend(new ExtendToken(lease.token(), deadline));
     } else if (deadline != token.deadlineLogMillis) {
-      for (OrderView open : shard.openOrders(lease.token())) {
-        throw ModelRejection.of(Rejection.ORDER_STILL_OPEN, open.reference());
+      for (OrderView openOrder : shard.openOrders(lease.token())) {
+        throw ModelRejection.of(Rejection.ORDER_STILL_OPEN, openOrder.reference());
       }
       shard.beginChange();
       token.deadlineLogMillis = deadline;
@@ -98,12 +98,12 @@ final class TokenRules {
 
   /** Rejects taking held places that the token's open orders need. */
   void checkNotInOpenOrders(NaiveObject object, int quantity, long token) {
-    int ordered = 0;
+    int orderedCount = 0;
     for (OrderView order : shard.openOrders(token)) {
-      ordered += quantityOrdered(order, object);
+      orderedCount += quantityOrdered(order, object);
     }
     ModelRejection.throwIf(
-        ordered > 0 && object.heldBy(token) < ordered + quantity,
+        orderedCount > 0 && object.heldBy(token) < orderedCount + quantity,
         Rejection.OBJECT_IN_ORDER,
         object.definition.label());
   }
@@ -118,21 +118,21 @@ final class TokenRules {
   }
 
   private static int quantityOrdered(OrderView order, NaiveObject object) {
-    int ordered = 0;
+    int total = 0;
     for (OrderLine line : order.lines()) {
       boolean same = line.event() == object.event.number && line.object() == object.index;
-      ordered += same ? line.quantity() : 0;
+      total += same ? line.quantity() : 0;
     }
-    return ordered;
+    return total;
   }
 
   /** The token that ends first, at this time or before; null when there is none. */
   @Nullable NaiveToken nextToExpire() {
     NaiveToken first = null;
-    for (NaiveToken known : shard.tokens) {
-      boolean ends = known.deadlineLogMillis <= shard.now;
-      if (ends && (first == null || BY_DEADLINE.compare(known, first) < 0)) {
-        first = known;
+    for (NaiveToken naiveToken : shard.tokens) {
+      boolean ends = naiveToken.deadlineLogMillis <= shard.now;
+      if (ends && (first == null || BY_DEADLINE.compare(naiveToken, first) < 0)) {
+        first = naiveToken;
       }
     }
     return first;

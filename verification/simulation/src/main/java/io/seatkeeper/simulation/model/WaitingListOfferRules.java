@@ -50,13 +50,13 @@ final class WaitingListOfferRules {
 
   /** Ends offers that were bought or lost, then allocates if anything has made room. */
   void onChanges(NaiveEvent event, List<Change> changes) {
-    Set<Integer> returned = new TreeSet<>();
+    Set<Integer> returnedObjects = new TreeSet<>();
     boolean reallocate = false;
     for (Change change : changes) {
       if (change instanceof ObjectChanged object) {
         closeOfferIfOver(event, object);
         if (object.reason() != Reason.HELD && object.reason() != Reason.BOOKED) {
-          returned.add(object.object());
+          returnedObjects.add(object.object());
         }
       } else if (change instanceof Change.OrderChanged order) {
         reallocate |=
@@ -68,12 +68,12 @@ final class WaitingListOfferRules {
         reallocate |= shard.behaviourVersion >= 24 && fact.fact() == EventFact.PRICED;
         reallocate |= fact.fact().name().matches("WAITING_LIST_.*|SALE_.*|DELETED|BROUGHT_BACK");
         if (fact.fact() == EventFact.CHART_CHANGED) {
-          event.objects.forEach(object -> returned.add(object.index));
+          event.objects.forEach(object -> returnedObjects.add(object.index));
         }
       }
     }
-    if ((reallocate || !returned.isEmpty()) && !event.waitingList.entries.isEmpty()) {
-      allocate(event, returned);
+    if ((reallocate || !returnedObjects.isEmpty()) && !event.waitingList.entries.isEmpty()) {
+      allocate(event, returnedObjects);
     }
   }
 
@@ -93,7 +93,7 @@ final class WaitingListOfferRules {
     }
   }
 
-  private void allocate(NaiveEvent event, Set<Integer> returned) {
+  private void allocate(NaiveEvent event, Set<Integer> returnedObjects) {
     NaiveWaitingList list = event.waitingList;
     dropUnusedToken(event);
     boolean closed =
@@ -119,7 +119,7 @@ final class WaitingListOfferRules {
           quantity - (closed ? 0 : quantityToSetAside(object, quantity, kept)),
           list.header.holdToken());
     }
-    for (int index : closed ? Set.<Integer>of() : returned) {
+    for (int index : closed ? Set.<Integer>of() : returnedObjects) {
       NaiveObject object = event.objects.get(index);
       int quantity = quantityToSetAside(object, freeCapacity(object), kept);
       if (quantity > 0 && list.header.holdToken() == 0) {
@@ -167,14 +167,14 @@ final class WaitingListOfferRules {
         if (anyPlaces && entry.demand().quantity() > unsoldTickets(event, category)) {
           groups.clear();
         }
-        List<NaiveObject> chosen = choosePlaces(entry.demand(), groups);
-        if (!chosen.isEmpty()) {
+        List<NaiveObject> places = choosePlaces(entry.demand(), groups);
+        if (!places.isEmpty()) {
           list.queueHeads(category).stream()
-              .takeWhile(each -> WaitingListEntry.compareTurns(each, entry) < 0)
-              .forEach(each -> list.put(each.withOneMoreSkip()));
+              .takeWhile(head -> WaitingListEntry.compareTurns(head, entry) < 0)
+              .forEach(head -> list.put(head.withOneMoreSkip()));
           long token = issueToken(event);
-          for (NaiveObject object : chosen.stream().distinct().toList()) {
-            int quantity = Collections.frequency(chosen, object);
+          for (NaiveObject object : places.stream().distinct().toList()) {
+            int quantity = Collections.frequency(places, object);
             release(object, Math.min(quantity, object.heldBy(setAside)), setAside);
             hold(object, quantity, token);
           }
@@ -199,9 +199,9 @@ final class WaitingListOfferRules {
         return group.subList(0, demand.quantity());
       }
     }
-    List<NaiveObject> all = groups.reversed().stream().flatMap(List::stream).toList();
-    return demand.split() && all.size() >= demand.quantity()
-        ? all.subList(0, demand.quantity())
+    List<NaiveObject> places = groups.reversed().stream().flatMap(List::stream).toList();
+    return demand.split() && places.size() >= demand.quantity()
+        ? places.subList(0, demand.quantity())
         : List.of();
   }
 
@@ -231,7 +231,7 @@ final class WaitingListOfferRules {
   }
 
   private Map<NaiveObject, Integer> offerablePlaces(
-      NaiveEvent event, String category, long token, long unsold) {
+      NaiveEvent event, String category, long token, long unsoldCount) {
     Map<NaiveObject, Integer> places = new HashMap<>();
     List<NaiveObject> objects =
         event.objects.stream()
@@ -243,16 +243,16 @@ final class WaitingListOfferRules {
                         && isEligible(object))
             .sorted(Comparator.comparingInt(object -> object.isArea() ? -1 : object.spot()))
             .toList();
-    long left = unsold;
+    long left = unsoldCount;
     for (NaiveObject object : objects) {
       int room = freeCapacity(object) + object.heldBy(token);
-      int returned =
-          unsold == Long.MAX_VALUE
+      int returnCount =
+          unsoldCount == Long.MAX_VALUE
               ? 0
               : Math.min(room, new NaiveTierBudget(shard, event, 0).availableReturns(object.index));
-      int more = (int) Math.min(left, room - returned);
-      left -= more;
-      places.put(object, returned + more);
+      int unsoldTaken = (int) Math.min(left, room - returnCount);
+      left -= unsoldTaken;
+      places.put(object, returnCount + unsoldTaken);
     }
     return places;
   }
@@ -327,10 +327,10 @@ final class WaitingListOfferRules {
   }
 
   int releaseOffer(NaiveEvent event, WaitingListEntry entry, Status next) {
-    List<NaiveObject> held = heldObjects(event, entry.token());
-    held.forEach(object -> release(object, object.heldBy(entry.token()), entry.token()));
+    List<NaiveObject> objects = heldObjects(event, entry.token());
+    objects.forEach(object -> release(object, object.heldBy(entry.token()), entry.token()));
     updateEntry(event, entry.withStatus(next));
-    return held.size();
+    return objects.size();
   }
 
   void updateEntry(NaiveEvent event, WaitingListEntry entry) {

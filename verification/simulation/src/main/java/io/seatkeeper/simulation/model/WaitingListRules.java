@@ -41,7 +41,7 @@ final class WaitingListRules {
         command instanceof SuspendOffer || command instanceof HideTicketTypes ? 24 : 22);
     NaiveEvent event = shard.requireUndeletedEvent(command.event());
     NaiveWaitingList list = event.waitingList;
-    int released = 0;
+    int releasedCount = 0;
     switch (command) {
       case SetWaitingList(_, Mode mode) -> {
         if (mode != list.header.mode()) {
@@ -56,7 +56,7 @@ final class WaitingListRules {
         if (entry != null && entry.status().isActive()) {
           checkNoOrder(entry);
           shard.beginChange();
-          released =
+          releasedCount =
               offerRules.releaseOffer(
                   event, entry, entry.token() == 0 ? Status.LEFT : Status.DECLINED);
         }
@@ -74,7 +74,7 @@ final class WaitingListRules {
         return startOffer(event, start);
       }
     }
-    return new Outcome.StatusChanged(released);
+    return new Outcome.StatusChanged(releasedCount);
   }
 
   private void join(NaiveEvent event, JoinWaitingList command) {
@@ -92,8 +92,8 @@ final class WaitingListRules {
             key ->
                 ModelRejection.throwIf(
                     !categories(event).contains(key), Rejection.CATEGORY_UNKNOWN, key));
-    WaitingListEntry known = list.entry(command.entry());
-    if (known != null && known.status().isActive()) {
+    WaitingListEntry existingEntry = list.entry(command.entry());
+    if (existingEntry != null && existingEntry.status().isActive()) {
       return;
     }
     boolean selling = List.of(SaleState.ON_SALE, SaleState.PAUSED).contains(event.sale.state());
@@ -174,8 +174,8 @@ final class WaitingListRules {
   }
 
   private void checkNoOrder(WaitingListEntry entry) {
-    for (OrderView open : shard.openOrders(entry.token())) {
-      throw ModelRejection.of(Rejection.ORDER_STILL_OPEN, open.reference());
+    for (OrderView openOrder : shard.openOrders(entry.token())) {
+      throw ModelRejection.of(Rejection.ORDER_STILL_OPEN, openOrder.reference());
     }
   }
 }

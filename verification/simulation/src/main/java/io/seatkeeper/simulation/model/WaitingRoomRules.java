@@ -76,8 +76,8 @@ final class WaitingRoomRules {
       case MoveDoor move -> advanceAdmission(event, move);
       case Enter enter -> enter(event, enter);
       case LetIn guest -> admitGuest(event, guest);
-      case AddTime more -> addTime(event, more);
-      case CallMore more -> callMoreVisitors(event, more);
+      case AddTime extension -> addTime(event, extension);
+      case CallMore call -> callMoreVisitors(event, call);
     };
   }
 
@@ -123,8 +123,8 @@ final class WaitingRoomRules {
     return new Outcome.RoomSet(event.number);
   }
 
-  private static void requireValid(boolean possible, String what) {
-    ModelRejection.throwIf(!possible, Rejection.ROOM_NOT_POSSIBLE, what);
+  private static void requireValid(boolean possible, String subject) {
+    ModelRejection.throwIf(!possible, Rejection.ROOM_NOT_POSSIBLE, subject);
   }
 
   private Outcome configure(NaiveEvent event, SetDoor command) {
@@ -133,8 +133,8 @@ final class WaitingRoomRules {
     if (!command.rule().equals(room.rule)) {
       shard.beginChange();
       room.rule = command.rule();
-      String what = command.rule().paused() ? "PAUSED" : "MOVING";
-      shard.recordChange(event.eventChanged(EventFact.ROOM_CHANGED, what));
+      String stateName = command.rule().paused() ? "PAUSED" : "MOVING";
+      shard.recordChange(event.eventChanged(EventFact.ROOM_CHANGED, stateName));
     }
     return new Outcome.RoomSet(event.number);
   }
@@ -171,13 +171,13 @@ final class WaitingRoomRules {
 
   private Outcome advanceAdmission(NaiveEvent event, MoveDoor command) {
     NaiveWaitingRoom room = requireRoom(event);
-    long called = Math.max(room.called, command.called());
-    long admitted = Math.max(room.admitted, command.admitted());
+    long calledCount = Math.max(room.called, command.called());
+    long admittedCount = Math.max(room.admitted, command.admitted());
     boolean opens = isDrawn(room) && !room.rule.paused() && event.sale.state() == SaleState.ON_SALE;
-    if (opens && (called != room.called || admitted != room.admitted)) {
+    if (opens && (calledCount != room.called || admittedCount != room.admitted)) {
       shard.beginChange();
-      room.called = called;
-      room.admitted = admitted;
+      room.called = calledCount;
+      room.admitted = admittedCount;
     }
     return new Outcome.DoorMoved(event.number, room.called, room.admitted);
   }
@@ -190,9 +190,9 @@ final class WaitingRoomRules {
         "people who are called before the draw, or while nothing is on sale");
     if (room.called < room.joinedCount()) {
       shard.beginChange();
-      long called = Math.min(room.joinedCount(), room.called + command.people());
-      room.admitted += called - room.called;
-      room.called = called;
+      long calledCount = Math.min(room.joinedCount(), room.called + command.people());
+      room.admitted += calledCount - room.called;
+      room.called = calledCount;
     }
     return new Outcome.DoorMoved(event.number, room.called, room.admitted);
   }
@@ -205,13 +205,13 @@ final class WaitingRoomRules {
     NaiveWaitingRoom room = requireOpenRoom(event);
     shard.beginChange();
     long latest = shard.now + event.settings.maxHoldMillis();
-    LongUnaryOperator later =
+    LongUnaryOperator extend =
         end -> end <= shard.now ? end : Math.max(end, Math.min(latest, end + command.millis()));
     room.entries.replaceAll(
-        visitor -> visitor.withDeadline(later.applyAsLong(visitor.deadlineLogMillis())));
+        visitor -> visitor.withDeadline(extend.applyAsLong(visitor.deadlineLogMillis())));
     for (NaiveToken token : shard.tokens) {
       if (!token.ended && room.admissionOf(token.token) != null) {
-        token.deadlineLogMillis = later.applyAsLong(token.deadlineLogMillis);
+        token.deadlineLogMillis = extend.applyAsLong(token.deadlineLogMillis);
       }
     }
     return new Outcome.RoomSet(event.number);
@@ -279,17 +279,17 @@ final class WaitingRoomRules {
   private Outcome admitGuest(NaiveEvent event, LetIn command) {
     selectionRules.checkWorkspace(command.lease(), event);
     NaiveWaitingRoom room = requireOpenRoom(event);
-    AdmittedVisitor known = room.admissionOf(command.lease().token());
-    if (known == null) {
+    AdmittedVisitor admission = room.admissionOf(command.lease().token());
+    if (admission == null) {
       checkLease(room, command.lease());
 
       shard.beginChange();
-      known =
+      admission =
           AdmittedVisitor.guest(command.lease().token(), admissionDeadline(room, command.lease()));
-      room.entries.add(known);
+      room.entries.add(admission);
       registerToken(command.lease());
     }
-    return new Outcome.Entered(event.number, known.token(), known.deadlineLogMillis());
+    return new Outcome.Entered(event.number, admission.token(), admission.deadlineLogMillis());
   }
 
   private static NaiveWaitingRoom requireOpenRoom(NaiveEvent event) {
@@ -359,9 +359,9 @@ final class WaitingRoomRules {
 
   /** The first 64 bits of the hash as a fraction of one, times the people. */
   private static long queuePosition(byte[] seed, byte[] slip, long people) {
-    byte[] both = Arrays.copyOf(seed, 2 * HASH);
-    System.arraycopy(slip, 0, both, HASH, HASH);
-    byte[] hash = sha256(both);
+    byte[] input = Arrays.copyOf(seed, 2 * HASH);
+    System.arraycopy(slip, 0, input, HASH, HASH);
+    byte[] hash = sha256(input);
     return new BigInteger(1, Arrays.copyOf(hash, 8))
         .multiply(BigInteger.valueOf(people))
         .shiftRight(64)

@@ -31,8 +31,8 @@ public final class ArchiveFiles implements ArchiveDecoder.Storage {
   /** Keeps a file. Nodes continue each other's uploads, so all must write the same bytes. */
   void write(ArchiveContent content) {
     byte[] bytes = ArchiveCodec.encode(content);
-    byte[] earlier = files.putIfAbsent(Name.of(content.archive()), bytes);
-    if (earlier != null && !Arrays.equals(earlier, bytes)) {
+    byte[] previous = files.putIfAbsent(Name.of(content.archive()), bytes);
+    if (previous != null && !Arrays.equals(previous, bytes)) {
       throw new InvariantBrokenException(
           "I6: two files of " + content.archive().name() + " have one hash and other bytes");
     }

@@ -26,17 +26,17 @@ public record EngineUnderTest(SeatEngine engine, ArchiveFiles files) implements 
 
   @Override
   public ApplyResult apply(long index, long logMillis, long wallMillis, Request request) {
-    Refused taken = engine.precheckTaken(logMillis, request);
-    ApplyResult applied = engine.apply(index, logMillis, wallMillis, request);
-    if (taken != null && !applied.outcome().equals(taken)) {
+    Refused rejection = engine.precheckTaken(logMillis, request);
+    ApplyResult result = engine.apply(index, logMillis, wallMillis, request);
+    if (rejection != null && !result.outcome().equals(rejection)) {
       throw new InvariantBrokenException(
-          "%s was foretold and %s came of %s".formatted(taken, applied.outcome(), request));
+          "%s was foretold and %s came of %s".formatted(rejection, result.outcome(), request));
     }
-    ArchiveContent archived = engine.takeArchived();
-    if (archived != null) {
-      files.write(archived);
+    ArchiveContent archive = engine.takeArchived();
+    if (archive != null) {
+      files.write(archive);
     }
-    return applied;
+    return result;
   }
 
   @Override

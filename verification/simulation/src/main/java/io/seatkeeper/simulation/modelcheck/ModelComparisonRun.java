@@ -57,8 +57,8 @@ public final class ModelComparisonRun {
   }
 
   /** Runs given steps; null when all is well. */
-  public @Nullable ModelCheckFailure run(List<SimulationStep> given) {
-    for (SimulationStep step : given) {
+  public @Nullable ModelCheckFailure run(List<SimulationStep> givenSteps) {
+    for (SimulationStep step : givenSteps) {
       ModelCheckFailure failure = applyStep(step);
       if (failure != null) {
         return failure;
@@ -67,15 +67,15 @@ public final class ModelComparisonRun {
     return null;
   }
 
-  private @Nullable ModelCheckFailure applyStep(SimulationStep unresolved) {
-    SimulationStep step = withRealHash(unresolved);
+  private @Nullable ModelCheckFailure applyStep(SimulationStep rawStep) {
+    SimulationStep step = withRealHash(rawStep);
     List<String> faults = new ArrayList<>();
     try {
       check(step, faults);
     } catch (RuntimeException e) {
       faults.add(describeException(e));
     }
-    unresolvedSteps.add(unresolved);
+    unresolvedSteps.add(rawStep);
     steps.add(step);
     return faults.isEmpty()
         ? null
@@ -107,11 +107,11 @@ public final class ModelComparisonRun {
   private SimulationStep withRealHash(SimulationStep step) {
     if (!(step.request().command() instanceof Checkpoint placeholder)
         || placeholder.position() > 0) {
-      Request filled = systemUnderTest.archives().fillPlaceholders(step.request());
-      return new SimulationStep(step.index(), step.logMillis(), step.wallMillis(), filled);
+      Request request = systemUnderTest.archives().fillPlaceholders(step.request());
+      return new SimulationStep(step.index(), step.logMillis(), step.wallMillis(), request);
     }
-    int back = (int) Math.min(-placeholder.position(), hashes.size());
-    int position = hashes.size() - back;
+    int distance = (int) Math.min(-placeholder.position(), hashes.size());
+    int position = hashes.size() - distance;
     long hash = position == 0 ? initialHash : hashes.get(position - 1);
     Checkpoint checkpoint = new Checkpoint(position, hash);
     return new SimulationStep(

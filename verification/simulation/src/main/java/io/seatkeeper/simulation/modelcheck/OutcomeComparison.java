@@ -18,12 +18,12 @@ public final class OutcomeComparison {
     if (expected.repeated() != actual.repeated()) {
       faults.add("repeated: the engine says " + actual.repeated());
     }
-    int most = Math.max(expected.changes().size(), actual.changes().size());
-    for (int at = 0; at < most; at++) {
-      Object wanted = at < expected.changes().size() ? expected.changes().get(at) : "nothing";
-      Object given = at < actual.changes().size() ? actual.changes().get(at) : "nothing";
-      if (!wanted.equals(given)) {
-        faults.add("change " + at + ": the model says " + wanted + ", the engine " + given);
+    int count = Math.max(expected.changes().size(), actual.changes().size());
+    for (int i = 0; i < count; i++) {
+      Object expectedChange = i < expected.changes().size() ? expected.changes().get(i) : "nothing";
+      Object given = i < actual.changes().size() ? actual.changes().get(i) : "nothing";
+      if (!expectedChange.equals(given)) {
+        faults.add("change " + i + ": the model says " + expectedChange + ", the engine " + given);
         return;
       }
     }
@@ -31,10 +31,10 @@ public final class OutcomeComparison {
 
   /** The detail of a malformed command's rejection is left to the engine. */
   private static boolean areEquivalent(Outcome expected, Outcome actual) {
-    if (expected instanceof Refused(Rejection wanted, String _)
-        && wanted == Rejection.MALFORMED_COMMAND) {
-      return actual instanceof Refused refused
-          && refused.rejection() == Rejection.MALFORMED_COMMAND;
+    if (expected instanceof Refused(Rejection rejection, String _)
+        && rejection == Rejection.MALFORMED_COMMAND) {
+      return actual instanceof Refused outcome
+          && outcome.rejection() == Rejection.MALFORMED_COMMAND;
     }
     return expected.equals(actual);
   }

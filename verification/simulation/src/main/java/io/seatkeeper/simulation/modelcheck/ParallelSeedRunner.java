@@ -57,21 +57,21 @@ public final class ParallelSeedRunner {
   }
 
   /** Shrinks a failure and reports its seed, step, command and log. */
-  public String explain(FailedSeed failed, String replay) {
-    SeedRun run = new SeedRun(failed.seed(), newSubject);
-    ModelCheckFailure smallest = run.shrink(failed.failure());
+  public String explain(FailedSeed failure, String replay) {
+    SeedRun run = new SeedRun(failure.seed(), newSubject);
+    ModelCheckFailure smallestFailure = run.shrink(failure.failure());
     StringBuilder text = new StringBuilder();
-    text.append("seed ").append(failed.seed()).append(", step ").append(failed.failure().step());
-    text.append(": ").append(failed.failure().failedStep()).append('\n');
-    failed.failure().faults().forEach(fault -> text.append("  ").append(fault).append('\n'));
+    text.append("seed ").append(failure.seed()).append(", step ").append(failure.failure().step());
+    text.append(": ").append(failure.failure().failedStep()).append('\n');
+    failure.failure().faults().forEach(fault -> text.append("  ").append(fault).append('\n'));
     text.append("run it again: ").append(replay).append('\n');
-    List<SimulationStep> steps = smallest.steps();
+    List<SimulationStep> steps = smallestFailure.steps();
     text.append("shrunk to ").append(steps.size()).append(" steps; the last of them:\n");
     for (SimulationStep step :
         steps.subList(Math.max(0, steps.size() - STEPS_SHOWN), steps.size())) {
       text.append("  ").append(step).append('\n');
     }
-    smallest.faults().forEach(fault -> text.append("  ").append(fault).append('\n'));
+    smallestFailure.faults().forEach(fault -> text.append("  ").append(fault).append('\n'));
     return text.toString();
   }
 }

@@ -21,7 +21,7 @@ public final class RecentIdentifiers {
   private final Set<String> buyers = newBoundedSet(8);
 
   private static <T> Set<T> newBoundedSet(int maxSize) {
-    Map<T, Boolean> bounded =
+    Map<T, Boolean> map =
         new LinkedHashMap<>() {
           private static final long serialVersionUID = 1L;
 
@@ -30,7 +30,7 @@ public final class RecentIdentifiers {
             return size() > maxSize;
           }
         };
-    return Collections.newSetFromMap(bounded);
+    return Collections.newSetFromMap(map);
   }
 
   public void add(Request request) {
@@ -43,7 +43,7 @@ public final class RecentIdentifiers {
       case EndToken end -> add(end.lease());
       case Command.SetTokenDeadline set -> add(set.lease());
       case BookObjects book -> buyers.add(book.buyer());
-      case OpenOrder open -> tokens.add(open.token());
+      case OpenOrder openOrder -> tokens.add(openOrder.token());
       default -> {
         // Names nobody.
       }

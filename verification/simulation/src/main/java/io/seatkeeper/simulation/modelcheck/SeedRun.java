@@ -36,16 +36,16 @@ public final class SeedRun {
 
   /** Runs the seed's workload; returns null if it passes. */
   public @Nullable ModelCheckFailure run(int commands) {
-    ModelComparisonRun trial = new ModelComparisonRun(newSubject.get(), new NaiveShard());
-    ModelCheckFailure failure = trial.run(seed, commands);
-    return failure != null ? failure : replay(trial);
+    ModelComparisonRun comparison = new ModelComparisonRun(newSubject.get(), new NaiveShard());
+    ModelCheckFailure failure = comparison.run(seed, commands);
+    return failure != null ? failure : replay(comparison);
   }
 
   /** Runs given steps in the same way; null when all is well. */
   public @Nullable ModelCheckFailure run(List<SimulationStep> steps) {
-    ModelComparisonRun trial = new ModelComparisonRun(newSubject.get(), new NaiveShard());
-    ModelCheckFailure failure = trial.run(steps);
-    return failure != null ? failure : replay(trial);
+    ModelComparisonRun comparison = new ModelComparisonRun(newSubject.get(), new NaiveShard());
+    ModelCheckFailure failure = comparison.run(steps);
+    return failure != null ? failure : replay(comparison);
   }
 
   /** The shortest failing steps that can be found in bounded time. */
@@ -53,10 +53,10 @@ public final class SeedRun {
     return new Shrinker(this::run, SHRINKING_ATTEMPTS).shrink(failure);
   }
 
-  private @Nullable ModelCheckFailure replay(ModelComparisonRun trial) {
-    int steps = trial.steps().size();
+  private @Nullable ModelCheckFailure replay(ModelComparisonRun comparison) {
+    int steps = comparison.steps().size();
     int middle = steps * (1 + Math.floorMod(seed, 7)) / 8;
-    Replica second = new Replica("a replica that replayed the log", newSubject.get(), trial);
+    Replica second = new Replica("a replica that replayed the log", newSubject.get(), comparison);
     ModelCheckFailure failure = second.replaySteps(0, middle);
     if (failure != null) {
       return failure;
@@ -66,7 +66,7 @@ public final class SeedRun {
     if (failure != null) {
       return failure;
     }
-    Replica third = new Replica("a replica restored at step " + middle, snapshot.get(), trial);
+    Replica third = new Replica("a replica restored at step " + middle, snapshot.get(), comparison);
     failure = third.replaySteps(middle, steps);
     return failure != null ? failure : third.compareAtTheEnd();
   }
@@ -77,15 +77,15 @@ public final class SeedRun {
       if (from > 0 && subject.view().stateHash() != original.hashes().get(from - 1)) {
         return failure(from - 1, List.of("I6: " + name + " has another hash"));
       }
-      for (int at = from; at < to; at++) {
+      for (int i = from; i < to; i++) {
         List<String> faults = new ArrayList<>();
         try {
-          applyStep(at, faults);
+          applyStep(i, faults);
         } catch (RuntimeException e) {
           faults.add(name + ": " + ModelComparisonRun.describeException(e));
         }
         if (!faults.isEmpty()) {
-          return failure(at, faults);
+          return failure(i, faults);
         }
       }
       return null;
@@ -118,12 +118,12 @@ public final class SeedRun {
     }
 
     /** Outcomes and changes survive encoding and decoding. */
-    private static void checkCodecRoundTrip(ApplyResult answer, List<String> faults) {
-      byte[] outcome = OutcomeCodec.encode(answer.outcome());
-      if (!OutcomeCodec.decode(outcome, 0, outcome.length).equals(answer.outcome())) {
-        faults.add("the bytes of an outcome read otherwise: " + answer.outcome());
+    private static void checkCodecRoundTrip(ApplyResult result, List<String> faults) {
+      byte[] outcome = OutcomeCodec.encode(result.outcome());
+      if (!OutcomeCodec.decode(outcome, 0, outcome.length).equals(result.outcome())) {
+        faults.add("the bytes of an outcome read otherwise: " + result.outcome());
       }
-      for (Change change : answer.changes()) {
+      for (Change change : result.changes()) {
         byte[] bytes = ChangeCodec.encode(change);
         if (!ChangeCodec.decode(bytes, 0, bytes.length).equals(change)) {
           faults.add("the bytes of a change read otherwise: " + change);

@@ -28,32 +28,32 @@ public final class Shrinker {
 
   /** The smallest failure found; the given one when nothing can be left out. */
   public ModelCheckFailure shrink(ModelCheckFailure failure) {
-    ModelCheckFailure smallest = failure;
+    ModelCheckFailure smallestFailure = failure;
     for (int length = failure.steps().size() / 2; length >= 1; length /= 2) {
-      smallest = removeStepRuns(smallest, length);
+      smallestFailure = removeStepRuns(smallestFailure, length);
     }
     int before;
     do {
-      before = smallest.steps().size();
-      smallest = removeStepRuns(smallest, 1);
-    } while (smallest.steps().size() < before);
-    return smallest;
+      before = smallestFailure.steps().size();
+      smallestFailure = removeStepRuns(smallestFailure, 1);
+    } while (smallestFailure.steps().size() < before);
+    return smallestFailure;
   }
 
   /** Leaves out as many runs of {@code length} steps as it can, from the end to the beginning. */
   private ModelCheckFailure removeStepRuns(ModelCheckFailure failure, int length) {
-    ModelCheckFailure smallest = failure;
-    int start = smallest.steps().size() - 1 - length;
+    ModelCheckFailure smallestFailure = failure;
+    int start = smallestFailure.steps().size() - 1 - length;
     while (start >= 0 && attemptsLeft > 0) {
       attemptsLeft--;
-      List<SimulationStep> shorter = new ArrayList<>(smallest.steps());
+      List<SimulationStep> shorter = new ArrayList<>(smallestFailure.steps());
       shorter.subList(start, start + length).clear();
-      ModelCheckFailure found = attempt.apply(shorter);
-      if (found != null) {
-        smallest = found;
+      ModelCheckFailure result = attempt.apply(shorter);
+      if (result != null) {
+        smallestFailure = result;
       }
-      start = Math.min(start, smallest.steps().size() - 1) - length;
+      start = Math.min(start, smallestFailure.steps().size() - 1) - length;
     }
-    return smallest;
+    return smallestFailure;
   }
 }

@@ -42,11 +42,11 @@ public final class BalanceRules {
     if (order.state() == OrderState.CAPTURED || order.state() == OrderState.CONFIRMED) {
       return left - order.total();
     }
-    long kept = corrections.retainedAtEnd();
+    long keptAmount = corrections.retainedAtEnd();
     for (Adjustment adjustment : corrections.adjustments()) {
-      kept += Math.max(0, adjustment.amount());
+      keptAmount += Math.max(0, adjustment.amount());
     }
-    return Math.max(0, left - kept);
+    return Math.max(0, left - keptAmount);
   }
 
   /** The refund due of one payment. Earlier payments are refunded first. */
@@ -59,21 +59,21 @@ public final class BalanceRules {
     }
     due -= ofOwn;
     for (OrderCorrectionHistory.FurtherPayment each : corrections.payments()) {
-      long here = Math.min(due, each.amount() - refundedAmount(order, each.payment()));
+      long share = Math.min(due, each.amount() - refundedAmount(order, each.payment()));
       if (each.payment().equals(payment)) {
-        return here;
+        return share;
       }
-      due -= here;
+      due -= share;
     }
     return 0;
   }
 
   private static long refundedAmount(OrderView order, String payment) {
-    long returned = 0;
+    long total = 0;
     for (OrderLedger.Refund refund : order.ledger().refunds()) {
-      returned += refund.payment().equals(payment) ? refund.amount() : 0;
+      total += refund.payment().equals(payment) ? refund.amount() : 0;
     }
-    return returned;
+    return total;
   }
 
   /** The refund due of one payment. */
@@ -87,11 +87,11 @@ public final class BalanceRules {
     if (own ? order.state() != OrderState.REFUND_DUE : !isSecondPayment(order, payment)) {
       return 0;
     }
-    long due = order.total();
+    long amountDue = order.total();
     for (Refund refund : order.ledger().refunds()) {
-      due -= refund.payment().equals(payment) ? refund.amount() : 0;
+      amountDue -= refund.payment().equals(payment) ? refund.amount() : 0;
     }
-    return due;
+    return amountDue;
   }
 
   public static boolean isSecondPayment(OrderView order, String payment) {
@@ -100,13 +100,13 @@ public final class BalanceRules {
 
   /** The refund due of all payments. */
   public static long refundDue(OrderView order) {
-    long due = refundDue(order, order.payment());
+    long amountDue = refundDue(order, order.payment());
     for (FurtherPayment payment : order.ledger().corrections().payments()) {
-      due += refundDue(order, payment.payment());
+      amountDue += refundDue(order, payment.payment());
     }
     for (String payment : order.ledger().secondPayments()) {
-      due += refundDue(order, payment);
+      amountDue += refundDue(order, payment);
     }
-    return due;
+    return amountDue;
   }
 }

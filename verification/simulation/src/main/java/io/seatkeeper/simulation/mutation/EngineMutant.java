@@ -39,11 +39,11 @@ public record EngineMutant(String name, String description, int seeds, List<Edit
   public record Edit(String source, String before, String after) {}
 
   public static List<EngineMutant> all() {
-    List<EngineMutant> all = new ArrayList<>();
-    all.addAll(ExpiryMutants.all());
-    all.addAll(OversellMutants.all());
-    all.addAll(StateLossMutants.all());
-    return all;
+    List<EngineMutant> mutants = new ArrayList<>();
+    mutants.addAll(ExpiryMutants.all());
+    mutants.addAll(OversellMutants.all());
+    mutants.addAll(StateLossMutants.all());
+    return mutants;
   }
 
   /**

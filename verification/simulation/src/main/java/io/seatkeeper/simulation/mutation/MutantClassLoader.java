@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 final class MutantClassLoader extends URLClassLoader {
   private static final String OWN = "io.seatkeeper.";
 
-  private MutantClassLoader(Path broken) {
+  private MutantClassLoader(Path mutantFolder) {
     super(
         new URL[] {
-          url(broken),
+          url(mutantFolder),
           url(codeLocationOf(SeatEngine.class)),
           url(codeLocationOf(EngineMutant.class))
         },
@@ -54,12 +54,12 @@ final class MutantClassLoader extends URLClassLoader {
       return super.loadClass(name, resolve);
     }
     synchronized (getClassLoadingLock(name)) {
-      Class<?> loaded = findLoadedClass(name);
-      Class<?> found = loaded == null ? findClass(name) : loaded;
+      Class<?> loadedClass = findLoadedClass(name);
+      Class<?> result = loadedClass == null ? findClass(name) : loadedClass;
       if (resolve) {
-        resolveClass(found);
+        resolveClass(result);
       }
-      return found;
+      return result;
     }
   }
 

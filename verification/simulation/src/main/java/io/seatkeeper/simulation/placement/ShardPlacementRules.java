@@ -37,8 +37,8 @@ public final class ShardPlacementRules {
       this.on = on;
     }
 
-    boolean isMovingAtEpoch(long wanted) {
-      return movingTo != null && lastEpoch == wanted;
+    boolean isMovingAtEpoch(long epoch) {
+      return movingTo != null && lastEpoch == epoch;
     }
   }
 

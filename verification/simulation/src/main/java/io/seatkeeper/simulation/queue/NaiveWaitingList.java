@@ -21,24 +21,24 @@ public final class NaiveWaitingList implements WaitingListView {
   public Header header = Header.NEW;
 
   public void put(WaitingListEntry entry) {
-    entries.removeIf(each -> each.id() == entry.id());
+    entries.removeIf(other -> other.id() == entry.id());
     entries.add(entry);
     entries.sort(WaitingListEntry::compareTurns);
   }
 
   @Override
   public @Nullable WaitingListEntry offerOf(long token) {
-    return offers().stream().filter(each -> each.token() == token).findFirst().orElse(null);
+    return offers().stream().filter(entry -> entry.token() == token).findFirst().orElse(null);
   }
 
   /** The waiting entries that accept a category, in turn. */
   public List<WaitingListEntry> waitingFor(String category) {
     return entries.stream()
-        .filter(each -> each.status() == Status.WAITING)
+        .filter(entry -> entry.status() == Status.WAITING)
         .filter(
-            each ->
-                each.demand().categories().isEmpty()
-                    || each.demand().categories().contains(category))
+            entry ->
+                entry.demand().categories().isEmpty()
+                    || entry.demand().categories().contains(category))
         .toList();
   }
 
@@ -49,7 +49,7 @@ public final class NaiveWaitingList implements WaitingListView {
 
   @Override
   public @Nullable WaitingListEntry entry(long id) {
-    return entries.stream().filter(each -> each.id() == id).findFirst().orElse(null);
+    return entries.stream().filter(entry -> entry.id() == id).findFirst().orElse(null);
   }
 
   @Override
@@ -60,17 +60,17 @@ public final class NaiveWaitingList implements WaitingListView {
 
   @Override
   public List<WaitingListEntry> offers() {
-    return entries.stream().filter(each -> each.token() != 0).toList();
+    return entries.stream().filter(entry -> entry.token() != 0).toList();
   }
 
   @Override
   public int count(Status status) {
-    return (int) entries.stream().filter(each -> each.status() == status).count();
+    return (int) entries.stream().filter(entry -> entry.status() == status).count();
   }
 
   @Override
   public int ticketsWanted(String category) {
-    return waitingFor(category).stream().mapToInt(each -> each.demand().quantity()).sum();
+    return waitingFor(category).stream().mapToInt(entry -> entry.demand().quantity()).sum();
   }
 
   @Override
@@ -78,8 +78,8 @@ public final class NaiveWaitingList implements WaitingListView {
     Set<Demand> seen = new HashSet<>();
     return waitingFor(category).stream()
         .filter(
-            each ->
-                seen.add(new Demand(each.demand().quantity(), List.of(), each.demand().split())))
+            entry ->
+                seen.add(new Demand(entry.demand().quantity(), List.of(), entry.demand().split())))
         .toList();
   }
 

@@ -43,71 +43,71 @@ public record ClaimRules(
     if (view.behaviourVersion() < 24) {
       return new PricedOrder(listPrices.apply(items), List.of(), List.of());
     }
-    List<Offer> needed = claims(items, false);
+    List<Offer> neededOffers = claims(items, false);
     boolean complimentary = command.code().code().equals("-");
     try {
       List<OrderLine> lines = listPrices.apply(items);
-      checkRefundsCovered(lines, needed, List.of());
+      checkRefundsCovered(lines, neededOffers, List.of());
       checkOffersCovered(complimentary ? List.of() : lines);
-      return new PricedOrder(lines, List.of(), needed);
-    } catch (ModelRejection rejected) {
+      return new PricedOrder(lines, List.of(), neededOffers);
+    } catch (ModelRejection e) {
       if (complimentary
           || !List.of(
                   Rejection.PLACE_OFFERED,
                   Rejection.TICKET_TYPE_SOLD_OUT,
                   Rejection.TICKET_TYPE_NOT_ON_SALE)
-              .contains(rejected.outcome().rejection())) {
-        throw rejected;
+              .contains(e.outcome().rejection())) {
+        throw e;
       }
     }
-    PricedOrder priced;
+    PricedOrder pricedOrder;
     try {
-      priced = atSellersPrices(items, needed, !isWaitingListOffer(items));
+      pricedOrder = atSellersPrices(items, neededOffers, !isWaitingListOffer(items));
     } catch (ModelRejection _) {
-      priced = atSellersPrices(items, claims(items, true), !isWaitingListOffer(items));
+      pricedOrder = atSellersPrices(items, claims(items, true), !isWaitingListOffer(items));
     }
-    for (Offer offer : priced.claims.reversed()) {
-      priced = atListPriceIfPossible(offer, priced, items, needed);
+    for (Offer offer : pricedOrder.claims.reversed()) {
+      pricedOrder = atListPriceIfPossible(offer, pricedOrder, items, neededOffers);
     }
-    Set<Offer> claims = new LinkedHashSet<>(needed);
-    claims.addAll(priced.claims);
-    return new PricedOrder(priced.listed, priced.returned, List.copyOf(claims));
+    Set<Offer> claims = new LinkedHashSet<>(neededOffers);
+    claims.addAll(pricedOrder.claims);
+    return new PricedOrder(pricedOrder.listed, pricedOrder.returned, List.copyOf(claims));
   }
 
   private PricedOrder atListPriceIfPossible(
-      Offer offer, PricedOrder priced, List<OrderItem> items, List<Offer> needed) {
-    List<Offer> others = new ArrayList<>(priced.claims);
+      Offer offer, PricedOrder pricedOrder, List<OrderItem> items, List<Offer> neededOffers) {
+    List<Offer> others = new ArrayList<>(pricedOrder.claims);
     others.remove(offer);
     try {
       PricedOrder next = atSellersPrices(items, others, true);
-      checkRefundsCovered(next.listed, needed, others);
+      checkRefundsCovered(next.listed, neededOffers, others);
       return next;
     } catch (ModelRejection _) {
-      return priced;
+      return pricedOrder;
     }
   }
 
   /** Each claim that is not at its seller's price needs a listed ticket that pays for it. */
   private void checkRefundsCovered(
-      List<OrderLine> listed, List<Offer> needed, List<Offer> returned) {
-    List<OrderLine> open =
+      List<OrderLine> listedLines, List<Offer> needed, List<Offer> returned) {
+    List<OrderLine> openLines =
         needed.stream().filter(offer -> !returned.contains(offer)).map(this::sellersLine).toList();
-    for (OrderLine sold : open) {
-      long refund = withFee(sold.price(), sold);
-      Predicate<OrderLine> there =
-          line -> line.event() == sold.event() && line.object() == sold.object();
+    for (OrderLine soldLine : openLines) {
+      long refund = withFee(soldLine.price(), soldLine);
+      Predicate<OrderLine> isSamePlace =
+          line -> line.event() == soldLine.event() && line.object() == soldLine.object();
       ModelRejection.throwIf(
-          listed.stream()
-                  .filter(there)
+          listedLines.stream()
+                  .filter(isSamePlace)
                   .filter(line -> withFee(discountedPrice(line), line) >= refund)
                   .mapToInt(OrderLine::quantity)
                   .sum()
-              < open.stream()
-                  .filter(there)
+              < openLines.stream()
+                  .filter(isSamePlace)
                   .filter(line -> withFee(line.price(), line) >= refund)
                   .count(),
           Rejection.PLACE_OFFERED,
-          event(sold.event()).venue().object(sold.object()).label());
+          event(soldLine.event()).venue().object(soldLine.object()).label());
     }
   }
 
@@ -125,7 +125,7 @@ public record ClaimRules(
       List<OrderItem> items, List<Offer> claims, boolean sparesOffers) {
     List<OrderItem> others = new ArrayList<>(items);
     for (Offer offer : claims) {
-      List<OrderItem> there =
+      List<OrderItem> candidates =
           others.reversed().stream()
               .filter(
                   item ->
@@ -134,14 +134,14 @@ public record ClaimRules(
               .sorted(Comparator.comparingLong(this::listPrice))
               .toList();
       OrderItem item =
-          there.stream()
-              .filter(each -> each.ticketType().equals(offer.ticket().ticketType()))
+          candidates.stream()
+              .filter(candidate -> candidate.ticketType().equals(offer.ticket().ticketType()))
               .findFirst()
-              .orElse(there.getFirst());
+              .orElse(candidates.getFirst());
       others.set(
           others.lastIndexOf(item),
           new OrderItem(item.event(), item.object(), item.quantity() - 1, item.ticketType()));
-      others.removeIf(each -> each.quantity() == 0);
+      others.removeIf(candidate -> candidate.quantity() == 0);
     }
     List<OrderLine> lines = listPrices.apply(others);
     ModelRejection.throwIf(lines.size() + claims.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
@@ -168,7 +168,7 @@ public record ClaimRules(
               type ->
                   lines.stream()
                       .filter(
-                          each -> each.event() == line.event() && each.ticketType().equals(type))
+                          other -> other.event() == line.event() && other.ticketType().equals(type))
                       .mapToInt(OrderLine::quantity)
                       .sum());
     }
@@ -192,18 +192,18 @@ public record ClaimRules(
           EventView event = event(place.getFirst());
           int object = place.getLast();
           List<Offer> left = new ArrayList<>(event.returnOffers(object, false));
-          int promised =
+          int promisedCount =
               beforeUnsold && isWaitingListOffer(items)
                   ? 0
                   : left.size()
                       - new NaiveTierBudget(view, event, command.token()).availableReturns(object);
-          int most =
+          int max =
               event.venue().areaOf(object) < 0
                   ? 1
                   : Math.min(quantity, event.heldInGeneral(object, command.token()));
           for (int ticket = 0;
-              ticket < most
-                  && left.size() > promised + (beforeUnsold ? 0 : event.freeToPublic(object));
+              ticket < max
+                  && left.size() > promisedCount + (beforeUnsold ? 0 : event.freeToPublic(object));
               ticket++) {
             claims.add(left.removeFirst());
           }

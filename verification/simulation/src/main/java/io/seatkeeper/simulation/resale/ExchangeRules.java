@@ -23,32 +23,32 @@ import org.jspecify.annotations.Nullable;
  */
 public record ExchangeRules(
     ShardView view, String currency, BiFunction<NewPlace, List<OrderLine>, OrderLine> pricer) {
-  public List<OrderLine> priceNewPlaces(List<NewPlace> places, List<OrderLine> returned) {
-    List<OrderLine> moving = new ArrayList<>();
+  public List<OrderLine> priceNewPlaces(List<NewPlace> places, List<OrderLine> returnedLines) {
+    List<OrderLine> movingLines = new ArrayList<>();
     if (view.behaviourVersion() >= 24) {
-      returned.forEach(line -> moving.addAll(Collections.nCopies(line.quantity(), line)));
+      returnedLines.forEach(line -> movingLines.addAll(Collections.nCopies(line.quantity(), line)));
     }
-    Map<NewPlace, List<OrderLine>> staying = new HashMap<>();
+    Map<NewPlace, List<OrderLine>> stayingLines = new HashMap<>();
     for (NewPlace place : places) {
       OrderItem item = place.item();
-      List<OrderLine> there =
-          moving.stream()
+      List<OrderLine> placeLines =
+          movingLines.stream()
               .filter(line -> line.event() == item.event() && line.object() == item.object())
               .limit(item.quantity())
               .toList();
-      there.forEach(moving::remove);
-      staying.put(place, there);
+      placeLines.forEach(movingLines::remove);
+      stayingLines.put(place, placeLines);
     }
 
     List<Ticket> tickets = new ArrayList<>();
     for (NewPlace place : places) {
-      moving.addAll(0, staying.getOrDefault(place, List.of()));
+      movingLines.addAll(0, stayingLines.getOrDefault(place, List.of()));
       for (int ticket = 0; ticket < place.item().quantity(); ticket++) {
-        OrderLine replaced = moving.isEmpty() ? null : moving.removeFirst();
+        OrderLine replacedLine = movingLines.isEmpty() ? null : movingLines.removeFirst();
         tickets.add(
-            replaced == null || !place.item().ticketType().isEmpty()
+            replacedLine == null || !place.item().ticketType().isEmpty()
                 ? new Ticket(place, null)
-                : replacementTicket(replaced, place));
+                : replacementTicket(replacedLine, place));
       }
     }
     return priceTickets(tickets);
@@ -64,16 +64,16 @@ public record ExchangeRules(
   private List<OrderLine> priceTickets(List<Ticket> tickets) {
     List<OrderLine> typed = new ArrayList<>();
     tickets.forEach(
-        each -> typed.add(new OrderLine(each.place.item().event(), 0, 1, each.type(), 0, 0)));
-    List<OrderLine> taken = new ArrayList<>();
-    for (int at = 0; at < tickets.size(); at++) {
-      Ticket ticket = tickets.get(at);
+        entry -> typed.add(new OrderLine(entry.place.item().event(), 0, 1, entry.type(), 0, 0)));
+    List<OrderLine> takenLines = new ArrayList<>();
+    for (int i = 0; i < tickets.size(); i++) {
+      Ticket ticket = tickets.get(i);
       typed.set(
-          at,
+          i,
           ticket.kept == null ? pricer.apply(ticket.place, typed).withQuantity(1) : ticket.kept);
-      typed.get(at).appendTo(taken);
+      typed.get(i).appendTo(takenLines);
     }
-    return taken;
+    return takenLines;
   }
 
   private Ticket replacementTicket(OrderLine old, NewPlace place) {

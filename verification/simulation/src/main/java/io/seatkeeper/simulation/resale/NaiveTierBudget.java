@@ -24,12 +24,12 @@ public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
 
   public boolean isOverdrawn(int object) {
     int category = event.venue().object(object).category();
-    List<TicketType> own = typesOnSale(category);
+    List<TicketType> types = typesOnSale(category);
     return balance(category) != Long.MAX_VALUE
         && quantityInOffers(object) > event.returnOffers(object, false).size()
-        && (own.isEmpty()
+        && (types.isEmpty()
             || typesPerOfferedPlace().stream()
-                .anyMatch(pool -> pool.containsAll(own) && lacksTickets(pool, _ -> 0)));
+                .anyMatch(pool -> pool.containsAll(types) && lacksTickets(pool, _ -> 0)));
   }
 
   /** Rejects more tickets of a type if offers would then lack theirs. */
@@ -43,20 +43,20 @@ public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
         pools.stream()
             .anyMatch(
                 pool ->
-                    pool.stream().anyMatch(each -> each.key().equals(type))
+                    pool.stream().anyMatch(other -> other.key().equals(type))
                         && lacksTickets(pool, added)),
         Rejection.TICKET_TYPE_SOLD_OUT,
         type);
   }
 
-  private boolean lacksTickets(List<TicketType> pool, ToIntFunction<String> added) {
+  private boolean lacksTickets(List<TicketType> pool, ToIntFunction<String> additions) {
     return pool.stream().allMatch(type -> type.tier().quantity() > 0)
         && pool.stream()
                 .mapToLong(
                     type ->
                         type.tier().quantity()
                             - event.ticketsOrdered(type.key())
-                            - added.applyAsInt(type.key()))
+                            - additions.applyAsInt(type.key()))
                 .sum()
             < typesPerOfferedPlace().stream()
                 .filter(types -> !types.isEmpty() && pool.containsAll(types))

@@ -47,11 +47,11 @@ final class ArchiveCommandGenerator {
 
   /** Commands that belong together; usually none. There must be an event. */
   List<Command> nextCommands() {
-    List<? extends EventView> archived =
+    List<? extends EventView> archivedEvents =
         context.events().stream().filter(EventView::archived).toList();
     // Long enough for other commands to meet the archive, but most of the time is for selling.
-    if (!archived.isEmpty() && random.onceIn(25)) {
-      return upload(ArchiveCommand.nameOfGroup(random.oneOf(archived).group()));
+    if (!archivedEvents.isEmpty() && random.onceIn(25)) {
+      return upload(ArchiveCommand.nameOfGroup(random.oneOf(archivedEvents).group()));
     }
     if (!random.onceIn(40)) {
       return List.of();
@@ -97,12 +97,12 @@ final class ArchiveCommandGenerator {
         commands.add(settleOrders(order));
       }
     }
-    int[] held =
+    int[] heldObjects =
         IntStream.range(0, event.venue().objectCount())
             .filter(object -> event.token(object) != 0)
             .toArray();
-    if (held.length > 0) {
-      commands.add(new ReleaseObjects(0, "", List.of(Selection.of(number, held))));
+    if (heldObjects.length > 0) {
+      commands.add(new ReleaseObjects(0, "", List.of(Selection.of(number, heldObjects))));
     }
   }
 
@@ -127,8 +127,8 @@ final class ArchiveCommandGenerator {
     if (random.chance(40)) {
       folders.set(random.nextIndex(folders.size()), random.oneOf("scan/", "other/", "sh"));
     }
-    String named = random.chance(95) ? subject : random.oneOf(subject + ".P1", "gi", "");
-    commands.add(new ArchiveDocuments(workspace, named, folders, randomHash()));
+    String name = random.chance(95) ? subject : random.oneOf(subject + ".P1", "gi", "");
+    commands.add(new ArchiveDocuments(workspace, name, folders, randomHash()));
     if (random.chance(60)) {
       commands.add(
           changeDocument(
@@ -163,10 +163,10 @@ final class ArchiveCommandGenerator {
     // Nodes derive the number from the file, so different uploads often share it.
     long upload = random.chance(50) ? 1 : random.anyLong();
     int chunks = random.between(1, 3);
-    int damaged = random.chance(15) ? random.nextIndex(chunks) : -1;
+    int damagedChunk = random.chance(15) ? random.nextIndex(chunks) : -1;
     List<Command> commands = new ArrayList<>();
     for (int chunk = 0; chunk < chunks; chunk++) {
-      byte[] damage = {(byte) (chunk == damaged ? random.between(1, 255) : 0)};
+      byte[] damage = {(byte) (chunk == damagedChunk ? random.between(1, 255) : 0)};
       commands.add(new UnarchiveChunk(archive, hash, upload, chunk, chunks, Bytes.copyOf(damage)));
     }
     switch (random.between(1, 12)) {

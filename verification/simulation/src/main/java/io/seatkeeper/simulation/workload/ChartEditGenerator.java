@@ -102,15 +102,15 @@ final class ChartEditGenerator {
         object.restrictedView());
   }
 
-  private VenueObject newSeat(VenueObject beside) {
+  private VenueObject newSeat(VenueObject neighbour) {
     return new VenueObject(
         freshLabel(),
         ObjectKind.SEAT,
-        beside.category(),
-        beside.section(),
+        neighbour.category(),
+        neighbour.section(),
         random.between(-5000, -1),
-        beside.y(),
-        beside.distance() + random.between(0, 3),
+        neighbour.y(),
+        neighbour.distance() + random.between(0, 3),
         false,
         1);
   }

@@ -34,13 +34,13 @@ final class CorrectionCommandGenerator {
           event, order.reference(), payment, random.chance(95), random.between(0, 9000));
     }
     int kind = random.between(1, 10);
-    List<OrderItem> returned = kind <= 8 ? randomReturnedItems(order) : List.of();
-    List<NewPlace> taken = kind >= 5 && kind <= 9 ? randomNewPlaces(order) : List.of();
-    long kept = random.chance(60) ? 0 : random.between(random.onceIn(40) ? -1 : 0, 1500);
+    List<OrderItem> returnedItems = kind <= 8 ? randomReturnedItems(order) : List.of();
+    List<NewPlace> newPlaces = kind >= 5 && kind <= 9 ? randomNewPlaces(order) : List.of();
+    long keptAmount = random.chance(60) ? 0 : random.between(random.onceIn(40) ? -1 : 0, 1500);
     long allowance = kind == 10 || random.onceIn(20) ? random.between(0, 2000) : 0;
     int corrections = order.corrections().count() - (random.onceIn(25) ? 1 : 0);
     return new CorrectOrder(
-        event, order.reference(), corrections, returned, taken, kept, allowance);
+        event, order.reference(), corrections, returnedItems, newPlaces, keptAmount, allowance);
   }
 
   private List<OrderItem> randomReturnedItems(OrderView order) {
@@ -64,12 +64,12 @@ final class CorrectionCommandGenerator {
     for (EventView event : context.events()) {
       boolean near = event.group().equals(order.group());
       if (near ? random.chance(order.hasEvent(event.event()) ? 90 : 30) : random.onceIn(60)) {
-        int wanted = random.between(1, 2);
-        for (int tries = 0; tries < 8 && wanted > 0; tries++) {
+        int count = random.between(1, 2);
+        for (int tries = 0; tries < 8 && count > 0; tries++) {
           int object = random.between(0, event.venue().objectCount() - 1);
           if (ObjectOwners.isFree(event, object) || random.onceIn(12)) {
             places.add(randomNewPlace(event, object));
-            wanted--;
+            count--;
           }
         }
       }

@@ -69,7 +69,7 @@ final class EventCommandGenerator {
    */
   List<Command> setupCommands(boolean newest) {
     List<Command> commands = new ArrayList<>();
-    List<Command> newer = new ArrayList<>();
+    List<Command> newerCommands = new ArrayList<>();
     for (String workspace : WORKSPACES) {
       commands.add(createWorkspace(workspace));
       Venue hall = VenueGenerator.generate(random, "hall", venueObjects, newest);
@@ -79,14 +79,14 @@ final class EventCommandGenerator {
             IndexPreservingVenueRevision.of(hall, ChartEditGenerator.editVenue(random, hall));
         if (next.objectCount() <= maxObjectsPerEvent()) {
           hall = next;
-          newer.add(storeWholeChart(workspace, "hall", hall));
+          newerCommands.add(storeWholeChart(workspace, "hall", hall));
         }
       }
     }
     commands.add(createEvent("alpha", "season.first"));
     commands.add(createEvent("alpha", "season.second"));
     commands.add(createEvent("beta", "gig"));
-    commands.addAll(newer);
+    commands.addAll(newerCommands);
     return commands;
   }
 
@@ -105,9 +105,9 @@ final class EventCommandGenerator {
       return storeRandomChart(
           random.chance(95) ? random.oneOf(WORKSPACES) : "gamma", random.oneOf(CHARTS), true);
     }
-    List<EventView> deleted = context.deletedEvents();
-    if (countObjects(deleted) > MAX_OBJECTS) {
-      return List.of(new ForgetEvent(deleted.getFirst().event()));
+    List<EventView> deletedEvents = context.deletedEvents();
+    if (countObjects(deletedEvents) > MAX_OBJECTS) {
+      return List.of(new ForgetEvent(deletedEvents.getFirst().event()));
     }
     List<? extends EventView> events = context.events();
     if (kind <= 20 || events.isEmpty()) {
@@ -122,7 +122,7 @@ final class EventCommandGenerator {
               number, name, random.chance(60) ? randomSettingsChange() : SettingsChange.NONE));
     }
     if (kind <= 38) {
-      return List.of(deletion(deleted, number));
+      return List.of(deletion(deletedEvents, number));
     }
     if (kind <= 62) {
       return List.of(saleRuleCommandGenerator.nextCommand(event, number));
@@ -134,15 +134,15 @@ final class EventCommandGenerator {
   }
 
   /** Deletes an event, or restores, purges or deletes again one that is deleted. */
-  private Command deletion(List<EventView> deleted, int number) {
-    if (deleted.isEmpty() || random.chance(40)) {
+  private Command deletion(List<EventView> deletedEvents, int number) {
+    if (deletedEvents.isEmpty() || random.chance(40)) {
       return new DeleteEvent(number, random.chance(50));
     }
-    int about = random.chance(90) ? random.oneOf(deleted).event() : number;
+    int target = random.chance(90) ? random.oneOf(deletedEvents).event() : number;
     return switch (random.between(1, 10)) {
-      case 1 -> new DeleteEvent(about, random.chance(50));
-      case 2, 3 -> new ForgetEvent(about);
-      default -> canAddEvent() ? new BringEventBack(about) : new ForgetEvent(about);
+      case 1 -> new DeleteEvent(target, random.chance(50));
+      case 2, 3 -> new ForgetEvent(target);
+      default -> canAddEvent() ? new BringEventBack(target) : new ForgetEvent(target);
     };
   }
 
@@ -303,11 +303,11 @@ final class EventCommandGenerator {
   }
 
   private SettingsChange randomSettingsChange() {
-    EventSettings wanted = randomSettings();
+    EventSettings settings = randomSettings();
     return new SettingsChange(
-        random.chance(60) ? wanted.purchaseLimit() : null,
-        random.chance(60) ? wanted.objectsPerToken() : null,
-        random.chance(60) ? wanted.maxHoldMillis() : null,
+        random.chance(60) ? settings.purchaseLimit() : null,
+        random.chance(60) ? settings.objectsPerToken() : null,
+        random.chance(60) ? settings.maxHoldMillis() : null,
         random.chance(30) ? random.between(-1, 101) : null,
         random.chance(30) ? Long.valueOf(random.between(-1, 100_000)) : null,
         random.chance(30) ? random.chance(50) : null);
@@ -333,11 +333,11 @@ final class EventCommandGenerator {
       return updates;
     }
     boolean areas = random.chance(30);
-    Selection chosen =
+    Selection selection =
         selectionGenerator.generate(
             event, (at, object) -> ObjectOwners.isArea(at, object) || !areas);
-    for (int position = 0; position < chosen.size(); position++) {
-      int index = chosen.object(position);
+    for (int position = 0; position < selection.size(); position++) {
+      int index = selection.object(position);
       boolean known = index >= 0 && index < event.venue().objectCount();
       updates.add(randomObjectUpdate(index, known ? event.venue().object(index) : null));
     }

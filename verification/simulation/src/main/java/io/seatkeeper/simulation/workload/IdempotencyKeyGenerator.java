@@ -48,15 +48,15 @@ final class IdempotencyKeyGenerator {
 
   /** A key that shares one half of its identity with an earlier one: another request. */
   Request withSimilarKey(Command command) {
-    RequestKey earlier = keyOf(random.oneOf(sent));
+    RequestKey earlierKey = keyOf(random.oneOf(sent));
     return remember(
         new Request(
             command,
             new RequestKey(
-                earlier.identityHigh(),
-                earlier.identityLow() + 1 + random.between(0, 1000),
-                earlier.digestHigh(),
-                earlier.digestLow())));
+                earlierKey.identityHigh(),
+                earlierKey.identityLow() + 1 + random.between(0, 1000),
+                earlierKey.digestHigh(),
+                earlierKey.digestLow())));
   }
 
   private Request remember(Request request) {

@@ -31,11 +31,11 @@ final class ObjectOwners {
     if (!isArea(event, object)) {
       return token != 0 && event.token(object) == token ? 1 : 0;
     }
-    int held = 0;
+    int total = 0;
     for (AreaShareView share : event.areaShares(object)) {
-      held += share.order().isEmpty() && share.token() == token ? share.quantity() : 0;
+      total += share.order().isEmpty() && share.token() == token ? share.quantity() : 0;
     }
-    return held;
+    return total;
   }
 
   /** Returns an order's quantity of an area; 1 or 0 for other objects. */
@@ -43,12 +43,12 @@ final class ObjectOwners {
     if (!isArea(event, object)) {
       return !order.isEmpty() && event.order(object).equals(order) ? 1 : 0;
     }
-    int booked = 0;
+    int total = 0;
     for (AreaShareView share : event.areaShares(object)) {
       boolean own = !share.order().isEmpty() && share.order().equals(order);
-      booked += own ? share.quantity() : 0;
+      total += own ? share.quantity() : 0;
     }
-    return booked;
+    return total;
   }
 
   static boolean isHeld(EventView event, int object) {

@@ -44,10 +44,10 @@ final class OrderAnnotationCommandGenerator {
 
   /** A later deadline, counted from the order's opening; at times an earlier one. */
   Command extendReservation(int event, OrderView order) {
-    long moved = order.annotations().extendedUntilWallMillis();
+    long extendedUntil = order.annotations().extendedUntilWallMillis();
     long original =
-        moved != 0 && random.chance(30)
-            ? moved
+        extendedUntil != 0 && random.chance(30)
+            ? extendedUntil
             : order.openedWallMillis() + random.oneOf(0, 5_000, 600_000);
     return new ExtendReservation(
         event, order.reference(), original, original + random.oneOf(-1, 0, 60_000, 120_000));

@@ -56,9 +56,9 @@ final class OrderCommandGenerator {
 
   /** A command about an order or a token's life; the shard must have an event. */
   Command nextCommand() {
-    List<EventView> deleted = context.deletedEvents();
-    if (!deleted.isEmpty() && random.chance(15)) {
-      EventView event = random.oneOf(deleted);
+    List<EventView> deletedEvents = context.deletedEvents();
+    if (!deletedEvents.isEmpty() && random.chance(15)) {
+      EventView event = random.oneOf(deletedEvents);
       List<OrderView> left = context.orders(event.event());
       if (!left.isEmpty()) {
         return advanceOrder(event.event(), random.oneOf(left));
@@ -69,34 +69,34 @@ final class OrderCommandGenerator {
     if (kind <= 8) {
       return extendToken(event);
     }
-    List<OrderView> known = context.orders(event.event());
-    if (kind <= 40 || known.isEmpty()) {
+    List<OrderView> orders = context.orders(event.event());
+    if (kind <= 40 || orders.isEmpty()) {
       boolean purchases = VersionedFeature.PURCHASES.isEnabledAt(context.behaviourVersion());
       return purchases && random.chance(40) ? startPurchase(event) : open(event, null);
     }
-    List<OrderView> expired =
-        known.stream()
+    List<OrderView> expiredOrders =
+        orders.stream()
             .filter(order -> order.state() == OrderState.EXPIRED && !order.isFree())
             .toList();
-    if (!expired.isEmpty() && random.chance(20)) {
-      return annotations.attemptOrLateConfirmation(event.event(), random.oneOf(expired));
+    if (!expiredOrders.isEmpty() && random.chance(20)) {
+      return annotations.attemptOrLateConfirmation(event.event(), random.oneOf(expiredOrders));
     }
     if (random.chance(25) && !context.refundsDue(event.workspace()).isEmpty()) {
-      OrderView due = random.oneOf(context.refundsDue(event.workspace()));
-      return advanceOrder(due.event(), due);
+      OrderView updatedOrder = random.oneOf(context.refundsDue(event.workspace()));
+      return advanceOrder(updatedOrder.event(), updatedOrder);
     }
     List<OrderView> open =
-        known.stream().filter(order -> order.state() == OrderState.OPEN).toList();
+        orders.stream().filter(order -> order.state() == OrderState.OPEN).toList();
     OrderView order =
-        !open.isEmpty() && random.chance(60) ? random.oneOf(open) : random.oneOf(known);
+        !open.isEmpty() && random.chance(60) ? random.oneOf(open) : random.oneOf(orders);
     return advanceOrder(
         random.chance(97) ? event.event() : random.oneOf(0, event.event() + 1), order);
   }
 
   private Command extendToken(EventView event) {
     long token = tokenOf(event);
-    TokenView known = context.token(token);
-    long from = known == null ? clock.logMillis() : known.deadlineLogMillis();
+    TokenView tokenView = context.token(token);
+    long from = tokenView == null ? clock.logMillis() : tokenView.deadlineLogMillis();
     long more = random.chance(85) ? random.between(100, 20_000) : random.oneOf(0, -5000, 4_000_000);
     return new ExtendToken(random.onceIn(60) ? 0 : token, from + more);
   }
@@ -123,9 +123,9 @@ final class OrderCommandGenerator {
     List<OrderItem> items = new ArrayList<>(random.chance(35) ? List.of() : items(event, token));
     if (hold instanceof HoldObjects objects && random.chance(60)) {
       for (Selection held : objects.selections()) {
-        for (int at = 0; at < held.size(); at++) {
+        for (int i = 0; i < held.size(); i++) {
           items.add(
-              new OrderItem(held.event(), held.object(at), held.quantity(at), ticketType(event)));
+              new OrderItem(held.event(), held.object(i), held.quantity(i), ticketType(event)));
         }
       }
     }
@@ -133,7 +133,7 @@ final class OrderCommandGenerator {
     if (random.chance(5)) {
       payBy = clock.logMillis() + random.oneOf(0, -7, 100_000_000);
     }
-    OpenOrder open =
+    OpenOrder openOrder =
         new OpenOrder(
             random.chance(98) ? event.event() : random.oneOf(0, event.event() + 1),
             reference,
@@ -149,24 +149,24 @@ final class OrderCommandGenerator {
     if (opened.size() == REMEMBERED) {
       opened.remove(random.between(0, REMEMBERED - 1));
     }
-    opened.add(open);
-    return open;
+    opened.add(openOrder);
+    return openOrder;
   }
 
   /** An earlier opening once more, as after a lost answer, or with something changed. */
-  private OpenOrder repeatOpenOrder(OpenOrder earlier) {
+  private OpenOrder repeatOpenOrder(OpenOrder original) {
     int kind = random.between(1, 4);
     return new OpenOrder(
-        earlier.event(),
-        earlier.order(),
-        kind == 1 ? earlier.token() + 1 : earlier.token(),
-        kind == 2 ? List.of() : earlier.items(),
+        original.event(),
+        original.order(),
+        kind == 1 ? original.token() + 1 : original.token(),
+        kind == 2 ? List.of() : original.items(),
         clock.logMillis() + random.between(300, 15_000),
-        kind == 3 ? "another" : earlier.idempotencyId(),
+        kind == 3 ? "another" : original.idempotencyId(),
         caller(),
-        random.chance(95) ? earlier.code() : OrderCode.NONE,
-        earlier.withoutFees(),
-        earlier.note());
+        random.chance(95) ? original.code() : OrderCode.NONE,
+        original.withoutFees(),
+        original.note());
   }
 
   /** Of the newest order; most are of one basket, so that tokens have several open. */
@@ -203,15 +203,15 @@ final class OrderCommandGenerator {
               other -> other.event() != event.event() && ObjectOwners.tokens(other).contains(token))
           .forEach(events::add);
     }
-    for (EventView each : events) {
-      for (int object = 0; object < each.venue().objectCount(); object++) {
-        int held = ObjectOwners.heldBy(each, object, token);
-        if (held > 0 ? random.chance(75) : random.onceIn(300)) {
-          int quantity = held > 1 ? random.between(1, held) : 1;
-          items.add(new OrderItem(each.event(), object, quantity, ticketType(each)));
+    for (EventView eventView : events) {
+      for (int object = 0; object < eventView.venue().objectCount(); object++) {
+        int heldCount = ObjectOwners.heldBy(eventView, object, token);
+        if (heldCount > 0 ? random.chance(75) : random.onceIn(300)) {
+          int quantity = heldCount > 1 ? random.between(1, heldCount) : 1;
+          items.add(new OrderItem(eventView.event(), object, quantity, ticketType(eventView)));
           if (random.onceIn(12)) {
-            int more = random.between(0, 2);
-            items.add(new OrderItem(each.event(), object, more, ticketType(each)));
+            int extraCount = random.between(0, 2);
+            items.add(new OrderItem(eventView.event(), object, extraCount, ticketType(eventView)));
           }
         }
       }
@@ -279,8 +279,8 @@ final class OrderCommandGenerator {
     } else if (kind <= 84) {
       return new VoidOrder(event, reference);
     }
-    int failed = random.chance(80) ? order.annotations().failedRefunds().size() : 0;
-    String refund = "refund-" + order.reference() + (failed == 0 ? "" : "-" + failed);
+    int failedCount = random.chance(80) ? order.annotations().failedRefunds().size() : 0;
+    String refund = "refund-" + order.reference() + (failedCount == 0 ? "" : "-" + failedCount);
     if (random.chance(60)) {
       return new RecordRefund(
           event, reference, random.chance(93) ? refund : random.oneOf("", "other"));

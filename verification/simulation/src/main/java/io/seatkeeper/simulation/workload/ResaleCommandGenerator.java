@@ -71,22 +71,22 @@ final class ResaleCommandGenerator {
     if (random.chance(6) && !event.prices().isFree()) {
       return List.of(limitTiers(event));
     }
-    List<Integer> free =
+    List<Integer> freeObjects =
         IntStream.range(0, event.venue().objectCount())
             .filter(object -> isForSale(event, object))
             .boxed()
             .toList();
-    if (kind <= 25 && !free.isEmpty()) {
-      return buy(event, free);
+    if (kind <= 25 && !freeObjects.isEmpty()) {
+      return buy(event, freeObjects);
     }
     List<WaitingListEntry> offers = event.waitingList().offers();
     if (kind <= 45 && !offers.isEmpty()) {
       return respondToOffer(event, random.oneOf(offers));
     }
-    List<OrderView> booked =
+    List<OrderView> bookedOrders =
         context.orders(event.event()).stream().filter(order -> order.state().isBooked()).toList();
-    if (kind > 65 && !booked.isEmpty()) {
-      return List.of(changeTicketOrOrder(event, random.oneOf(booked)));
+    if (kind > 65 && !bookedOrders.isEmpty()) {
+      return List.of(changeTicketOrOrder(event, random.oneOf(bookedOrders)));
     }
     return List.of(
         random.chance(90)
@@ -142,13 +142,13 @@ final class ResaleCommandGenerator {
   }
 
   /** A purchase, or a booking of most that is left. */
-  private List<Command> buy(EventView event, List<Integer> free) {
-    boolean all = free.size() > 8 && random.chance(30);
-    int first = all ? 0 : random.nextIndex(free.size());
+  private List<Command> buy(EventView event, List<Integer> freeObjects) {
+    boolean all = freeObjects.size() > 8 && random.chance(30);
+    int first = all ? 0 : random.nextIndex(freeObjects.size());
     int[] objects =
-        free.stream()
+        freeObjects.stream()
             .skip(first)
-            .limit(all ? free.size() - 2 : random.between(1, 3))
+            .limit(all ? freeObjects.size() - 2 : random.between(1, 3))
             .mapToInt(Integer::intValue)
             .toArray();
     int[] quantities =
@@ -248,9 +248,9 @@ final class ResaleCommandGenerator {
         random.chance(60)
             ? TicketAction.OFFER_RETURN
             : random.oneOf(List.of(TicketAction.values()));
-    List<TicketChange> offered = order.annotations().tickets().offeredTickets();
-    if (!offered.isEmpty() && random.chance(40)) {
-      TicketChange ticket = random.oneOf(offered);
+    List<TicketChange> offers = order.annotations().tickets().offeredTickets();
+    if (!offers.isEmpty() && random.chance(40)) {
+      TicketChange ticket = random.oneOf(offers);
       return new ChangeTicket(
           ticket.event(),
           order.reference(),

@@ -39,18 +39,18 @@ public final class RestoreCommandGenerator {
     }
     EventView event = random.oneOf(context.events());
     // Other references are used for bookings without an order, too.
-    List<OrderView> present =
+    List<OrderView> presentOrders =
         context.orders(event.event()).stream()
             .filter(order -> !order.reference().startsWith("order-"))
             .filter(order -> !order.reference().equals("paid-1"))
             .toList();
-    earlierOrders.addAll(present);
+    earlierOrders.addAll(presentOrders);
     earlierOrders.subList(0, Math.max(0, earlierOrders.size() - 200)).clear();
-    List<OrderView> known =
+    List<OrderView> knownOrders =
         earlierOrders.stream().filter(order -> order.hasEvent(event.event())).toList();
     List<RestoredOrder> orders = new ArrayList<>();
-    for (int left = known.isEmpty() ? 0 : random.oneOf(0, 1, 1, 1, 2); left > 0; left--) {
-      orders.add(restoredOrder(random.oneOf(known), present));
+    for (int left = knownOrders.isEmpty() ? 0 : random.oneOf(0, 1, 1, 1, 2); left > 0; left--) {
+      orders.add(restoredOrder(random.oneOf(knownOrders), presentOrders));
     }
     List<RestoredBooking> bookings = new ArrayList<>();
     for (int left = orders.isEmpty() ? random.between(0, 3) : random.oneOf(0, 0, 1);
@@ -62,7 +62,7 @@ public final class RestoreCommandGenerator {
         random.onceIn(40) ? 0 : event.event(),
         orders,
         bookings,
-        allocations(event, known, bookings));
+        allocations(event, knownOrders, bookings));
   }
 
   /** Some name seats, full or unknown channels, or references that the command does not book. */
@@ -102,7 +102,7 @@ public final class RestoreCommandGenerator {
         random.onceIn(200) ? 0 : random.between(1, 2));
   }
 
-  private RestoredOrder restoredOrder(OrderView earlier, List<OrderView> present) {
+  private RestoredOrder restoredOrder(OrderView earlier, List<OrderView> presentOrders) {
     if (random.onceIn(30)) {
       return new RestoredOrder(Bytes.copyOf(new byte[] {1, 7}), 0);
     }
@@ -110,7 +110,7 @@ public final class RestoreCommandGenerator {
       return new RestoredOrder(OrderCodec.encode(copyOrder(earlier)), random.onceIn(20) ? 1 : 0);
     }
     long replaces =
-        present.stream()
+        presentOrders.stream()
             .filter(order -> order.reference().equals(earlier.reference()))
             .mapToLong(OrderView::changedWallMillis)
             .findFirst()
@@ -143,14 +143,14 @@ public final class RestoreCommandGenerator {
   }
 
   private RestoredBooking restoredBooking(EventView event) {
-    List<Integer> allocated =
+    List<Integer> allocatedObjects =
         IntStream.range(0, event.venue().objectCount())
-            .filter(each -> event.allotments(each).size() > 1)
+            .filter(index -> event.allotments(index).size() > 1)
             .boxed()
             .toList();
     int object =
-        !allocated.isEmpty() && random.chance(40)
-            ? random.oneOf(allocated)
+        !allocatedObjects.isEmpty() && random.chance(40)
+            ? random.oneOf(allocatedObjects)
             : random.between(0, event.venue().objectCount() - 1);
     String reference =
         event.order(object).isEmpty() || random.chance(30)

@@ -69,11 +69,11 @@ final class SaleCommandGenerator {
 
   HoldObjects hold(EventView event) {
     TokenLease lease = lease(event);
-    ObjectOwners.ObjectFilter wanted =
+    ObjectOwners.ObjectFilter filter =
         random.chance(85)
             ? (at, object) -> ObjectOwners.isArea(at, object) || ObjectOwners.isFree(at, object)
             : (at, object) -> true;
-    return new HoldObjects(lease, randomSelections(event, wanted), randomChannelAccess());
+    return new HoldObjects(lease, randomSelections(event, filter), randomChannelAccess());
   }
 
   HoldBestAvailable holdBestAvailable(EventView event) {
@@ -144,26 +144,26 @@ final class SaleCommandGenerator {
 
   /** An earlier booking once more: the same, by another token, or with one object changed. */
   private Command repeatBooking() {
-    BookObjects earlier = random.oneOf(bookings);
+    BookObjects original = random.oneOf(bookings);
     int kind = random.between(1, 4);
     if (kind == 1) {
       return new BookObjects(
-          random.chance(50) ? 0 : earlier.token(),
-          earlier.order(),
+          random.chance(50) ? 0 : original.token(),
+          original.order(),
           buyer(),
-          earlier.selections(),
+          original.selections(),
           randomChannelAccess());
     }
     if (kind == 2) {
       EventView event = random.oneOf(context.events());
-      List<Selection> more = new ArrayList<>(earlier.selections());
-      more.add(
+      List<Selection> selections = new ArrayList<>(original.selections());
+      selections.add(
           selectionGenerator.generate(
-              event, (at, object) -> ObjectOwners.bookedBy(at, object, earlier.order()) > 0));
+              event, (at, object) -> ObjectOwners.bookedBy(at, object, original.order()) > 0));
       return new BookObjects(
-          earlier.token(), earlier.order(), earlier.buyer(), more, earlier.access());
+          original.token(), original.order(), original.buyer(), selections, original.access());
     }
-    return earlier;
+    return original;
   }
 
   private Command release(EventView event) {
@@ -199,32 +199,32 @@ final class SaleCommandGenerator {
                 : random.chance(90)
                     ? random.oneOf("press", "house-seat", "Lost_1")
                     : "own" + orders;
-    List<String> allowed =
+    List<String> allowedStatuses =
         random.chance(70) ? List.of() : List.of(random.oneOf("free", "held", "press"), "booked");
-    List<String> rejected =
+    List<String> rejectedStatuses =
         random.chance(70) ? List.of() : List.of(random.oneOf("booked", "held", "free", "Lost_1"));
     return new ChangeObjectStatus(
         randomSelections(
             event, (at, object) -> !ObjectOwners.isArea(at, object) || random.onceIn(6)),
         status,
-        allowed,
-        rejected);
+        allowedStatuses,
+        rejectedStatuses);
   }
 
   /** A few steps, which often meet the same place again. */
   private Command changePlaces(EventView event) {
     List<ObjectStatusStep> steps = new ArrayList<>();
     long holder = isAnyHeld(event) && random.chance(35) ? tokenThatHolds(event) : 0;
-    ObjectOwners.ObjectFilter wanted =
+    ObjectOwners.ObjectFilter filter =
         (at, object) -> holder == 0 || ObjectOwners.heldBy(at, object, holder) > 0;
-    for (Selection selection : randomSelections(event, wanted)) {
-      for (int at = 0; at < selection.size(); at++) {
+    for (Selection selection : randomSelections(event, filter)) {
+      for (int i = 0; i < selection.size(); i++) {
         for (int times = random.chance(70) ? 1 : 2; times > 0; times--) {
           steps.add(
               new ObjectStatusStep(
                   selection.event(),
-                  selection.object(at),
-                  selection.quantity(at),
+                  selection.object(i),
+                  selection.quantity(i),
                   random.onceIn(30)
                       ? random.oneOf("held", "", "own" + orders)
                       : random.oneOf("booked", "booked", "free", "free", "press"),
@@ -249,9 +249,9 @@ final class SaleCommandGenerator {
   /** More custom statuses than an event may have, one after the other. */
   List<Command> exceedStatusLimit() {
     EventView event = random.oneOf(context.events());
-    int wanted = random.between(50, 70);
+    int count = random.between(50, 70);
     List<Command> commands = new ArrayList<>();
-    for (int status = 0; status < wanted; status++) {
+    for (int status = 0; status < count; status++) {
       Selection selection =
           selectionGenerator.generate(event, (at, object) -> !ObjectOwners.isArea(at, object));
       commands.add(
@@ -260,12 +260,12 @@ final class SaleCommandGenerator {
     return commands;
   }
 
-  private List<Selection> randomSelections(EventView event, ObjectOwners.ObjectFilter wanted) {
+  private List<Selection> randomSelections(EventView event, ObjectOwners.ObjectFilter filter) {
     if (random.onceIn(100)) {
       return List.of();
     }
-    List<Selection> chosen = new ArrayList<>();
-    chosen.add(selectionGenerator.generate(event, wanted));
+    List<Selection> selections = new ArrayList<>();
+    selections.add(selectionGenerator.generate(event, filter));
     if (random.chance(15)) {
       List<EventView> others = new ArrayList<>(context.events());
       if (random.chance(85)) {
@@ -273,10 +273,10 @@ final class SaleCommandGenerator {
             other -> other.event() == event.event() || !other.group().equals(event.group()));
       }
       if (!others.isEmpty()) {
-        chosen.add(selectionGenerator.generate(random.oneOf(others), wanted));
+        selections.add(selectionGenerator.generate(random.oneOf(others), filter));
       }
     }
-    return chosen;
+    return selections;
   }
 
   /** A lease somebody has already, or a new one; sometimes one that cannot hold. */
@@ -314,10 +314,10 @@ final class SaleCommandGenerator {
   }
 
   private boolean isUsable(TokenLease lease, EventView event) {
-    TokenView known = context.token(lease.token());
+    TokenView tokenView = context.token(lease.token());
     return lease.workspace().equals(event.workspace())
         && lease.deadlineLogMillis() > clock.logMillis()
-        && (known == null || !known.ended());
+        && (tokenView == null || !tokenView.ended());
   }
 
   /** The lease with one fact changed: a shard that knows the token must not believe it. */
@@ -361,8 +361,8 @@ final class SaleCommandGenerator {
   }
 
   private String orderBookedIn(EventView event) {
-    List<String> booked = ObjectOwners.orders(event);
-    return booked.isEmpty() || random.chance(10) ? randomRecentOrder() : random.oneOf(booked);
+    List<String> orders = ObjectOwners.orders(event);
+    return orders.isEmpty() || random.chance(10) ? randomRecentOrder() : random.oneOf(orders);
   }
 
   private String randomRecentOrder() {
@@ -387,7 +387,7 @@ final class SaleCommandGenerator {
           SaleRuleCommandGenerator.codeHash(random));
     }
     List<String> channels = new ArrayList<>();
-    for (int named = random.between(1, 3); named > 0; named--) {
+    for (int count = random.between(1, 3); count > 0; count--) {
       channels.add(random.chance(3) ? "" : random.oneOf(CHANNELS));
     }
     boolean channelsOnly =

@@ -21,9 +21,9 @@ public final class SeededRandom {
     return random.nextInt(times) == 0;
   }
 
-  /** A number from {@code least} to {@code most}, both included. */
-  public int between(int least, int most) {
-    return random.nextInt(least, most + 1);
+  /** A number from {@code min} to {@code max}, both included. */
+  public int between(int min, int max) {
+    return random.nextInt(min, max + 1);
   }
 
   /** A position in something that has {@code size} of them. */

@@ -17,19 +17,19 @@ final class SelectionGenerator {
 
   /** Up to five objects of one event, most of which are {@code wanted}. */
   Selection generate(EventView event, ObjectOwners.ObjectFilter wanted) {
-    int all = event.venue().objectCount();
-    int[] matching = new int[all];
+    int objectCount = event.venue().objectCount();
+    int[] candidates = new int[objectCount];
     int matches = 0;
-    for (int object = 0; object < all; object++) {
+    for (int object = 0; object < objectCount; object++) {
       if (wanted.test(event, object)) {
-        matching[matches++] = object;
+        candidates[matches++] = object;
       }
     }
     int count = random.chance(50) ? 1 : random.between(2, 5);
     List<Integer> objects = new ArrayList<>();
     for (int pick = 0; pick < count; pick++) {
       boolean any = matches == 0 || random.chance(6);
-      int object = any ? random.nextIndex(all) : matching[random.nextIndex(matches)];
+      int object = any ? random.nextIndex(objectCount) : candidates[random.nextIndex(matches)];
       if (!objects.contains(object)) {
         objects.add(object);
       }

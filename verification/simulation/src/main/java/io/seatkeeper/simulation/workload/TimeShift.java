@@ -42,18 +42,18 @@ public final class TimeShift {
       case LetIn guest -> new LetIn(guest.event(), shift(guest.lease(), millis));
       case ExtendToken extend ->
           new ExtendToken(extend.token(), extend.deadlineLogMillis() + millis);
-      case OpenOrder open ->
+      case OpenOrder openOrder ->
           new OpenOrder(
-              open.event(),
-              open.order(),
-              open.token(),
-              open.items(),
-              open.payByLogMillis() + millis,
-              open.idempotencyId(),
-              open.caller(),
-              open.code(),
-              open.withoutFees(),
-              open.note());
+              openOrder.event(),
+              openOrder.order(),
+              openOrder.token(),
+              openOrder.items(),
+              openOrder.payByLogMillis() + millis,
+              openOrder.idempotencyId(),
+              openOrder.caller(),
+              openOrder.code(),
+              openOrder.withoutFees(),
+              openOrder.note());
       case ProlongOrder prolong ->
           new ProlongOrder(prolong.event(), prolong.order(), prolong.payByLogMillis() + millis);
       case WaitingListCommand.StartOffer(int event, long entry, long token, long deadline) ->
@@ -64,15 +64,15 @@ public final class TimeShift {
 
   public static Outcome shift(Outcome outcome, long millis) {
     return switch (outcome) {
-      case ObjectsHeld held ->
-          new ObjectsHeld(held.token(), held.deadlineLogMillis() + millis, held.selections());
-      case TokenExtended extended ->
-          new TokenExtended(extended.token(), extended.deadlineLogMillis() + millis);
+      case ObjectsHeld hold ->
+          new ObjectsHeld(hold.token(), hold.deadlineLogMillis() + millis, hold.selections());
+      case TokenExtended extension ->
+          new TokenExtended(extension.token(), extension.deadlineLogMillis() + millis);
       case OrderOpened opened ->
           new OrderOpened(
               opened.order(), opened.payByLogMillis() + millis, opened.currency(), opened.total());
-      case Entered entered ->
-          new Entered(entered.event(), entered.token(), entered.deadlineLogMillis() + millis);
+      case Entered entry ->
+          new Entered(entry.event(), entry.token(), entry.deadlineLogMillis() + millis);
       default -> outcome;
     };
   }
@@ -108,8 +108,8 @@ public final class TimeShift {
   public static Command mapParts(StartPurchase start, UnaryOperator<Command> rewrite) {
     Command first = rewrite.apply(start.hold());
     return first instanceof HoldCommand hold
-            && rewrite.apply(start.open()) instanceof OpenOrder open
-        ? new StartPurchase(hold, open, start.ticketType())
+            && rewrite.apply(start.open()) instanceof OpenOrder openOrder
+        ? new StartPurchase(hold, openOrder, start.ticketType())
         : first;
   }
 }

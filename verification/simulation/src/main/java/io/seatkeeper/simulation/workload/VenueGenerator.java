@@ -109,7 +109,7 @@ final class VenueGenerator {
     for (int run = 0; run < runs; run++) {
       List<VenueObject> seats = new ArrayList<>();
       int length = random.between(1, 9);
-      int nearest = random.between(0, 12);
+      int minDistance = random.between(0, 12);
       for (int seat = 0; seat < length; seat++) {
         seats.add(
             new VenueObject(
@@ -119,7 +119,7 @@ final class VenueGenerator {
                 across ? random.between(0, sections - 1) : section,
                 objectCount * 10,
                 y,
-                nearest + Math.abs(seat - length / 2) * random.between(0, 2),
+                minDistance + Math.abs(seat - length / 2) * random.between(0, 2),
                 random.chance(10),
                 1,
                 "",

@@ -77,9 +77,9 @@ final class WaitingRoomCommandGenerator {
       return recordSeed(undrawn == null ? room.latestDraw() : undrawn, room.settings(), number);
     }
     if (room.latestDraw().closed() && !event.sale().opened() && random.chance(60)) {
-      long later =
+      long laterMillis =
           clock.trueWallMillis() + room.settings().drawBeforeMillis() + random.between(0, 3000);
-      return new Command.ScheduleSale(number, new SaleSchedule(later, List.of()));
+      return new Command.ScheduleSale(number, new SaleSchedule(laterMillis, List.of()));
     }
     if (kind <= 43) {
       return new RoomCommand.AddTime(number, random.oneOf(0L, 1L, 4000L, 30_000L, 100_000_000L));
@@ -121,10 +121,10 @@ final class WaitingRoomCommandGenerator {
     List<byte[]> slips = new ArrayList<>();
     for (int people = random.between(1, 9); people > 0; people--) {
       byte[] secret = new byte[QueueDrawHasher.SECRET_BYTES];
-      int named = random.chance(95) ? ++secrets : random.between(0, secrets);
-      secret[0] = (byte) named;
-      secret[1] = (byte) (named >> 8);
-      secret[2] = (byte) (named >> 16);
+      int index = random.chance(95) ? ++secrets : random.between(0, secrets);
+      secret[0] = (byte) index;
+      secret[1] = (byte) (index >> 8);
+      secret[2] = (byte) (index >> 16);
       slips.add(hashes.entryHash(event.key(), secret));
     }
     MerkleTree tree = new MerkleTree(hashes, slips);

@@ -162,11 +162,11 @@ public final class WorkloadGenerator {
           : keys.withNewKey(waiting.removeFirst());
     }
     if (kind <= 190 && keys.anySent()) {
-      Request again = keys.repeatRequest();
+      Request repeat = keys.repeatRequest();
       // What was refused when it was first sent may be done now.
       boolean tooMuch =
-          again.command() instanceof CreateEvent && !eventCommandGenerator.canAddEvent();
-      return tooMuch ? Request.unkeyed(new Tick()) : again;
+          repeat.command() instanceof CreateEvent && !eventCommandGenerator.canAddEvent();
+      return tooMuch ? Request.unkeyed(new Tick()) : repeat;
     }
     if (kind > 205 && kind <= 252) {
       return keys.withNewKey(waitingRoomCommandGenerator.nextCommand());

@@ -64,8 +64,8 @@ final class AbiChanges {
   void addSubtypes(Iterable<Map<String, ClassAbi>> abis) {
     for (int before = -1; before != types.size(); ) {
       before = types.size();
-      for (Map<String, ClassAbi> some : abis) {
-        some.forEach(
+      for (Map<String, ClassAbi> folderAbis : abis) {
+        folderAbis.forEach(
             (type, abi) -> {
               if (abi.above().stream().anyMatch(types::contains)) {
                 types.add(type);

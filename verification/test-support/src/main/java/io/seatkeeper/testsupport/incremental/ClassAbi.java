@@ -38,9 +38,9 @@ record ClassAbi(
 
   static ClassAbi of(byte[] bytes) {
     ClassModel type = ClassFile.of().parse(bytes);
-    List<String> above = new ArrayList<>();
-    type.superclass().ifPresent(parent -> above.add(parent.asInternalName()));
-    type.interfaces().forEach(parent -> above.add(parent.asInternalName()));
+    List<String> supertypes = new ArrayList<>();
+    type.superclass().ifPresent(parent -> supertypes.add(parent.asInternalName()));
+    type.interfaces().forEach(parent -> supertypes.add(parent.asInternalName()));
     int flags = type.flags().flagsMask();
     Map<String, String> constants = new TreeMap<>();
     List<String> members = new ArrayList<>();
@@ -59,21 +59,21 @@ record ClassAbi(
       }
     }
     type.findAttribute(Attributes.permittedSubclasses())
-        .ifPresent(permitted -> members.add("permits " + names(permitted.permittedSubclasses())));
+        .ifPresent(attribute -> members.add("permits " + names(attribute.permittedSubclasses())));
     type.findAttribute(Attributes.record())
         .ifPresent(
             record ->
                 record
                     .components()
                     .forEach(part -> members.add(part.name() + " " + part.descriptor())));
-    int nested =
+    int nestedFlags =
         type.findAttribute(Attributes.innerClasses()).stream()
             .flatMap(inner -> inner.classes().stream())
-            .filter(one -> one.innerClass().equals(type.thisClass()))
+            .filter(info -> info.innerClass().equals(type.thisClass()))
             .mapToInt(InnerClassInfo::flagsMask)
             .findAny()
             .orElse(0);
-    members.add("nested " + nested);
+    members.add("nested " + nestedFlags);
     if ((flags & ACC_ANNOTATION) != 0) {
       members.add("annotation " + Arrays.hashCode(bytes));
     }
@@ -82,9 +82,9 @@ record ClassAbi(
             .map(signature -> signature.signature().stringValue())
             .orElse("");
     return new ClassAbi(
-        List.copyOf(above),
-        (nested & ACC_PRIVATE) != 0,
-        digest(flags + " " + above + types),
+        List.copyOf(supertypes),
+        (nestedFlags & ACC_PRIVATE) != 0,
+        digest(flags + " " + supertypes + types),
         digest(String.join("\n", members)),
         constants);
   }

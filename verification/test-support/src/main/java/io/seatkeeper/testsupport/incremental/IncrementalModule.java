@@ -64,11 +64,11 @@ record IncrementalModule(String name, Path folder) {
 
   /** Copies what has changed, and takes away what was copied once and is gone. */
   private static void syncFiles(Map<Path, Path> files, Path to, Path list) throws IOException {
-    Set<String> gone =
+    Set<String> staleFiles =
         new HashSet<>(Files.exists(list) ? Files.readAllLines(list, UTF_8) : List.of());
     for (Map.Entry<Path, Path> file : files.entrySet()) {
       Path copy = to.resolve(file.getKey());
-      gone.remove(file.getKey().toString());
+      staleFiles.remove(file.getKey().toString());
       if (!Files.exists(copy)
           || Files.size(copy) != Files.size(file.getValue())
           || !Files.getLastModifiedTime(copy).equals(Files.getLastModifiedTime(file.getValue()))) {
@@ -80,7 +80,7 @@ record IncrementalModule(String name, Path folder) {
             StandardCopyOption.COPY_ATTRIBUTES);
       }
     }
-    for (String path : gone) {
+    for (String path : staleFiles) {
       Files.deleteIfExists(to.resolve(path));
     }
     Files.createDirectories(list.resolveSibling("."));

@@ -54,23 +54,23 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
   /**
    * Brings the classes up to date.
    *
-   * @param used the ABIs of the classes that these sources may use
-   * @param made identifies the compiler and libraries; a change recompiles everything
+   * @param usedAbis the ABIs of the classes that these sources may use
+   * @param fingerprint identifies the compiler and libraries; a change recompiles everything
    */
-  CompileResult compile(Map<String, ClassAbi> used, String made)
+  CompileResult compile(Map<String, ClassAbi> usedAbis, String fingerprint)
       throws IOException, CompilationException {
-    CompiledSources kept = CompiledSources.read(stateFile());
+    CompiledSources previous = CompiledSources.read(stateFile());
     Map<String, String> stamps = sourceStamps();
-    boolean all = !kept.libraries().equals(made);
+    boolean all = !previous.libraries().equals(fingerprint);
     if (!all) {
-      Run run = new Run(kept, stamps, used);
+      Run run = new Run(previous, stamps, usedAbis);
       try {
-        return run.compileChanged(made);
+        return run.compileChanged(fingerprint);
       } catch (StaleClassesException _) {
         // The compiler met classes that are gone: only all sources together tell what is wrong.
       }
     }
-    return new Run(CompiledSources.NONE, stamps, used).compileAll(made);
+    return new Run(CompiledSources.NONE, stamps, usedAbis).compileAll(fingerprint);
   }
 
   /** The ABIs of the classes, and the number of sources compiled. */
@@ -91,7 +91,7 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
         continue;
       }
       try (Stream<Path> files = Files.walk(root)) {
-        for (Path file : files.filter(one -> one.toString().endsWith(".java")).toList()) {
+        for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
           BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
           stamps.put(file.toString(), now.lastModifiedTime().toInstant() + " " + now.size());
         }
@@ -123,7 +123,7 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
       deleteRecursively(compilation.output());
     }
 
-    CompileResult compileAll(String made) throws IOException, CompilationException {
+    CompileResult compileAll(String fingerprint) throws IOException, CompilationException {
       try (Stream<Path> files = Files.exists(classes) ? Files.walk(classes) : Stream.empty()) {
         files
             .filter(file -> file.toString().endsWith(".class"))
@@ -134,7 +134,7 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
       } catch (StaleClassesException e) {
         throw new IllegalStateException("no old classes are shown", e);
       }
-      return finish(made);
+      return finish(fingerprint);
     }
 
     CompileResult compileChanged(String made)
@@ -154,9 +154,9 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
       Map<String, ClassAbi> left = new HashMap<>(abis);
       for (String source : previous.sources().keySet()) {
         if (!stamps.containsKey(source) && !source.equals(JavaCompilation.PROCESSORS)) {
-          Set<String> gone = classesOf(source);
-          old.addAll(gone);
-          left.keySet().removeAll(gone);
+          Set<String> oldClasses = classesOf(source);
+          old.addAll(oldClasses);
+          left.keySet().removeAll(oldClasses);
           sources.remove(source);
         }
       }
@@ -172,8 +172,8 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
     }
 
     private Set<String> classesOf(String source) {
-      Source known = sources.get(source);
-      return known == null ? Set.of() : known.classes();
+      Source entry = sources.get(source);
+      return entry == null ? Set.of() : entry.classes();
     }
 
     /** Compiles sources together, and returns their ABI changes. */
@@ -242,9 +242,9 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
 
     /** The sources that changes may concern, but for those that were compiled with them. */
     private Set<String> affectedSources(AbiChanges changes, Set<String> except) throws IOException {
-      Set<String> found = new TreeSet<>();
+      Set<String> result = new TreeSet<>();
       if (changes.isEmpty()) {
-        return found;
+        return result;
       }
       changes.addSubtypes(List.of(used, abis));
       for (String source : sources.keySet()) {
@@ -253,22 +253,22 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
         }
         if (source.equals(JavaCompilation.PROCESSORS)) {
           if (changes.affectsAll() || affectsClass(changes, source)) {
-            found.addAll(annotatedSources());
+            result.addAll(annotatedSources());
           }
         } else if (changes.affectsAll()
             || changes.affectsSource(read(source))
             || affectsClass(changes, source)) {
-          found.add(source);
+          result.add(source);
         }
       }
-      found.removeAll(except);
-      return found;
+      result.removeAll(except);
+      return result;
     }
 
     private boolean affectsClass(AbiChanges changes, String source) throws IOException {
       for (String type : classesOf(source)) {
-        Path made = classFile(compilation.output(), type);
-        Path file = Files.exists(made) ? made : classFile(classes, type);
+        Path classFile = classFile(compilation.output(), type);
+        Path file = Files.exists(classFile) ? classFile : classFile(classes, type);
         if (changes.affectsClass(new String(Files.readAllBytes(file), ISO_8859_1))) {
           return true;
         }
@@ -277,19 +277,19 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
     }
 
     private Set<String> annotatedSources() throws IOException {
-      Set<String> found = new TreeSet<>();
+      Set<String> result = new TreeSet<>();
       for (String source : stamps.keySet()) {
         if (usesAnnotationProcessor(source)) {
-          found.add(source);
+          result.add(source);
         }
       }
-      return found;
+      return result;
     }
 
     /**
      * Moves the new classes into place. Without the state file, the next run compiles everything.
      */
-    private CompileResult finish(String made) throws IOException {
+    private CompileResult finish(String fingerprint) throws IOException {
       Files.deleteIfExists(stateFile());
       for (String type : old) {
         Files.deleteIfExists(classFile(classes, type));
@@ -297,8 +297,8 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
       Path from = compilation.output();
       if (Files.exists(from)) {
         List<Path> files;
-        try (Stream<Path> all = Files.walk(from)) {
-          files = all.filter(Files::isRegularFile).toList();
+        try (Stream<Path> paths = Files.walk(from)) {
+          files = paths.filter(Files::isRegularFile).toList();
         }
         for (Path file : files) {
           Path to = classes.resolve(from.relativize(file).toString());
@@ -306,7 +306,7 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
           Files.move(file, to, StandardCopyOption.REPLACE_EXISTING);
         }
       }
-      new CompiledSources(made, sources, abis, used).write(stateFile());
+      new CompiledSources(fingerprint, sources, abis, used).write(stateFile());
       done.remove(JavaCompilation.PROCESSORS);
       return new CompileResult(abis, done.size());
     }
@@ -332,8 +332,8 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
   private static void deleteRecursively(Path folder) throws IOException {
     if (Files.exists(folder)) {
       List<Path> files;
-      try (Stream<Path> all = Files.walk(folder)) {
-        files = all.toList();
+      try (Stream<Path> paths = Files.walk(folder)) {
+        files = paths.toList();
       }
       for (Path file : files.reversed()) {
         Files.delete(file);

@@ -65,17 +65,17 @@ final class IncrementalTestRunner {
     Map<String, List<TestSelection>> known = findTestClasses();
     for (String name : names) {
       String type = name.strip().replaceFirst("#.*", "");
-      List<TestSelection> found = known.get(type.substring(type.lastIndexOf('.') + 1));
-      if (found == null) {
+      List<TestSelection> matches = known.get(type.substring(type.lastIndexOf('.') + 1));
+      if (matches == null) {
         OUT.println("There is no test " + type + ". Close to it:");
         NameSuggestions.closestTo(type, known.keySet()).forEach(close -> OUT.println("  " + close));
         return USAGE;
       }
       String method = name.strip().substring(type.length());
-      for (TestSelection one : found) {
+      for (TestSelection selection : matches) {
         tests
-            .computeIfAbsent(one.module(), _ -> new ArrayList<>())
-            .add(new TestSelection(one.module(), one.source(), method));
+            .computeIfAbsent(selection.module(), _ -> new ArrayList<>())
+            .add(new TestSelection(selection.module(), selection.source(), method));
       }
     }
     if (!compile(tests.keySet())) {
@@ -85,17 +85,17 @@ final class IncrementalTestRunner {
         new StaleJarWarning(
             root, modules.values().stream().map(IncrementalModule::folder).toList());
     boolean right = true;
-    for (Map.Entry<IncrementalModule, List<TestSelection>> some : tests.entrySet()) {
-      for (TestSelection one : some.getValue()) {
-        warning.warning(one.source()).ifPresent(OUT::println);
+    for (Map.Entry<IncrementalModule, List<TestSelection>> entry : tests.entrySet()) {
+      for (TestSelection selection : entry.getValue()) {
+        warning.warning(selection.source()).ifPresent(OUT::println);
       }
-      right &= runTests(some.getKey(), some.getValue());
+      right &= runTests(entry.getKey(), entry.getValue());
     }
     return right ? 0 : 1;
   }
 
   private Map<String, List<TestSelection>> findTestClasses() throws IOException {
-    Map<String, List<TestSelection>> known = new TreeMap<>();
+    Map<String, List<TestSelection>> byName = new TreeMap<>();
     for (IncrementalModule module : modules.values()) {
       Path folder = module.folder().resolve("src/test/java");
       if (!Files.isDirectory(folder)) {
@@ -106,35 +106,35 @@ final class IncrementalTestRunner {
             .filter(file -> file.toString().endsWith("Test.java"))
             .forEach(
                 file ->
-                    known
+                    byName
                         .computeIfAbsent(
                             String.valueOf(file.getFileName()).replaceFirst("\\.java$", ""),
                             _ -> new ArrayList<>())
                         .add(new TestSelection(module, file, "")));
       }
     }
-    return known;
+    return byName;
   }
 
   /** Compiles the modules of some tests, and all that these use. */
-  private boolean compile(Collection<IncrementalModule> tested) throws IOException {
+  private boolean compile(Collection<IncrementalModule> testedModules) throws IOException {
     Files.createDirectories(work);
     try (FileChannel file =
             FileChannel.open(
                 work.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock _ = file.lock()) {
-      Set<Path> needed = new HashSet<>();
-      for (IncrementalModule module : tested) {
-        collectRequiredFolders(module.testClasses(), needed);
+      Set<Path> folders = new HashSet<>();
+      for (IncrementalModule module : testedModules) {
+        collectRequiredFolders(module.testClasses(), folders);
       }
       String made = Runtime.version() + " " + Files.getLastModifiedTime(work.resolve("program"));
       Map<Path, Map<String, ClassAbi>> abis = new HashMap<>();
       for (IncrementalModule module : modules.values()) {
-        if (needed.contains(module.classes())) {
+        if (folders.contains(module.classes())) {
           module.copyResources();
           compile(module.name(), module.sources(), made, abis);
         }
-        if (needed.contains(module.testClasses())) {
+        if (folders.contains(module.testClasses())) {
           compile(module.name() + " (tests)", module.tests(), made, abis);
         }
       }
@@ -152,13 +152,13 @@ final class IncrementalTestRunner {
     }
   }
 
-  private void collectRequiredFolders(Path folder, Set<Path> needed) throws IOException {
+  private void collectRequiredFolders(Path folder, Set<Path> folders) throws IOException {
     for (IncrementalModule module : modules.values()) {
       boolean own = folder.equals(module.classes()) || folder.equals(module.testClasses());
-      if (own && needed.add(folder)) {
-        needed.add(module.classes());
+      if (own && folders.add(folder)) {
+        folders.add(module.classes());
         for (Path library : module.libraries()) {
-          collectRequiredFolders(library, needed);
+          collectRequiredFolders(library, folders);
         }
       }
     }
@@ -167,16 +167,16 @@ final class IncrementalTestRunner {
   private static void compile(
       String name, IncrementalSourceSet folder, String made, Map<Path, Map<String, ClassAbi>> abis)
       throws IOException, IncrementalSourceSet.CompilationException {
-    Map<String, ClassAbi> used = new HashMap<>();
-    folder.libraries().forEach(library -> used.putAll(abis.getOrDefault(library, Map.of())));
-    IncrementalSourceSet.CompileResult compiled =
-        folder.compile(used, made + " " + folder.libraries());
-    abis.put(folder.classes(), compiled.abis());
-    if (compiled.sources() > 0) {
+    Map<String, ClassAbi> usedAbis = new HashMap<>();
+    folder.libraries().forEach(library -> usedAbis.putAll(abis.getOrDefault(library, Map.of())));
+    IncrementalSourceSet.CompileResult result =
+        folder.compile(usedAbis, made + " " + folder.libraries());
+    abis.put(folder.classes(), result.abis());
+    if (result.sources() > 0) {
       OUT.println(
           "compiled "
-              + compiled.sources()
-              + (compiled.sources() == 1 ? " source of " : " sources of ")
+              + result.sources()
+              + (result.sources() == 1 ? " source of " : " sources of ")
               + name);
     }
   }

@@ -85,14 +85,14 @@ record JavaCompilation(Path classes, Path output, Path generated, List<Path> lib
               .call();
       List<Diagnostic<? extends JavaFileObject>> errors =
           found.getDiagnostics().stream()
-              .filter(one -> one.getKind() == Diagnostic.Kind.ERROR)
+              .filter(diagnostic -> diagnostic.getKind() == Diagnostic.Kind.ERROR)
               .toList();
-      List<String> said = new ArrayList<>(errors.stream().map(Object::toString).toList());
-      if (!right && said.isEmpty()) {
-        said.add("the compiler stopped without a reason");
+      List<String> messages = new ArrayList<>(errors.stream().map(Object::toString).toList());
+      if (!right && messages.isEmpty()) {
+        messages.add("the compiler stopped without a reason");
       }
       return new Result(
-          became, said, errors.stream().anyMatch(one -> OLD_CLASSES.contains(one.getCode())));
+          became, messages, errors.stream().anyMatch(one -> OLD_CLASSES.contains(one.getCode())));
     }
   }
 
@@ -112,17 +112,17 @@ record JavaCompilation(Path classes, Path output, Path generated, List<Path> lib
     public Iterable<JavaFileObject> list(
         Location location, String packageName, Set<JavaFileObject.Kind> kinds, boolean recurse)
         throws IOException {
-      Iterable<JavaFileObject> all = super.list(location, packageName, kinds, recurse);
+      Iterable<JavaFileObject> allFiles = super.list(location, packageName, kinds, recurse);
       if (location != StandardLocation.CLASS_PATH || hidden.isEmpty()) {
-        return all;
+        return allFiles;
       }
-      List<JavaFileObject> shown = new ArrayList<>();
-      for (JavaFileObject file : all) {
+      List<JavaFileObject> visibleFiles = new ArrayList<>();
+      for (JavaFileObject file : allFiles) {
         if (!isHidden(file)) {
-          shown.add(file);
+          visibleFiles.add(file);
         }
       }
-      return shown;
+      return visibleFiles;
     }
 
     private boolean isHidden(JavaFileObject file) {

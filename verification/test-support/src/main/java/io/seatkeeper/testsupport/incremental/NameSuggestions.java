@@ -12,32 +12,32 @@ final class NameSuggestions {
   private NameSuggestions() {}
 
   static List<String> closestTo(String name, Collection<String> names) {
-    String wanted = name.toLowerCase(Locale.ROOT);
+    String query = name.toLowerCase(Locale.ROOT);
     return names.stream()
         .distinct()
         .sorted(
-            Comparator.comparingInt((String one) -> distance(wanted, one.toLowerCase(Locale.ROOT)))
+            Comparator.comparingInt((String one) -> distance(query, one.toLowerCase(Locale.ROOT)))
                 .thenComparing(Comparator.naturalOrder()))
         .limit(MAX_SUGGESTIONS)
         .toList();
   }
 
   /** Returns the edit distance; 0 for a substring. */
-  private static int distance(String wanted, String name) {
-    if (name.contains(wanted)) {
+  private static int distance(String query, String name) {
+    if (name.contains(query)) {
       return 0;
     }
     int[] row = new int[name.length() + 1];
     for (int column = 0; column < row.length; column++) {
       row[column] = column;
     }
-    for (int line = 1; line <= wanted.length(); line++) {
+    for (int line = 1; line <= query.length(); line++) {
       int corner = row[0];
       row[0] = line;
       for (int column = 1; column < row.length; column++) {
-        int changed = corner + (wanted.charAt(line - 1) == name.charAt(column - 1) ? 0 : 1);
+        int substitution = corner + (query.charAt(line - 1) == name.charAt(column - 1) ? 0 : 1);
         corner = row[column];
-        row[column] = Math.min(changed, Math.min(row[column], row[column - 1]) + 1);
+        row[column] = Math.min(substitution, Math.min(row[column], row[column - 1]) + 1);
       }
     }
     return row[name.length()];

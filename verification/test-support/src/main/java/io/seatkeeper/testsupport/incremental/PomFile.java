@@ -50,9 +50,9 @@ final class PomFile {
     Map<String, String> properties = new TreeMap<>(parent.properties());
     properties.putAll(properties());
     String line = argLine().or(parent::argLine).orElseThrow();
-    for (Matcher found = PROPERTY.matcher(line); found.find(); found = PROPERTY.matcher(line)) {
+    for (Matcher match = PROPERTY.matcher(line); match.find(); match = PROPERTY.matcher(line)) {
       line =
-          found.replaceFirst(Matcher.quoteReplacement(properties.getOrDefault(found.group(1), "")));
+          match.replaceFirst(Matcher.quoteReplacement(properties.getOrDefault(match.group(1), "")));
     }
     return Stream.of(line.strip().split("\\s+", -1)).filter(option -> !option.isEmpty()).toList();
   }
@@ -60,13 +60,13 @@ final class PomFile {
   private Map<String, String> properties() {
     Map<String, String> properties = new TreeMap<>();
     elementsIn(project, "properties")
-        .forEach(one -> properties.put(one.getTagName(), one.getTextContent().strip()));
+        .forEach(element -> properties.put(element.getTagName(), element.getTextContent().strip()));
     return properties;
   }
 
   private Optional<String> argLine() {
-    NodeList found = project.getElementsByTagName("argLine");
-    return found.getLength() == 0 ? Optional.empty() : Optional.of(found.item(0).getTextContent());
+    NodeList nodes = project.getElementsByTagName("argLine");
+    return nodes.getLength() == 0 ? Optional.empty() : Optional.of(nodes.item(0).getTextContent());
   }
 
   /** The module's resources, by where they belong. Maven itself copies those that it fills in. */
@@ -82,12 +82,12 @@ final class PomFile {
         continue;
       }
       String from = childText(entry, "directory").replace("${project.basedir}/", "");
-      List<String> included = elementsIn(entry, "includes").map(Element::getTextContent).toList();
+      List<String> includes = elementsIn(entry, "includes").map(Element::getTextContent).toList();
       addMatchingFiles(
           files,
           folder.resolve(from).normalize(),
           Path.of(childText(entry, "targetPath")),
-          included.isEmpty() ? List.of("**") : included);
+          includes.isEmpty() ? List.of("**") : includes);
     }
     return files;
   }
@@ -99,16 +99,16 @@ final class PomFile {
   }
 
   private static void addMatchingFiles(
-      Map<Path, Path> files, Path from, Path to, List<String> included) throws IOException {
+      Map<Path, Path> files, Path from, Path to, List<String> includes) throws IOException {
     if (!Files.isDirectory(from)) {
       return;
     }
     List<PathMatcher> matchers =
-        included.stream()
+        includes.stream()
             .map(pattern -> FileSystems.getDefault().getPathMatcher("glob:" + pattern))
             .toList();
-    try (Stream<Path> all = Files.walk(from)) {
-      for (Path file : all.filter(Files::isRegularFile).toList()) {
+    try (Stream<Path> paths = Files.walk(from)) {
+      for (Path file : paths.filter(Files::isRegularFile).toList()) {
         Path path = from.relativize(file);
         if (matchers.stream().anyMatch(matcher -> matcher.matches(path))) {
           files.put(to.resolve(path), file);
@@ -123,19 +123,19 @@ final class PomFile {
 
   private static String childText(Element parent, String name) {
     return children(parent)
-        .filter(one -> one.getTagName().equals(name))
-        .map(one -> one.getTextContent().strip())
+        .filter(child -> child.getTagName().equals(name))
+        .map(child -> child.getTextContent().strip())
         .findFirst()
         .orElse("");
   }
 
   private static Stream<Element> children(Element parent) {
-    List<Element> found = new ArrayList<>();
+    List<Element> result = new ArrayList<>();
     for (Node node = parent.getFirstChild(); node != null; node = node.getNextSibling()) {
       if (node instanceof Element element) {
-        found.add(element);
+        result.add(element);
       }
     }
-    return found.stream();
+    return result.stream();
   }
 }

@@ -28,7 +28,7 @@ record StaleJarWarning(Path root, List<Path> modules) {
       return Optional.of(
           test.getFileName() + " needs " + root.relativize(jar) + ", which is not there" + remedy);
     }
-    FileTime made = Files.getLastModifiedTime(jar);
+    FileTime buildTime = Files.getLastModifiedTime(jar);
     for (Path module : modules) {
       Path sources = module.resolve("src/main");
       if (!Files.isDirectory(sources)) {
@@ -36,7 +36,7 @@ record StaleJarWarning(Path root, List<Path> modules) {
       }
       try (Stream<Path> files = Files.walk(sources)) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
-          if (Files.getLastModifiedTime(file).compareTo(made) > 0) {
+          if (Files.getLastModifiedTime(file).compareTo(buildTime) > 0) {
             return Optional.of(
                 test.getFileName()
                     + " starts "

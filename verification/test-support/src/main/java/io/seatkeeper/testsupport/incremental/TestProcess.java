@@ -40,9 +40,9 @@ final class TestProcess {
     String type = test.replaceFirst("#.*", "");
     String method = test.substring(type.length()).replaceFirst("#", "");
     Set<String> methods = new TreeSet<>();
-    PostDiscoveryFilter named =
-        found -> {
-          if (!(found.getSource().orElse(null) instanceof MethodSource source)) {
+    PostDiscoveryFilter filter =
+        descriptor -> {
+          if (!(descriptor.getSource().orElse(null) instanceof MethodSource source)) {
             return FilterResult.included("surrounds tests");
           }
           methods.add(source.getMethodName());
@@ -51,7 +51,7 @@ final class TestProcess {
     LauncherDiscoveryRequest request =
         LauncherDiscoveryRequestBuilder.request()
             .selectors(selectClass(type))
-            .filters(named)
+            .filters(filter)
             .build();
     TestResults results = new TestResults();
     long start = System.nanoTime();

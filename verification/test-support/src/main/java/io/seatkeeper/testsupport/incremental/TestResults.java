@@ -26,8 +26,8 @@ final class TestResults implements TestExecutionListener {
   private int skipped;
 
   @Override
-  public void testPlanExecutionStarted(TestPlan started) {
-    plan = started;
+  public void testPlanExecutionStarted(TestPlan newPlan) {
+    plan = newPlan;
   }
 
   @Override
@@ -56,37 +56,37 @@ final class TestResults implements TestExecutionListener {
   /** The test's name after those of what is around it, but for the engine's. */
   private String name(TestIdentifier test) {
     List<String> names = new ArrayList<>();
-    TestPlan known = plan;
-    for (TestIdentifier one = test; one != null && one.getParentId().isPresent(); ) {
-      names.add(one.getDisplayName());
-      one = known == null ? null : known.getParent(one).orElse(null);
+    TestPlan currentPlan = plan;
+    for (TestIdentifier current = test; current != null && current.getParentId().isPresent(); ) {
+      names.add(current.getDisplayName());
+      current = currentPlan == null ? null : currentPlan.getParent(current).orElse(null);
     }
     return String.join(" ", names.reversed());
   }
 
   private static String describeFailure(Throwable thrown) {
     List<String> lines = new ArrayList<>();
-    for (Throwable one = thrown; one != null; one = one.getCause()) {
-      String said =
-          one instanceof AssertionError && one.getMessage() != null
-              ? one.getMessage()
-              : one.toString();
-      List<String> all =
-          (lines.isEmpty() ? said : "caused by " + said)
+    for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+      String message =
+          cause instanceof AssertionError && cause.getMessage() != null
+              ? cause.getMessage()
+              : cause.toString();
+      List<String> messageLines =
+          (lines.isEmpty() ? message : "caused by " + message)
               .strip()
               .lines()
               .map(TestResults::truncate)
               .toList();
-      int left = all.size() - FIRST_LINES - LAST_LINES;
+      int left = messageLines.size() - FIRST_LINES - LAST_LINES;
       if (left > 0) {
         // The reason is at the beginning or at the end.
-        lines.addAll(all.subList(0, FIRST_LINES));
+        lines.addAll(messageLines.subList(0, FIRST_LINES));
         lines.add("… " + left + " more lines …");
-        lines.addAll(all.subList(all.size() - LAST_LINES, all.size()));
+        lines.addAll(messageLines.subList(messageLines.size() - LAST_LINES, messageLines.size()));
       } else {
-        lines.addAll(all);
+        lines.addAll(messageLines);
       }
-      Stream.of(one.getStackTrace())
+      Stream.of(cause.getStackTrace())
           .filter(frame -> frame.getClassName().startsWith(OURS))
           .map(frame -> "at " + frame.getFileName() + ":" + frame.getLineNumber())
           .distinct()

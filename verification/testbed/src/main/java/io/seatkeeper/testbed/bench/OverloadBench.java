@@ -109,16 +109,16 @@ public final class OverloadBench {
         atOnce = seats > best ? people : atOnce;
         best = Math.max(best, seats);
       }
-      List<Phase> three = new ArrayList<>();
+      List<Phase> phases = new ArrayList<>();
 
       for (int turn = 0; turn < options.turns(); turn++) {
-        three.add(measureOverload(node, generator, atOnce, 3));
+        phases.add(measureOverload(node, generator, atOnce, 3));
       }
       List<Phase> ten = new ArrayList<>();
       for (int turn = 0; turn < options.tenfoldTurns(); turn++) {
         ten.add(measureOverload(node, generator, atOnce, 10));
       }
-      return new Turns(cores, three, ten);
+      return new Turns(cores, phases, ten);
     }
   }
 

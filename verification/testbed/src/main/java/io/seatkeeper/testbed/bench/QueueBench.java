@@ -72,21 +72,21 @@ public final class QueueBench {
             options.clients(),
             options.joiners())) {
       atNode.run(true, options.warmSeconds());
-      byte[] joined = atNode.lastResponse();
+      byte[] joinResponse = atNode.lastResponse();
       atNode.run(false, options.warmSeconds());
       int port = FreePort.any();
-      AttachedProcess bare =
+      AttachedProcess baseline =
           cleanup.add(
               BaselineHttpPeer.startProcess(
                   BaselineQueueHandler.class,
                   port,
                   folder.resolve("bare.log"),
                   Files.write(folder.resolve("line"), atNode.lastResponse()),
-                  Files.write(folder.resolve("joined"), joined)));
+                  Files.write(folder.resolve("joined"), joinResponse)));
       try (QueueLoadGenerator atBare =
           new QueueLoadGenerator(
               BaselineHttpPeer.addressOf(port),
-              bare.pid(),
+              baseline.pid(),
               EVENT,
               options.clients(),
               options.clients())) {
@@ -117,9 +117,9 @@ public final class QueueBench {
   }
 
   private QueueBenchReport.Pair measureAlternately(
-      String what, boolean join, QueueLoadGenerator atNode, QueueLoadGenerator atBare)
+      String activity, boolean join, QueueLoadGenerator atNode, QueueLoadGenerator atBare)
       throws IOException {
-    progress.accept("People " + what + " ...");
+    progress.accept("People " + activity + " ...");
     List<Measurement> ofNode = new ArrayList<>();
     List<Measurement> ofBare = new ArrayList<>();
     for (int window = 0; window < options.windows(); window++) {

@@ -44,12 +44,12 @@ public record QueueBenchReport(Pair joins, Pair polls, Growth growth) {
             growth.logEntries());
   }
 
-  private static String formatComparison(String what, Pair pair, double wanted) {
+  private static String formatComparison(String label, Pair pair, double target) {
     return String.format(
         Locale.ROOT,
         "%s: %,.0f a second (p50 %.1f ms, p99 %.1f ms, %.1f µs of processor time each); the bare"
             + " handler %,.0f (%.1f µs): %.2f of it, wanted are %.1f%n",
-        what,
+        label,
         median(pair.node(), Measurement::perSecond),
         median(pair.node(), Measurement::p50Millis),
         median(pair.node(), Measurement::p99Millis),
@@ -57,6 +57,6 @@ public record QueueBenchReport(Pair joins, Pair polls, Growth growth) {
         median(pair.bare(), Measurement::perSecond),
         median(pair.bare(), Measurement::serverMicros),
         pair.shareOfBaseline(),
-        wanted);
+        target);
   }
 }

@@ -17,8 +17,8 @@ record RecordedResponse(int status, List<CharSequence> headers, Buffer body) {
     headers = List.copyOf(headers);
   }
 
-  static RecordedResponse parse(byte[] answer) {
-    String text = new String(answer, ISO_8859_1);
+  static RecordedResponse parse(byte[] response) {
+    String text = new String(response, ISO_8859_1);
     int end = text.indexOf(END);
     List<String> lines = text.substring(0, end).lines().toList();
     List<CharSequence> headers = new ArrayList<>();
@@ -35,8 +35,8 @@ record RecordedResponse(int status, List<CharSequence> headers, Buffer body) {
 
   void replayTo(HttpServerResponse response) {
     response.setStatusCode(status);
-    for (int at = 0; at < headers.size(); at += 2) {
-      response.putHeader(headers.get(at), headers.get(at + 1));
+    for (int i = 0; i < headers.size(); i += 2) {
+      response.putHeader(headers.get(i), headers.get(i + 1));
     }
     response.end(body);
   }

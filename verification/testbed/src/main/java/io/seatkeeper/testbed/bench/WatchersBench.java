@@ -88,7 +88,7 @@ final class WatchersBench {
       Thread.sleep(WARM_MILLIS);
     }
     long heapBefore = NodeMemoryProbe.liveHeapBytes(gateway.pid());
-    WatchersReport.Usage watched;
+    WatchersReport.Usage usage;
     long logBytes;
     try (SimulatedMapWatchers watchers =
         SimulatedMapWatchers.open(gateway.url(), EVENT, watcherCount)) {
@@ -97,32 +97,32 @@ final class WatchersBench {
         progress.accept(shown + " see the map; it sells for " + seconds + " s beside them ...");
         Thread.sleep(TimeUnit.SECONDS.toMillis(seconds));
       }
-      int told =
+      int notifiedCount =
           awaitAllWatchers(
               watchers, fetchEventVersion(gateway.url()), SimulatedMapWatchers.Count::upToDate);
-      watched =
+      usage =
           new WatchersReport.Usage(
               watcherCount,
-              told,
+              notifiedCount,
               NodeMemoryProbe.liveHeapBytes(gateway.pid()) - heapBefore,
               NodeMemoryProbe.residentBytes(gateway.pid()));
       logBytes = Files.size(log);
     }
     progress.accept("All leave at once ...");
     Thread.sleep(WARM_MILLIS);
-    return new WatchersReport(watched, Files.size(log) - logBytes, gateway.alive());
+    return new WatchersReport(usage, Files.size(log) - logBytes, gateway.alive());
   }
 
   /** Waits until the count includes every watcher, or times out. Returns the count. */
   private int awaitAllWatchers(
-      SimulatedMapWatchers watchers, long version, ToIntFunction<SimulatedMapWatchers.Count> what)
+      SimulatedMapWatchers watchers, long version, ToIntFunction<SimulatedMapWatchers.Count> metric)
       throws InterruptedException {
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
     int count = 0;
     watchers.setTargetVersion(version);
     while (count < watcherCount && System.nanoTime() - deadlineNanos < 0) {
       Thread.sleep(POLL_MILLIS);
-      count = what.applyAsInt(watchers.count());
+      count = metric.applyAsInt(watchers.count());
     }
     return count;
   }

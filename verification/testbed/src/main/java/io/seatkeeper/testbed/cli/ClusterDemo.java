@@ -84,12 +84,12 @@ sealed class ClusterDemo extends Demo permits RegionsDemo {
         progress, options.fans(), statusLines(sale), String.join("   ", keyHelp()));
     handleNextKey(sale, keys);
     boolean selling = progress.free() + progress.held() > 0;
-    int due =
+    int victim =
         selling && !quit
             ? schedule.nodeToKill(progress.elapsedMillis(), cluster.urls().size())
             : -1;
-    if (due >= 0) {
-      kill(cluster.status().members().get(due), "");
+    if (victim >= 0) {
+      kill(cluster.status().members().get(victim), "");
     }
   }
 
@@ -115,16 +115,16 @@ sealed class ClusterDemo extends Demo permits RegionsDemo {
   @Override
   void checkNodes(MultiEventLoadRun sale) throws OnSaleException, InterruptedException {
     sale.expectOutage(cluster.status().isMajorityKilled());
-    KilledNode gone = killed;
-    if (gone == null) {
+    KilledNode killedNode = killed;
+    if (killedNode == null) {
       return;
     }
-    Optional<LocalClusterStatus.Member> member = cluster.status().member(gone.name());
+    Optional<LocalClusterStatus.Member> member = cluster.status().member(killedNode.name());
     boolean back =
-        member.filter(m -> m.health().ready() && m.process().pid() != gone.pid()).isPresent();
+        member.filter(m -> m.health().ready() && m.process().pid() != killedNode.pid()).isPresent();
     if (back) {
       killed = null;
-      reportRecovery(gone.name() + " is back", gone.nanos(), sale);
+      reportRecovery(killedNode.name() + " is back", killedNode.nanos(), sale);
     }
   }
 
@@ -132,7 +132,7 @@ sealed class ClusterDemo extends Demo permits RegionsDemo {
   @Override
   void killNode(MultiEventLoadRun sale) {
     List<String> shards = cluster.status().shards();
-    for (int tried = 0; tried < shards.size(); tried++) {
+    for (int attempt = 0; attempt < shards.size(); attempt++) {
       String shard = shards.get(turn++ % shards.size());
       Optional<LocalClusterStatus.Member> leader = cluster.status().leader(shard);
       if (leader.isPresent() && kill(leader.get(), ", which led " + shard + ",")) {

@@ -69,8 +69,8 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
       throws OnSaleException, InterruptedException;
 
   /** The nodes that an event's buyers use. */
-  List<URI> urlsFor(String event, List<URI> all) {
-    return all;
+  List<URI> urlsFor(String event, List<URI> allUrls) {
+    return allUrls;
   }
 
   /** The region of the sample venue's other events; null if there is only one cell. */

@@ -63,8 +63,8 @@ final class DemoVenue {
    */
   void addProgramme(@Nullable String region)
       throws OnSaleException, IOException, InterruptedException {
-    for (Object each : data.getJsonArray("programme")) {
-      addEvent((JsonObject) each, region);
+    for (Object item : data.getJsonArray("programme")) {
+      addEvent((JsonObject) item, region);
     }
   }
 

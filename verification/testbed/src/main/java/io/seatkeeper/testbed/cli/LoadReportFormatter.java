@@ -117,9 +117,9 @@ public final class LoadReportFormatter {
   /** Draws the sold and held shares as a bar of fixed width. */
   static String progressBar(SaleProgress progress) {
     long seats = Math.max(1, progress.seats());
-    int booked = (int) (BAR * progress.booked() / seats);
+    int bookedWidth = (int) (BAR * progress.booked() / seats);
     int taken = (int) (BAR * (progress.booked() + progress.held()) / seats);
-    return "█".repeat(booked) + "▒".repeat(taken - booked) + "·".repeat(BAR - taken);
+    return "█".repeat(bookedWidth) + "▒".repeat(taken - bookedWidth) + "·".repeat(BAR - taken);
   }
 
   static double percentSold(SaleProgress progress) {

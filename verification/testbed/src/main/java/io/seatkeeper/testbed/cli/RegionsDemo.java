@@ -62,15 +62,15 @@ final class RegionsDemo extends ClusterDemo {
       throws IOException {
     super(drawing, options, cluster, display);
     this.links = links;
-    for (int at = 0; at < REGIONS.size(); at++) {
+    for (int i = 0; i < REGIONS.size(); i++) {
       List<String> events = new ArrayList<>();
-      for (int date = at; date < CITIES.size(); date += REGIONS.size()) {
+      for (int date = i; date < CITIES.size(); date += REGIONS.size()) {
         events.add(eventKey(CITIES.get(date)));
       }
-      URI remote = cluster.urls().get((at + 1) % REGIONS.size());
+      URI remote = cluster.urls().get((i + 1) % REGIONS.size());
       RemoteReadProbe probe =
           new RemoteReadProbe(client, remote, events.getFirst(), cluster.secretKey());
-      regions.add(new Region(REGIONS.get(at), cluster.nodes().get(at), events, probe));
+      regions.add(new Region(REGIONS.get(i), cluster.nodes().get(i), events, probe));
     }
   }
 
@@ -124,7 +124,7 @@ final class RegionsDemo extends ClusterDemo {
   }
 
   @Override
-  List<URI> urlsFor(String event, List<URI> all) {
+  List<URI> urlsFor(String event, List<URI> allUrls) {
     return List.of(homeOf(event).node.url());
   }
 
@@ -163,13 +163,13 @@ final class RegionsDemo extends ClusterDemo {
     if (isCut()) {
       StringJoiner counts =
           new StringJoiner(", ", "Healed the link. Bookings while it was cut: ", ".");
-      for (int at = 0; at < regions.size(); at++) {
-        Region region = regions.get(at);
+      for (int i = 0; i < regions.size(); i++) {
+        Region region = regions.get(i);
         counts.add(
             String.format(
                 Locale.ROOT,
                 "%,d in %s",
-                region.bookings(sale) - bookingsAtCut.get(at),
+                region.bookings(sale) - bookingsAtCut.get(i),
                 region.name));
       }
       links.heal();

@@ -51,18 +51,18 @@ final class SeedProgressBar implements AutoCloseable {
   }
 
   /** One line, with a bar when there is an end to be seen. */
-  private String formatProgress(long done, long steps, double seconds) {
+  private String formatProgress(long doneCount, long steps, double seconds) {
     if (seeds > NO_END) {
       return String.format(
-          Locale.ROOT, "%,d seeds, %,d steps, %.0f s: well so far", done, steps, seconds);
+          Locale.ROOT, "%,d seeds, %,d steps, %.0f s: well so far", doneCount, steps, seconds);
     }
-    int filled = (int) (BAR * done / seeds);
+    int width = (int) (BAR * doneCount / seeds);
     return String.format(
         Locale.ROOT,
         "[%s%s] %,d of %,d seeds, %,d steps, %.0f s: well so far",
-        "#".repeat(filled),
-        ".".repeat(BAR - filled),
-        done,
+        "#".repeat(width),
+        ".".repeat(BAR - width),
+        doneCount,
         seeds,
         steps,
         seconds);

@@ -99,21 +99,21 @@ public final class SimulateCommand implements Callable<Integer> {
     long first = seed == null ? 1 : seed;
     long count = seedCount();
     SeedSearch search = new SeedSearch(options, Runtime.getRuntime().availableProcessors());
-    long started = System.nanoTime();
+    long startNanos = System.nanoTime();
     long end = minutes == null ? Long.MAX_VALUE : minutes * MILLIS_A_MINUTE * NANOS_A_MILLI;
-    Result failed;
+    Result failure;
     try (SeedProgressBar _ = SeedProgressBar.start(search.totals(), count)) {
-      failed = search.run(first, count, () -> System.nanoTime() - started > end);
+      failure = search.run(first, count, () -> System.nanoTime() - startNanos > end);
     }
-    double seconds = (System.nanoTime() - started) / 1e9;
-    if (failed == null) {
+    double seconds = (System.nanoTime() - startNanos) / 1e9;
+    if (failure == null) {
       System.out.println(formatSuccess(search.totals(), seconds));
       return ExitCode.OK;
     }
     System.err.printf(
         "Seed %d failed: %s%nShrinking its steps can take many minutes.%n",
-        failed.seed(), failed.faults().getFirst());
-    System.out.println(FailureReport.of(failed, replayCommand(failed.seed())));
+        failure.seed(), failure.faults().getFirst());
+    System.out.println(FailureReport.of(failure, replayCommand(failure.seed())));
     return ExitCode.NOT_VERIFIED;
   }
 
@@ -127,8 +127,8 @@ public final class SimulateCommand implements Callable<Integer> {
     return seed != null ? 1 : DEFAULT_SEEDS;
   }
 
-  private String replayCommand(long failed) {
-    StringBuilder command = new StringBuilder("./seatkeeper simulate --seed ").append(failed);
+  private String replayCommand(long failedSeed) {
+    StringBuilder command = new StringBuilder("./seatkeeper simulate --seed ").append(failedSeed);
     if (steps != Options.USUAL.steps()) {
       command.append(" --steps ").append(steps);
     }
@@ -183,9 +183,9 @@ public final class SimulateCommand implements Callable<Integer> {
       for (EngineMutant mutant : engines) {
         hunts.add(workers.submit(() -> MutantRunner.findFailure(mutant, mutant.seeds())));
       }
-      for (int at = 0; at < hunts.size(); at++) {
-        MutantSearch.Detection caught = hunts.get(at).get();
-        System.out.println(formatMutantResult(engines.get(at), caught));
+      for (int i = 0; i < hunts.size(); i++) {
+        MutantSearch.Detection caught = hunts.get(i).get();
+        System.out.println(formatMutantResult(engines.get(i), caught));
         escaped += caught == null ? 1 : 0;
         if (caught != null && engines.size() == 1) {
           System.out.println(MutantRunner.explain(engines.getFirst(), caught.seed()));

@@ -27,8 +27,8 @@ final class TerminalDisplay {
     this.terminal = terminal;
   }
 
-  /** On a terminal, replaces the previous progress lines, and shows {@code more} below them. */
-  void showProgress(SaleProgress progress, int fans, List<String> more, String keys) {
+  /** On a terminal, replaces the previous progress lines, and shows {@code extraLines} below them. */
+  void showProgress(SaleProgress progress, int fans, List<String> extraLines, String keys) {
     if (!terminal) {
       if (progress.elapsedMillis() - lastPlainMillis >= PLAIN_EVERY_MILLIS) {
         lastPlainMillis = progress.elapsedMillis();
@@ -61,7 +61,7 @@ final class TerminalDisplay {
             progress.holdP99Millis(),
             progress.refusals(),
             progress.retries()));
-    lines.addAll(more);
+    lines.addAll(extraLines);
     lines.add("  " + keys);
     redraw(lines);
   }

@@ -42,19 +42,19 @@ public final class AlertReceiver implements ShutdownCleanup.Part {
 
   /** Returns one line per alert since the last call. Alerts beyond the buffer are dropped. */
   public List<String> drainAlerts() {
-    List<String> taken = new ArrayList<>();
+    List<String> alerts = new ArrayList<>();
     for (String line = lines.poll(); line != null; line = lines.poll()) {
-      taken.add(line);
+      alerts.add(line);
     }
-    return taken;
+    return alerts;
   }
 
   private void receive(HttpExchange exchange) throws IOException {
     try (exchange) {
       byte[] body = exchange.getRequestBody().readNBytes(MAX_BYTES);
-      List<String> said = formatAlerts(new String(body, UTF_8));
-      said.forEach(lines::offer);
-      exchange.sendResponseHeaders(said.isEmpty() ? 400 : 200, -1);
+      List<String> alerts = formatAlerts(new String(body, UTF_8));
+      alerts.forEach(lines::offer);
+      exchange.sendResponseHeaders(alerts.isEmpty() ? 400 : 200, -1);
     }
   }
 
@@ -62,8 +62,8 @@ public final class AlertReceiver implements ShutdownCleanup.Part {
   static List<String> formatAlerts(String json) {
     List<String> words = new ArrayList<>();
     try {
-      for (Object each : new JsonObject(json).getJsonArray("alerts", new JsonArray())) {
-        JsonObject alert = (JsonObject) each;
+      for (Object item : new JsonObject(json).getJsonArray("alerts", new JsonArray())) {
+        JsonObject alert = (JsonObject) item;
         JsonObject labels = alert.getJsonObject("labels");
         String name = labels.getString("alertname");
         JsonObject annotations = alert.getJsonObject("annotations", new JsonObject());

@@ -41,10 +41,10 @@ public final class AttachedProcess implements ProcessSupervisor.Child, ShutdownC
 
   /** Starts a program, and appends its output to the log. */
   public static AttachedProcess start(List<String> command, Path log) throws IOException {
-    List<String> whole = new ArrayList<>(List.of("sh", "-c", SCRIPT, "sh"));
-    whole.addAll(command);
+    List<String> fullCommand = new ArrayList<>(List.of("sh", "-c", SCRIPT, "sh"));
+    fullCommand.addAll(command);
     Process process =
-        new ProcessBuilder(whole)
+        new ProcessBuilder(fullCommand)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
             .start();

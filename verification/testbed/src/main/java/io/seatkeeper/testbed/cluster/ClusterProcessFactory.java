@@ -75,10 +75,10 @@ public interface ClusterProcessFactory {
           throws IOException, InterruptedException {
         Map<String, String> environment = new HashMap<>(surroundings.environment());
         environment.putAll(variables.apply(node));
-        NodeProcess.Surroundings own =
+        NodeProcess.Surroundings nodeSurroundings =
             new NodeProcess.Surroundings(
                 surroundings.prefix(), environment, surroundings.classes());
-        return NodeProcess.start(node.log(), own.running(build), options);
+        return NodeProcess.start(node.log(), nodeSurroundings.running(build), options);
       }
 
       @Override
@@ -120,7 +120,7 @@ public interface ClusterProcessFactory {
   Optional<Path> findHaproxy();
 
   /** A copy that gives new nodes further lines of configuration. */
-  default ClusterProcessFactory withSettings(String more) {
+  default ClusterProcessFactory withSettings(String extraSettings) {
     ClusterProcessFactory base = this;
     return new ClusterProcessFactory() {
       @Override
@@ -144,7 +144,7 @@ public interface ClusterProcessFactory {
 
       @Override
       public String settings() {
-        return base.settings() + more;
+        return base.settings() + extraSettings;
       }
 
       @Override

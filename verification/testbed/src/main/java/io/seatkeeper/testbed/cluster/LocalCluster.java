@@ -224,22 +224,22 @@ public final class LocalCluster implements ShutdownCleanup.Part {
     }
     Path config = options.folder().resolve("haproxy.cfg");
     Files.writeString(config, HaproxyConfig.text(options.port(), nodes), UTF_8);
-    Path said = options.folder().resolve("haproxy.log");
+    Path log = options.folder().resolve("haproxy.log");
     synchronized (this) {
       if (!closed) {
         balancer =
             ProcessSupervisor.start(
-                "haproxy", () -> HaproxyProcess.start(haproxy.get(), config, said), Backoff.NODE);
+                "haproxy", () -> HaproxyProcess.start(haproxy.get(), config, log), Backoff.NODE);
       }
     }
   }
 
-  private void awaitReady(List<LocalNode> wanted) throws IOException, InterruptedException {
+  private void awaitReady(List<LocalNode> targets) throws IOException, InterruptedException {
     boolean ready =
         poller.await(
             READY_MILLIS,
             now ->
-                wanted.stream()
+                targets.stream()
                     .allMatch(
                         node ->
                             now.member(node.name()).filter(m -> m.health().ready()).isPresent()));
@@ -260,9 +260,9 @@ public final class LocalCluster implements ShutdownCleanup.Part {
   }
 
   /** Returns false on timeout. */
-  public boolean await(long millis, Predicate<LocalClusterStatus> wanted)
+  public boolean await(long millis, Predicate<LocalClusterStatus> condition)
       throws InterruptedException {
-    return poller.await(millis, wanted);
+    return poller.await(millis, condition);
   }
 
   public List<LocalNode> nodes() {

@@ -42,9 +42,9 @@ final class LocalClusterPoller implements AutoCloseable {
   }
 
   /** Returns false on timeout. */
-  boolean await(long millis, Predicate<LocalClusterStatus> wanted) throws InterruptedException {
+  boolean await(long millis, Predicate<LocalClusterStatus> condition) throws InterruptedException {
     long startNanos = System.nanoTime();
-    while (!wanted.test(localClusterStatus)) {
+    while (!condition.test(localClusterStatus)) {
       if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) > millis) {
         return false;
       }

@@ -13,7 +13,7 @@ public record LocalClusterStatus(List<Member> members) {
   public record Member(
       String name, URI url, ProcessSupervisor.Status process, NodeReadiness health) {
     public Optional<ShardHealth> replica(String shard) {
-      return health.shards().stream().filter(each -> each.shard().equals(shard)).findFirst();
+      return health.shards().stream().filter(entry -> entry.shard().equals(shard)).findFirst();
     }
   }
 
@@ -30,7 +30,7 @@ public record LocalClusterStatus(List<Member> members) {
   }
 
   public Optional<Member> member(String name) {
-    return members.stream().filter(each -> each.name().equals(name)).findFirst();
+    return members.stream().filter(member -> member.name().equals(name)).findFirst();
   }
 
   /** If two nodes claim leadership, returns the one with the higher index. */
@@ -53,11 +53,11 @@ public record LocalClusterStatus(List<Member> members) {
 
   /** Whether so many nodes are down on purpose that no majority runs. Crashes do not count. */
   public boolean isMajorityKilled() {
-    long killed =
+    long killedCount =
         members.stream()
             .map(Member::process)
             .filter(process -> process.pid() == 0 && process.failures() == 0)
             .count();
-    return 2 * killed >= members.size();
+    return 2 * killedCount >= members.size();
   }
 }

@@ -55,12 +55,12 @@ public final class LocalMonitoring implements ShutdownCleanup.Part {
     }
 
     static Programs of(Optional<Path> prometheus, Optional<Path> alertmanager) {
-      List<String> missing = new ArrayList<>();
+      List<String> missingPrograms = new ArrayList<>();
       if (prometheus.isEmpty()) {
-        missing.add("Prometheus (Debian package prometheus)");
+        missingPrograms.add("Prometheus (Debian package prometheus)");
       }
       if (alertmanager.isEmpty()) {
-        missing.add("Alertmanager (Debian package prometheus-alertmanager)");
+        missingPrograms.add("Alertmanager (Debian package prometheus-alertmanager)");
       }
       if (prometheus.isPresent() && alertmanager.isPresent()) {
         return new Programs(prometheus.get(), alertmanager.get());
@@ -68,7 +68,7 @@ public final class LocalMonitoring implements ShutdownCleanup.Part {
       throw new CommandException(
           ExitCode.USAGE,
           "--monitoring needs "
-              + String.join(" and ", missing)
+              + String.join(" and ", missingPrograms)
               + ", not found on the PATH. Install it, or leave the option out.");
     }
   }

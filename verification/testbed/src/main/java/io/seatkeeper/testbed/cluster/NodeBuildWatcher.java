@@ -62,10 +62,10 @@ final class NodeBuildWatcher implements AutoCloseable {
     try {
       ProgramClasspath runs = startedBuilds.get(node);
       ProcessSupervisor supervisor = supervisors.apply(node.name());
-      ProgramClasspath wanted = node.assignedBuild();
-      if (runs != null && supervisor != null && !runs.equals(wanted)) {
-        LOGGER.info("{} is to run {}", node.name(), wanted.displayName());
-        startedBuilds.put(node, wanted);
+      ProgramClasspath build = node.assignedBuild();
+      if (runs != null && supervisor != null && !runs.equals(build)) {
+        LOGGER.info("{} is to run {}", node.name(), build.displayName());
+        startedBuilds.put(node, build);
         supervisor.restart();
       }
     } catch (IOException e) {

@@ -19,9 +19,9 @@ public final class RegionLinks implements ShutdownCleanup.Part {
       throws IOException {
     // A node listens on the port that it advertises, so its link needs another address.
     String behindLink = secondLoopback();
-    for (int at = 0; at < nodes.size(); at++) {
-      LocalNode node = nodes.get(at);
-      String region = regions.get(at);
+    for (int i = 0; i < nodes.size(); i++) {
+      LocalNode node = nodes.get(i);
+      String region = regions.get(i);
       node.configure(nodes.subList(0, 1), region, region, "  listen: '" + behindLink + "'\n");
       links.add(
           SlowLink.between(

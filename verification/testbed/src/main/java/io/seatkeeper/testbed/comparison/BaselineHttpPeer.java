@@ -40,8 +40,8 @@ public final class BaselineHttpPeer extends VerticleBase {
       throws IOException, InterruptedException {
     List<String> command = NodeLauncher.javaCommand(program);
     command.add(String.valueOf(port));
-    for (Path each : more) {
-      command.add(each.toString());
+    for (Path path : more) {
+      command.add(path.toString());
     }
     AttachedProcess server = AttachedProcess.start(command, log);
     PortWaiter.await("The bare handler", server, addressOf(port), _ -> {});

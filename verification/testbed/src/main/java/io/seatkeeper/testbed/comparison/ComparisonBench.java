@@ -63,10 +63,10 @@ public final class ComparisonBench {
       progress.accept("Starting " + kind + " ...");
       peers.add(startSystem(kind, cleanup));
     }
-    int most = options.clients().stream().mapToInt(Integer::intValue).max().orElseThrow();
+    int maxClients = options.clients().stream().mapToInt(Integer::intValue).max().orElseThrow();
     if (options.warmSeconds() > 0) {
       for (BenchmarkedSystem benchmarkedSystem : peers) {
-        warmUp(benchmarkedSystem, most);
+        warmUp(benchmarkedSystem, maxClients);
       }
     }
     ComparisonReport report = new ComparisonReport();

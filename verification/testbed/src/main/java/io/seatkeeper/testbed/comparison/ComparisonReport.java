@@ -25,8 +25,8 @@ public final class ComparisonReport {
   }
 
   private double windowMedian(Run run, ToDoubleFunction<Window> figure) {
-    List<Window> measured = windows.getOrDefault(run, List.of());
-    return Median.of(measured.stream().map(figure::applyAsDouble).toList());
+    List<Window> measurements = windows.getOrDefault(run, List.of());
+    return Median.of(measurements.stream().map(figure::applyAsDouble).toList());
   }
 
   /** Returns a system's windows. */

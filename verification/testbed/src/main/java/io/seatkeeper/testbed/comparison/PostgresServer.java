@@ -182,9 +182,9 @@ public record PostgresServer(
     try (var statements = process.outputWriter(UTF_8)) {
       statements.write(input);
     }
-    String said = new String(process.getInputStream().readAllBytes(), UTF_8);
-    if (process.waitFor() != 0 || said.contains("ERROR:")) {
-      throw new IOException("PostgreSQL could not be prepared: " + said.strip());
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    if (process.waitFor() != 0 || output.contains("ERROR:")) {
+      throw new IOException("PostgreSQL could not be prepared: " + output.strip());
     }
   }
 

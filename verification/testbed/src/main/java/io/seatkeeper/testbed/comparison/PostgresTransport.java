@@ -209,8 +209,8 @@ public final class PostgresTransport implements Transport<PostgresTransport.Tran
 
   /** Starts the work on the context's event loop, and returns that thread when it is done. */
   private static Future<Thread> onLoop(Context context, Supplier<Future<?>> work) {
-    Promise<Thread> done = Promise.promise();
-    context.runOnContext(_ -> work.get().map(Thread.currentThread()).onComplete(done));
-    return done.future();
+    Promise<Thread> promise = Promise.promise();
+    context.runOnContext(_ -> work.get().map(Thread.currentThread()).onComplete(promise));
+    return promise.future();
   }
 }

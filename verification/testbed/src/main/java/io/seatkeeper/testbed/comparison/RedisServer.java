@@ -86,10 +86,10 @@ final class RedisServer {
     buffer.clear();
     // Answers are short, and come in one piece.
     int length = channel.read(buffer);
-    String answer = new String(buffer.array(), 0, Math.max(0, length), ISO_8859_1);
-    if (answer.isEmpty() || answer.startsWith("-")) {
-      throw new IOException("Redis could not be prepared: " + answer.strip());
+    String response = new String(buffer.array(), 0, Math.max(0, length), ISO_8859_1);
+    if (response.isEmpty() || response.startsWith("-")) {
+      throw new IOException("Redis could not be prepared: " + response.strip());
     }
-    return answer;
+    return response;
   }
 }

@@ -51,14 +51,14 @@ final class AdmissionOrderCheck {
         }
       }
     }
-    int came = draw.entries().size() - guests;
+    int arrivalCount = draw.entries().size() - guests;
     if (faults.isEmpty()) {
       verdict.addPass(
           "entries",
           String.format(
               Locale.ROOT,
               "%,d came in from the line, each once, with a place that was called.",
-              came));
+              arrivalCount));
     }
     faults.forEach(
         (fault, numbers) -> verdict.addFailure(fault.check, describeFault(fault, numbers)));

@@ -34,17 +34,17 @@ final class DrawParticipantsCheck {
   private void checkQueueHash() {
     QueueDrawHasher hashes = new QueueDrawHasher();
     byte[] line = hashes.line(published.event(), published.puzzle().toArray());
-    long added = 0;
+    long total = 0;
     boolean wasRight = matchesQueueHash(line);
     for (JoinBatch batch : published.batches().subList(0, draw.batches())) {
       line = hashes.line(line, batch.root().toArray(), batch.people());
-      added = wasRight ? added + batch.people() : 0;
+      total = wasRight ? total + batch.people() : 0;
       wasRight |= matchesQueueHash(line);
     }
-    if (added > 0) {
+    if (total > 0) {
       verdict.addFailure(
           "line",
-          String.format(Locale.ROOT, "People were added after the draw had closed: %,d.", added));
+          String.format(Locale.ROOT, "People were added after the draw had closed: %,d.", total));
     } else if (wasRight) {
       verdict.addPass(
           "line",
@@ -86,9 +86,9 @@ final class DrawParticipantsCheck {
       }
       return;
     }
-    DrawSeedCheck.Result found =
+    DrawSeedCheck.Result result =
         DrawSeedCheck.check(draw.start(), published.chainSteps(), milestones.toArray(), progress);
-    if (found.wrong().isEmpty()) {
+    if (result.wrong().isEmpty()) {
       verdict.addPass(
           "seed",
           String.format(
@@ -96,10 +96,10 @@ final class DrawParticipantsCheck {
               "The seed follows from the line's hash in %,d steps, for which one core here needs"
                   + " %.1f s: %s",
               published.chainSteps(),
-              found.seconds(),
+              result.seconds(),
               Bytes.copyOf(DrawSeedChain.seed(milestones.toArray()))));
     } else {
-      verdict.addFailure("seed", describeWrongSeed(found.wrong()));
+      verdict.addFailure("seed", describeWrongSeed(result.wrong()));
     }
   }
 

@@ -44,7 +44,7 @@ final class DrawSeedCheck {
         int part = number;
         parts.submit(() -> check(line, steps, milestones, part));
       }
-      for (int done = 1; done <= DrawSeedChain.MILESTONES; done++) {
+      for (int milestone = 1; milestone <= DrawSeedChain.MILESTONES; milestone++) {
         Part part = parts.take().get();
         nanos += part.nanos();
         if (!part.right()) {
@@ -53,7 +53,7 @@ final class DrawSeedCheck {
         if (System.nanoTime() - toldNanos > REPORT_NANOS) {
           toldNanos = System.nanoTime();
           progress.accept(
-              done + " of " + DrawSeedChain.MILESTONES + " parts of the seed checked ...");
+              milestone + " of " + DrawSeedChain.MILESTONES + " parts of the seed checked ...");
         }
       }
     } catch (ExecutionException e) {

@@ -128,20 +128,20 @@ record PublicQueueDraw(
    */
   static PublicQueueDraw parse(JsonObject data) throws QueueDrawUnavailableException {
     try {
-      JsonObject shown = object(data, "draw");
-      if (shown.getValue("line") == null) {
+      JsonObject drawJson = object(data, "draw");
+      if (drawJson.getValue("line") == null) {
         throw new QueueDrawUnavailableException(
             "The draw has not closed. Check it when the sale has opened, or be its witness with"
                 + " --watch.");
       }
       return new PublicQueueDraw(
           text(data, "event"),
-          HashEncoding.decode(text(shown, "puzzle"), QueueDrawHasher.SECRET_BYTES),
-          number(shown, "chainSteps", Limits.CHAIN_STEPS),
-          bytes(shown, "key"),
-          draws(shown),
-          shown.getBoolean("open", false),
-          number(shown, "called", Long.MAX_VALUE),
+          HashEncoding.decode(text(drawJson, "puzzle"), QueueDrawHasher.SECRET_BYTES),
+          number(drawJson, "chainSteps", Limits.CHAIN_STEPS),
+          bytes(drawJson, "key"),
+          draws(drawJson),
+          drawJson.getBoolean("open", false),
+          number(drawJson, "called", Long.MAX_VALUE),
           QueueDrawResponseFields.batches(data, "batches"),
           items(data, "entries").stream().map(PublicQueueDraw::parseEntry).toList());
     } catch (ClassCastException | IllegalArgumentException | DecodeException e) {

@@ -50,17 +50,17 @@ final class PublicQueueDrawClient implements AutoCloseable {
         .put("entries", entries);
   }
 
-  private JsonArray fetchAllPages(String what)
+  private JsonArray fetchAllPages(String path)
       throws QueueDrawUnavailableException, InterruptedException {
-    JsonArray all = new JsonArray();
+    JsonArray items = new JsonArray();
     Long after = 0L;
     while (after != null) {
-      JsonObject page = get(what + "?after=" + after);
+      JsonObject page = get(path + "?after=" + after);
       try {
-        all.addAll(page.getJsonArray("items", new JsonArray()));
+        items.addAll(page.getJsonArray("items", new JsonArray()));
         Long next = page.getLong("next");
         if (next != null && next <= after) {
-          throw new QueueDrawUnavailableException("The node's pages of " + what + " have no end.");
+          throw new QueueDrawUnavailableException("The node's pages of " + path + " have no end.");
         }
         after = next;
       } catch (ClassCastException e) {
@@ -68,21 +68,21 @@ final class PublicQueueDrawClient implements AutoCloseable {
             node + " is not a Seatkeeper node: its response was not recognised.", e);
       }
     }
-    return all;
+    return items;
   }
 
-  JsonObject get(String what) throws QueueDrawUnavailableException, InterruptedException {
+  JsonObject get(String path) throws QueueDrawUnavailableException, InterruptedException {
     String key = URLEncoder.encode(event, UTF_8).replace("+", "%20");
     try {
       HttpRequest request =
-          HttpRequest.newBuilder(node.resolve("/v1/events/" + key + "/line/" + what))
+          HttpRequest.newBuilder(node.resolve("/v1/events/" + key + "/line/" + path))
               .timeout(TIMEOUT)
               .build();
-      HttpResponse<String> answer = client.send(request, BodyHandlers.ofString(UTF_8));
-      JsonObject body = new JsonObject(answer.body());
-      if (answer.statusCode() != OK) {
+      HttpResponse<String> response = client.send(request, BodyHandlers.ofString(UTF_8));
+      JsonObject body = new JsonObject(response.body());
+      if (response.statusCode() != OK) {
         throw new QueueDrawUnavailableException(
-            "The node refuses: " + body.getValue("detail", "status " + answer.statusCode()));
+            "The node refuses: " + body.getValue("detail", "status " + response.statusCode()));
       }
       return body;
     } catch (IOException e) {

@@ -27,7 +27,7 @@ final class QueueDrawRecorder {
   /** Saves the recording as it grows, since a node that is caught cheating may stop responding. */
   @FunctionalInterface
   interface RecordingSink {
-    void save(JsonObject seen) throws QueueDrawUnavailableException;
+    void save(JsonObject recording) throws QueueDrawUnavailableException;
   }
 
   QueueDrawRecorder(PublicQueueDrawClient client, Consumer<String> progress) {
@@ -43,10 +43,10 @@ final class QueueDrawRecorder {
     boolean done = pollDraw();
     progress.accept("Watching until the draw has its seed ...");
     String trouble = "";
-    int kept = -1;
+    int savedCount = -1;
     while (true) {
-      if (kept != pages.size() + closes.size()) {
-        kept = pages.size() + closes.size();
+      if (savedCount != pages.size() + closes.size()) {
+        savedCount = pages.size() + closes.size();
         keeper.save(recording);
       }
       if (done) {
@@ -68,24 +68,24 @@ final class QueueDrawRecorder {
   /** Returns true when the recording is complete. */
   private boolean pollDraw() throws QueueDrawUnavailableException, InterruptedException {
     try {
-      JsonObject shown = client.get("draw");
-      if (shown.getValue("key") == null) {
+      JsonObject drawJson = client.get("draw");
+      if (drawJson.getValue("key") == null) {
         throw new QueueDrawUnavailableException(
             "This node is of an earlier release: it signs nothing.");
       }
       // An organiser may change the steps until somebody joins.
       if (batches == 0) {
         Stream.of("key", "puzzle", "chainSteps")
-            .forEach(field -> recording.put(field, shown.getValue(field)));
+            .forEach(field -> recording.put(field, drawJson.getValue(field)));
       }
-      List<PublicQueueDraw.Draw> draws = PublicQueueDraw.draws(shown);
+      List<PublicQueueDraw.Draw> draws = PublicQueueDraw.draws(drawJson);
       draws.stream()
           .filter(draw -> draw.participants() > 0 && closed.add(draw.queueHash()))
           .forEach(this::noteClose);
-      sawOpen = shown.getBoolean("open", false);
-      long joined = QueueDrawResponseFields.number(shown, "batches", Integer.MAX_VALUE);
+      sawOpen = drawJson.getBoolean("open", false);
+      long batchCount = QueueDrawResponseFields.number(drawJson, "batches", Integer.MAX_VALUE);
       boolean grows = true;
-      while (batches < joined && grows) {
+      while (batches < batchCount && grows) {
         grows = readPage();
       }
       return !sawOpen && draws.stream().noneMatch(PublicQueueDraw.Draw::awaitsSeed);
@@ -111,12 +111,12 @@ final class QueueDrawRecorder {
   /** Whether the page had anything: a cache may be behind. */
   private boolean readPage() throws QueueDrawUnavailableException, InterruptedException {
     JsonObject page = client.get("batches?after=" + batches);
-    int more = QueueDrawResponseFields.batches(page, "items").size();
-    if (more > 0) {
+    int count = QueueDrawResponseFields.batches(page, "items").size();
+    if (count > 0) {
       page.remove("next");
       pages.add(page.put("first", batches));
-      batches += more;
+      batches += count;
     }
-    return more > 0;
+    return count > 0;
   }
 }

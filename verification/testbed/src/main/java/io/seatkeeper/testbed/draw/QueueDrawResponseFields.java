@@ -28,7 +28,7 @@ final class QueueDrawResponseFields {
   static List<JsonObject> items(JsonObject from, String field) {
     JsonArray items = requirePresent(from.getJsonArray(field), field);
     return IntStream.range(0, items.size())
-        .mapToObj(at -> requirePresent(items.getJsonObject(at), field))
+        .mapToObj(i -> requirePresent(items.getJsonObject(i), field))
         .toList();
   }
 

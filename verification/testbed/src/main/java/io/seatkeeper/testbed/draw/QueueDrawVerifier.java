@@ -26,29 +26,29 @@ record QueueDrawVerifier(
    * @throws QueueDrawUnavailableException if there is no seed yet
    */
   QueueDrawVerdict check(
-      PublicQueueDraw published, @Nullable JsonObject witness, Consumer<String> progress)
+      PublicQueueDraw publicDraw, @Nullable JsonObject witness, Consumer<String> progress)
       throws QueueDrawUnavailableException, InterruptedException {
     boolean anybodyCame =
-        published.entries().stream().anyMatch(PublicQueueDraw.Place.class::isInstance);
-    if (published.draws().stream().anyMatch(PublicQueueDraw.Draw::awaitsSeed) && !anybodyCame) {
+        publicDraw.entries().stream().anyMatch(PublicQueueDraw.Place.class::isInstance);
+    if (publicDraw.draws().stream().anyMatch(PublicQueueDraw.Draw::awaitsSeed) && !anybodyCame) {
       throw new QueueDrawUnavailableException(
           "The seed is still being worked out. Check again in a moment.");
     }
     QueueDrawVerdict verdict = new QueueDrawVerdict();
-    checkDraws(published, verdict, progress);
+    checkDraws(publicDraw, verdict, progress);
     if (savedHash != null) {
-      checkSavedHash(savedHash, published, verdict);
+      checkSavedHash(savedHash, publicDraw, verdict);
     }
     if (witness != null) {
-      new RecordedDrawCheck(witness, published, verdict).check();
+      new RecordedDrawCheck(witness, publicDraw, verdict).check();
     }
-    QueuePositions positions = new QueuePositions(published);
-    new AdmissionOrderCheck(published, positions).check(verdict);
+    QueuePositions positions = new QueuePositions(publicDraw);
+    new AdmissionOrderCheck(publicDraw, positions).check(verdict);
     if (ownPlace != null) {
-      reportOwnPosition(ownPlace, published, positions, verdict);
+      reportOwnPosition(ownPlace, publicDraw, positions, verdict);
     }
     if (ownPlace != null && receipt != null) {
-      receipt.check(published, ownPlace, verdict);
+      receipt.check(publicDraw, ownPlace, verdict);
     }
     if (savedHash == null && witness == null) {
       verdict.addNote(
@@ -63,24 +63,24 @@ record QueueDrawVerifier(
   }
 
   private void checkDraws(
-      PublicQueueDraw published, QueueDrawVerdict verdict, Consumer<String> progress)
+      PublicQueueDraw publicDraw, QueueDrawVerdict verdict, Consumer<String> progress)
       throws InterruptedException {
     int end = 0;
-    for (PublicQueueDraw.Draw draw : published.draws()) {
+    for (PublicQueueDraw.Draw draw : publicDraw.draws()) {
       if (draw.firstBatch() < end) {
         verdict.addFailure(
             "line",
             "A draw begins with batch " + draw.firstBatch() + ", which is in the draw before it.");
       }
       end = draw.batches();
-      new DrawParticipantsCheck(published, draw, verdict).check(progress);
-      fairness.check(published, draw, verdict);
+      new DrawParticipantsCheck(publicDraw, draw, verdict).check(progress);
+      fairness.check(publicDraw, draw, verdict);
     }
   }
 
   private static void checkSavedHash(
-      Bytes kept, PublicQueueDraw published, QueueDrawVerdict verdict) {
-    if (published.draws().stream().anyMatch(draw -> draw.queueHash().equals(kept))) {
+      Bytes savedHash, PublicQueueDraw publicDraw, QueueDrawVerdict verdict) {
+    if (publicDraw.draws().stream().anyMatch(draw -> draw.queueHash().equals(savedHash))) {
       verdict.addPass("kept", "The hash that you kept is the line's.");
     } else {
       verdict.addFailure(
@@ -91,14 +91,14 @@ record QueueDrawVerifier(
   }
 
   private static void reportOwnPosition(
-      PublicQueueDraw.Place own,
-      PublicQueueDraw published,
+      PublicQueueDraw.Place place,
+      PublicQueueDraw publicDraw,
       QueuePositions positions,
       QueueDrawVerdict verdict) {
-    long position = positions.position(own);
+    long position = positions.position(place);
     if (position < 0) {
       verdict.addFailure("own", "Your slip is not in line, or not where you say.");
-    } else if (!published.isDecided(own.batch())) {
+    } else if (!publicDraw.isDecided(place.batch())) {
       verdict.addNote(
           "own", "Your slip is in line. A further draw is still open, and you may be in it.");
     } else {
@@ -109,7 +109,7 @@ record QueueDrawVerifier(
               "Your place is %,d of %,d; %,d are called.",
               position + 1,
               positions.queueLength(),
-              published.called()));
+              publicDraw.called()));
     }
   }
 }

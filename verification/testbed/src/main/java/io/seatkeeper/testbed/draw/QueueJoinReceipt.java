@@ -44,7 +44,7 @@ record QueueJoinReceipt(int people, long atMillis, boolean late, Bytes signature
             atMillis,
             JoinBatchReceipt.Kind.of(late),
             List.of(batch));
-    String signed = "The node has signed that you joined at " + Instant.ofEpochMilli(atMillis);
+    String claim = "The node has signed that you joined at " + Instant.ofEpochMilli(atMillis);
     if (!shown.hasSigned(receipt, signature)) {
       verdict.addFailure(
           "receipt",
@@ -52,17 +52,17 @@ record QueueJoinReceipt(int people, long atMillis, boolean late, Bytes signature
     } else if (place.batch() >= shown.batches().size()
         || !shown.batches().get(place.batch()).equals(batch)) {
       verdict.addFailure(
-          "receipt", signed + ", and has left you out. Your receipt proves it to everybody.");
+          "receipt", claim + ", and has left you out. Your receipt proves it to everybody.");
     } else if (!late && shown.drawOf(place.batch()) == null && shown.isDecided(place.batch())) {
       verdict.addFailure(
           "receipt",
-          signed
+          claim
               + ", in time for the draw, and has put you behind it. Your receipt proves it to"
               + " everybody.");
     } else if (late && shown.drawOf(place.batch()) != null) {
-      verdict.addFailure("receipt", signed + ", after the draw, and has put you into it.");
+      verdict.addFailure("receipt", claim + ", after the draw, and has put you into it.");
     } else {
-      verdict.addPass("receipt", signed + ", and shows you there.");
+      verdict.addPass("receipt", claim + ", and shows you there.");
     }
   }
 }

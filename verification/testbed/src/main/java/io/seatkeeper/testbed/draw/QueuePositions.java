@@ -43,14 +43,14 @@ final class QueuePositions {
     if (root == null || !batch.root().equals(Bytes.copyOf(root))) {
       return OF_ANOTHER;
     }
-    PublicQueueDraw.Draw its = draw.drawOf(place.batch());
-    if (its == null) {
+    PublicQueueDraw.Draw ownDraw = draw.drawOf(place.batch());
+    if (ownDraw == null) {
       return before[place.batch()] + place.leaf();
     }
     byte[] seed =
-        its.milestones().length() == 0
+        ownDraw.milestones().length() == 0
             ? new byte[QueueDrawHasher.BYTES]
-            : DrawSeedChain.seed(its.milestones().toArray());
-    return before[its.firstBatch()] + hashes.drawPosition(seed, slip, its.participants());
+            : DrawSeedChain.seed(ownDraw.milestones().toArray());
+    return before[ownDraw.firstBatch()] + hashes.drawPosition(seed, slip, ownDraw.participants());
   }
 }

@@ -92,20 +92,20 @@ final class RecordedDrawCheck {
     long seenAtMillis = millis(close, "seenAtMillis");
     PublicQueueDraw.Draw draw =
         published.draws().stream()
-            .filter(each -> each.queueHash().equals(line))
+            .filter(candidate -> candidate.queueHash().equals(line))
             .findFirst()
             .orElse(null);
-    PublicQueueDraw.BeaconRound mixed = draw == null ? null : draw.beaconRound();
+    PublicQueueDraw.BeaconRound round = draw == null ? null : draw.beaconRound();
     if (draw == null) {
       verdict.addFailure("witness", "The witness saw a draw close with another hash: " + line);
     } else if (!Objects.equals(
-            close.getString("beaconKey"), mixed == null ? null : mixed.beacon().publicKey())
-        || !Objects.equals(close.getLong("round"), mixed == null ? null : mixed.round())) {
+            close.getString("beaconKey"), round == null ? null : round.beacon().publicKey())
+        || !Objects.equals(close.getLong("round"), round == null ? null : round.round())) {
       verdict.addFailure(
           "witness", "The witness saw the draw close with another beacon, or another round of it.");
     } else if (!close.getBoolean("watched", false)) {
       verdict.addNote("witness", "The witness came after the draw had closed.");
-    } else if (mixed != null && seenAtMillis >= mixed.beacon().wallMillisOf(mixed.round())) {
+    } else if (round != null && seenAtMillis >= round.beacon().wallMillisOf(round.round())) {
       verdict.addWeakness(
           "witness",
           "The witness saw the line's hash only after the beacon had spoken, by the witness's"
@@ -115,7 +115,7 @@ final class RecordedDrawCheck {
           "witness",
           "The witness saw the line's hash at "
               + Instant.ofEpochMilli(seenAtMillis)
-              + (mixed == null ? "." : ", before the beacon spoke."));
+              + (round == null ? "." : ", before the beacon spoke."));
     }
   }
 }

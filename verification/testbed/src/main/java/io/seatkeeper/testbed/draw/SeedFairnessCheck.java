@@ -17,21 +17,21 @@ record SeedFairnessCheck(long minSteps, List<String> beaconKeys) {
   /** Several seconds on the quickest processors. */
   static final long MIN_STEPS = 100_000_000;
 
-  void check(PublicQueueDraw shown, PublicQueueDraw.Draw draw, QueueDrawVerdict verdict) {
+  void check(PublicQueueDraw publicDraw, PublicQueueDraw.Draw draw, QueueDrawVerdict verdict) {
     if (draw.participants() < 2 || draw.awaitsSeed()) {
       return;
     }
-    PublicQueueDraw.BeaconRound mixed = draw.beaconRound();
-    if (mixed != null) {
-      check(mixed, draw, verdict);
-    } else if (shown.chainSteps() < minSteps) {
+    PublicQueueDraw.BeaconRound round = draw.beaconRound();
+    if (round != null) {
+      check(round, draw, verdict);
+    } else if (publicDraw.chainSteps() < minSteps) {
       verdict.addWeakness(
           "work",
           String.format(
               Locale.ROOT,
               "The seed takes only %,d steps, not %,d: whoever joined last could try out many draws"
                   + " and choose one.",
-              shown.chainSteps(),
+              publicDraw.chainSteps(),
               minSteps));
     } else {
       verdict.addNote(
@@ -75,10 +75,10 @@ record SeedFairnessCheck(long minSteps, List<String> beaconKeys) {
 
   /** With other times than its own, a known beacon's round could be an old one. */
   private boolean isTrustedBeacon(DrandBeacon beacon) {
-    DrandBeacon usual = DrandBeacon.QUICKNET;
-    return beacon.publicKey().equalsIgnoreCase(usual.publicKey())
-        ? beacon.genesisSeconds() == usual.genesisSeconds()
-            && beacon.periodSeconds() == usual.periodSeconds()
+    DrandBeacon defaultBeacon = DrandBeacon.QUICKNET;
+    return beacon.publicKey().equalsIgnoreCase(defaultBeacon.publicKey())
+        ? beacon.genesisSeconds() == defaultBeacon.genesisSeconds()
+            && beacon.periodSeconds() == defaultBeacon.periodSeconds()
         : beaconKeys.stream().anyMatch(beacon.publicKey()::equalsIgnoreCase);
   }
 }

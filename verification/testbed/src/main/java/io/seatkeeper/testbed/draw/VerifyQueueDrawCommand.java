@@ -141,7 +141,7 @@ public final class VerifyQueueDrawCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Bytes kept = line == null ? null : parseHash("--line", line);
+    Bytes savedHash = line == null ? null : parseHash("--line", line);
     PublicQueueDraw.Place place =
         own == null
             ? null
@@ -149,7 +149,7 @@ public final class VerifyQueueDrawCommand implements Callable<Integer> {
                 parseHash("--slip", own.slip), own.batch, own.leaf, parseBytes("--path", own.path));
     QueueDrawVerifier check =
         new QueueDrawVerifier(
-            new SeedFairnessCheck(leastSteps, beaconKeys), kept, place, parseReceipt());
+            new SeedFairnessCheck(leastSteps, beaconKeys), savedHash, place, parseReceipt());
     CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
     PrintWriter output = commandLine.getOut();
     PrintWriter talk = json ? commandLine.getErr() : output;
@@ -184,8 +184,8 @@ public final class VerifyQueueDrawCommand implements Callable<Integer> {
   }
 
   private static JsonObject readWitness(Path file) throws QueueDrawUnavailableException {
-    if (readJson(file).getValue(WITNESS) instanceof JsonObject seen) {
-      return seen;
+    if (readJson(file).getValue(WITNESS) instanceof JsonObject recording) {
+      return recording;
     }
     throw new QueueDrawUnavailableException(
         file + " has no witness recording. Create one with --watch and --save.");
@@ -208,9 +208,9 @@ public final class VerifyQueueDrawCommand implements Callable<Integer> {
     }
   }
 
-  private void saveRecording(JsonObject seen) throws QueueDrawUnavailableException {
+  private void saveRecording(JsonObject recording) throws QueueDrawUnavailableException {
     if (save != null) {
-      writeJson(save, new JsonObject().put(WITNESS, seen));
+      writeJson(save, new JsonObject().put(WITNESS, recording));
     }
   }
 
@@ -251,7 +251,7 @@ public final class VerifyQueueDrawCommand implements Callable<Integer> {
     }
   }
 
-  private ParameterException usageError(String why) {
-    return new ParameterException(Objects.requireNonNull(spec).commandLine(), why);
+  private ParameterException usageError(String reason) {
+    return new ParameterException(Objects.requireNonNull(spec).commandLine(), reason);
   }
 }

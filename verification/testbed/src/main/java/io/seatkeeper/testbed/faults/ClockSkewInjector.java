@@ -64,9 +64,9 @@ public final class ClockSkewInjector implements AutoCloseable {
   }
 
   /** Sets the clock forward, or back by a negative duration, at once. */
-  public synchronized void step(Duration by) {
+  public synchronized void step(Duration amount) {
     accumulateDrift();
-    offsetMillis += by.toMillis();
+    offsetMillis += amount.toMillis();
     writeOffsetFile();
   }
 
@@ -102,12 +102,12 @@ public final class ClockSkewInjector implements AutoCloseable {
 
   private void accumulateDrift() {
     long now = System.nanoTime();
-    long gained = (now - anchorNanos) / NANOS_PER_MILLI * permille / 1000;
+    long drift = (now - anchorNanos) / NANOS_PER_MILLI * permille / 1000;
     if (permille == 0) {
       anchorNanos = now;
-    } else if (gained != 0) {
-      offsetMillis += gained;
-      anchorNanos += gained * 1000 / permille * NANOS_PER_MILLI;
+    } else if (drift != 0) {
+      offsetMillis += drift;
+      anchorNanos += drift * 1000 / permille * NANOS_PER_MILLI;
     }
   }
 
@@ -120,11 +120,11 @@ public final class ClockSkewInjector implements AutoCloseable {
             offsetMillis < 0 ? "-" : "+",
             Math.abs(offsetMillis) / 1000,
             Math.abs(offsetMillis) % 1000);
-    Path fresh = control.resolveSibling("clock.new");
+    Path tempFile = control.resolveSibling("clock.new");
     try {
-      Files.writeString(fresh, text);
+      Files.writeString(tempFile, text);
       Files.move(
-          fresh, control, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+          tempFile, control, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -91,19 +91,19 @@ public final class HangingDisk implements AutoCloseable {
         Path backing = device.resolve("loop").resolve("backing_file");
         Matcher image = IMAGE.matcher(Files.isReadable(backing) ? Files.readString(backing) : "");
         if (image.matches() && ProcessHandle.of(Long.parseLong(image.group(1))).isEmpty()) {
-          String mounted =
+          String mountPoint =
               SystemCommand.runIgnoringFailure(
                       "findmnt", "-n", "-o", "TARGET", "/dev/" + device.getFileName())
                   .strip();
-          thawAndUnmount(freeze, mounted);
+          thawAndUnmount(freeze, mountPoint);
         }
       }
     }
   }
 
-  private static void thawAndUnmount(String freeze, String mounted) {
-    SystemCommand.runIgnoringFailure(freeze, "--unfreeze", mounted);
-    SystemCommand.runIgnoringFailure("umount", "-l", mounted);
+  private static void thawAndUnmount(String freeze, String mountPoint) {
+    SystemCommand.runIgnoringFailure(freeze, "--unfreeze", mountPoint);
+    SystemCommand.runIgnoringFailure("umount", "-l", mountPoint);
   }
 
   @Override

@@ -89,9 +89,9 @@ public final class NetworkFaultInjector implements AutoCloseable {
     }
   }
 
-  public void cutBothWays(String one, String other) {
-    cutOneWay(one, other);
-    cutOneWay(other, one);
+  public void cutBothWays(String first, String other) {
+    cutOneWay(first, other);
+    cutOneWay(other, first);
   }
 
   /** Drops everything between a node and all other nodes; the client still reaches it. */

@@ -124,30 +124,30 @@ public final class SlowLink implements AutoCloseable {
   private void accept() {
     while (!listener.isClosed()) {
       try {
-        Socket near = listener.accept();
-        Thread.ofVirtual().name("slow link opening").start(() -> open(near));
+        Socket client = listener.accept();
+        Thread.ofVirtual().name("slow link opening").start(() -> open(client));
       } catch (IOException _) {
         // Closed, which ends the loop, or a connection that ended while it was accepted.
       }
     }
   }
 
-  private void open(Socket near) {
+  private void open(Socket client) {
     Socket far = new Socket();
-    sockets.add(near);
+    sockets.add(client);
     sockets.add(far);
     try {
       passes();
       far.connect(target, CONNECT_MILLIS);
-      near.setTcpNoDelay(true);
+      client.setTcpNoDelay(true);
       far.setTcpNoDelay(true);
-      pump(near, far, up);
-      pump(far, near, down);
+      pump(client, far, up);
+      pump(far, client, down);
     } catch (IOException e) {
-      end(near, far);
+      end(client, far);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      end(near, far);
+      end(client, far);
     }
   }
 
@@ -225,10 +225,10 @@ public final class SlowLink implements AutoCloseable {
     }
   }
 
-  private void end(Socket one, Socket other) {
-    close(one);
+  private void end(Socket first, Socket other) {
+    close(first);
     close(other);
-    sockets.remove(one);
+    sockets.remove(first);
     sockets.remove(other);
   }
 

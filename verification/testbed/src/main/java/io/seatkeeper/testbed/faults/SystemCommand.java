@@ -63,18 +63,18 @@ final class SystemCommand {
   static String run(String input, String... command) {
     try {
       Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-      try (OutputStream typed = process.getOutputStream()) {
-        typed.write(input.getBytes(UTF_8));
+      try (OutputStream stdin = process.getOutputStream()) {
+        stdin.write(input.getBytes(UTF_8));
       }
-      String said = new String(process.getInputStream().readAllBytes(), UTF_8);
+      String output = new String(process.getInputStream().readAllBytes(), UTF_8);
       if (!process.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
         throw new FailedException(String.join(" ", command) + " does not end");
       }
       if (process.exitValue() != 0) {
-        throw new FailedException(String.join(" ", command) + ": " + said.strip());
+        throw new FailedException(String.join(" ", command) + ": " + output.strip());
       }
-      return said;
+      return output;
     } catch (IOException e) {
       throw new FailedException(String.join(" ", command) + ": " + e.getMessage());
     } catch (InterruptedException e) {

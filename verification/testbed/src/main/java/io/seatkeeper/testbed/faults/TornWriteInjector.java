@@ -111,25 +111,25 @@ public final class TornWriteInjector {
     byte[] entry = randomEntry(random);
     int sectors =
         (int) ((position + entry.length - 1) / SECTOR_BYTES - position / SECTOR_BYTES) + 1;
-    int missing = random.nextInt(sectors);
-    int certain = (missing + 1 + random.nextInt(sectors - 1)) % sectors;
-    int written = 0;
+    int missingSector = random.nextInt(sectors);
+    int certain = (missingSector + 1 + random.nextInt(sectors - 1)) % sectors;
+    int total = 0;
     try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "rw")) {
       log.setLength(Math.max(log.length(), position + entry.length));
       int from = 0;
       for (int sector = 0; sector < sectors; sector++) {
         long place = position + from;
         int to = (int) Math.min(entry.length, from + SECTOR_BYTES - place % SECTOR_BYTES);
-        if (sector == certain || (sector != missing && random.nextBoolean())) {
+        if (sector == certain || (sector != missingSector && random.nextBoolean())) {
           log.seek(place);
           log.write(entry, from, to - from);
-          written += to - from;
+          total += to - from;
         }
         from = to;
       }
       log.getChannel().force(true);
     }
-    return new TornEntry(file, position, entry.length, written);
+    return new TornEntry(file, position, entry.length, total);
   }
 
   /** The next entry as the Raft library would write it, with any content. */

@@ -37,23 +37,23 @@ public final class NodeMemoryProbe {
     words.add(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString());
     words.add(String.valueOf(pid));
     words.add(command);
-    Process asking = new ProcessBuilder(words).redirectErrorStream(true).start();
-    String said = new String(asking.getInputStream().readAllBytes(), UTF_8);
-    if (!asking.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || asking.exitValue() != 0) {
-      throw new IOException("jcmd " + command + " failed: " + said);
+    Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
+      throw new IOException("jcmd " + command + " failed: " + output);
     }
-    return said;
+    return output;
   }
 
   private static long sumMatchedBytes(Pattern pattern, String text) throws IOException {
-    Matcher found = pattern.matcher(text);
-    if (!found.find()) {
+    Matcher match = pattern.matcher(text);
+    if (!match.find()) {
       throw new IOException("no '" + pattern + "' in: " + text);
     }
     long kilobytes = 0;
     do {
-      kilobytes += Long.parseLong(found.group(1));
-    } while (found.find());
+      kilobytes += Long.parseLong(match.group(1));
+    } while (match.find());
     return 1024 * kilobytes;
   }
 }

@@ -57,7 +57,7 @@ public final class ThreadProfile {
             name ->
                 row(
                     name,
-                    columns.stream().map(each -> each.getOrDefault(name, 0L)).toList(),
+                    columns.stream().map(times -> times.getOrDefault(name, 0L)).toList(),
                     units,
                     total))
         .forEach(lines::add);
@@ -82,7 +82,7 @@ public final class ThreadProfile {
   private static String row(String name, List<Long> nanos, long units, long total) {
     StringBuilder row = new StringBuilder("%-17s".formatted(name));
     nanos.forEach(
-        each -> row.append(String.format(Locale.ROOT, "%9.0f", each / NANOS_PER_MICRO / units)));
+        value -> row.append(String.format(Locale.ROOT, "%9.0f", value / NANOS_PER_MICRO / units)));
     long sum = nanos.stream().mapToLong(Long::longValue).sum();
     return row.append(String.format(Locale.ROOT, "%9.1f", 100.0 * sum / Math.max(1, total)))
         .toString();

@@ -36,8 +36,8 @@ public final class ThreadStatistics {
 
   public ThreadStatistics(List<Long> pids) {
     for (long pid : pids) {
-      try (Stream<Path> all = Files.list(Path.of("/proc", String.valueOf(pid), "task"))) {
-        all.forEach(this::read);
+      try (Stream<Path> paths = Files.list(Path.of("/proc", String.valueOf(pid), "task"))) {
+        paths.forEach(this::read);
       } catch (IOException _) {
         // It is no Linux.
       }

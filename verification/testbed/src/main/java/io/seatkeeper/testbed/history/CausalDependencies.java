@@ -28,9 +28,9 @@ final class CausalDependencies {
       }
     }
     for (HistoryEntry entry : entries) {
-      Map<String, Integer> own = ownLines.computeIfAbsent(entry.fan(), _ -> new HashMap<>());
+      Map<String, Integer> fanLines = ownLines.computeIfAbsent(entry.fan(), _ -> new HashMap<>());
       if (entry.action().isRead() && entry.ok() && !entry.sentToken().isEmpty()) {
-        Integer line = own.get(entry.sentToken());
+        Integer line = fanLines.get(entry.sentToken());
         SessionPrefix cover =
             line != null
                 ? new SessionPrefix(entry.fan(), line)
@@ -40,7 +40,7 @@ final class CausalDependencies {
         }
       }
       if (!entry.receivedToken().isEmpty()) {
-        own.put(entry.receivedToken(), entry.line());
+        fanLines.put(entry.receivedToken(), entry.line());
       }
     }
   }
@@ -56,17 +56,17 @@ final class CausalDependencies {
   }
 
   /** Whether a read must show what another request did or showed. */
-  boolean isCause(HistoryEntry read, HistoryEntry earlier) {
-    if (earlier.receivedToken().isEmpty() || !earlier.ok()) {
+  boolean isCause(HistoryEntry read, HistoryEntry earlierEntry) {
+    if (earlierEntry.receivedToken().isEmpty() || !earlierEntry.ok()) {
       return false;
     }
     if (read.reading() == HistoryEntry.Consistency.NEWEST) {
-      return !earlier.action().isRead() && earlier.endMicros() <= read.startMicros();
+      return !earlierEntry.action().isRead() && earlierEntry.endMicros() <= read.startMicros();
     }
     SessionPrefix cover = covers.get(read.line());
     return cover != null
-        && earlier.fan() == cover.fan()
-        && earlier.line() <= cover.line()
-        && earlier.line() != read.line();
+        && earlierEntry.fan() == cover.fan()
+        && earlierEntry.line() <= cover.line()
+        && earlierEntry.line() != read.line();
   }
 }

@@ -12,31 +12,31 @@ final class CausalOrdering {
   /** Adds predecessors to causal reads. Linearizable reads need only their times. */
   static List<ObjectOperation> addPredecessors(
       List<ObjectOperation> steps, CausalDependencies causalDependencies) {
-    IdentityHashMap<ObjectOperation, ObjectOperation> ordered = new IdentityHashMap<>();
+    IdentityHashMap<ObjectOperation, ObjectOperation> copies = new IdentityHashMap<>();
     List<ObjectOperation> result = new ArrayList<>(steps.size());
     List<ObjectOperation> sources = new ArrayList<>();
     for (ObjectOperation operation : sortByLine(steps)) {
       HistoryEntry read = operation.entry();
-      ObjectOperation placed = operation;
+      ObjectOperation copy = operation;
       if (read != null
           && operation.kind() == ObjectOperation.Kind.SEE
           && read.reading() != HistoryEntry.Consistency.LINEARIZABLE) {
-        List<ObjectOperation> behind = new ArrayList<>();
+        List<ObjectOperation> predecessors = new ArrayList<>();
         for (ObjectOperation source : sources) {
-          HistoryEntry earlier = source.entry();
-          if (earlier != null && causalDependencies.isCause(read, earlier)) {
-            behind.add(source);
+          HistoryEntry earlierEntry = source.entry();
+          if (earlierEntry != null && causalDependencies.isCause(read, earlierEntry)) {
+            predecessors.add(source);
           }
         }
-        placed = operation.withPredecessors(behind);
+        copy = operation.withPredecessors(predecessors);
       }
-      ordered.put(operation, placed);
-      if (read != null && placed.mustHappen() && !read.receivedToken().isEmpty()) {
-        sources.add(placed);
+      copies.put(operation, copy);
+      if (read != null && copy.mustHappen() && !read.receivedToken().isEmpty()) {
+        sources.add(copy);
       }
     }
     for (ObjectOperation operation : steps) {
-      result.add(ordered.getOrDefault(operation, operation));
+      result.add(copies.getOrDefault(operation, operation));
     }
     return result;
   }

@@ -102,10 +102,10 @@ final class HistoryEntryParser {
   }
 
   private static List<ObservedObject> parseObserved(JsonArray places) {
-    List<ObservedObject> seen = new ArrayList<>(places.size());
-    for (Object each : places) {
-      JsonObject place = (JsonObject) each;
-      seen.add(
+    List<ObservedObject> objects = new ArrayList<>(places.size());
+    for (Object item : places) {
+      JsonObject place = (JsonObject) item;
+      objects.add(
           new ObservedObject(
               requireString(place, "label"),
               place.getString("status", ""),
@@ -115,6 +115,6 @@ final class HistoryEntryParser {
               place.getInteger("held", -1),
               place.getInteger("booked", -1)));
     }
-    return seen;
+    return objects;
   }
 }

@@ -122,7 +122,7 @@ record HistoryFile(
 
     private void checkEnd(JsonObject last) throws IOException, HistoryException {
       int lines = last.getInteger("lines", -1);
-      int open = last.getInteger("open", 0);
+      int openCount = last.getInteger("open", 0);
       if (lines != number - 1) {
         throw new HistoryException(
             path
@@ -131,11 +131,11 @@ record HistoryFile(
                 + " lines before its last, but has "
                 + (number - 1));
       }
-      if (open != 0) {
+      if (openCount != 0) {
         throw new HistoryException(
             path
                 + " is not whole: "
-                + open
+                + openCount
                 + " requests were still under way when it ended, so that nobody knows what they"
                 + " did.");
       }

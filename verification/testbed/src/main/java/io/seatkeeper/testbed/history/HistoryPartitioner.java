@@ -41,12 +41,12 @@ final class HistoryPartitioner {
       orders.add(entry.order());
       entry.requested().forEach(part -> builderFor(part.label()));
       entry.granted().forEach(part -> builderFor(part.label()));
-      entry.observed().forEach(seen -> builderFor(seen.label()));
+      entry.observed().forEach(object -> builderFor(object.label()));
     }
-    for (int at = 0; at < file.entries().size(); at++) {
-      HistoryEntry entry = file.entries().get(at);
-      if (at == 0 && entry.action() == Action.MAP) {
-        entry.observed().forEach(seen -> builderFor(seen.label()).setInitialState(seen));
+    for (int i = 0; i < file.entries().size(); i++) {
+      HistoryEntry entry = file.entries().get(i);
+      if (i == 0 && entry.action() == Action.MAP) {
+        entry.observed().forEach(object -> builderFor(object.label()).setInitialState(object));
       } else {
         distribute(entry);
       }

@@ -59,18 +59,18 @@ final class HoldExpiryBounds {
   }
 
   /** Returns the earliest possible expiry of an acknowledged hold. */
-  static long earliestEndMicros(HistoryEntry held) {
-    long remaining = held.remainingMillis() * 1_000;
-    return held.startMicros() + Math.max(0, remaining - remaining / DRIFT - ROUNDING_MICROS);
+  static long earliestEndMicros(HistoryEntry hold) {
+    long remaining = hold.remainingMillis() * 1_000;
+    return hold.startMicros() + Math.max(0, remaining - remaining / DRIFT - ROUNDING_MICROS);
   }
 
   /** Returns the latest possible expiry; {@link ObjectOperation#NEVER} if unknown. */
-  long latestEndMicros(HistoryEntry held) {
-    long remaining = held.remainingMillis() * 1_000;
-    long latest = held.endMicros() + remaining + remaining / DRIFT + SLACK_MICROS;
+  long latestEndMicros(HistoryEntry hold) {
+    long remaining = hold.remainingMillis() * 1_000;
+    long latest = hold.endMicros() + remaining + remaining / DRIFT + SLACK_MICROS;
     for (Gap gap : silence) {
-      if (gap.untilMicros() > held.startMicros() && gap.fromMicros() < latest) {
-        latest += gap.untilMicros() - Math.max(gap.fromMicros(), held.startMicros());
+      if (gap.untilMicros() > hold.startMicros() && gap.fromMicros() < latest) {
+        latest += gap.untilMicros() - Math.max(gap.fromMicros(), hold.startMicros());
       }
     }
     return latest <= lastMicros ? latest : ObjectOperation.NEVER;

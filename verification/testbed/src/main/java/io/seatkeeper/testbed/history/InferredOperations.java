@@ -15,27 +15,27 @@ final class InferredOperations {
   private final Map<Integer, Long> provenMicros = new HashMap<>();
 
   InferredOperations(HistoryFile file) {
-    Map<String, Long> seen = new HashMap<>();
-    Map<String, Integer> asked = new HashMap<>();
+    Map<String, Long> seenMicros = new HashMap<>();
+    Map<String, Integer> requestCounts = new HashMap<>();
     for (HistoryEntry entry : file.entries()) {
-      for (ObservedObject each : entry.ok() ? entry.observed() : List.<ObservedObject>of()) {
-        String owner = owner(file, each);
-        if (!owner.isEmpty() && each.quantity() > 0) {
-          seen.merge(owner + ' ' + each.label(), entry.endMicros(), Math::min);
+      for (ObservedObject object : entry.ok() ? entry.observed() : List.<ObservedObject>of()) {
+        String owner = owner(file, object);
+        if (!owner.isEmpty() && object.quantity() > 0) {
+          seenMicros.merge(owner + ' ' + object.label(), entry.endMicros(), Math::min);
         }
       }
       if (isHoldOrBooking(entry) && entry.ending() != Ending.REFUSED) {
-        asked.merge(owner(entry), 1, Integer::sum);
+        requestCounts.merge(owner(entry), 1, Integer::sum);
       }
     }
     for (HistoryEntry entry : file.entries()) {
       if (entry.ending() != Ending.OPEN
           || !isHoldOrBooking(entry)
-          || !Integer.valueOf(1).equals(asked.get(owner(entry)))) {
+          || !Integer.valueOf(1).equals(requestCounts.get(owner(entry)))) {
         continue;
       }
       for (HistoryEntry.Part part : entry.requested()) {
-        Long micros = seen.get(owner(entry) + ' ' + part.label());
+        Long micros = seenMicros.get(owner(entry) + ' ' + part.label());
         if (micros != null && micros >= entry.startMicros()) {
           provenMicros.merge(entry.line(), micros, Math::min);
         }
@@ -54,12 +54,12 @@ final class InferredOperations {
     return entry.action() == Action.BOOK ? "order " + entry.order() : "token " + entry.token();
   }
 
-  private static String owner(HistoryFile file, ObservedObject seen) {
-    if (seen.status().equals("booked") && !seen.order().isEmpty()) {
-      return "order " + seen.order();
+  private static String owner(HistoryFile file, ObservedObject object) {
+    if (object.status().equals("booked") && !object.order().isEmpty()) {
+      return "order " + object.order();
     }
-    String token = file.tokenNames().getOrDefault(seen.token(), "");
-    return seen.status().equals("held") && !token.isEmpty() ? "token " + token : "";
+    String token = file.tokenNames().getOrDefault(object.token(), "");
+    return object.status().equals("held") && !token.isEmpty() ? "token " + token : "";
   }
 
   /** Returns the time by which a request was applied; {@link ObjectOperation#NEVER} if unknown. */

@@ -207,7 +207,7 @@ final class LinearizationSearch {
       recordConflict(goal);
     }
     record Ranked(int step, int rank, long endMicros) {}
-    List<Ranked> ranked = new ArrayList<>();
+    List<Ranked> choices = new ArrayList<>();
     for (int step = pendingOperations.earliestStarting();
         pendingOperations.mayComeNext(step);
         step = pendingOperations.nextByStart(step)) {
@@ -219,18 +219,18 @@ final class LinearizationSearch {
         int rank =
             searchHeuristic.rank(
                 candidate, goal, possible, step == pendingOperations.earliestEnding());
-        ranked.add(new Ranked(step, rank, candidate.endMicros()));
+        choices.add(new Ranked(step, rank, candidate.endMicros()));
       }
     }
     if (phantomComes.startMicros() <= pendingOperations.firstEndMicros()) {
       if (state.allows(phantomGoes)) {
-        ranked.add(new Ranked(steps.size() + 1, SearchHeuristic.LAST, ObjectOperation.NEVER));
+        choices.add(new Ranked(steps.size() + 1, SearchHeuristic.LAST, ObjectOperation.NEVER));
       } else if (state.allows(phantomComes)) {
-        ranked.add(new Ranked(steps.size(), SearchHeuristic.LAST, ObjectOperation.NEVER));
+        choices.add(new Ranked(steps.size(), SearchHeuristic.LAST, ObjectOperation.NEVER));
       }
     }
-    ranked.sort(Comparator.comparingInt(Ranked::rank).thenComparingLong(Ranked::endMicros));
-    return ranked.stream().mapToInt(Ranked::step).toArray();
+    choices.sort(Comparator.comparingInt(Ranked::rank).thenComparingLong(Ranked::endMicros));
+    return choices.stream().mapToInt(Ranked::step).toArray();
   }
 
   private void recordConflict(ObjectOperation goal) {
@@ -244,8 +244,8 @@ final class LinearizationSearch {
   }
 
   private @Nullable ObjectOperation lastChange() {
-    for (int at = done.size() - 1; at >= 0; at--) {
-      ObjectOperation step = operationAt(done.get(at).step());
+    for (int i = done.size() - 1; i >= 0; i--) {
+      ObjectOperation step = operationAt(done.get(i).step());
       if (!step.kind().isObservation() && step.entry() != null) {
         return step;
       }

@@ -34,13 +34,13 @@ final class ObjectHistoryBuilder {
     this.lifetimes = lifetimes;
   }
 
-  void setInitialState(ObservedObject seen) {
-    if (seen.isCount()) {
-      heldBefore = seen.held();
-      bookedBefore = seen.booked();
-    } else if (seen.status().equals("held")) {
+  void setInitialState(ObservedObject object) {
+    if (object.isCount()) {
+      heldBefore = object.held();
+      bookedBefore = object.booked();
+    } else if (object.status().equals("held")) {
       heldBefore = 1;
-    } else if (!seen.status().equals("free")) {
+    } else if (!object.status().equals("free")) {
       bookedBefore = 1;
     }
   }
@@ -73,36 +73,36 @@ final class ObjectHistoryBuilder {
    * Adds a read.
    *
    * @param complete whether it lists all owners
-   * @param known the orders of the history
+   * @param knownOrders the orders of the history
    */
   void addRead(
       HistoryEntry entry,
-      List<ObservedObject> seen,
+      List<ObservedObject> objects,
       boolean complete,
       HistoryFile file,
-      Set<String> known) {
-    Map<Integer, Integer> held = new LinkedHashMap<>();
-    Map<Integer, Integer> booked = new LinkedHashMap<>();
+      Set<String> knownOrders) {
+    Map<Integer, Integer> holds = new LinkedHashMap<>();
+    Map<Integer, Integer> bookings = new LinkedHashMap<>();
     int heldTotal = 0;
     int bookedTotal = 0;
-    for (ObservedObject each : seen) {
-      if (each.isCount()) {
+    for (ObservedObject object : objects) {
+      if (object.isCount()) {
         continue;
       }
-      switch (each.status()) {
+      switch (object.status()) {
         case "held" -> {
-          heldTotal += each.quantity();
-          String token = file.tokenNames().getOrDefault(each.token(), "");
+          heldTotal += object.quantity();
+          String token = file.tokenNames().getOrDefault(object.token(), "");
           if (!token.isEmpty()) {
-            held.merge(tokenIndex(token), each.quantity(), Integer::sum);
+            holds.merge(tokenIndex(token), object.quantity(), Integer::sum);
           }
         }
         case "booked" -> {
-          bookedTotal += each.quantity();
-          if (!each.order().isEmpty()) {
-            boolean strange = !known.contains(each.order());
-            int order = strange ? ObjectHistory.STRANGER : orderIndex(each.order());
-            booked.merge(order, each.quantity(), Integer::sum);
+          bookedTotal += object.quantity();
+          if (!object.order().isEmpty()) {
+            boolean strange = !knownOrders.contains(object.order());
+            int order = strange ? ObjectHistory.STRANGER : orderIndex(object.order());
+            bookings.merge(order, object.quantity(), Integer::sum);
           }
         }
         case "free" -> {
@@ -114,8 +114,8 @@ final class ObjectHistoryBuilder {
       }
     }
     List<Share> shares = new ArrayList<>();
-    held.forEach((token, quantity) -> shares.add(new Share(false, token, quantity)));
-    booked.forEach((order, quantity) -> shares.add(new Share(true, order, quantity)));
+    holds.forEach((token, quantity) -> shares.add(new Share(false, token, quantity)));
+    bookings.forEach((order, quantity) -> shares.add(new Share(true, order, quantity)));
     boolean whole = complete || !area;
     ObjectObservation objectObservation =
         new ObjectObservation(whole ? heldTotal : -1, whole ? bookedTotal : -1, shares);
@@ -139,11 +139,11 @@ final class ObjectHistoryBuilder {
   }
 
   ObjectHistory build(CausalDependencies causalDependencies) {
-    Map<Integer, Integer> most = new HashMap<>();
-    steps.forEach(step -> most.merge(step.token(), step.quantity(), Math::max));
+    Map<Integer, Integer> maxByToken = new HashMap<>();
+    steps.forEach(step -> maxByToken.merge(step.token(), step.quantity(), Math::max));
     tokens.forEach(
         (token, number) ->
-            addTokenLifetime(token, number, Math.max(1, most.getOrDefault(number, 1))));
+            addTokenLifetime(token, number, Math.max(1, maxByToken.getOrDefault(number, 1))));
     if (heldBefore > 0) {
       steps.add(
           tokenEndOperation(

@@ -54,14 +54,14 @@ final class ObjectHistoryCheck {
   }
 
   private Finding findViolation(ObjectHistory place) {
-    Result all = search(place);
-    if (all instanceof Success) {
+    Result result = search(place);
+    if (result instanceof Success) {
       return Finding.WELL;
     }
-    if (all instanceof LimitExceeded) {
-      Finding early = checkPrefixes(place);
-      if (early.kind() != Kind.WELL) {
-        return early;
+    if (result instanceof LimitExceeded) {
+      Finding earlyFinding = checkPrefixes(place);
+      if (earlyFinding.kind() != Kind.WELL) {
+        return earlyFinding;
       }
     }
     ObjectHistory changes = withoutOperations(place, ObjectOperation::isSessionRead);
@@ -69,27 +69,27 @@ final class ObjectHistoryCheck {
     if (linearizable instanceof Conflict stuck) {
       return new Finding(Kind.NOT_LINEARIZABLE, explain(changes, stuck));
     }
-    if (linearizable instanceof LimitExceeded || !(all instanceof Conflict stuck)) {
+    if (linearizable instanceof LimitExceeded || !(result instanceof Conflict stuck)) {
       return new Finding(Kind.UNDECIDED, violationFormatter.formatUndecided(place));
     }
     return new Finding(Kind.SESSION_BROKEN, explainSession(place, stuck));
   }
 
   /** A violation in a prefix is final, even if the whole history cannot be decided. */
-  private Finding checkPrefixes(ObjectHistory whole) {
-    ObjectHistory changes = withoutOperations(whole, ObjectOperation::isSessionRead);
+  private Finding checkPrefixes(ObjectHistory history) {
+    ObjectHistory changes = withoutOperations(history, ObjectOperation::isSessionRead);
     long[] ends = endTimes(changes);
     for (int part = 1; part < PARTS; part++) {
-      ObjectHistory early = truncateAt(changes, ends[ends.length * part / PARTS]);
-      if (search(early) instanceof Conflict stuck) {
-        return new Finding(Kind.NOT_LINEARIZABLE, explain(early, stuck));
+      ObjectHistory prefix = truncateAt(changes, ends[ends.length * part / PARTS]);
+      if (search(prefix) instanceof Conflict stuck) {
+        return new Finding(Kind.NOT_LINEARIZABLE, explain(prefix, stuck));
       }
     }
     return Finding.WELL;
   }
 
-  private static long[] endTimes(ObjectHistory of) {
-    return of.steps().stream()
+  private static long[] endTimes(ObjectHistory history) {
+    return history.steps().stream()
         .filter(ObjectOperation::mustHappen)
         .mapToLong(ObjectOperation::endMicros)
         .sorted()
@@ -97,20 +97,20 @@ final class ObjectHistoryCheck {
         .toArray();
   }
 
-  private Result search(ObjectHistory of) {
-    return new LinearizationSearch(of, bounds).run();
+  private Result search(ObjectHistory history) {
+    return new LinearizationSearch(history, bounds).run();
   }
 
   private static ObjectHistory withoutOperations(
-      ObjectHistory place, Predicate<ObjectOperation> leaving) {
-    return place.withSteps(place.steps().stream().filter(leaving.negate()).toList());
+      ObjectHistory place, Predicate<ObjectOperation> filter) {
+    return place.withSteps(place.steps().stream().filter(filter.negate()).toList());
   }
 
   /** If each read is valid alone, the reads are not monotonic. */
   private String explainSession(ObjectHistory place, Conflict stuck) {
-    List<ObjectOperation> unchained = new ArrayList<>();
+    List<ObjectOperation> unchainedSteps = new ArrayList<>();
     for (ObjectOperation operation : place.steps()) {
-      unchained.add(
+      unchainedSteps.add(
           operation.isSessionRead()
               ? operation.withPredecessors(
                   operation.predecessors().stream()
@@ -119,32 +119,32 @@ final class ObjectHistoryCheck {
               : operation);
     }
     HistoryEntry read = stuck.step().entry();
-    if (search(place.withSteps(unchained)) instanceof Success && read != null) {
-      HistoryEntry earlier = null;
+    if (search(place.withSteps(unchainedSteps)) instanceof Success && read != null) {
+      HistoryEntry earlierEntry = null;
       for (ObjectOperation before : stuck.step().predecessors()) {
         if (before.observation() != null
             && !before.observation().equals(stuck.step().observation())) {
-          earlier = before.entry();
+          earlierEntry = before.entry();
         }
       }
-      if (earlier != null) {
-        return violationFormatter.formatStaleRead(place, read, earlier);
+      if (earlierEntry != null) {
+        return violationFormatter.formatStaleRead(place, read, earlierEntry);
       }
     }
     return explain(place, stuck);
   }
 
   /** Shortens a history to the earliest moment at which it is wrong, and says why. */
-  private String explain(ObjectHistory wrong, Conflict whole) {
+  private String explain(ObjectHistory wrong, Conflict conflict) {
     long[] ends = endTimes(wrong);
     int well = -1;
     int bad = ends.length - 1;
-    Conflict stuck = whole;
+    Conflict stuck = conflict;
     while (bad - well > 1) {
       int middle = (well + bad) >>> 1;
-      if (search(truncateAt(wrong, ends[middle])) instanceof Conflict earlier) {
+      if (search(truncateAt(wrong, ends[middle])) instanceof Conflict earlierConflict) {
         bad = middle;
-        stuck = earlier;
+        stuck = earlierConflict;
       } else {
         well = middle;
       }
@@ -153,8 +153,8 @@ final class ObjectHistoryCheck {
     if (last == null || lineOf(last) == lineOf(stuck.step())) {
       return violationFormatter.formatConflict(wrong, stuck);
     }
-    ObjectOperation between = stuck.step();
-    return violationFormatter.formatConflict(wrong, new Conflict(last, between, stuck.owner()));
+    ObjectOperation blocker = stuck.step();
+    return violationFormatter.formatConflict(wrong, new Conflict(last, blocker, stuck.owner()));
   }
 
   private static @Nullable ObjectOperation operationEndingAt(ObjectHistory wrong, long endMicros) {
@@ -170,12 +170,12 @@ final class ObjectHistoryCheck {
 
   /** Returns the history up to a moment. Unfinished operations become optional. */
   static ObjectHistory truncateAt(ObjectHistory place, long micros) {
-    List<ObjectOperation> known = new ArrayList<>();
+    List<ObjectOperation> operations = new ArrayList<>();
     for (ObjectOperation operation : place.steps()) {
       if (operation.mustHappen() && operation.endMicros() <= micros) {
-        known.add(operation);
+        operations.add(operation);
       } else if (!operation.kind().isObservation() && operation.startMicros() <= micros) {
-        known.add(
+        operations.add(
             new ObjectOperation(
                 operation.kind(),
                 operation.token(),
@@ -188,6 +188,6 @@ final class ObjectHistoryCheck {
                 List.of()));
       }
     }
-    return place.withSteps(known);
+    return place.withSteps(operations);
   }
 }

@@ -37,10 +37,10 @@ record ObjectObservation(int heldTotal, int bookedTotal, List<Share> shares) {
   }
 
   private int listedQuantity(boolean booked) {
-    int listed = 0;
+    int total = 0;
     for (Share share : shares) {
-      listed += share.booked() == booked ? share.quantity() : 0;
+      total += share.booked() == booked ? share.quantity() : 0;
     }
-    return listed;
+    return total;
   }
 }

@@ -82,8 +82,8 @@ final class ObjectOwnershipState {
       return false;
     }
     for (Share share : objectObservation.shares()) {
-      int has = share.booked() ? booked[share.owner()] : held[share.owner()];
-      if (has != share.quantity()) {
+      int quantity = share.booked() ? booked[share.owner()] : held[share.owner()];
+      if (quantity != share.quantity()) {
         return false;
       }
     }
@@ -191,9 +191,9 @@ final class ObjectOwnershipState {
   }
 
   private static long mixHash(long place, int value) {
-    long mixed = (place * 0x9E3779B97F4A7C15L) ^ (value * 0xC2B2AE3D27D4EB4FL);
-    mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;
-    mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
-    return mixed ^ (mixed >>> 31);
+    long bits = (place * 0x9E3779B97F4A7C15L) ^ (value * 0xC2B2AE3D27D4EB4FL);
+    bits = (bits ^ (bits >>> 30)) * 0xBF58476D1CE4E5B9L;
+    bits = (bits ^ (bits >>> 27)) * 0x94D049BB133111EBL;
+    return bits ^ (bits >>> 31);
   }
 }

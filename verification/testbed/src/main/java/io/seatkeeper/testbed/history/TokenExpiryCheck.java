@@ -25,22 +25,22 @@ final class TokenExpiryCheck {
   }
 
   private void check(TokenLifetimes.Lifetime life) {
-    HistoryEntry gone = firstProofOfEnd(life);
+    HistoryEntry endProof = firstProofOfEnd(life);
     HistoryEntry alive = lastProofOfLife(life);
-    if (gone != null && alive != null && alive.startMicros() > gone.endMicros()) {
+    if (endProof != null && alive != null && alive.startMicros() > endProof.endMicros()) {
       clashes.add(
-          violationFormatter.formatTokenConflict(alive, "the token had ended by then: ", gone));
+          violationFormatter.formatTokenConflict(alive, "the token had ended by then: ", endProof));
       return;
     }
     for (HistoryEntry entry : life.entries()) {
       if (entry.isRejectedWith("TOKEN_EXPIRED")
           && entry.endMicros() < life.earliestEndMicros()
           && life.endRequests().stream().noneMatch(end -> end.startMicros() <= entry.endMicros())) {
-        HistoryEntry held = latestExpiringHold(life);
-        if (held != null) {
+        HistoryEntry hold = latestExpiringHold(life);
+        if (hold != null) {
           clashes.add(
               violationFormatter.formatTokenConflict(
-                  entry, "its hold had " + held.remainingMillis() + " ms left after ", held));
+                  entry, "its hold had " + hold.remainingMillis() + " ms left after ", hold));
           return;
         }
       }
@@ -88,16 +88,16 @@ final class TokenExpiryCheck {
   }
 
   private static @Nullable HistoryEntry latestExpiringHold(TokenLifetimes.Lifetime life) {
-    HistoryEntry longest = null;
+    HistoryEntry latestHold = null;
     for (HistoryEntry entry : life.entries()) {
       boolean held = entry.ok() && (entry.action() == Action.HOLD || entry.action() == Action.BEST);
       if (held
-          && (longest == null
+          && (latestHold == null
               || HoldExpiryBounds.earliestEndMicros(entry)
-                  > HoldExpiryBounds.earliestEndMicros(longest))) {
-        longest = entry;
+                  > HoldExpiryBounds.earliestEndMicros(latestHold))) {
+        latestHold = entry;
       }
     }
-    return longest;
+    return latestHold;
   }
 }

@@ -58,7 +58,7 @@ final class TokenProjection {
   private ObjectHistory buildHistory(List<ObjectOperation> steps) {
     Map<Integer, Integer> tokens = new HashMap<>();
     Map<Integer, Integer> orders = new HashMap<>();
-    IdentityHashMap<ObjectOperation, ObjectOperation> renumbered = new IdentityHashMap<>();
+    IdentityHashMap<ObjectOperation, ObjectOperation> copies = new IdentityHashMap<>();
     List<ObjectOperation> own = new ArrayList<>(steps.size());
     for (ObjectOperation operation : steps) {
       ObjectOperation mine =
@@ -74,18 +74,18 @@ final class TokenProjection {
                   ? null
                   : renumber(operation.observation(), tokens, orders),
               List.of());
-      renumbered.put(operation, mine);
+      copies.put(operation, mine);
       own.add(mine);
     }
-    for (int at = 0; at < own.size(); at++) {
-      List<ObjectOperation> behind = new ArrayList<>();
-      for (ObjectOperation before : steps.get(at).predecessors()) {
-        ObjectOperation mine = renumbered.get(before);
+    for (int i = 0; i < own.size(); i++) {
+      List<ObjectOperation> predecessors = new ArrayList<>();
+      for (ObjectOperation before : steps.get(i).predecessors()) {
+        ObjectOperation mine = copies.get(before);
         if (mine != null) {
-          behind.add(mine);
+          predecessors.add(mine);
         }
       }
-      own.set(at, behind.isEmpty() ? own.get(at) : own.get(at).withPredecessors(behind));
+      own.set(i, predecessors.isEmpty() ? own.get(i) : own.get(i).withPredecessors(predecessors));
     }
     return new ObjectHistory(
         place.label(),
@@ -110,8 +110,8 @@ final class TokenProjection {
     return new ObjectObservation(-1, -1, shares);
   }
 
-  private static int assignNumber(Map<Integer, Integer> numbers, int of) {
-    return numbers.computeIfAbsent(of, _ -> numbers.size() + FIRST_NUMBER);
+  private static int assignNumber(Map<Integer, Integer> numbers, int key) {
+    return numbers.computeIfAbsent(key, _ -> numbers.size() + FIRST_NUMBER);
   }
 
   /** Shows each owner's share to the owner alone. */
@@ -128,10 +128,10 @@ final class TokenProjection {
       addShare(shares, groupOf(order), new Share(true, order, objectObservation.bookedBy(order)));
     }
     shares.forEach(
-        (group, own) ->
+        (group, groupShares) ->
             groups
                 .computeIfAbsent(group, _ -> new ArrayList<>())
-                .add(read.withObservation(new ObjectObservation(-1, -1, own))));
+                .add(read.withObservation(new ObjectObservation(-1, -1, groupShares))));
   }
 
   private static void addShare(Map<Integer, List<Share>> shares, int group, Share share) {

@@ -74,23 +74,23 @@ final class ViolationFormatter {
     return null;
   }
 
-  String formatStaleRead(ObjectHistory place, HistoryEntry read, HistoryEntry earlier) {
+  String formatStaleRead(ObjectHistory place, HistoryEntry read, HistoryEntry earlierEntry) {
     return objectHeading(place)
         + " "
         + formatEntry(read, place.label())
         + "; but its client had seen more already: "
-        + formatEntry(earlier, place.label())
+        + formatEntry(earlierEntry, place.label())
         + ".";
   }
 
-  String formatTokenConflict(HistoryEntry one, String between, HistoryEntry other) {
+  String formatTokenConflict(HistoryEntry first, String connective, HistoryEntry other) {
     return filePrefix()
         + "Token "
-        + shortTokenName(one.token())
+        + shortTokenName(first.token())
         + ": "
-        + formatEntry(one, label(one))
+        + formatEntry(first, label(first))
         + "; but "
-        + between
+        + connective
         + formatEntry(other, label(other))
         + ".";
   }
@@ -129,7 +129,7 @@ final class ViolationFormatter {
 
   private String describeAction(HistoryEntry entry, String label) {
     String places = formatQuantity(entry, label);
-    String done =
+    String action =
         switch (entry.action()) {
           case TOKEN -> "got a token";
           case HOLD, BEST ->
@@ -144,9 +144,9 @@ final class ViolationFormatter {
           case LOOK, MAP, OWNERS -> "read it as " + formatObserved(entry, label);
         };
     return switch (entry.ending()) {
-      case OK -> entry.action().isRead() ? done : done + ", acknowledged";
-      case REFUSED -> "was refused, as " + entry.code() + ", what would have " + done;
-      case OPEN -> "perhaps " + done + ", nobody said";
+      case OK -> entry.action().isRead() ? action : action + ", acknowledged";
+      case REFUSED -> "was refused, as " + entry.code() + ", what would have " + action;
+      case OPEN -> "perhaps " + action + ", nobody said";
     };
   }
 
@@ -170,21 +170,21 @@ final class ViolationFormatter {
 
   private String formatObserved(HistoryEntry entry, String label) {
     StringJoiner shares = new StringJoiner(", ");
-    int told = 0;
-    for (ObservedObject seen : entry.observed()) {
-      if (seen.label().equals(label) && !seen.isCount()) {
+    int shareCount = 0;
+    for (ObservedObject object : entry.observed()) {
+      if (object.label().equals(label) && !object.isCount()) {
         String owner =
-            !seen.order().isEmpty()
-                ? " by order " + seen.order()
-                : !seen.token().isEmpty() ? " by token " + seen.token() : "";
-        String quantity = file.isArea(label) ? seen.quantity() + " " : "";
-        if (++told <= MAX_SHARES) {
-          shares.add(quantity + seen.status() + owner);
+            !object.order().isEmpty()
+                ? " by order " + object.order()
+                : !object.token().isEmpty() ? " by token " + object.token() : "";
+        String quantity = file.isArea(label) ? object.quantity() + " " : "";
+        if (++shareCount <= MAX_SHARES) {
+          shares.add(quantity + object.status() + owner);
         }
       }
     }
-    if (told > MAX_SHARES) {
-      shares.add("and " + (told - MAX_SHARES) + " other shares");
+    if (shareCount > MAX_SHARES) {
+      shares.add("and " + (shareCount - MAX_SHARES) + " other shares");
     }
     return shares.length() == 0 ? "free" : shares.toString();
   }

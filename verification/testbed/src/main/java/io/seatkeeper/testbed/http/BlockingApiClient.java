@@ -63,10 +63,10 @@ public final class BlockingApiClient {
       throws IOException, InterruptedException {
     String key = method.equals("POST") ? UUID.randomUUID().toString() : "";
     LoadHttpRequest request = LoadHttpRequest.of(method, path, key, contentType, body);
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     LoadHttpResponse response = sendOnce(request);
     while ((response.status() == 429 || response.status() == 503)
-        && System.nanoTime() - began < TIMEOUT.toNanos()) {
+        && System.nanoTime() - startNanos < TIMEOUT.toNanos()) {
       Thread.sleep(PAUSE);
       response = sendOnce(request);
     }

@@ -31,12 +31,12 @@ public final class ClusterNodes {
     }
     long nowNanos = System.nanoTime();
     record Ranked(NodeEndpointHealth node, long avoidedNanos) {}
-    List<Ranked> ranked = new ArrayList<>(nodes.size());
+    List<Ranked> ranking = new ArrayList<>(nodes.size());
     for (int offset = 0; offset < nodes.size(); offset++) {
       NodeEndpointHealth node = nodes.get((home + offset) % nodes.size());
-      ranked.add(new Ranked(node, Math.max(0, node.backoffNanos(nowNanos))));
+      ranking.add(new Ranked(node, Math.max(0, node.backoffNanos(nowNanos))));
     }
-    ranked.sort((one, other) -> Long.compare(one.avoidedNanos(), other.avoidedNanos()));
-    return ranked.stream().map(Ranked::node).toList();
+    ranking.sort((first, other) -> Long.compare(first.avoidedNanos(), other.avoidedNanos()));
+    return ranking.stream().map(Ranked::node).toList();
   }
 }

@@ -55,12 +55,12 @@ public final class ConnectionPool implements ClusterTransport, AutoCloseable {
   /** Closes the connections that nobody uses now. */
   @Override
   public void close() {
-    int free = permits.drainPermits();
-    for (int closed = 0; closed < free; closed++) {
+    int freePermits = permits.drainPermits();
+    for (int closedCount = 0; closedCount < freePermits; closedCount++) {
       DedicatedConnection connection = unused.remove();
       connection.close();
       unused.add(connection);
     }
-    permits.release(free);
+    permits.release(freePermits);
   }
 }

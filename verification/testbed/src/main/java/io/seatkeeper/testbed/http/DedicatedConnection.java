@@ -72,30 +72,30 @@ public final class DedicatedConnection implements ClusterTransport, AutoCloseabl
 
   /** The connection, opened to the first of the nodes that can be reached. */
   private ClientConnection connect() throws NotSentException {
-    List<NodeEndpointHealth> wanted = nodes.inPreferenceOrder(home);
+    List<NodeEndpointHealth> candidates = nodes.inPreferenceOrder(home);
     ClientConnection open = connection;
     if (open != null) {
-      boolean right = node == wanted.getFirst() && generation == node().generation();
+      boolean right = node == candidates.getFirst() && generation == node().generation();
       if (right && (System.nanoTime() - usedNanos < FRESH_NANOS || open.isStillOpen())) {
         return open;
       }
       close();
     }
     NotSentException failure = null;
-    for (NodeEndpointHealth each : wanted) {
-      long current = each.generation();
+    for (NodeEndpointHealth health : candidates) {
+      long current = health.generation();
       long startNanos = System.nanoTime();
       try {
-        ClientConnection opened = ClientConnection.open(each.address(), connectMillis);
+        ClientConnection opened = ClientConnection.open(health.address(), connectMillis);
         connection = opened;
-        node = each;
+        node = health;
         generation = current;
         return opened;
       } catch (NotSentException e) {
         if (e.getCause() instanceof SocketTimeoutException) {
-          each.recordTimeout(current, startNanos);
+          health.recordTimeout(current, startNanos);
         } else {
-          each.recordFailure(current);
+          health.recordFailure(current);
         }
         failure = e;
       }

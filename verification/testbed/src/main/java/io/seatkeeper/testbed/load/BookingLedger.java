@@ -47,9 +47,9 @@ final class BookingLedger {
     }
 
     Snapshot without(Set<String> orders) {
-      Map<String, Entry> kept = new HashMap<>(entries);
-      kept.keySet().removeAll(orders);
-      return new Snapshot(kept);
+      Map<String, Entry> keptEntries = new HashMap<>(entries);
+      keptEntries.keySet().removeAll(orders);
+      return new Snapshot(keptEntries);
     }
 
     List<Entry> acknowledged() {

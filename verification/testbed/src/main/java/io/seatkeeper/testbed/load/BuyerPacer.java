@@ -42,8 +42,8 @@ final class BuyerPacer {
 
     /** Evenly, until everything is sold. */
     static Pace evenly(long millis) {
-      return (elapsed, seats) ->
-          elapsed >= millis ? seats : Math.min(seats, 1 + seats * elapsed / millis);
+      return (elapsedMillis, seats) ->
+          elapsedMillis >= millis ? seats : Math.min(seats, 1 + seats * elapsedMillis / millis);
     }
   }
 
@@ -112,21 +112,21 @@ final class BuyerPacer {
    */
   synchronized boolean adjustPermits(SeatMapSnapshot snapshot, long elapsedMillis) {
     long seats = snapshot.free() + snapshot.held() + snapshot.booked();
-    long lacking = pace.targetTaken(elapsedMillis, seats) - snapshot.held() - snapshot.booked();
-    long wanted = Math.min(snapshot.free(), (long) Math.ceil(lacking / PARTY));
-    boolean unhurried = lacking < snapshot.free();
-    long crowd = unhurried ? wanted : Math.min(rivals * remainingPurchases(snapshot), fans);
+    long shortfall = pace.targetTaken(elapsedMillis, seats) - snapshot.held() - snapshot.booked();
+    long target = Math.min(snapshot.free(), (long) Math.ceil(shortfall / PARTY));
+    boolean unhurried = shortfall < snapshot.free();
+    long crowd = unhurried ? target : Math.min(rivals * remainingPurchases(snapshot), fans);
     int let = Math.clamp(crowd - inside.get(), -fans, fans);
     if (let > 0) {
       inside.addAndGet(let);
       open.release(let);
     } else if (let < 0 && !over) {
       int unused = open.drainPermits();
-      int back = Math.min(unused, -let);
-      inside.addAndGet(-back);
-      open.release(unused - back);
+      int surplus = Math.min(unused, -let);
+      inside.addAndGet(-surplus);
+      open.release(unused - surplus);
     }
-    return snapshot.free() > 0 && (!unhurried || lacking >= PARTIES_BEHIND * PARTY);
+    return snapshot.free() > 0 && (!unhurried || shortfall >= PARTIES_BEHIND * PARTY);
   }
 
   /** Counts areas in parties, and other objects singly. */

@@ -25,8 +25,8 @@ record BuyerRetryPolicy(long firstMillis, long longestMillis, long patienceMilli
    * @param random from 0 to below 1
    */
   long pauseMillis(int sends, long askedMillis, double random) {
-    long doubled = firstMillis << Math.min(sends - 1, 20);
-    long ceiling = Math.min(longestMillis, Math.max(doubled, askedMillis));
+    long backoff = firstMillis << Math.min(sends - 1, 20);
+    long ceiling = Math.min(longestMillis, Math.max(backoff, askedMillis));
     return Math.round(ceiling * (0.5 + random / 2));
   }
 
@@ -36,8 +36,8 @@ record BuyerRetryPolicy(long firstMillis, long longestMillis, long patienceMilli
    * @param askedMillis the requested delay, above 0
    */
   long retryAfterPauseMillis(int sends, long askedMillis, double random) {
-    long own = Math.min(longestMillis, firstMillis << Math.min(sends - 1, 20));
-    long least = Math.max(own, Math.min(MAX_RETRY_AFTER_MILLIS, askedMillis));
-    return Math.round(least * (1 + random / 2));
+    long backoff = Math.min(longestMillis, firstMillis << Math.min(sends - 1, 20));
+    long minMillis = Math.max(backoff, Math.min(MAX_RETRY_AFTER_MILLIS, askedMillis));
+    return Math.round(minMillis * (1 + random / 2));
   }
 }

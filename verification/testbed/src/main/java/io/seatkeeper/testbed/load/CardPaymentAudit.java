@@ -70,11 +70,11 @@ public record CardPaymentAudit(
       List<String> now = List.copyOf(left);
       faults.clear();
       for (String order : now) {
-        JsonObject known =
+        JsonObject body =
             buyers.fetchEventResource("/orders/" + order + "?consistency=linearizable");
-        String fault = describeMismatch(order, known, provider.apply(order));
+        String fault = describeMismatch(order, body, provider.apply(order));
         if (fault.isEmpty()) {
-          settled.put(order, known);
+          settled.put(order, body);
           left.remove(order);
         } else if (faults.size() < MAX_FAULTS) {
           faults.add(fault);
@@ -104,10 +104,10 @@ public record CardPaymentAudit(
   private static String describeMismatch(String reference, JsonObject order, Money money) {
     String state = order.getString("state", "not to be read");
     long due = order.getLong("refundDue", 0L);
-    long owned = isPaid(order) ? order.getLong("total", 0L) : 0;
+    long ownedValue = isPaid(order) ? order.getLong("total", 0L) : 0;
     boolean over =
         order.containsKey("state") && !state.equals("open") && !state.equals("confirmed");
-    return over && money.reserved == 0 && money.taken == owned + due
+    return over && money.reserved == 0 && money.taken == ownedValue + due
         ? ""
         : "%s is %s, costs %d and has %d due; %d are reserved for it and %d taken"
             .formatted(
@@ -118,15 +118,15 @@ public record CardPaymentAudit(
   private static void compareWithSeats(
       CardPaymentLoad buyers, Map<String, JsonObject> orders, List<String> faults)
       throws InterruptedException {
-    Map<String, Map<String, Integer>> booked = new HashMap<>();
+    Map<String, Map<String, Integer>> bookings = new HashMap<>();
     JsonObject page;
     String after = "";
     do {
       page = buyers.fetchEventResource("/owners?limit=" + PAGE + after);
-      for (Object each : page.getJsonArray("items", new JsonArray())) {
-        JsonObject owner = (JsonObject) each;
+      for (Object item : page.getJsonArray("items", new JsonArray())) {
+        JsonObject owner = (JsonObject) item;
         if (owner.getString("status", "").equals("booked")) {
-          booked
+          bookings
               .computeIfAbsent(owner.getString("order", ""), _ -> new HashMap<>())
               .merge(owner.getString("label"), owner.getInteger("quantity", 1), Integer::sum);
         }
@@ -135,15 +135,15 @@ public record CardPaymentAudit(
     } while (page.getValue("next") != null);
     orders.forEach((reference, order) -> {
       Map<String, Integer> bought = new HashMap<>();
-      for (Object each : order.getJsonArray("lines", new JsonArray())) {
-        JsonObject line = (JsonObject) each;
+      for (Object item : order.getJsonArray("lines", new JsonArray())) {
+        JsonObject line = (JsonObject) item;
         if (isPaid(order)) {
           bought.merge(line.getString("label"), line.getInteger("quantity"), Integer::sum);
         }
       }
-      Map<String, Integer> has = booked.getOrDefault(reference, Map.of());
-      if (!has.equals(bought) && faults.size() < MAX_FAULTS) {
-        faults.add("%s has paid for %s and has %s".formatted(reference, bought, has));
+      Map<String, Integer> places = bookings.getOrDefault(reference, Map.of());
+      if (!places.equals(bought) && faults.size() < MAX_FAULTS) {
+        faults.add("%s has paid for %s and has %s".formatted(reference, bought, places));
       }
     });
   }

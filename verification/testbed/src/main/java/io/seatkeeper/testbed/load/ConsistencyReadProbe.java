@@ -87,11 +87,11 @@ final class ConsistencyReadProbe {
     String label = object.getString("label");
     JsonObject area = object.getJsonObject("area");
     if (area == null) {
-      JsonObject one = new JsonObject().put("label", label);
-      one.put("status", object.getString("status", ""));
-      putIfNotEmpty(one, "order", object.getString("order", ""));
-      putIfNotEmpty(one, "token", object.getString("token", ""));
-      return new JsonArray().add(one);
+      JsonObject share = new JsonObject().put("label", label);
+      share.put("status", object.getString("status", ""));
+      putIfNotEmpty(share, "order", object.getString("order", ""));
+      putIfNotEmpty(share, "token", object.getString("token", ""));
+      return new JsonArray().add(share);
     }
     JsonArray saw = new JsonArray();
     saw.add(
@@ -111,8 +111,8 @@ final class ConsistencyReadProbe {
   private static JsonObject ownerShare(
       JsonObject area, String label, String status, String by, String owner) {
     int quantity = 0;
-    for (Object each : area.getJsonArray("owners", new JsonArray())) {
-      JsonObject share = (JsonObject) each;
+    for (Object item : area.getJsonArray("owners", new JsonArray())) {
+      JsonObject share = (JsonObject) item;
       if (share.getString("status", "").equals(status) && owner.equals(share.getString(by))) {
         quantity += share.getInteger("quantity", 1);
       }

@@ -138,10 +138,10 @@ public final class EventSetup implements AutoCloseable {
     String path = "/v1/events/" + event;
     JsonArray categories = new JsonObject(read(path + "/chart")).getJsonArray("categories");
     JsonArray prices = new JsonArray();
-    for (int at = 0; at < categories.size(); at++) {
-      String category = categories.getJsonObject(at).getString("key");
-      int most = HIGHEST_PRICE - (HIGHEST_PRICE - LOWEST_PRICE) * at / categories.size();
-      int adult = most - most % PRICE_STEP;
+    for (int i = 0; i < categories.size(); i++) {
+      String category = categories.getJsonObject(i).getString("key");
+      int maxPrice = HIGHEST_PRICE - (HIGHEST_PRICE - LOWEST_PRICE) * i / categories.size();
+      int adult = maxPrice - maxPrice % PRICE_STEP;
       prices.add(price(category, "adult", adult)).add(price(category, "young", adult / 2));
     }
     JsonArray types =
@@ -184,9 +184,9 @@ public final class EventSetup implements AutoCloseable {
    *
    * @param opens the time before the sale at which the queue opens
    * @param draw the time before the sale at which the draw closes
-   * @param inside the duration of an admitted visitor's session
+   * @param insideTime the duration of an admitted visitor's session
    */
-  public void openWaitingRoom(String event, Duration opens, Duration draw, Duration inside)
+  public void openWaitingRoom(String event, Duration opens, Duration draw, Duration insideTime)
       throws OnSaleException, InterruptedException {
     String path = "/v1/events/" + event + "/waiting-room";
     JsonObject room =
@@ -194,7 +194,7 @@ public final class EventSetup implements AutoCloseable {
             .put("on", true)
             .put("opensBeforeMillis", opens.toMillis())
             .put("drawBeforeMillis", draw.toMillis())
-            .put("insideMillis", inside.toMillis())
+            .put("insideMillis", insideTime.toMillis())
             .put("puzzleBits", 0);
     String token = put(path, room).causalToken();
     for (URI url : urls) {
@@ -329,12 +329,12 @@ public final class EventSetup implements AutoCloseable {
     StringBuilder text = new StringBuilder(problem.getString("detail", reply.code()));
     JsonArray faults = problem.getJsonArray("faults", new JsonArray());
     for (int fault = 0; fault < Math.min(faults.size(), MAX_FAULTS); fault++) {
-      JsonObject each = faults.getJsonObject(fault);
+      JsonObject item = faults.getJsonObject(fault);
       text.append(System.lineSeparator())
           .append("  - ")
-          .append(each.getString("place", ""))
+          .append(item.getString("place", ""))
           .append(": ")
-          .append(each.getString("message", ""));
+          .append(item.getString("message", ""));
     }
     return text.toString();
   }

@@ -73,17 +73,17 @@ record FinalSeatOwnership(
       return;
     }
     JsonArray saw = new JsonArray();
-    for (OwnerShare each : owned) {
-      JsonObject share = new JsonObject().put("label", each.label());
-      share.put("status", each.booked() ? "booked" : "held");
-      if (!each.order().isEmpty()) {
-        share.put("order", each.order());
+    for (OwnerShare ownerShare : owned) {
+      JsonObject share = new JsonObject().put("label", ownerShare.label());
+      share.put("status", ownerShare.booked() ? "booked" : "held");
+      if (!ownerShare.order().isEmpty()) {
+        share.put("order", ownerShare.order());
       }
-      if (!each.token().isEmpty()) {
-        share.put("token", each.token());
+      if (!ownerShare.token().isEmpty()) {
+        share.put("token", ownerShare.token());
       }
-      if (each.quantity() != 1) {
-        share.put("quantity", each.quantity());
+      if (ownerShare.quantity() != 1) {
+        share.put("quantity", ownerShare.quantity());
       }
       saw.add(share);
     }
@@ -101,7 +101,7 @@ record FinalSeatOwnership(
 
   private static Owners readOwners(RetryingCaller caller, String path, String token)
       throws IOException, InterruptedException {
-    List<OwnerShare> owned = new ArrayList<>();
+    List<OwnerShare> shares = new ArrayList<>();
     Set<Long> versions = new HashSet<>();
     String after = "";
     while (true) {
@@ -112,9 +112,9 @@ record FinalSeatOwnership(
         throw new IOException("a page of owners is no JSON", e);
       }
       versions.add(page.getLong("version"));
-      for (Object each : page.getJsonArray("items", new JsonArray())) {
-        JsonObject item = (JsonObject) each;
-        owned.add(
+      for (Object element : page.getJsonArray("items", new JsonArray())) {
+        JsonObject item = (JsonObject) element;
+        shares.add(
             new OwnerShare(
                 item.getString("label"),
                 "booked".equals(item.getString("status")),
@@ -124,7 +124,7 @@ record FinalSeatOwnership(
       }
       Object next = page.getValue("next");
       if (next == null) {
-        return new Owners(owned, versions);
+        return new Owners(shares, versions);
       }
       after = "&after=" + next;
     }

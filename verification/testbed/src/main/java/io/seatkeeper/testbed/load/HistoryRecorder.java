@@ -188,9 +188,9 @@ final class HistoryRecorder implements AutoCloseable {
       if (reply.ok() && body.containsKey("remainingMillis")) {
         line.put("remainingMillis", body.getLong("remainingMillis"));
       }
-      JsonArray about = body.getJsonArray("objects");
-      if (!reply.ok() && about != null && about.size() == 1) {
-        line.put("about", about.getString(0));
+      JsonArray objects = body.getJsonArray("objects");
+      if (!reply.ok() && objects != null && objects.size() == 1) {
+        line.put("about", objects.getString(0));
       }
     } catch (DecodeException | ClassCastException _) {
       // An answer without a body, or somebody else's: it says nothing.
@@ -202,17 +202,17 @@ final class HistoryRecorder implements AutoCloseable {
   }
 
   private void write(BufferedWriter file) {
-    int written = 1;
+    int lineCount = 1;
     try (file) {
       for (String line = lines.take(); !line.equals(LAST); line = lines.take()) {
         writeLine(file, line);
-        written++;
+        lineCount++;
       }
       writeLine(
           file,
           new JsonObject()
               .put("end", true)
-              .put("lines", written)
+              .put("lines", lineCount)
               .put("open", underWay.get())
               .encode());
     } catch (InterruptedException _) {
@@ -251,9 +251,9 @@ final class HistoryRecorder implements AutoCloseable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    IOException broken = failure.get();
-    if (broken != null) {
-      throw new UncheckedIOException("the history is not whole: " + broken.getMessage(), broken);
+    IOException error = failure.get();
+    if (error != null) {
+      throw new UncheckedIOException("the history is not whole: " + error.getMessage(), error);
     }
   }
 }

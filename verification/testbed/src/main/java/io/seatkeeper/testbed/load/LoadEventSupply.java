@@ -142,9 +142,9 @@ final class LoadEventSupply implements AutoCloseable {
     if (current == null || taken == pairs.size()) {
       String next = ahead.poll();
       if (next == null) {
-        String failed = failure;
-        if (failed != null) {
-          throw new IOException("The next show cannot be put on sale: " + failed);
+        String error = failure;
+        if (error != null) {
+          throw new IOException("The next show cannot be put on sale: " + error);
         }
         return null;
       }

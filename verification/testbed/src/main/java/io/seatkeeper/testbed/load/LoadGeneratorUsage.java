@@ -16,13 +16,13 @@ public record LoadGeneratorUsage(
   /** Combines concurrent sales of one process, taking each figure's maximum. */
   static LoadGeneratorUsage highest(List<LoadGeneratorUsage> strains) {
     LoadGeneratorUsage highest = new LoadGeneratorUsage(0, 0, 0, 0);
-    for (LoadGeneratorUsage each : strains) {
+    for (LoadGeneratorUsage usage : strains) {
       highest =
           new LoadGeneratorUsage(
-              Math.max(highest.cpuSeconds(), each.cpuSeconds()),
-              Math.max(highest.share(), each.share()),
-              Math.max(highest.lateP99Millis(), each.lateP99Millis()),
-              Math.max(highest.machineBusy(), each.machineBusy()));
+              Math.max(highest.cpuSeconds(), usage.cpuSeconds()),
+              Math.max(highest.share(), usage.share()),
+              Math.max(highest.lateP99Millis(), usage.lateP99Millis()),
+              Math.max(highest.machineBusy(), usage.machineBusy()));
     }
     return highest;
   }

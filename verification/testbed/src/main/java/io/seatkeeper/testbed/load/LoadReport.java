@@ -59,8 +59,8 @@ public record LoadReport(
   }
 
   private LoadReport withFault(String fault) {
-    List<String> more = new ArrayList<>(faults);
-    more.add(fault);
+    List<String> newFaults = new ArrayList<>(faults);
+    newFaults.add(fault);
     return new LoadReport(
         seats,
         sold,
@@ -82,7 +82,7 @@ public record LoadReport(
         holdWireP50Millis,
         holdWireP99Millis,
         refusals,
-        more,
+        newFaults,
         strain,
         askedToWait,
         longestPauseSeconds);

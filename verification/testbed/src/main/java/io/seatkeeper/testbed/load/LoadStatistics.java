@@ -120,9 +120,9 @@ final class LoadStatistics {
 
   /** Rejected requests by code, in the order of the codes. */
   Map<String, Long> rejectionsByCode() {
-    Map<String, Long> counted = new TreeMap<>();
-    rejections.forEach((code, count) -> counted.put(code, count.sum()));
-    return counted;
+    Map<String, Long> counts = new TreeMap<>();
+    rejections.forEach((code, count) -> counts.put(code, count.sum()));
+    return counts;
   }
 
   long rejectionCount() {
@@ -130,9 +130,9 @@ final class LoadStatistics {
   }
 
   /** Returns the time of the last acknowledged booking, or the default if there was none. */
-  long lastSaleNanos(long otherwise) {
+  long lastSaleNanos(long fallback) {
     long last = lastSaleNanos.get();
-    return last == Long.MIN_VALUE ? otherwise : last;
+    return last == Long.MIN_VALUE ? fallback : last;
   }
 
   /** A percentile of acknowledged holds as the buyers felt them, in milliseconds; 0 without any. */

@@ -42,20 +42,20 @@ public final class MultiEventLoadRun implements AutoCloseable {
   public static MultiEventLoadRun open(
       OnSaleOptions options, List<String> events, Function<String, List<URI>> urlsByEvent)
       throws OnSaleException, InterruptedException {
-    MultiEventLoadRun opened = new MultiEventLoadRun(new LinkedHashMap<>());
+    MultiEventLoadRun run = new MultiEventLoadRun(new LinkedHashMap<>());
     try {
       // All events' fans together open no more than one process can.
-      OnSaleOptions possible =
+      OnSaleOptions cappedOptions =
           options.withMaxConnections(SimulatedBuyerPool.maxConnections(options.urls().size()));
-      for (OnSaleOptions each : possible.splitByEvent(events, urlsByEvent)) {
-        if (opened.sales.containsKey(each.event())) {
+      for (OnSaleOptions each : cappedOptions.splitByEvent(events, urlsByEvent)) {
+        if (run.sales.containsKey(each.event())) {
           throw new OnSaleException("The event " + each.event() + " is named twice. Name it once.");
         }
-        opened.sales.put(each.event(), OnSaleLoadRun.open(each));
+        run.sales.put(each.event(), OnSaleLoadRun.open(each));
       }
-      return opened;
+      return run;
     } catch (OnSaleException | InterruptedException | RuntimeException e) {
-      opened.close();
+      run.close();
       throw e;
     }
   }
@@ -66,15 +66,15 @@ public final class MultiEventLoadRun implements AutoCloseable {
    * @throws OnSaleException when verification is impossible, or a history is incomplete
    */
   public Result run() throws OnSaleException, InterruptedException {
-    Map<String, CompletableFuture<SaleResult>> running = new LinkedHashMap<>();
+    Map<String, CompletableFuture<SaleResult>> runs = new LinkedHashMap<>();
     sales.forEach((event, onSaleLoadRun) ->
-        running.put(event, BackgroundTask.start("sale of " + event, onSaleLoadRun::sellAndVerify)));
+        runs.put(event, BackgroundTask.start("sale of " + event, onSaleLoadRun::sellAndVerify)));
     List<SaleResult> endings = new ArrayList<>();
     Map<String, LoadReport> byEvent = new LinkedHashMap<>();
-    for (Map.Entry<String, CompletableFuture<SaleResult>> each : running.entrySet()) {
-      SaleResult ending = await(each.getValue());
+    for (Map.Entry<String, CompletableFuture<SaleResult>> entry : runs.entrySet()) {
+      SaleResult ending = await(entry.getValue());
       endings.add(ending);
-      byEvent.put(each.getKey(), ending.report());
+      byEvent.put(entry.getKey(), ending.report());
     }
     return new Result(SaleResult.sum(endings).report(), byEvent);
   }
@@ -86,8 +86,8 @@ public final class MultiEventLoadRun implements AutoCloseable {
       return ending.get();
     } catch (ExecutionException e) {
       switch (e.getCause()) {
-        case OnSaleException known -> throw known;
-        case InterruptedException interrupted -> throw interrupted;
+        case OnSaleException saleFailure -> throw saleFailure;
+        case InterruptedException interruption -> throw interruption;
         case null, default -> throw new OnSaleException("The sale broke off: " + e.getCause(), e);
       }
     }

@@ -27,21 +27,21 @@ final class NewestCausalToken {
   }
 
   /** Of two tokens that cannot be compared, returns the one received later. */
-  private static String newer(String known, String fresh) {
-    if (known.isEmpty()) {
-      return fresh;
+  private static String newer(String current, String candidate) {
+    if (current.isEmpty()) {
+      return candidate;
     }
     try {
-      CausalToken one = CausalToken.parse(known);
-      CausalToken other = CausalToken.parse(fresh);
+      CausalToken one = CausalToken.parse(current);
+      CausalToken other = CausalToken.parse(candidate);
       boolean comparable =
           one.incarnation() == other.incarnation() && one.group().equals(other.group());
       boolean older =
           one.epoch() > other.epoch()
               || (one.epoch() == other.epoch() && one.index() > other.index());
-      return comparable && older ? known : fresh;
+      return comparable && older ? current : candidate;
     } catch (CausalTokenException _) {
-      return fresh;
+      return candidate;
     }
   }
 }

@@ -15,8 +15,8 @@ record ObjectQuantity(String label, int quantity) {
   /** The places of a response's {@code objects}. */
   static List<ObjectQuantity> parse(JsonArray objects) {
     List<ObjectQuantity> places = new ArrayList<>(objects.size());
-    for (Object each : objects) {
-      JsonObject object = (JsonObject) each;
+    for (Object item : objects) {
+      JsonObject object = (JsonObject) item;
       places.add(new ObjectQuantity(object.getString("label"), object.getInteger("quantity", 1)));
     }
     return places;

@@ -128,7 +128,7 @@ public final class OnSaleLoadRun implements AutoCloseable {
 
   private LoadHttpResponse fetch(String path) throws IOException, InterruptedException {
     LoadHttpResponse response = watching.exchange(LoadHttpRequest.get(path)).response();
-    for (int read = 1; response.status() == 503 && read < FIRST_READS; read++) {
+    for (int attempt = 1; response.status() == 503 && attempt < FIRST_READS; attempt++) {
       Thread.sleep(FIRST_READ_PAUSE_MILLIS);
       response = watching.exchange(LoadHttpRequest.get(path)).response();
     }
@@ -245,10 +245,10 @@ public final class OnSaleLoadRun implements AutoCloseable {
   }
 
   /** Lets buyers join the queue until admission begins or the run ends. */
-  private void awaitAdmission(QueuePoller joined) throws InterruptedException {
+  private void awaitAdmission(QueuePoller queuePoller) throws InterruptedException {
     long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.seconds());
     while (!stopped
-        && !joined.latestStatus().isAdmitting()
+        && !queuePoller.latestStatus().isAdmitting()
         && !poller.latestSnapshot().soldOut()
         && System.nanoTime() - endNanos < 0) {
       buyerPacer.adjustPermits(poller.latestSnapshot(), 0);
@@ -289,7 +289,7 @@ public final class OnSaleLoadRun implements AutoCloseable {
   }
 
   /** Verifies the sale, and records the read in the history. */
-  private SaleConsistencyCount verifySale(HistoryRecorder told, long timeoutMillis)
+  private SaleConsistencyCount verifySale(HistoryRecorder recorder, long timeoutMillis)
       throws OnSaleException, InterruptedException {
     BookingLedger.Snapshot before = ledger.snapshot();
     long countNanos = System.nanoTime();
@@ -297,14 +297,14 @@ public final class OnSaleLoadRun implements AutoCloseable {
     try {
       FinalSeatOwnership ownership =
           FinalSeatOwnership.read(caller, poller.venue(), options.event(), newest, timeoutMillis);
-      ownership.recordInHistory(told, token, countNanos);
+      ownership.recordInHistory(recorder, token, countNanos);
       BookingLedger.Snapshot after = ledger.snapshot();
       SaleVerifier.Verdict verdict = SaleVerifier.verify(before, after, runName, ownership);
       if (!verdict.ok() && options.withOrders()) {
-        Set<String> changed = ordersChangedByStaff();
+        Set<String> changedOrders = ordersChangedByStaff();
         verdict =
             SaleVerifier.verify(
-                before.without(changed), after.without(changed), runName, ownership);
+                before.without(changedOrders), after.without(changedOrders), runName, ownership);
       }
       return new SaleConsistencyCount(
           before.acknowledged().size(),
@@ -320,7 +320,7 @@ public final class OnSaleLoadRun implements AutoCloseable {
 
   /** An order that somebody refunds or exchanges in the box office is not a lost sale. */
   private Set<String> ordersChangedByStaff() throws IOException, InterruptedException {
-    Set<String> changed = new HashSet<>();
+    Set<String> changedOrders = new HashSet<>();
     String path = "/v1/events/" + options.event() + "/orders?limit=1000";
     String next = null;
     do {
@@ -328,12 +328,12 @@ public final class OnSaleLoadRun implements AutoCloseable {
       for (Object item : page.getJsonArray("items")) {
         JsonObject order = (JsonObject) item;
         if (order.getValue("corrected") != null || CANCELLED.contains(order.getString("state"))) {
-          changed.add(order.getString("order"));
+          changedOrders.add(order.getString("order"));
         }
       }
       next = page.getString("next");
     } while (next != null);
-    return changed;
+    return changedOrders;
   }
 
   public SaleProgress progress() {
@@ -358,13 +358,13 @@ public final class OnSaleLoadRun implements AutoCloseable {
     if (queue == null) {
       return "";
     }
-    QueuePoller.QueueStatus seen = queue.latestStatus();
+    QueuePoller.QueueStatus status = queue.latestStatus();
     return String.format(
         Locale.ROOT,
         "waiting room: %s, %,d people in line, %,d called",
-        seen.state(),
-        seen.queueLength(),
-        seen.called());
+        status.state(),
+        status.queueLength(),
+        status.called());
   }
 
   LoadStatistics statistics() {

@@ -102,12 +102,12 @@ public record OnSaleOptions(
     List<OnSaleOptions> runs = new ArrayList<>();
     for (int number = 0; number < events.size(); number++) {
       String name = events.get(number);
-      List<URI> rotated = new ArrayList<>(urlsByEvent.apply(name));
-      Collections.rotate(rotated, -number);
+      List<URI> rotatedUrls = new ArrayList<>(urlsByEvent.apply(name));
+      Collections.rotate(rotatedUrls, -number);
       runs.add(
           copyWith(
               name,
-              rotated,
+              rotatedUrls,
               evenShare(fans, number, events.size()),
               connections == ONE_EACH ? ONE_EACH : evenShare(connections, number, events.size()),
               // Fans are seeded by their number from here: runs are further apart than they reach.
@@ -146,7 +146,7 @@ public record OnSaleOptions(
   }
 
   /** One part of a whole that is shared out as evenly as it goes; at least 1. */
-  private static int evenShare(int whole, int part, int parts) {
-    return Math.max(1, whole / parts + (part < whole % parts ? 1 : 0));
+  private static int evenShare(int total, int part, int parts) {
+    return Math.max(1, total / parts + (part < total % parts ? 1 : 0));
   }
 }

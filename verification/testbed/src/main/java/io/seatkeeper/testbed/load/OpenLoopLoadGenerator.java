@@ -129,14 +129,14 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     arrivals = coming;
     dropBuyersWithoutHolds();
     long nowNanos = startNanos;
-    long due = 0;
+    long dueCount = 0;
     while (nowNanos - endNanos < 0) {
       buyerTimerWheel.moveDue(nowNanos, queue);
       if (coming.perSecond() > 0) {
-        due = enqueueArrivals(due, nowNanos - startNanos, coming.perSecond());
+        dueCount = enqueueArrivals(dueCount, nowNanos - startNanos, coming.perSecond());
       }
       sendQueued();
-      for (int more = coming.atOnce() - connections.busyCount(); more > 0; more--) {
+      for (int freeSlots = coming.atOnce() - connections.busyCount(); freeSlots > 0; freeSlots--) {
         sendNextRequest(newBuyer(nowNanos));
       }
       connections.poll();
@@ -154,16 +154,16 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
    * skips some, because their wait would be its own and not the node's.
    */
   private long enqueueArrivals(long before, long sinceNanos, double perSecond) {
-    long due = (long) (sinceNanos * perSecond / 1e9) + 1;
-    if (due > before) {
-      recorder.recordLateness(sinceNanos - (long) (before * 1e9 / perSecond), due - before);
-      long most = (long) Math.ceil(MAX_LATE_NANOS * perSecond / 1e9);
+    long dueCount = (long) (sinceNanos * perSecond / 1e9) + 1;
+    if (dueCount > before) {
+      recorder.recordLateness(sinceNanos - (long) (before * 1e9 / perSecond), dueCount - before);
+      long maxBurst = (long) Math.ceil(MAX_LATE_NANOS * perSecond / 1e9);
       long nowNanos = System.nanoTime();
-      for (long more = Math.min(due - before, most); more > 0; more--) {
+      for (long count = Math.min(dueCount - before, maxBurst); count > 0; count--) {
         queue.add(newBuyer(nowNanos));
       }
     }
-    return due;
+    return dueCount;
   }
 
   private Arrival newBuyer(long nowNanos) {
@@ -222,8 +222,8 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
       recorder.recordAbandonment();
       return;
     }
-    long own = FIRST_WAIT_MILLIS << (arrival.rejections - 1);
-    long millis = Math.min(LONGEST_WAIT_MILLIS, Math.max(own, 1000L * askedSeconds));
+    long backoff = FIRST_WAIT_MILLIS << (arrival.rejections - 1);
+    long millis = Math.min(LONGEST_WAIT_MILLIS, Math.max(backoff, 1000L * askedSeconds));
     scheduleAfter(arrival, (long) (millis * 1e6 * (1 + 0.5 * random.nextDouble())));
   }
 

@@ -113,11 +113,11 @@ final class OpenLoopRecorder {
    * @param threadNanos the sending thread's CPU time
    */
   OpenLoopStatistics statistics(double takenSeconds, long threadNanos) {
-    List<OpenLoopStatistics.Second> each = new ArrayList<>();
+    List<OpenLoopStatistics.Second> rows = new ArrayList<>();
     for (int second = 0; second < seconds; second++) {
       Histogram held = holdsBySecond.get(second);
       double p99 = held.getTotalCount() == 0 ? Double.NaN : percentileMillis(held, 99);
-      each.add(new OpenLoopStatistics.Second(held.getTotalCount(), refusedBySecond[second], p99));
+      rows.add(new OpenLoopStatistics.Second(held.getTotalCount(), refusedBySecond[second], p99));
     }
     return new OpenLoopStatistics(
         SEATS * bookings.getTotalCount() / takenSeconds,
@@ -139,7 +139,7 @@ final class OpenLoopRecorder {
             refusedSilently,
             bookingsRefused),
         otherwise,
-        each,
+        rows,
         new OpenLoopStatistics.Sender(
             threadNanos / 1e9 / takenSeconds, percentileMillis(late, 99)));
   }

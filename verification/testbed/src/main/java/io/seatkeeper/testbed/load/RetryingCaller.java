@@ -70,9 +70,9 @@ final class RetryingCaller {
       LoadHttpResponse response = null;
       long wireNanos = 0;
       try {
-        ClusterTransport.TimedResponse timed = transport.exchange(request);
-        response = timed.response();
-        wireNanos = timed.wireNanos();
+        ClusterTransport.TimedResponse timedResponse = transport.exchange(request);
+        response = timedResponse.response();
+        wireNanos = timedResponse.wireNanos();
       } catch (NotSentException _) {
         statistics.recordLostConnection();
       } catch (IOException _) {

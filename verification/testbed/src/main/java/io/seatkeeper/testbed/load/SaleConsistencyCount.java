@@ -20,9 +20,9 @@ public record SaleConsistencyCount(
   }
 
   SaleConsistencyCount withFault(String fault) {
-    List<String> more = new ArrayList<>(faults);
-    more.add(fault);
-    return new SaleConsistencyCount(acknowledged, sold, doubleSold, lostAcks, false, more);
+    List<String> newFaults = new ArrayList<>(faults);
+    newFaults.add(fault);
+    return new SaleConsistencyCount(acknowledged, sold, doubleSold, lostAcks, false, newFaults);
   }
 
   static SaleConsistencyCount sum(List<SaleConsistencyCount> counts) {

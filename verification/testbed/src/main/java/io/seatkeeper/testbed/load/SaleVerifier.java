@@ -85,29 +85,29 @@ final class SaleVerifier {
     if (ownership.stable()) {
       compareWithMap();
     }
-    long sold =
+    long soldCount =
         ownership.owned().stream()
             .filter(FinalSeatOwnership.OwnerShare::booked)
             .mapToLong(FinalSeatOwnership.OwnerShare::quantity)
             .sum();
-    return new Verdict(sold, soldTwice.size() + oversold, lostAcks, faults, faultCount);
+    return new Verdict(soldCount, soldTwice.size() + oversold, lostAcks, faults, faultCount);
   }
 
   /** Fills {@code bookedByOrder}; an object with two owners is sold twice. */
   private void countOwners() {
-    Set<String> owned = new HashSet<>();
-    for (FinalSeatOwnership.OwnerShare each : ownership.owned()) {
-      int object = ownership.venue().indexOf(each.label());
+    Set<String> ownedSeats = new HashSet<>();
+    for (FinalSeatOwnership.OwnerShare share : ownership.owned()) {
+      int object = ownership.venue().indexOf(share.label());
       if (object < 0) {
-        addFault("the server names an owner of " + each.label() + ", which is not in the chart");
-      } else if (!ownership.venue().isArea(object) && !owned.add(each.label())) {
-        soldTwice.add(each.label());
-        addFault(each.label() + " has two owners at the end");
+        addFault("the server names an owner of " + share.label() + ", which is not in the chart");
+      } else if (!ownership.venue().isArea(object) && !ownedSeats.add(share.label())) {
+        soldTwice.add(share.label());
+        addFault(share.label() + " has two owners at the end");
       }
-      if (each.booked()) {
+      if (share.booked()) {
         bookedByOrder
-            .computeIfAbsent(each.order(), _ -> new HashMap<>())
-            .merge(each.label(), each.quantity(), Integer::sum);
+            .computeIfAbsent(share.order(), _ -> new HashMap<>())
+            .merge(share.label(), share.quantity(), Integer::sum);
       }
     }
   }
@@ -132,40 +132,40 @@ final class SaleVerifier {
     }
     soldInArea.forEach(
         (label, quantity) -> {
-          long beyond = quantity - ownership.venue().capacity(ownership.venue().indexOf(label));
-          if (beyond > 0) {
-            oversold += beyond;
-            addFault("area " + label + " was acknowledged to " + beyond + " people too many");
+          long excess = quantity - ownership.venue().capacity(ownership.venue().indexOf(label));
+          if (excess > 0) {
+            oversold += excess;
+            addFault("area " + label + " was acknowledged to " + excess + " people too many");
           }
         });
   }
 
   private long countLost() {
-    long lost = 0;
+    long lostCount = 0;
     for (BookingLedger.Entry entry : before.acknowledged()) {
-      Map<String, Integer> kept = bookedByOrder.getOrDefault(entry.order(), Map.of());
+      Map<String, Integer> bookings = bookedByOrder.getOrDefault(entry.order(), Map.of());
       for (ObjectQuantity place : entry.places()) {
-        if (kept.getOrDefault(place.label(), 0) < place.quantity()) {
-          lost++;
+        if (bookings.getOrDefault(place.label(), 0) < place.quantity()) {
+          lostCount++;
           addFault("the acknowledged order " + entry.order() + " has lost " + place.label());
           break;
         }
       }
     }
-    return lost;
+    return lostCount;
   }
 
   /** Every booking under a buyer's order must be one that was asked for and not rejected. */
   private void checkBookedOrders() {
     bookedByOrder.forEach(
-        (order, kept) -> {
+        (order, bookings) -> {
           if (order.startsWith(run + "-") || after.entries().containsKey(order)) {
-            checkBookedOrder(order, kept);
+            checkBookedOrder(order, bookings);
           }
         });
   }
 
-  private void checkBookedOrder(String order, Map<String, Integer> kept) {
+  private void checkBookedOrder(String order, Map<String, Integer> bookings) {
     BookingLedger.Entry entry = after.entries().get(order);
     if (entry == null) {
       addFault("nobody asked for the order " + order);
@@ -178,10 +178,10 @@ final class SaleVerifier {
     Map<String, Integer> asked = new HashMap<>();
     entry.places().forEach(place -> asked.merge(place.label(), place.quantity(), Integer::sum));
     // Pages read while the order was carried out may show a part of it.
-    BookingLedger.Entry earlier = before.entries().get(order);
-    boolean settled = ownership.stable() || (earlier != null && earlier.acknowledged());
-    if (settled && !asked.equals(kept)) {
-      addFault("the order " + order + " asked for " + asked + " and has " + kept);
+    BookingLedger.Entry earlierEntry = before.entries().get(order);
+    boolean settled = ownership.stable() || (earlierEntry != null && earlierEntry.acknowledged());
+    if (settled && !asked.equals(bookings)) {
+      addFault("the order " + order + " asked for " + asked + " and has " + bookings);
     }
   }
 
@@ -192,12 +192,12 @@ final class SaleVerifier {
         .forEach(
             (object, area) -> {
               String label = ownership.venue().label(object);
-              long taken = (long) area.held() + area.booked();
+              long takenCount = (long) area.held() + area.booked();
               if (area.capacity() != ownership.venue().capacity(object)) {
                 addFault("area " + label + " has another capacity than in the chart");
               }
-              if (taken > area.capacity()) {
-                oversold += taken - area.capacity();
+              if (takenCount > area.capacity()) {
+                oversold += takenCount - area.capacity();
                 addFault("area " + label + " has more people than its capacity");
               }
             });
@@ -205,23 +205,23 @@ final class SaleVerifier {
 
   private void compareWithMap() {
     Map<String, long[]> shares = new HashMap<>();
-    for (FinalSeatOwnership.OwnerShare each : ownership.owned()) {
-      shares.computeIfAbsent(each.label(), _ -> new long[2])[each.booked() ? 1 : 0] +=
-          each.quantity();
+    for (FinalSeatOwnership.OwnerShare share : ownership.owned()) {
+      shares.computeIfAbsent(share.label(), _ -> new long[2])[share.booked() ? 1 : 0] +=
+          share.quantity();
     }
     long[] nothing = new long[2];
     for (int object = 0; object < ownership.venue().objectCount(); object++) {
       String label = ownership.venue().label(object);
       long[] owned = shares.getOrDefault(label, nothing);
       SeatMapSnapshot.AreaCount area = ownership.map().areas().get(object);
-      long held = area != null ? area.held() : ownership.map().isHeld(object) ? 1 : 0;
-      long booked = area != null ? area.booked() : ownership.map().isBooked(object) ? 1 : 0;
+      long heldCount = area != null ? area.held() : ownership.map().isHeld(object) ? 1 : 0;
+      long bookedCount = area != null ? area.booked() : ownership.map().isBooked(object) ? 1 : 0;
       boolean twice = soldTwice.contains(label);
-      if (!twice && (owned[0] != held || owned[1] != booked)) {
+      if (!twice && (owned[0] != heldCount || owned[1] != bookedCount)) {
         addFault(
             label
                 + (" has " + owned[0] + " held and " + owned[1] + " booked by its owners, but ")
-                + (held + " and " + booked + " on the map"));
+                + (heldCount + " and " + bookedCount + " on the map"));
       }
     }
   }

@@ -39,10 +39,10 @@ final class SeatChooser {
       return chooseArea(snapshot, random, party);
     }
     for (int look = 0; look < ATTEMPTS && best.size() < party; look++) {
-      List<ObjectQuantity> seen =
+      List<ObjectQuantity> freeSeats =
           freeSeatsAround(snapshot, startingPoint(snapshot, random, choosy), party, random);
-      if (seen.size() > best.size()) {
-        best = seen;
+      if (freeSeats.size() > best.size()) {
+        best = freeSeats;
       }
     }
     return best;

@@ -78,10 +78,10 @@ final class SeatMapPoller implements AutoCloseable {
   private void applyResponse(LoadHttpResponse response, long startNanos)
       throws InterruptedException {
     long endNanos = System.nanoTime();
-    SeatMapSnapshot fresh = SeatMapSnapshot.parse(venue, response.body());
-    history.recordMap(fresh, response, startNanos, endNanos);
-    if (fresh.version() >= snapshot.version()) {
-      snapshot = fresh;
+    SeatMapSnapshot newSnapshot = SeatMapSnapshot.parse(venue, response.body());
+    history.recordMap(newSnapshot, response, startNanos, endNanos);
+    if (newSnapshot.version() >= snapshot.version()) {
+      snapshot = newSnapshot;
       entityTag = response.entityTag();
     }
   }

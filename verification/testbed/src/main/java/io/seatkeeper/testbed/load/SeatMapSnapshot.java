@@ -46,7 +46,7 @@ final class SeatMapSnapshot {
     int[] order = venue.bestFirst();
     int freeObjects = 0;
     long[] byStatus = new long[3];
-    long otherwise = 0;
+    long otherCount = 0;
     for (int object : order) {
       int state = states[object] & 0xff;
       int status = state & STATUS_BITS;
@@ -56,28 +56,28 @@ final class SeatMapSnapshot {
       } else if (status == HELD || status == BOOKED) {
         byStatus[status]++;
       } else {
-        otherwise++;
+        otherCount++;
       }
     }
     this.freeBestFirst = Arrays.copyOf(order, freeObjects);
-    int[] open = new int[areas.size()];
+    int[] openAreas = new int[areas.size()];
     int openCount = 0;
     for (Map.Entry<Integer, AreaCount> entry : areas.entrySet()) {
       AreaCount area = entry.getValue();
       byStatus[HELD] += area.held();
       byStatus[BOOKED] += area.booked();
       if ((states[entry.getKey()] & OFF_SALE_BITS) != 0) {
-        otherwise += area.free();
+        otherCount += area.free();
       } else if (area.free() > 0) {
-        open[openCount++] = entry.getKey();
+        openAreas[openCount++] = entry.getKey();
         byStatus[FREE] += area.free();
       }
     }
-    this.openAreas = Arrays.copyOf(open, openCount);
+    this.openAreas = Arrays.copyOf(openAreas, openCount);
     this.free = byStatus[FREE];
     this.held = byStatus[HELD];
     this.booked = byStatus[BOOKED];
-    this.offSale = otherwise;
+    this.offSale = otherCount;
   }
 
   /**
@@ -87,21 +87,21 @@ final class SeatMapSnapshot {
    * @throws io.vertx.core.json.DecodeException when it is not JSON
    */
   static SeatMapSnapshot parse(ClientVenueModel venue, String json) {
-    JsonObject answer = new JsonObject(json);
-    JsonArray names = answer.getJsonArray("statuses");
+    JsonObject response = new JsonObject(json);
+    JsonArray names = response.getJsonArray("statuses");
     if (names.size() <= BOOKED
         || !"free".equals(names.getString(FREE))
         || !"held".equals(names.getString(HELD))
         || !"booked".equals(names.getString(BOOKED))) {
       throw new IllegalArgumentException("the map's statuses begin with " + names.encode());
     }
-    byte[] states = Base64.getDecoder().decode(answer.getString("objects"));
+    byte[] states = Base64.getDecoder().decode(response.getString("objects"));
     if (states.length != venue.objectCount()) {
       throw new IllegalArgumentException(
           "the map has " + states.length + " objects, the chart " + venue.objectCount());
     }
     Map<Integer, AreaCount> areas = new HashMap<>();
-    for (Map.Entry<String, Object> entry : answer.getJsonObject("areas")) {
+    for (Map.Entry<String, Object> entry : response.getJsonObject("areas")) {
       JsonObject area = (JsonObject) entry.getValue();
       areas.put(
           Integer.valueOf(entry.getKey()),
@@ -112,7 +112,7 @@ final class SeatMapSnapshot {
               area.getInteger("free")));
     }
     return new SeatMapSnapshot(
-        venue, answer.getLong("version"), answer.getBoolean("fenced", false), states, areas);
+        venue, response.getLong("version"), response.getBoolean("fenced", false), states, areas);
   }
 
   long version() {

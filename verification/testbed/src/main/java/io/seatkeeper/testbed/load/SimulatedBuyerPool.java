@@ -44,11 +44,11 @@ final class SimulatedBuyerPool implements AutoCloseable {
    * descriptor limit.
    */
   static int maxConnections(int nodes) {
-    long most = (long) MAX_TO_ONE_NODE * nodes;
+    long max = (long) MAX_TO_ONE_NODE * nodes;
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
-      most = Math.min(most, unix.getMaxFileDescriptorCount() * 3 / 4);
+      max = Math.min(max, unix.getMaxFileDescriptorCount() * 3 / 4);
     }
-    return Math.clamp(most, 1, Integer.MAX_VALUE);
+    return Math.clamp(max, 1, Integer.MAX_VALUE);
   }
 
   void startBuyers(ShoppingLoop.Sale sale, String run) {
@@ -64,13 +64,13 @@ final class SimulatedBuyerPool implements AutoCloseable {
       new ShoppingLoop(number, run, options.event(), sale, shared, seed).run();
       return;
     }
-    try (DedicatedConnection own =
+    try (DedicatedConnection connection =
         new DedicatedConnection(
             nodes,
             number % options.urls().size(),
             CONNECT_MILLIS,
             DedicatedConnection.RESPONSE_MILLIS)) {
-      new ShoppingLoop(number, run, options.event(), sale, own, seed).run();
+      new ShoppingLoop(number, run, options.event(), sale, connection, seed).run();
     }
   }
 

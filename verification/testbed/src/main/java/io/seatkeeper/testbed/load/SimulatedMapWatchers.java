@@ -76,12 +76,12 @@ public final class SimulatedMapWatchers implements AutoCloseable {
 
   private void run(InetSocketAddress address, byte[] request, int people) {
     long countedNanos = System.nanoTime();
-    int connected = 0;
+    int connectedCount = 0;
     try {
       while (closing.getCount() > 0) {
-        for (int more = AT_ONCE; more > 0 && connected < people; more--) {
+        for (int quota = AT_ONCE; quota > 0 && connectedCount < people; quota--) {
           connectWatcher(address, request);
-          connected++;
+          connectedCount++;
         }
         selector.select(this::readFeed, 5);
         long nowNanos = System.nanoTime();
@@ -121,15 +121,15 @@ public final class SimulatedMapWatchers implements AutoCloseable {
 
   private void recount() {
     long upTo = version;
-    int shown = 0;
+    int shownCount = 0;
     int upToDate = 0;
     for (SelectionKey key : selector.keys()) {
       FeedState feed = (FeedState) key.attachment();
-      shown += feed.shown ? 1 : 0;
+      shownCount += feed.shown ? 1 : 0;
       upToDate += feed.version >= upTo ? 1 : 0;
     }
     if (upTo == version) {
-      count = new Count(shown, upToDate);
+      count = new Count(shownCount, upToDate);
     }
   }
 
@@ -167,9 +167,9 @@ public final class SimulatedMapWatchers implements AutoCloseable {
     void parseChunk(String piece) {
       String text = end + piece;
       shown |= text.contains("event: snapshot");
-      int changed = text.lastIndexOf(CHANGED);
-      int number = changed + CHANGED.length();
-      int after = changed < 0 ? -1 : text.indexOf(',', number);
+      int changeStart = text.lastIndexOf(CHANGED);
+      int number = changeStart + CHANGED.length();
+      int after = changeStart < 0 ? -1 : text.indexOf(',', number);
       if (after > 0) {
         version = Math.max(version, Long.parseLong(text, number, after, 10));
       }

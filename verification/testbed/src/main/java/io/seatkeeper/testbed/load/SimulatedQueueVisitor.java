@@ -96,11 +96,11 @@ final class SimulatedQueueVisitor {
     if (place.late()) {
       return place.before() + place.entry().getInteger("leaf");
     }
-    QueuePoller.QueueStatus seen = queue.latestStatus();
-    byte[] seed = seen.seed().toArray();
+    QueuePoller.QueueStatus status = queue.latestStatus();
+    byte[] seed = status.seed().toArray();
     return seed.length == 0
         ? Long.MAX_VALUE
-        : hashes.drawPosition(seed, place.slip().toArray(), seen.drawnPeople());
+        : hashes.drawPosition(seed, place.slip().toArray(), status.drawnPeople());
   }
 
   private FinalReply postToEvent(String path, JsonObject body) throws InterruptedException {

@@ -84,11 +84,11 @@ public final class SteadyHoldWorkload implements AutoCloseable {
     } catch (IOException | DecodeException | ClassCastException | NullPointerException e) {
       throw new OnSaleException("The event cannot be read: " + e.getMessage(), e);
     }
-    int needed = SEATS * options.clients();
-    if (seats.size() < needed) {
+    int neededSeats = SEATS * options.clients();
+    if (seats.size() < neededSeats) {
       throw new OnSaleException(
           options.clients()
-              + (" clients need " + needed + " free seats, the event has " + seats.size())
+              + (" clients need " + neededSeats + " free seats, the event has " + seats.size())
               + ".");
     }
     long nowNanos = System.nanoTime();
@@ -126,9 +126,9 @@ public final class SteadyHoldWorkload implements AutoCloseable {
   public void awaitEveryClient(long millis) throws OnSaleException, InterruptedException {
     long nowNanos = System.nanoTime();
     while (!haveAllHeldSince(nowNanos)) {
-      String failed = failure.get();
-      if (failed != null) {
-        throw new OnSaleException(failed);
+      String error = failure.get();
+      if (error != null) {
+        throw new OnSaleException(error);
       }
       if (System.nanoTime() - nowNanos > TimeUnit.MILLISECONDS.toNanos(millis)) {
         throw new OnSaleException("A client got no hold for " + millis / 1000 + " s.");

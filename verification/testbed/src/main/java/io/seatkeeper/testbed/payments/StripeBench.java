@@ -115,14 +115,14 @@ final class StripeBench {
     CpuMeter cpu = new CpuMeter(nodes.processes);
     int paidBefore = buyers.paidCount();
     Thread.sleep(options.measured);
-    int paid = buyers.paidCount() - paidBefore;
-    double perSecond = paid / cpu.elapsedSeconds();
-    double cpuMillis = cpu.microsEach(Math.max(1, paid)) / 1_000;
+    int paidCount = buyers.paidCount() - paidBefore;
+    double perSecond = paidCount / cpu.elapsedSeconds();
+    double cpuMillis = cpu.microsEach(Math.max(1, paidCount)) / 1_000;
     Map<String, Long> totals = buyers.finish();
-    Map<String, Long> taken = stripe.taken();
-    long mischarged =
+    Map<String, Long> charges = stripe.taken();
+    long mischargeCount =
         totals.entrySet().stream()
-            .filter(order -> !order.getValue().equals(taken.get(order.getKey())))
+            .filter(order -> !order.getValue().equals(charges.get(order.getKey())))
             .count();
     return new StripeBenchResult(
         method,
@@ -134,7 +134,7 @@ final class StripeBench {
         stripe.rateLimitedCount() - rejectedBefore,
         cpuMillis,
         totals.size(),
-        Math.max((int) mischarged, totals.size() - buyers.paidCount()));
+        Math.max((int) mischargeCount, totals.size() - buyers.paidCount()));
   }
 
   /** Creates more seats than the limit lets anyone sell in the time. */

@@ -178,12 +178,12 @@ public final class OpeningBenchCommand implements Callable<Integer> {
     Thread.sleep(POLL);
   }
 
-  private double measureRate(String name, PurchaseTarget target, List<Purchase> prepared)
+  private double measureRate(String name, PurchaseTarget target, List<Purchase> purchases)
       throws IOException {
     try (PurchaseLoad load = new PurchaseLoad(target, clients)) {
       CpuMeter meter = new CpuMeter(target.processes());
-      load.run(prepared, PurchaseStep.TWO_REQUESTS);
-      double rate = prepared.size() / meter.elapsedSeconds();
+      load.run(purchases, PurchaseStep.TWO_REQUESTS);
+      double rate = purchases.size() / meter.elapsedSeconds();
       System.out.printf(
           Locale.ROOT,
           "  %s: %,.0f paid/s; the JIT compilers took %.0f %% of a core%n",

@@ -91,17 +91,17 @@ public final class PgbenchCommand implements Callable<Integer> {
   }
 
   private void compare(ShopDatabase database, int count) throws IOException, InterruptedException {
-    List<Turn> own = new ArrayList<>();
+    List<Turn> ownTurns = new ArrayList<>();
     List<Turn> byPgbench = new ArrayList<>();
     long event = 0;
     for (int turn = 0; turn <= turns; turn++) {
-      own.add(measure(PgbenchCommand::runOwn, database, ++event, count));
+      ownTurns.add(measure(PgbenchCommand::runOwn, database, ++event, count));
       byPgbench.add(measure(PgbenchCommand::runPgbench, database, ++event, count));
     }
     database.verify(event * count);
     System.out.println("CPU time is in microseconds per purchase.");
     System.out.println(PurchaseReport.formatRow("", "paid/s", "server CPU", "client CPU"));
-    printMedians("own", own.subList(1, own.size()));
+    printMedians("own", ownTurns.subList(1, ownTurns.size()));
     printMedians("pgbench", byPgbench.subList(1, byPgbench.size()));
   }
 
@@ -146,7 +146,7 @@ public final class PgbenchCommand implements Callable<Integer> {
   }
 
   private static double runOwn(PostgresServer server, long first, int count) throws IOException {
-    List<Purchase> prepared =
+    List<Purchase> batch =
         LongStream.range(0, count)
             .mapToObj(at -> new Purchase(first + at, first + SeatSupply.scatteredPair(at)))
             .toList();
@@ -154,7 +154,7 @@ public final class PgbenchCommand implements Callable<Integer> {
         new PurchaseLoad(
             "PostgreSQL", server.address(), new PostgresPurchaseProtocol(), CLIENTS, CLIENTS)) {
       long beganNanos = System.nanoTime();
-      load.run(prepared, PostgresPurchaseProtocol.STEPS);
+      load.run(batch, PostgresPurchaseProtocol.STEPS);
       return count * 1e9 / (System.nanoTime() - beganNanos);
     }
   }

@@ -117,9 +117,9 @@ final class PostgresPurchaseProtocol implements PurchaseProtocol<Transaction> {
           case PAYMENT -> purchase.responses == 0 ? confirm : CAPTURE;
           default -> throw new IllegalArgumentException("not a transaction: " + step);
         };
-    List<Long> all = List.of(purchase.number, purchase.firstSeat, purchase.secondSeat);
+    List<Long> values = List.of(purchase.number, purchase.firstSeat, purchase.secondSeat);
     // The driver changes its tuple. Around an immutable list, each call would cost an exception.
-    return new Transaction(statement.sql(), Tuple.from(all.subList(0, statement.parameters())));
+    return new Transaction(statement.sql(), Tuple.from(values.subList(0, statement.parameters())));
   }
 
   @Override

@@ -43,8 +43,8 @@ final class ProxyProcesses {
             .orElseThrow(
                 () -> new IOException(PortWaiter.notInstalledMessage("HAProxy", "haproxy")));
     Path config = folder.resolve("haproxy.cfg");
-    try (InputStream shipped = ProxyProcesses.class.getResourceAsStream("/haproxy/haproxy.cfg")) {
-      Files.copy(Objects.requireNonNull(shipped), config);
+    try (InputStream resource = ProxyProcesses.class.getResourceAsStream("/haproxy/haproxy.cfg")) {
+      Files.copy(Objects.requireNonNull(resource), config);
     }
     List<String> command = new ArrayList<>(List.of("env"));
     for (int node = 0; node < backends.size(); node++) {

@@ -132,8 +132,8 @@ public final class PurchaseBench {
       CpuMeter meter = new CpuMeter(target.processes());
       Map<PurchaseStep, Histogram> latencies =
           load.run(purchases, target.deployment().stepsUpToPayment());
-      double paid = purchases.size() / meter.elapsedSeconds();
-      report.add(system, Figure.PAID_PER_SECOND, paid);
+      double purchaseRate = purchases.size() / meter.elapsedSeconds();
+      report.add(system, Figure.PAID_PER_SECOND, purchaseRate);
       report.add(system, Figure.JIT_PERCENT, 100 * meter.compilingShare());
       report.addLatencies(system, latencies);
       if (!options.paidOnly() && target.deployment() instanceof SeatkeeperDeployment nodes) {
@@ -142,7 +142,7 @@ public final class PurchaseBench {
         report.add(system, Figure.COMPLETE_PER_SECOND, purchases.size() / meter.elapsedSeconds());
       }
       report.add(system, Figure.CPU_MICROS, meter.microsEach(purchases.size()));
-      return paid;
+      return purchaseRate;
     }
   }
 

@@ -63,9 +63,9 @@ final class PurchaseLoad implements AutoCloseable, ClosedLoopDriver.Workload<Pur
    * @return each step's latencies in microseconds
    * @throws IOException if a step fails
    */
-  Map<PurchaseStep, Histogram> run(List<Purchase> purchases, List<PurchaseStep> wanted)
+  Map<PurchaseStep, Histogram> run(List<Purchase> purchases, List<PurchaseStep> newSteps)
       throws IOException {
-    steps = wanted;
+    steps = newSteps;
     unstarted = purchases.iterator();
     micros = new EnumMap<>(PurchaseStep.class);
     progressNanos = System.nanoTime();

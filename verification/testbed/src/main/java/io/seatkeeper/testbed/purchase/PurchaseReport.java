@@ -77,13 +77,13 @@ public final class PurchaseReport {
   }
 
   void addLatencies(PurchaseSystem system, Map<PurchaseStep, Histogram> micros) {
-    micros.forEach((step, its) -> {
+    micros.forEach((step, samples) -> {
       add(
           new Key(system, step, Figure.P50_MILLIS),
-          its.getValueAtPercentile(50) / MICROS_PER_MILLI);
+          samples.getValueAtPercentile(50) / MICROS_PER_MILLI);
       add(
           new Key(system, step, Figure.P99_MILLIS),
-          its.getValueAtPercentile(99) / MICROS_PER_MILLI);
+          samples.getValueAtPercentile(99) / MICROS_PER_MILLI);
     });
   }
 
@@ -99,8 +99,8 @@ public final class PurchaseReport {
 
   /** NaN if it was not measured. */
   double median(PurchaseSystem system, @Nullable PurchaseStep step, Figure figure) {
-    List<Double> measured = values.get(new Key(system, step, figure));
-    return measured == null ? Double.NaN : Median.of(measured);
+    List<Double> samples = values.get(new Key(system, step, figure));
+    return samples == null ? Double.NaN : Median.of(samples);
   }
 
   String text() {

@@ -25,15 +25,15 @@ public record PurchaseSetup(@Nullable Path earlier, Consumer<String> progress) {
     return new PurchaseBench(options, progress).measure(start(systems, cleanup));
   }
 
-  List<PurchaseTarget> start(Set<PurchaseSystem> wanted, ShutdownCleanup cleanup)
+  List<PurchaseTarget> start(Set<PurchaseSystem> systems, ShutdownCleanup cleanup)
       throws IOException, OnSaleException, InterruptedException {
-    progress.accept("Starting " + wanted + " ...");
-    SeatkeeperDeployment three =
-        wanted.contains(PurchaseSystem.HAPROXY3) || wanted.contains(PurchaseSystem.GATEWAY3)
+    progress.accept("Starting " + systems + " ...");
+    SeatkeeperDeployment threeNodes =
+        systems.contains(PurchaseSystem.HAPROXY3) || systems.contains(PurchaseSystem.GATEWAY3)
             ? SeatkeeperDeployment.start(3, ProgramClasspath.STARTERS, cleanup)
             : null;
     List<PurchaseTarget> targets = new ArrayList<>();
-    for (PurchaseSystem system : wanted) {
+    for (PurchaseSystem system : systems) {
       targets.add(
           switch (system) {
             case POSTGRES -> PostgresDeployment.start(system, 0, cleanup);
@@ -43,8 +43,8 @@ public record PurchaseSetup(@Nullable Path earlier, Consumer<String> progress) {
             case SEATKEEPER1 -> oneNode(system, ProgramClasspath.STARTERS, cleanup);
             case EARLIER ->
                 oneNode(system, ProgramClasspath.at(Objects.requireNonNull(earlier)), cleanup);
-            case HAPROXY3 -> ProxyProcesses.haproxy(Objects.requireNonNull(three), cleanup);
-            case GATEWAY3 -> ProxyProcesses.gateway(Objects.requireNonNull(three), cleanup);
+            case HAPROXY3 -> ProxyProcesses.haproxy(Objects.requireNonNull(threeNodes), cleanup);
+            case GATEWAY3 -> ProxyProcesses.gateway(Objects.requireNonNull(threeNodes), cleanup);
           });
     }
     return targets;

@@ -97,16 +97,16 @@ public final class RushBenchCommand implements Callable<Integer> {
     SeatkeeperDeployment nodes =
         SeatkeeperDeployment.start(size, ProgramClasspath.STARTERS, cleanup);
     PurchaseTarget target = nodes.target(cleanup);
-    List<Purchase> all = nodes.prepare(cold + warm + purchases, PurchaseWorkload.RANDOM);
+    List<Purchase> allPurchases = nodes.prepare(cold + warm + purchases, PurchaseWorkload.RANDOM);
     Part first;
     Part last;
     try (PurchaseLoad load = new PurchaseLoad(target, clients)) {
-      first = sell("Cold", target, load, all.subList(0, cold));
-      sell("Warming", target, load, all.subList(cold, cold + warm));
-      last = sell("Warm", target, load, all.subList(cold + warm, all.size()));
+      first = sell("Cold", target, load, allPurchases.subList(0, cold));
+      sell("Warming", target, load, allPurchases.subList(cold, cold + warm));
+      last = sell("Warm", target, load, allPurchases.subList(cold + warm, allPurchases.size()));
     }
     long beganNanos = System.nanoTime();
-    nodes.findBuyer(all.getLast());
+    nodes.findBuyer(allPurchases.getLast());
     System.out.printf(
         Locale.ROOT,
         "%nThe last buyer was found after %.1f s.%n",

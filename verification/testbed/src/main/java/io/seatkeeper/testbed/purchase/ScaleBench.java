@@ -40,31 +40,31 @@ public record ScaleBench(int shards, int warmPurchases, int purchases, int turns
           SeatkeeperDeployment.start(
               size, shards, JVM, SETTINGS, ProgramClasspath.STARTERS, cleanup);
       PurchaseTarget target = nodes.target(cleanup);
-      List<Purchase> all = nodes.prepareAcross(EVENTS, warmPurchases + turns * purchases);
+      List<Purchase> allPurchases = nodes.prepareAcross(EVENTS, warmPurchases + turns * purchases);
       Thread.sleep(size == 1 ? Duration.ZERO : settle);
-      sell(nodes, target, all.subList(0, warmPurchases));
+      sell(nodes, target, allPurchases.subList(0, warmPurchases));
 
       List<CpuMeter> resting = meters(nodes);
       Thread.sleep(REST);
       double[] idle =
           resting.stream()
-              .mapToDouble(each -> each.microsEach(purchases) / each.elapsedSeconds())
+              .mapToDouble(meter -> meter.microsEach(purchases) / meter.elapsedSeconds())
               .toArray();
 
-      List<double[]> measured = new ArrayList<>();
-      for (int first = warmPurchases; first < all.size(); first += purchases) {
+      List<double[]> samples = new ArrayList<>();
+      for (int first = warmPurchases; first < allPurchases.size(); first += purchases) {
         List<CpuMeter> selling = meters(nodes);
-        sell(nodes, target, all.subList(first, first + purchases));
-        measured.add(millisAboveIdle(selling, idle));
+        sell(nodes, target, allPurchases.subList(first, first + purchases));
+        samples.add(millisAboveIdle(selling, idle));
       }
-      return measured;
+      return samples;
     }
   }
 
   private double[] millisAboveIdle(List<CpuMeter> selling, double[] idle) {
     return IntStream.range(0, idle.length)
-        .mapToDouble(at ->
-            selling.get(at).microsEach(purchases) - idle[at] * selling.get(at).elapsedSeconds())
+        .mapToDouble(i ->
+            selling.get(i).microsEach(purchases) - idle[i] * selling.get(i).elapsedSeconds())
         .map(micros -> micros / MICROS_PER_MILLI)
         .toArray();
   }
@@ -73,15 +73,15 @@ public record ScaleBench(int shards, int warmPurchases, int purchases, int turns
     return nodes.processes().stream().map(process -> new CpuMeter(List.of(process))).toList();
   }
 
-  private static void sell(SeatkeeperDeployment nodes, PurchaseTarget target, List<Purchase> some)
+  private static void sell(SeatkeeperDeployment nodes, PurchaseTarget target, List<Purchase> batch)
       throws IOException, InterruptedException {
     List<PurchaseStep> steps = new ArrayList<>(PurchaseStep.TWO_REQUESTS);
     steps.add(PurchaseStep.TICKETS);
     try (PurchaseLoad load = new PurchaseLoad(target, CLIENTS)) {
-      load.run(some, steps);
+      load.run(batch, steps);
     }
-    nodes.webhooks().await(some.getLast().number + 1);
-    nodes.mails().await(some.getLast().number + 1);
+    nodes.webhooks().await(batch.getLast().number + 1);
+    nodes.mails().await(batch.getLast().number + 1);
     // Indexing is part of a purchase's cost, and follows it.
     Thread.sleep(REST);
   }

@@ -39,8 +39,8 @@ final class SeatSupply {
 
   List<Purchase> take(int count, PurchaseWorkload workload, EventCreator creator)
       throws IOException, OnSaleException, InterruptedException {
-    List<Purchase> taken = new ArrayList<>();
-    while (taken.size() < count) {
+    List<Purchase> result = new ArrayList<>();
+    while (result.size() < count) {
       Event event = onSale.get(workload);
       if (event == null || event.taken == PURCHASES_PER_EVENT) {
         event = new Event(nextEvent++);
@@ -48,9 +48,9 @@ final class SeatSupply {
         onSale.put(workload, event);
       }
       long pair = scatteredPair(event.taken++);
-      taken.add(new Purchase(purchases++, event.number * Purchase.PER_EVENT + pair, workload));
+      result.add(new Purchase(purchases++, event.number * Purchase.PER_EVENT + pair, workload));
     }
-    return taken;
+    return result;
   }
 
   /** The pair of seats for an event's nth purchase. */

@@ -212,7 +212,7 @@ final class SeatkeeperDeployment implements Deployment {
       putOnSale(HttpPurchaseProtocol.eventKey(event * Purchase.PER_EVENT));
     }
     return LongStream.range(0, purchases)
-        .mapToObj(each -> new Purchase(each, each % events * Purchase.PER_EVENT + each / events))
+        .mapToObj(i -> new Purchase(i, i % events * Purchase.PER_EVENT + i / events))
         .toList();
   }
 

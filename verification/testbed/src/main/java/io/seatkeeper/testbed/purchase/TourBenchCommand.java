@@ -114,7 +114,7 @@ public final class TourBenchCommand implements Callable<Integer> {
 
   /** Sends each date's requests to its home, one date after the other. */
   private void send(
-      String what, LocalCluster cluster, String key, int perDate, List<PurchaseStep> steps)
+      String label, LocalCluster cluster, String key, int perDate, List<PurchaseStep> steps)
       throws IOException {
     long beganNanos = System.nanoTime();
     for (int date = 0; date < dates; date++) {
@@ -135,7 +135,7 @@ public final class TourBenchCommand implements Callable<Integer> {
           Locale.ROOT,
           "%,d %s in %d s%n",
           (date + 1L) * perDate,
-          what,
+          label,
           Duration.ofNanos(System.nanoTime() - beganNanos).toSeconds());
     }
   }

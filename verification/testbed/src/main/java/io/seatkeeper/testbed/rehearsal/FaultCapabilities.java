@@ -53,16 +53,16 @@ public final class FaultCapabilities implements AutoCloseable {
       Set<FaultKind> kinds, List<String> nodes, Function<String, Path> data, Path folder)
       throws IOException {
     FaultCapabilities faultCapabilities = new FaultCapabilities(kinds);
-    List<String> all = new ArrayList<>(nodes);
+    List<String> names = new ArrayList<>(nodes);
     if (nodes.size() == NetworkFaultInjector.MAX_NODES
         && faultCapabilities.possible.remove(RehearsedFault.Variant.NODE_ADDED)) {
       faultCapabilities.leftOut.add("add-node: the cluster already has its maximum size");
     } else if (kinds.contains(FaultKind.ADD_NODE)) {
-      all.add("n" + (nodes.size() + 1));
+      names.add("n" + (nodes.size() + 1));
     }
     try {
-      faultCapabilities.openNetwork(kinds, all);
-      faultCapabilities.openClocks(kinds, all, folder);
+      faultCapabilities.openNetwork(kinds, names);
+      faultCapabilities.openClocks(kinds, names, folder);
       faultCapabilities.openDisk(kinds, nodes, data);
       return faultCapabilities;
     } catch (IOException | RuntimeException e) {
@@ -119,9 +119,9 @@ public final class FaultCapabilities implements AutoCloseable {
   }
 
   private void skipFault(
-      String what, List<RehearsedFault.Variant> ways, FaultUnavailableException reason) {
+      String description, List<RehearsedFault.Variant> ways, FaultUnavailableException reason) {
     possible.removeAll(ways);
-    leftOut.add(what + ": " + reason.getMessage());
+    leftOut.add(description + ": " + reason.getMessage());
   }
 
   boolean anyRequested() {

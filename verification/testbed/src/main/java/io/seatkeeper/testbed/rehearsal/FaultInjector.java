@@ -62,7 +62,7 @@ final class FaultInjector {
         fault.variant() == RehearsedFault.Variant.DISK_FULL
             ? rehearsalTarget.unexpectedExitCount(node)
             : 0;
-    String what =
+    String description =
         switch (fault.variant()) {
           case KILLED -> kill(node, fault);
           case PAUSED -> pause(node, fault);
@@ -84,12 +84,12 @@ final class FaultInjector {
             : rehearsalTarget.awaitHealthy(RECOVERY_MILLIS);
     if (fault.variant() == RehearsedFault.Variant.DISK_FULL) {
       boolean ended = rehearsalTarget.unexpectedExitCount(node) > ends;
-      what += ended ? " and ended itself" : " and did not need any room meanwhile";
+      description += ended ? " and ended itself" : " and did not need any room meanwhile";
     }
     return new InjectedFault(
         ++number,
         fault.variant().kind().cliName(),
-        what,
+        description,
         node,
         node.equals(leader),
         startMillis,
@@ -158,29 +158,29 @@ final class FaultInjector {
       throws InterruptedException {
     NetworkFaultInjector network = faultCapabilities.network();
     List<String> others =
-        rehearsalTarget.nodes().stream().filter(each -> !each.equals(node)).toList();
-    String what;
+        rehearsalTarget.nodes().stream().filter(peer -> !peer.equals(node)).toList();
+    String description;
     switch (fault.variant()) {
       case DEAF -> {
         others.forEach(other -> network.cutOneWay(other, node));
-        what = "heard no other node";
+        description = "heard no other node";
       }
       case MUTE -> {
         others.forEach(other -> network.cutOneWay(node, other));
-        what = "was heard by no other node";
+        description = "was heard by no other node";
       }
       case PARTED -> {
         String other = others.contains(leader) ? leader : others.getFirst();
         network.cutBothWays(node, other);
-        what = "and " + other + " did not hear each other";
+        description = "and " + other + " did not hear each other";
       }
       case OUT_OF_REACH -> {
         network.cutClient(node);
-        what = "was out of the buyers' reach";
+        description = "was out of the buyers' reach";
       }
       default -> {
         network.isolate(node);
-        what = "was cut off from the other nodes";
+        description = "was cut off from the other nodes";
       }
     }
     try {
@@ -188,7 +188,7 @@ final class FaultInjector {
     } finally {
       network.heal();
     }
-    return what + " for " + formatSeconds(fault.lastsMillis());
+    return description + " for " + formatSeconds(fault.lastsMillis());
   }
 
   /** Steps the clock by seconds to hours in either direction. Steps accumulate. */

@@ -22,13 +22,13 @@ final class FaultPlan {
   private final Map<FaultKind, Deque<RehearsedFault.Variant>> left = new EnumMap<>(FaultKind.class);
   private final Deque<FaultKind> round = new ArrayDeque<>();
 
-  FaultPlan(long seed, Collection<RehearsedFault.Variant> possible) {
+  FaultPlan(long seed, Collection<RehearsedFault.Variant> possibleVariants) {
     this.random = new SplittableRandom(seed);
     for (FaultKind kind : FaultKind.values()) {
-      List<RehearsedFault.Variant> here =
-          kind.variants().stream().filter(possible::contains).toList();
-      if (!here.isEmpty()) {
-        ways.put(kind, here);
+      List<RehearsedFault.Variant> variants =
+          kind.variants().stream().filter(possibleVariants::contains).toList();
+      if (!variants.isEmpty()) {
+        ways.put(kind, variants);
         left.put(kind, new ArrayDeque<>());
       }
     }
@@ -48,11 +48,11 @@ final class FaultPlan {
       round.addAll(shuffled(List.copyOf(ways.keySet())));
     }
     FaultKind kind = round.remove();
-    Deque<RehearsedFault.Variant> some = left.getOrDefault(kind, new ArrayDeque<>());
-    if (some.isEmpty()) {
-      some.addAll(shuffled(ways.getOrDefault(kind, List.of())));
+    Deque<RehearsedFault.Variant> queue = left.getOrDefault(kind, new ArrayDeque<>());
+    if (queue.isEmpty()) {
+      queue.addAll(shuffled(ways.getOrDefault(kind, List.of())));
     }
-    RehearsedFault.Variant way = some.remove();
+    RehearsedFault.Variant way = queue.remove();
     return new RehearsedFault(
         way,
         random.nextBoolean(),
@@ -62,14 +62,14 @@ final class FaultPlan {
         kind == FaultKind.REPLACE ? 0 : random.nextLong(MIN_CALM_MILLIS, MAX_CALM_MILLIS + 1));
   }
 
-  private <T> List<T> shuffled(List<T> ordered) {
-    List<T> shuffled = new ArrayList<>(ordered);
-    for (int place = shuffled.size() - 1; place > 0; place--) {
+  private <T> List<T> shuffled(List<T> items) {
+    List<T> result = new ArrayList<>(items);
+    for (int place = result.size() - 1; place > 0; place--) {
       int other = random.nextInt(place + 1);
-      T moved = shuffled.get(place);
-      shuffled.set(place, shuffled.get(other));
-      shuffled.set(other, moved);
+      T element = result.get(place);
+      result.set(place, result.get(other));
+      result.set(other, element);
     }
-    return shuffled;
+    return result;
   }
 }

@@ -189,10 +189,10 @@ public final class Rehearsal {
         new FaultInjector(rehearsalTarget, faultCapabilities, this::elapsedMillis);
     long endMillis = elapsedMillis() + TimeUnit.SECONDS.toMillis(options.seconds());
     Thread.sleep(WARM_MILLIS);
-    String why = options.operatorAction().perform();
+    String reason = options.operatorAction().perform();
     List<String> ends = unexpectedNodeExits.pollNewExits();
     // What did not go as it should tells of its nodes itself.
-    reasons.addAll(why.isEmpty() ? ends : List.of(why));
+    reasons.addAll(reason.isEmpty() ? ends : List.of(reason));
     int misfits = 0;
     while (!plan.isEmpty() && misfits < MISFITS && reasons.isEmpty()) {
       RehearsedFault fault = plan.nextFault();

@@ -59,11 +59,11 @@ public record RehearsalReport(
     reasons = List.copyOf(reasons);
   }
 
-  RehearsalReport withPaymentAudit(CardPaymentAudit counted) {
-    List<String> all = new ArrayList<>(reasons);
-    all.addAll(counted.faults());
+  RehearsalReport withPaymentAudit(CardPaymentAudit audit) {
+    List<String> newReasons = new ArrayList<>(reasons);
+    newReasons.addAll(audit.faults());
     return new RehearsalReport(
-        setting, faults, leftOut, sale, history, seconds, timeline, gap, all, counted);
+        setting, faults, leftOut, sale, history, seconds, timeline, gap, newReasons, audit);
   }
 
   public boolean ok() {
@@ -83,8 +83,8 @@ public record RehearsalReport(
   }
 
   double soldPerSecond() {
-    long sold = timeline.stream().mapToLong(SaleTimeline.Second::sold).sum();
-    return Math.round(sold / Math.max(1, seconds) * 10) / 10.0;
+    long soldCount = timeline.stream().mapToLong(SaleTimeline.Second::sold).sum();
+    return Math.round(soldCount / Math.max(1, seconds) * 10) / 10.0;
   }
 
   /** One JSON object on one line, its fields in a fixed order. */

@@ -181,8 +181,8 @@ public final class RehearseCommand implements Callable<Integer> {
 
   private static Path requireEmptyFolder(Path folder) throws IOException {
     Files.createDirectories(folder);
-    try (var inside = Files.list(folder)) {
-      if (inside.findAny().isPresent()) {
+    try (var entries = Files.list(folder)) {
+      if (entries.findAny().isPresent()) {
         throw new CommandException(ExitCode.USAGE, folder + " is not empty. Name another folder.");
       }
     }
@@ -205,7 +205,7 @@ public final class RehearseCommand implements Callable<Integer> {
   private RehearsalReport rehearse(
       Set<FaultKind> kinds, Path folder, RehearsedUpgrade upgrade, ShutdownCleanup cleanup)
       throws OnSaleException, IOException, InterruptedException {
-    long drawn = seed == null ? System.nanoTime() & 0xffff_ffffL : seed;
+    long actualSeed = seed == null ? System.nanoTime() & 0xffff_ffffL : seed;
     long diskWritesPerSecond = FsyncProbe.durableWritesPerSecond(folder);
     List<String> names = IntStream.rangeClosed(1, nodes).mapToObj(node -> "n" + node).toList();
     FaultCapabilities faultCapabilities =
@@ -214,7 +214,7 @@ public final class RehearseCommand implements Callable<Integer> {
     faultCapabilities.skippedFaults().forEach(left -> System.out.println("left out: " + left));
     RehearsedPayments payments =
         kinds.contains(FaultKind.PAYMENT)
-            ? cleanup.add(RehearsedPayments.prepare(folder, drawn))
+            ? cleanup.add(RehearsedPayments.prepare(folder, actualSeed))
             : null;
     LocalCluster cluster =
         cleanup.add(
@@ -225,7 +225,7 @@ public final class RehearseCommand implements Callable<Integer> {
                     classes == null ? List.of() : List.of(classes),
                     payments == null ? "" : payments.settings()),
                 System.out::println));
-    System.out.println("Starting " + nodes + " nodes (seed " + drawn + ") ...");
+    System.out.println("Starting " + nodes + " nodes (seed " + actualSeed + ") ...");
     cluster.setBuild(upgrade.initialBuild());
     cluster.start();
     RehearsedCluster stage = cleanup.add(new RehearsedCluster(cluster, names));
@@ -235,7 +235,7 @@ public final class RehearseCommand implements Callable<Integer> {
             leastFaults,
             fans,
             new RehearsalReport.Environment(
-                nodes, drawn, Runtime.getRuntime().availableProcessors(), diskWritesPerSecond),
+                nodes, actualSeed, Runtime.getRuntime().availableProcessors(), diskWritesPerSecond),
             folder.resolve("history"),
             upgrade,
             waitingRoom,

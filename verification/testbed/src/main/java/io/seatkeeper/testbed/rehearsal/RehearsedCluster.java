@@ -132,10 +132,10 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
                 .flatMap(node -> node.groups().stream())
                 .allMatch(log -> log.peers().size() == nodes.size()));
     try {
-      String added = operator.addShards(1).getFirst();
-      operator.move(group, added);
-      shard = added;
-      return added;
+      String newShard = operator.addShards(1).getFirst();
+      operator.move(group, newShard);
+      shard = newShard;
+      return newShard;
     } catch (PeerUnreachableException | PeerRefusedException e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -189,8 +189,8 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   }
 
   /** Whether a node is in every log, has as many voters there as there should be, and a leader. */
-  private boolean hasFullMembership(PeerStatus node, List<PeerStatus> all) {
-    Set<String> ids = all.stream().map(PeerStatus::node).collect(Collectors.toSet());
+  private boolean hasFullMembership(PeerStatus node, List<PeerStatus> statuses) {
+    Set<String> ids = statuses.stream().map(PeerStatus::node).collect(Collectors.toSet());
     return node.groups().stream()
         .allMatch(
             log -> {
@@ -202,7 +202,7 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
               return voters.size() == Math.min(MAX_VOTERS, nodes.size())
                   && ids.containsAll(voters)
                   && log.peers().stream().anyMatch(peer -> peer.id().equals(node.node()))
-                  && all.stream().filter(each -> isLeader(each, log.group())).count() == 1;
+                  && statuses.stream().filter(status -> isLeader(status, log.group())).count() == 1;
             });
   }
 

@@ -104,10 +104,10 @@ public final class RehearsedPayments implements ShutdownCleanup.Part {
     List<FakeStripeCard> cards = List.of(FakeStripeCard.values());
     return new CardPaymentLoad.Cards() {
       @Override
-      public String token(long drawn) {
-        boolean usual = drawn % 2 == 0;
+      public String token(long draw) {
+        boolean usual = draw % 2 == 0;
         return fakeStripeServer.token(
-            usual ? FakeStripeCard.GOOD : cards.get(Math.floorMod(drawn / 2, cards.size())));
+            usual ? FakeStripeCard.GOOD : cards.get(Math.floorMod(draw / 2, cards.size())));
       }
 
       @Override

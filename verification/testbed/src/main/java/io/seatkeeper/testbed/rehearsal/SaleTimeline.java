@@ -68,33 +68,33 @@ final class SaleTimeline {
    * @throws IOException when one cannot be read
    */
   static SaleTimeline read(List<Path> histories, Instant start) throws IOException {
-    List<TimedRequest> asked = new ArrayList<>();
+    List<TimedRequest> requests = new ArrayList<>();
     for (Path history : histories) {
       try (BufferedReader lines = Files.newBufferedReader(history)) {
         long offsetMicros = offsetMicros(lines.readLine(), start);
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-          addRequest(asked, new JsonObject(line), offsetMicros);
+          addRequest(requests, new JsonObject(line), offsetMicros);
         }
       } catch (DecodeException | ClassCastException | NullPointerException e) {
         throw new IOException("The history " + history + " is not what a sale writes.", e);
       }
     }
-    return new SaleTimeline(asked);
+    return new SaleTimeline(requests);
   }
 
   private static long offsetMicros(String header, Instant start) {
-    Instant began = Instant.parse(new JsonObject(header).getString("startedAt"));
-    return Duration.between(start, began).toNanos() / 1_000;
+    Instant startTime = Instant.parse(new JsonObject(header).getString("startedAt"));
+    return Duration.between(start, startTime).toNanos() / 1_000;
   }
 
-  private static void addRequest(List<TimedRequest> asked, JsonObject line, long offsetMicros) {
+  private static void addRequest(List<TimedRequest> requests, JsonObject line, long offsetMicros) {
     // The last line is no request.
     String operation = line.getString("operation", "");
     if (!BUYING.contains(operation)) {
       return;
     }
     boolean acknowledged = "ok".equals(line.getString("outcome"));
-    asked.add(
+    requests.add(
         new TimedRequest(
             line.getLong("startMicros") + offsetMicros,
             line.getLong("endMicros") + offsetMicros,
@@ -105,8 +105,8 @@ final class SaleTimeline {
 
   private static int countPlaces(JsonArray objects) {
     int places = 0;
-    for (Object each : objects) {
-      places += each instanceof JsonObject some ? some.getInteger("quantity", 1) : 1;
+    for (Object item : objects) {
+      places += item instanceof JsonObject object ? object.getInteger("quantity", 1) : 1;
     }
     return places;
   }
@@ -114,32 +114,32 @@ final class SaleTimeline {
   /** The sale, second by second, of what was acknowledged until a moment. */
   List<Second> perSecond(long untilMillis) {
     int count = (int) Math.max(1, Math.ceilDiv(untilMillis, 1_000));
-    int[] sold = new int[count];
+    int[] soldCounts = new int[count];
     List<List<Double>> millis = new ArrayList<>();
     for (int second = 0; second < count; second++) {
       millis.add(new ArrayList<>());
     }
-    for (TimedRequest each : requests) {
-      if (each.endMicros() > untilMillis * 1_000) {
+    for (TimedRequest request : requests) {
+      if (request.endMicros() > untilMillis * 1_000) {
         break;
       }
-      int second = Math.clamp(each.endMicros() / 1_000_000, 0, count - 1);
-      if (each.acknowledged() && each.booking()) {
-        sold[second] += each.places();
-      } else if (each.acknowledged()) {
-        millis.get(second).add((each.endMicros() - each.startMicros()) / 1_000.0);
+      int second = Math.clamp(request.endMicros() / 1_000_000, 0, count - 1);
+      if (request.acknowledged() && request.booking()) {
+        soldCounts[second] += request.places();
+      } else if (request.acknowledged()) {
+        millis.get(second).add((request.endMicros() - request.startMicros()) / 1_000.0);
       }
     }
     List<Second> seconds = new ArrayList<>();
     for (int second = 0; second < count; second++) {
-      double[] sorted = millis.get(second).stream().mapToDouble(Double::doubleValue).toArray();
-      Arrays.sort(sorted);
+      double[] latencies = millis.get(second).stream().mapToDouble(Double::doubleValue).toArray();
+      Arrays.sort(latencies);
       seconds.add(
           new Second(
-              sold[second],
-              sorted.length,
-              sorted.length == 0 ? -1 : sorted[sorted.length / 2],
-              sorted.length == 0 ? -1 : sorted[sorted.length - 1]));
+              soldCounts[second],
+              latencies.length,
+              latencies.length == 0 ? -1 : latencies[latencies.length / 2],
+              latencies.length == 0 ? -1 : latencies[latencies.length - 1]));
     }
     return seconds;
   }
@@ -154,28 +154,28 @@ final class SaleTimeline {
    */
   Gap longestGap(long fromMillis, long untilMillis) {
     long until = untilMillis * 1_000;
-    long[] acknowledged =
+    long[] ackTimes =
         requests.stream()
             .filter(TimedRequest::acknowledged)
             .mapToLong(TimedRequest::endMicros)
             .sorted()
             .toArray();
-    Gap longest = new Gap(fromMillis, fromMillis);
+    Gap longestGap = new Gap(fromMillis, fromMillis);
     int at = 0;
     long lastMicros = fromMillis * 1_000;
-    for (int next = 0; next <= acknowledged.length; next++) {
-      long endMicros = next < acknowledged.length ? Math.min(acknowledged[next], until) : until;
+    for (int next = 0; next <= ackTimes.length; next++) {
+      long endMicros = next < ackTimes.length ? Math.min(ackTimes[next], until) : until;
       while (at < requests.size() && requests.get(at).endMicros() <= lastMicros) {
         at++;
       }
-      if ((endMicros - lastMicros) / 1_000 > longest.millis()) {
+      if ((endMicros - lastMicros) / 1_000 > longestGap.millis()) {
         long from = earliestRequestStart(at, lastMicros, endMicros);
         Gap gap = new Gap(from / 1_000, Math.max(from, endMicros) / 1_000);
-        longest = gap.millis() > longest.millis() ? gap : longest;
+        longestGap = gap.millis() > longestGap.millis() ? gap : longestGap;
       }
       lastMicros = Math.max(lastMicros, endMicros);
     }
-    return longest;
+    return longestGap;
   }
 
   /**
@@ -183,8 +183,8 @@ final class SaleTimeline {
    */
   private long earliestRequestStart(int at, long lastMicros, long endMicros) {
     long first = endMicros;
-    for (int later = at; later < requests.size(); later++) {
-      first = Math.min(first, requests.get(later).startMicros());
+    for (int i = at; i < requests.size(); i++) {
+      first = Math.min(first, requests.get(i).startMicros());
     }
     return Math.max(first, lastMicros);
   }

@@ -99,7 +99,7 @@ final class TimelineSvgChart {
   private void drawTimeAxis(int bottom) {
     int step =
         Arrays.stream(STEPS)
-            .filter(each -> seconds / each <= TICKS)
+            .filter(candidate -> seconds / candidate <= TICKS)
             .findFirst()
             .orElse(STEPS[STEPS.length - 1]);
     for (int second = 0; second <= seconds; second += step) {
@@ -114,15 +114,15 @@ final class TimelineSvgChart {
   }
 
   private void drawSales() {
-    int most =
+    int maxSold =
         Math.max(1, report.timeline().stream().mapToInt(SaleTimeline.Second::sold).max().orElse(1));
     drawHeading(SOLD_TOP, "places sold in each second");
-    drawScaleLabel(SOLD_TOP, String.valueOf(most));
+    drawScaleLabel(SOLD_TOP, String.valueOf(maxSold));
     drawScaleLabel(SOLD_TOP + PANEL, "0");
     double width = secondToX(1) - secondToX(0);
     for (int second = 0; second < report.timeline().size(); second++) {
-      int sold = report.timeline().get(second).sold();
-      double height = (double) PANEL * sold / most;
+      int soldCount = report.timeline().get(second).sold();
+      double height = (double) PANEL * soldCount / maxSold;
       svg.append(
           String.format(
               Locale.ROOT,
@@ -133,14 +133,14 @@ final class TimelineSvgChart {
               width * 0.8,
               height,
               second,
-              sold));
+              soldCount));
     }
   }
 
   private void drawLatency() {
-    double most =
+    double maxMillis =
         report.timeline().stream().mapToDouble(SaleTimeline.Second::maxMillis).max().orElse(DECADE);
-    double top = Math.pow(DECADE, Math.max(1, Math.ceil(Math.log10(Math.max(1, most)))));
+    double top = Math.pow(DECADE, Math.max(1, Math.ceil(Math.log10(Math.max(1, maxMillis)))));
     drawHeading(LATENCY_TOP, "holds as buyers felt them: median and longest in each second");
     for (double millis = LEAST_MILLIS; millis <= top; millis *= DECADE) {
       double y = latencyY(millis, top);
@@ -158,8 +158,8 @@ final class TimelineSvgChart {
     StringBuilder medians = new StringBuilder();
     boolean drawing = false;
     for (int second = 0; second < report.timeline().size(); second++) {
-      SaleTimeline.Second each = report.timeline().get(second);
-      if (each.holds() == 0) {
+      SaleTimeline.Second sample = report.timeline().get(second);
+      if (sample.holds() == 0) {
         drawing = false;
         continue;
       }
@@ -170,7 +170,7 @@ final class TimelineSvgChart {
               "%s%.1f %.1f",
               drawing ? "L" : "M",
               x,
-              latencyY(each.medianMillis(), top)));
+              latencyY(sample.medianMillis(), top)));
       drawing = true;
       svg.append(
           String.format(
@@ -178,11 +178,11 @@ final class TimelineSvgChart {
               "<circle class='most' cx='%.1f' cy='%.1f' r='2'><title>second %d: median %.1f ms,"
                   + " longest %.0f ms of %d</title></circle>%n",
               x,
-              latencyY(each.maxMillis(), top),
+              latencyY(sample.maxMillis(), top),
               second,
-              each.medianMillis(),
-              each.maxMillis(),
-              each.holds()));
+              sample.medianMillis(),
+              sample.maxMillis(),
+              sample.holds()));
     }
     svg.append("<path class='median' d='").append(medians).append("'/>\n");
   }
@@ -210,7 +210,7 @@ final class TimelineSvgChart {
       int top = LANES_TOP + LANE * Math.max(0, nodes.indexOf(fault.node())) + 4;
       double from = secondToX(fault.startMillis() / 1000.0);
       double end = secondToX(fault.endMillis() / 1000.0);
-      double whole =
+      double recoveryX =
           fault.recoveredMillis() < 0 ? WIDTH - RIGHT : secondToX(fault.recoveredMillis() / 1000.0);
       svg.append(
           String.format(
@@ -221,7 +221,7 @@ final class TimelineSvgChart {
               FAULT_TITLE.render(fault),
               end,
               top,
-              Math.max(0, whole - end),
+              Math.max(0, recoveryX - end),
               LANE - 8,
               fault.kind(),
               from,

@@ -32,15 +32,15 @@ final class UnexpectedNodeExits {
 
   /** Describes the exits since the last call that a full disk does not explain. */
   List<String> pollNewExits() {
-    List<String> found = new ArrayList<>();
+    List<String> exits = new ArrayList<>();
     for (String node : rehearsalTarget.nodes()) {
       int ends = rehearsalTarget.unexpectedExitCount(node);
       int before = Objects.requireNonNullElse(exitCounts.put(node, ends), 0);
       String words = rehearsalTarget.lastOutput(node);
       if (ends > before && !(node.equals(diskNode) && words.contains(NO_ROOM))) {
-        found.add(node + " ended itself: " + words);
+        exits.add(node + " ended itself: " + words);
       }
     }
-    return found;
+    return exits;
   }
 }

@@ -73,11 +73,11 @@ public final class ReportCommand implements Callable<Integer> {
         launcher -> {
           output.println(
               MachineDescription.markdown(command.root().version()[0], launcher.folder()));
-          List<String> failed =
+          List<String> failures =
               new ReportRunner(quick, output::println, System.err::println).run(benchmarks);
-          if (!failed.isEmpty()) {
+          if (!failures.isEmpty()) {
             throw new CommandException(
-                ExitCode.USAGE, "Failed: " + String.join(", ", failed) + ".");
+                ExitCode.USAGE, "Failed: " + String.join(", ", failures) + ".");
           }
           return ExitCode.OK;
         });

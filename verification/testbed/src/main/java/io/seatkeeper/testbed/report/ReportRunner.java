@@ -14,16 +14,16 @@ record ReportRunner(boolean quick, Consumer<String> output, Consumer<String> pro
   /** Returns the names of the benchmarks that failed. */
   List<String> run(List<Benchmark> benchmarks) throws InterruptedException {
     if (!quick) {
-      long minutes = benchmarks.stream().mapToLong(each -> each.estimate().toMinutes()).sum();
+      long minutes = benchmarks.stream().mapToLong(entry -> entry.estimate().toMinutes()).sum();
       progress.accept("This takes about " + minutes + " minutes on two idle cores.");
     }
-    List<String> failed = new ArrayList<>();
+    List<String> failures = new ArrayList<>();
     for (Benchmark benchmark : benchmarks) {
       if (!run(benchmark)) {
-        failed.add(benchmark.name());
+        failures.add(benchmark.name());
       }
     }
-    return failed;
+    return failures;
   }
 
   private boolean run(Benchmark benchmark) throws InterruptedException {

@@ -44,14 +44,14 @@ record FakeConfirmationToken(
         method.equals("card")
             ? TEST_CARDS.get(form.getOrDefault("payment_method", ""))
             : FakeStripeCard.GOOD;
-    List<String> required =
+    List<String> requiredFields =
         switch (method) {
           case "bancontact", "eps" -> List.of("[name]");
           case "klarna" -> List.of("[email]", "[address][country]");
           default -> List.of();
         };
     boolean complete =
-        required.stream()
+        requiredFields.stream()
             .allMatch(field -> form.containsKey("payment_method_data[billing_details]" + field));
     return card == null || !complete
         ? null
@@ -72,12 +72,12 @@ record FakeConfirmationToken(
   }
 
   private static List<String> typesOf(FakePaymentIntent intent, Map<String, String> form) {
-    List<String> named =
+    List<String> types =
         form.entrySet().stream()
             .filter(field -> field.getKey().startsWith("payment_method_types["))
             .map(Map.Entry::getValue)
             .toList();
-    return named.isEmpty() ? intent.types : named;
+    return types.isEmpty() ? intent.types : types;
   }
 
   boolean redirects() {

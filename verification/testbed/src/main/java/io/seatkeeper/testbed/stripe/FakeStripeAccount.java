@@ -59,9 +59,9 @@ final class FakeStripeAccount {
   }
 
   /** A token, as Stripe's script makes it in the browser. */
-  synchronized String createToken(FakeConfirmationToken collected) {
+  synchronized String createToken(FakeConfirmationToken confirmationToken) {
     String token = "ctoken_" + ++lastId;
-    tokens.put(token, collected);
+    tokens.put(token, confirmationToken);
     return token;
   }
 
@@ -78,13 +78,13 @@ final class FakeStripeAccount {
 
   /** Takes over another fake's payments and refunds, in the form in which its API lists them. */
   synchronized void load(JsonArray intents, JsonArray refunds) {
-    for (int at = intents.size() - 1; at >= 0; at--) {
-      FakePaymentIntent intent = FakePaymentIntent.fromJson(intents.getJsonObject(at));
+    for (int i = intents.size() - 1; i >= 0; i--) {
+      FakePaymentIntent intent = FakePaymentIntent.fromJson(intents.getJsonObject(i));
       payments.put(intent.id, intent);
       reserveId(intent.id);
     }
-    for (int at = refunds.size() - 1; at >= 0; at--) {
-      JsonObject refund = refunds.getJsonObject(at);
+    for (int i = refunds.size() - 1; i >= 0; i--) {
+      JsonObject refund = refunds.getJsonObject(i);
       Map<String, @Nullable Object> copy = new LinkedHashMap<>(refund.getMap());
       copy.put("amount", refund.getLong("amount"));
       Objects.requireNonNull(payments.get(refund.getString("payment_intent"))).refunds.add(copy);
@@ -152,30 +152,30 @@ final class FakeStripeAccount {
       return unexpectedState(intent);
     }
     String token = form.getOrDefault("confirmation_token", "");
-    FakeConfirmationToken collected = tokens.get(token);
-    if (collected == null) {
+    FakeConfirmationToken confirmationToken = tokens.get(token);
+    if (confirmationToken == null) {
       return invalidRequest("resource_missing");
     }
-    collected = collected.usedFor(intent, form);
-    String mismatch = collected.mismatch(intent, form);
+    confirmationToken = confirmationToken.usedFor(intent, form);
+    String mismatch = confirmationToken.mismatch(intent, form);
     if (mismatch != null) {
       return invalidRequest(mismatch);
     }
     if (!usedTokens.add(token)) {
       return invalidRequest("confirmation_token_already_used");
     }
-    FakeStripeCard card = collected.card();
+    FakeStripeCard card = confirmationToken.card();
     intent.card = card;
-    intent.token = collected;
-    intent.types = collected.types();
-    intent.captureMethod = collected.captureMethod();
-    intent.needsCapture = collected.isManual(collected.method(), form);
+    intent.token = confirmationToken;
+    intent.types = confirmationToken.types();
+    intent.captureMethod = confirmationToken.captureMethod();
+    intent.needsCapture = confirmationToken.isManual(confirmationToken.method(), form);
     intent.declined = card == FakeStripeCard.DECLINED;
     if (intent.declined) {
       emitIntentEvent("payment_failed", intent);
       return error(402, "card_error", "card_declined", intent.toJsonMap());
     }
-    if (card == FakeStripeCard.APPROVED || collected.redirects()) {
+    if (card == FakeStripeCard.APPROVED || confirmationToken.redirects()) {
       intent.status = "requires_action";
       intent.bankUrl = url + "/bank.html#" + intent.clientSecret();
       emitIntentEvent("requires_action", intent);
@@ -313,13 +313,13 @@ final class FakeStripeAccount {
     if (!status.find()) {
       return invalidRequest("parameter_invalid_string");
     }
-    Matcher noted = NOTED.matcher(query);
-    boolean any = !noted.find();
+    Matcher match = NOTED.matcher(query);
+    boolean any = !match.find();
     return ok(
         listObject(
             payments.values().stream()
                 .filter(intent -> intent.isOneOf(status.group(1)))
-                .filter(intent -> any || noted.group(2).equals(intent.metadata.get(noted.group(1))))
+                .filter(intent -> any || match.group(2).equals(intent.metadata.get(match.group(1))))
                 .map(FakePaymentIntent::toJsonMap)
                 .toList(),
             "search_result"));
@@ -382,8 +382,8 @@ final class FakeStripeAccount {
     if (intent == null) {
       return notFound();
     }
-    List<Map<String, @Nullable Object>> all = new ArrayList<>();
-    intent.refunds.forEach(refund -> all.addFirst(new LinkedHashMap<>(refund)));
+    List<Map<String, @Nullable Object>> items = new ArrayList<>();
+    intent.refunds.forEach(refund -> items.addFirst(new LinkedHashMap<>(refund)));
     intent.refunds.stream()
         .filter(refund -> "pending".equals(refund.get("status")))
         .forEach(
@@ -392,24 +392,24 @@ final class FakeStripeAccount {
               events.emit(
                   "refund.updated", new LinkedHashMap<>(refund), Map.of("status", "pending"));
             });
-    return ok(listObject(all, "list"));
+    return ok(listObject(items, "list"));
   }
 
   /** A page of all payments or of all refunds, newest first. Ignores when they were created. */
   synchronized FakeStripeResponse listPage(boolean refunds, Map<String, String> form) {
-    List<Map<String, @Nullable Object>> all = new ArrayList<>();
+    List<Map<String, @Nullable Object>> items = new ArrayList<>();
     for (FakePaymentIntent intent : payments.values()) {
-      (refunds ? intent.refunds : List.of(intent.toExpandedJsonMap(form))).forEach(all::addFirst);
+      (refunds ? intent.refunds : List.of(intent.toExpandedJsonMap(form))).forEach(items::addFirst);
     }
     int from =
         1
-            + all.stream()
-                .map(each -> each.get("id"))
+            + items.stream()
+                .map(item -> item.get("id"))
                 .toList()
                 .indexOf(form.getOrDefault("starting_after", ""));
-    int to = Math.min(all.size(), from + Integer.parseInt(form.getOrDefault("limit", "10")));
-    Map<String, @Nullable Object> page = listObject(all.subList(from, to), "list");
-    page.put("has_more", to < all.size());
+    int to = Math.min(items.size(), from + Integer.parseInt(form.getOrDefault("limit", "10")));
+    Map<String, @Nullable Object> page = listObject(items.subList(from, to), "list");
+    page.put("has_more", to < items.size());
     return ok(page);
   }
 }

@@ -73,9 +73,9 @@ public final class FakeStripeDashboard {
       return FakeStripeResponse.invalidRequest("payment_intent_invalid_parameter");
     }
     if (path.startsWith(DOMAINS + "/pmd_") && path.endsWith("/validate")) {
-      String validated = parts[3].substring("pmd_".length());
-      domains.replace(validated, DomainState.UNVERIFIED, DomainState.ACTIVE);
-      return FakeStripeResponse.ok(domain(validated));
+      String domainName = parts[3].substring("pmd_".length());
+      domains.replace(domainName, DomainState.UNVERIFIED, DomainState.ACTIVE);
+      return FakeStripeResponse.ok(domain(domainName));
     }
     String host = form.getOrDefault("domain_name", "");
     return switch (method + " " + path) {
@@ -106,7 +106,7 @@ public final class FakeStripeDashboard {
   }
 
   private Map<String, @Nullable Object> domain(String host) {
-    Map<String, Object> active = Map.of("status", "active");
+    Map<String, Object> activeStatus = Map.of("status", "active");
     Map<String, Object> inactive =
         Map.of(
             "status",
@@ -118,9 +118,9 @@ public final class FakeStripeDashboard {
     domain.put("object", "payment_method_domain");
     domain.put("domain_name", host);
     domain.put("enabled", domains.get(host) != DomainState.DISABLED);
-    domain.put("apple_pay", domains.get(host) == DomainState.UNVERIFIED ? inactive : active);
-    domain.put("google_pay", active);
-    domain.put("link", active);
+    domain.put("apple_pay", domains.get(host) == DomainState.UNVERIFIED ? inactive : activeStatus);
+    domain.put("google_pay", activeStatus);
+    domain.put("link", activeStatus);
     return domain;
   }
 

@@ -48,17 +48,17 @@ final class FakeStripeEvents {
     }
   }
 
-  synchronized void setWebhook(Webhook where, String signedWith) {
-    webhook = where;
+  synchronized void setWebhook(Webhook target, String signedWith) {
+    webhook = target;
     secret = signedWith;
   }
 
   synchronized void setDeliveryMode(Delivery other) {
     delivery = other;
-    List<Event> waiting = List.copyOf(held);
+    List<Event> heldEvents = List.copyOf(held);
     held.clear();
-    if (other != Delivery.HELD && !waiting.isEmpty()) {
-      Thread.startVirtualThread(() -> waiting.reversed().forEach(this::send));
+    if (other != Delivery.HELD && !heldEvents.isEmpty()) {
+      Thread.startVirtualThread(() -> heldEvents.reversed().forEach(this::send));
     }
   }
 
@@ -142,22 +142,22 @@ final class FakeStripeEvents {
     }
     int from = after == null ? 0 : indexOf(after) + 1;
     int to = Math.max(from, before == null ? all.size() : indexOf(before));
-    List<Event> wanted =
+    List<Event> matches =
         all.subList(from, to).reversed().stream()
             .filter(event -> !undelivered || (webhook != null && !event.delivered))
             .filter(event -> types.isEmpty() || types.contains(event.text("type")))
             .toList();
-    int most = Integer.parseInt(form.getOrDefault("limit", "10"));
-    int size = Math.min(Math.min(most, PAGE), wanted.size());
+    int limit = Integer.parseInt(form.getOrDefault("limit", "10"));
+    int size = Math.min(Math.min(limit, PAGE), matches.size());
     // Next to the event that was named.
     List<Event> page =
         after == null
-            ? wanted.subList(0, size)
-            : wanted.subList(wanted.size() - size, wanted.size());
+            ? matches.subList(0, size)
+            : matches.subList(matches.size() - size, matches.size());
     Map<String, @Nullable Object> list = new LinkedHashMap<>();
     list.put("object", "list");
     list.put("url", "/v1/events");
-    list.put("has_more", size < wanted.size());
+    list.put("has_more", size < matches.size());
     list.put("data", page.stream().map(event -> event.body).toList());
     return FakeStripeResponse.ok(list);
   }

@@ -118,17 +118,17 @@ public final class FakeStripeServer implements AutoCloseable {
 
   /** The account's payments and refunds, as the API lists them. */
   public JsonObject save() throws IOException {
-    Map<String, String> all = Map.of("limit", "1000000", "expand[0]", "data.payment_method");
+    Map<String, String> query = Map.of("limit", "1000000", "expand[0]", "data.payment_method");
     return JsonObject.of(
-        "payments", new JsonObject(new String(account.listPage(false, all).json(), UTF_8)),
-        "refunds", new JsonObject(new String(account.listPage(true, all).json(), UTF_8)));
+        "payments", new JsonObject(new String(account.listPage(false, query).json(), UTF_8)),
+        "refunds", new JsonObject(new String(account.listPage(true, query).json(), UTF_8)));
   }
 
   /** Continues from what another fake has {@link #save saved}. */
-  public void load(JsonObject saved) {
+  public void load(JsonObject state) {
     account.load(
-        saved.getJsonObject("payments").getJsonArray("data"),
-        saved.getJsonObject("refunds").getJsonArray("data"));
+        state.getJsonObject("payments").getJsonArray("data"),
+        state.getJsonObject("refunds").getJsonArray("data"));
   }
 
   /** Returns the token that a browser would get for a card. */
@@ -137,17 +137,17 @@ public final class FakeStripeServer implements AutoCloseable {
   }
 
   /** The same for one method of a form that offers others beside cards. */
-  public String token(String method, List<String> offered, FakeStripeCard behaviour) {
-    return token(method, offered, behaviour, url());
+  public String token(String method, List<String> methods, FakeStripeCard card) {
+    return token(method, methods, card, url());
   }
 
   /** The same with the page to which the bank returns the buyer. */
   public String token(
-      String method, List<String> offered, FakeStripeCard behaviour, String returnUrl) {
-    List<String> types = new ArrayList<>(offered);
+      String method, List<String> methods, FakeStripeCard card, String returnUrl) {
+    List<String> types = new ArrayList<>(methods);
     types.addFirst("card");
     return account.createToken(
-        new FakeConfirmationToken(method, behaviour, types, "automatic", returnUrl));
+        new FakeConfirmationToken(method, card, types, "automatic", returnUrl));
   }
 
   /** Whether the buyer can still approve the payment with this client secret. */
@@ -345,9 +345,9 @@ public final class FakeStripeServer implements AutoCloseable {
     Map<String, String> form =
         parseForm(method.equals("GET") ? exchange.getRequestURI().getRawQuery() : body);
     // A node's background checks must not use up the failures that a test has queued for payments.
-    FakeStripeResponse intercepted = dashboard.intercept(method, path, form);
-    if (intercepted != null) {
-      send(exchange, intercepted, false);
+    FakeStripeResponse interception = dashboard.intercept(method, path, form);
+    if (interception != null) {
+      send(exchange, interception, false);
       return;
     }
     FailureMode mood = method.equals("POST") ? nextFailure() : null;
@@ -462,16 +462,16 @@ public final class FakeStripeServer implements AutoCloseable {
     }
   }
 
-  private void send(HttpExchange exchange, FakeStripeResponse answer, boolean again)
+  private void send(HttpExchange exchange, FakeStripeResponse response, boolean again)
       throws IOException {
     travel();
-    byte[] body = answer.json();
+    byte[] body = response.json();
     exchange.getResponseHeaders().add("Content-Type", "application/json");
     exchange.getResponseHeaders().add("Request-Id", "req_" + Integer.toHexString(body.length));
     if (again) {
       exchange.getResponseHeaders().add("Idempotent-Replayed", "true");
     }
-    exchange.sendResponseHeaders(answer.status(), body.length);
+    exchange.sendResponseHeaders(response.status(), body.length);
     exchange.getResponseBody().write(body);
     exchange.close();
   }

@@ -58,7 +58,7 @@ public record ShopDatabase(PostgresServer server) {
    * @throws IOException if not
    */
   public void verify(long purchases) throws IOException {
-    String found =
+    String counts =
         server.query(
             """
             SELECT concat_ws(' ', (SELECT count(*) FROM orders),
@@ -69,10 +69,10 @@ public record ShopDatabase(PostgresServer server) {
               UNION ALL SELECT seat, holder, sold FROM ranked_seats) every_seat USING (seat)
             """);
     String expected = "%1$s %1$s %2$s %2$s".formatted(purchases, 2 * purchases);
-    if (!found.equals(expected)) {
+    if (!counts.equals(expected)) {
       throw new IOException(
           "PostgreSQL's orders, paid orders, tickets and sold seats are "
-              + found
+              + counts
               + " instead of "
               + expected
               + ".");

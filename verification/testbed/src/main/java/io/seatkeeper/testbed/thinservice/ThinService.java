@@ -116,15 +116,15 @@ public final class ThinService {
     JsonObject json = new JsonObject(body);
     sha256.update(request.path().getBytes(UTF_8));
     String fingerprint = Base64.getEncoder().encodeToString(sha256.digest(body.getBytes()));
-    Future<String> executed =
+    Future<String> execution =
         order == null
             ? start(key, fingerprint, event, json)
             : pay(key, fingerprint, Long.parseLong(order), json);
-    executed
+    execution
         .recover(
             failure ->
-                failure instanceof PgException refusal
-                        && UNIQUE_VIOLATION.equals(refusal.getSqlState())
+                failure instanceof PgException rejection
+                        && UNIQUE_VIOLATION.equals(rejection.getSqlState())
                     ? Future.succeededFuture("")
                     : Future.failedFuture(failure))
         .compose(
@@ -152,10 +152,10 @@ public final class ThinService {
     }
     JsonArray items = required("items", body.getJsonArray("items"));
     Long[] seats = new Long[items.size()];
-    for (int at = 0; at < items.size(); at++) {
-      String label = required("items", items.getJsonObject(at)).getString("label");
+    for (int i = 0; i < items.size(); i++) {
+      String label = required("items", items.getJsonObject(i)).getString("label");
       int seat = required("label", seatsByLabel.get(label));
-      seats[at] = event * BenchVenueLayout.SEATS + seat;
+      seats[i] = event * BenchVenueLayout.SEATS + seat;
     }
     return commit(
         ServiceStatements.START, key, fingerprint, orderKey, seatCount(items.size()), seats);

@@ -20,8 +20,8 @@ final class CheckInWaits {
 
   CheckInWaits(BlockingApiClient client, Sale sale) throws IOException, InterruptedException {
     this.client = client;
-    JsonObject wanted = JsonObject.of("events", JsonArray.of(Sale.EVENT), "entrance", "North");
-    this.pass = new JsonObject(client.post("/v1/door-passes", wanted)).getString("pass");
+    JsonObject request = JsonObject.of("events", JsonArray.of(Sale.EVENT), "entrance", "North");
+    this.pass = new JsonObject(client.post("/v1/door-passes", request)).getString("pass");
     while (scanned < 2 * sale.orders()) {
       scan(Math.min(SCANS_AN_UPLOAD, 2 * sale.orders() - scanned));
     }

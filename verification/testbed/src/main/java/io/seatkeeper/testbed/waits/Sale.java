@@ -84,8 +84,8 @@ final class Sale {
           return true;
         };
     try (ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
-      for (Future<Boolean> each : threads.invokeAll(Collections.nCopies(CLIENTS, client))) {
-        each.get();
+      for (Future<Boolean> future : threads.invokeAll(Collections.nCopies(CLIENTS, client))) {
+        future.get();
       }
     } catch (ExecutionException e) {
       throw new IOException("A purchase has failed: " + e.getCause(), e);

@@ -74,8 +74,8 @@ final class WaitsBench {
     while (calls.size() < wait.maxCalls() && System.nanoTime() - endNanos < 0) {
       calls.add(callOnce(wait));
     }
-    List<Cost> later = calls.size() == 1 ? calls : calls.subList(1, calls.size());
-    Cost median = new Cost(median(later, Cost::wall), median(later, Cost::cpu));
+    List<Cost> laterCalls = calls.size() == 1 ? calls : calls.subList(1, calls.size());
+    Cost median = new Cost(median(laterCalls, Cost::wall), median(laterCalls, Cost::cpu));
     timings.put(wait.name(), new Timing(calls.getFirst(), median));
   }
 

@@ -58,12 +58,12 @@ public final class WaitsBenchCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     NumberBounds.check(
         "--orders", orders, QUICK_ORDERS, (BenchVenueLayout.SEATS - Sale.SPARE_SEATS) / 2);
-    int large = quick ? QUICK_ORDERS : orders;
+    int largeSize = quick ? QUICK_ORDERS : orders;
     return NodeLauncher.runCommand(
         "seatkeeper-waits-",
         launcher -> {
-          Map<String, Timing> ofSmall = measure(launcher.inSubfolder("small"), large / FACTOR);
-          print(large, ofSmall, measure(launcher.inSubfolder("large"), large));
+          Map<String, Timing> ofSmall = measure(launcher.inSubfolder("small"), largeSize / FACTOR);
+          print(largeSize, ofSmall, measure(launcher.inSubfolder("large"), largeSize));
           return ExitCode.OK;
         });
   }
@@ -75,11 +75,11 @@ public final class WaitsBenchCommand implements Callable<Integer> {
         .measure(size);
   }
 
-  private static void print(int size, Map<String, Timing> small, Map<String, Timing> large) {
+  private static void print(int size, Map<String, Timing> smallTimings, Map<String, Timing> large) {
     String headings = String.format(FIGURES, "first", "its CPU", "median", "its CPU");
     System.out.printf(ROW, "", title(size / FACTOR), title(size), "");
     System.out.printf(ROW, "Milliseconds", headings, headings, "growth");
-    small.forEach(
+    smallTimings.forEach(
         (name, ofSmall) -> {
           Timing ofLarge = Objects.requireNonNull(large.get(name));
           double growth = ofLarge.median().cpu() / ofSmall.median().cpu();

@@ -93,9 +93,9 @@ final class WaitsNode {
   static void runCommand(String... arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(NodeProcess.javaCommand());
     command.addAll(List.of(arguments));
-    Process running = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(running.getInputStream().readAllBytes(), UTF_8);
-    if (running.waitFor() != ExitCode.OK) {
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    if (process.waitFor() != ExitCode.OK) {
       throw new IOException(String.join(" ", arguments) + " has failed: " + output.strip());
     }
   }

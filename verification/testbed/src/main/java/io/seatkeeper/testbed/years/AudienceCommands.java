@@ -109,11 +109,11 @@ final class AudienceCommands {
     }
     // Step by step, because a log does not keep the order of commands that are queued together.
     for (List<NamedPurchase> batch : batches(purchases)) {
-      submit(batch, each -> shard.submit(new Request(hold(each.purchase()), newKey())));
-      submit(batch, each -> shard.submit(new Request(openOrder(each), each.key())));
-      submit(batch, each -> shard.submit(Request.unkeyed(confirm(each.purchase()))));
-      submit(batch, each -> shard.submit(new Request(pay(each.purchase()), newKey())));
-      submit(batch, each -> personalData.submitChanges(List.of(storeBuyer(each.purchase()))));
+      submit(batch, item -> shard.submit(new Request(hold(item.purchase()), newKey())));
+      submit(batch, item -> shard.submit(new Request(openOrder(item), item.key())));
+      submit(batch, item -> shard.submit(Request.unkeyed(confirm(item.purchase()))));
+      submit(batch, item -> shard.submit(new Request(pay(item.purchase()), newKey())));
+      submit(batch, item -> personalData.submitChanges(List.of(storeBuyer(item.purchase()))));
     }
     awaitingEntry.add(purchases.stream().map(NamedPurchase::purchase).toList());
   }
@@ -121,15 +121,15 @@ final class AudienceCommands {
   /** Offers one ticket of each event of the latest round for return. */
   void offerReturns() throws IOException, InterruptedException, ExecutionException {
     submit(
-        awaitingEntry.getLast().stream().filter(each -> each.position() == 0).toList(),
-        each -> shard.submit(Request.unkeyed(offerReturn(each))));
+        awaitingEntry.getLast().stream().filter(item -> item.position() == 0).toList(),
+        item -> shard.submit(Request.unkeyed(offerReturn(item))));
   }
 
   /** Disputes payments of the latest round, except the sellers', whose offers that would end. */
   void disputePayments(int max) throws IOException, InterruptedException, ExecutionException {
     submit(
-        awaitingEntry.getLast().stream().filter(each -> each.position() > 0).limit(max).toList(),
-        each -> shard.submit(Request.unkeyed(storeDispute(each))));
+        awaitingEntry.getLast().stream().filter(item -> item.position() > 0).limit(max).toList(),
+        item -> shard.submit(Request.unkeyed(storeDispute(item))));
   }
 
   private static Command offerReturn(Purchase purchase) {
@@ -178,34 +178,34 @@ final class AudienceCommands {
   private void addPurchases(PlannedEvent event, Set<String> references, List<NamedPurchase> all) {
     BusinessRate rate = plan.rate();
     // One selection of all sold seats, since a view must not outlive the read.
-    Selection sold =
+    Selection selection =
         shard.read(view -> {
-          EventView stored = Objects.requireNonNull(view.eventByKey(event.key()));
+          EventView eventView = Objects.requireNonNull(view.eventByKey(event.key()));
           return Selection.of(
-              stored.event(),
+              eventView.event(),
               IntStream.range(0, rate.tickets())
-                  .map(seat -> stored.venue().indexOf(OrganiserRequests.seatLabel(seat)))
+                  .map(seat -> eventView.venue().indexOf(OrganiserRequests.seatLabel(seat)))
                   .toArray());
         });
     for (int position = 0; position < rate.orders(); position++) {
       RequestKey key;
-      OrderIds naming;
+      OrderIds ids;
       do {
         key = newKey();
-        naming = orderKeys.deriveIds(event.group(), key, 0);
-      } while (!references.add(naming.reference()));
+        ids = orderKeys.deriveIds(event.group(), key, 0);
+      } while (!references.add(ids.reference()));
       int[] seats =
           IntStream.range(rate.firstSeat(position), rate.firstSeat(position + 1))
-              .map(sold::object)
+              .map(selection::object)
               .toArray();
       Purchase purchase =
           new Purchase(
               event,
               position,
-              Selection.of(sold.event(), seats),
+              Selection.of(selection.event(), seats),
               random.nextLong(1, Long.MAX_VALUE),
-              naming.reference());
-      all.add(new NamedPurchase(purchase, key, naming.idempotencyId()));
+              ids.reference());
+      all.add(new NamedPurchase(purchase, key, ids.idempotencyId()));
     }
   }
 
@@ -217,15 +217,15 @@ final class AudienceCommands {
         ChannelAccess.GENERAL);
   }
 
-  private Command openOrder(NamedPurchase named) {
-    Purchase purchase = named.purchase();
+  private Command openOrder(NamedPurchase namedPurchase) {
+    Purchase purchase = namedPurchase.purchase();
     return new OpenOrder(
         purchase.seats().event(),
         purchase.reference(),
         purchase.token(),
         List.of(),
         shard.logMillis() + HOLD_MILLIS,
-        named.idempotencyId(),
+        namedPurchase.idempotencyId(),
         Caller.ORGANISER);
   }
 
@@ -274,9 +274,9 @@ final class AudienceCommands {
     List<Scan> scans = new ArrayList<>();
     for (Purchase purchase : ofEvent) {
       long order = TicketCode.orderNumber(purchase.reference());
-      for (int at = 0; at < purchase.seats().size(); at++) {
+      for (int i = 0; i < purchase.seats().size(); i++) {
         scans.add(
-            new Scan(purchase.seats().object(at), 0, order, seconds, Scan.Step.IN, false, false));
+            new Scan(purchase.seats().object(i), 0, order, seconds, Scan.Step.IN, false, false));
       }
     }
     int number = 0;
@@ -307,8 +307,8 @@ final class AudienceCommands {
   private static <T> void submit(List<T> batch, Function<T, CompletableFuture<Reply>> submission)
       throws IOException, InterruptedException, ExecutionException {
     for (CompletableFuture<Reply> reply : batch.stream().map(submission).toList()) {
-      if (reply.get().outcome() instanceof Refused refused) {
-        throw new IOException("A command was rejected: " + refused.explanation());
+      if (reply.get().outcome() instanceof Refused rejection) {
+        throw new IOException("A command was rejected: " + rejection.explanation());
       }
     }
   }

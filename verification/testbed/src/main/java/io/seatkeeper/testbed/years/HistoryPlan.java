@@ -76,7 +76,7 @@ record HistoryPlan(
 
   /** A round's events, by date. */
   List<PlannedEvent> events(int round) {
-    return IntStream.range(0, rate().events()).mapToObj(at -> event(round, at)).toList();
+    return IntStream.range(0, rate().events()).mapToObj(i -> event(round, i)).toList();
   }
 
   private PlannedEvent event(int round, int at) {

@@ -51,15 +51,15 @@ final class HistoryWriter {
   }
 
   void write() throws IOException, InterruptedException, ExecutionException {
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     OrganiserRequests organiser = new OrganiserRequests(client, plan);
     AudienceCommands audience = new AudienceCommands(node, plan);
     organiser.openVenue();
     for (int round = 0; round <= plan.soldRounds(); round++) {
       clock.advanceTo(plan.soldAt(round));
       awaitPersonalData();
-      int over = round - plan.rate().roundsAhead() - 1;
-      if (over >= 0) {
+      int pastRound = round - plan.rate().roundsAhead() - 1;
+      if (pastRound >= 0) {
         audience.scanTickets();
       }
       if (round < plan.soldRounds()) {
@@ -71,17 +71,17 @@ final class HistoryWriter {
         audience.offerReturns();
         audience.disputePayments(DISPUTES_A_ROUND);
       }
-      if (over >= 0) {
-        awaitClosedSales(plan.events(over));
+      if (pastRound >= 0) {
+        awaitClosedSales(plan.events(pastRound));
       }
       awaitArchive(Math.min(round + 1, plan.soldRounds()));
-      if (over % 10 == 9 && round < plan.soldRounds()) {
-        reportProgress(over + 1, Duration.ofNanos(System.nanoTime() - began));
+      if (pastRound % 10 == 9 && round < plan.soldRounds()) {
+        reportProgress(pastRound + 1, Duration.ofNanos(System.nanoTime() - startNanos));
       }
     }
     cancelFirstEvent(organiser, plan.soldRounds() - 1);
     settle();
-    reportProgress(plan.pastRounds(), Duration.ofNanos(System.nanoTime() - began));
+    reportProgress(plan.pastRounds(), Duration.ofNanos(System.nanoTime() - startNanos));
   }
 
   /**
@@ -185,7 +185,7 @@ final class HistoryWriter {
     boolean changedRecently = plan.overAt(round).plus(QUIET).isAfter(now);
     return plan.events(round).stream()
         .filter(
-            each -> changedRecently || each.groupStartsUntil().plus(ARCHIVED_AFTER).isAfter(now))
+            event -> changedRecently || event.groupStartsUntil().plus(ARCHIVED_AFTER).isAfter(now))
         .count();
   }
 

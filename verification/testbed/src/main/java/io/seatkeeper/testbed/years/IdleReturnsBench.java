@@ -51,7 +51,7 @@ final class IdleReturnsBench {
       throws IOException, InterruptedException {
     try (YearsNodeProcess without =
             cleanup.add(YearsNodeProcess.start(folder.resolve("without"), Duration.ZERO));
-        YearsNodeProcess with =
+        YearsNodeProcess withReturns =
             cleanup.add(YearsNodeProcess.start(folder.resolve("with"), Duration.ZERO))) {
       report.accept(
           "Selling the same events on two nodes. One gets open returns in "
@@ -60,12 +60,12 @@ final class IdleReturnsBench {
               + DISPUTES
               + " disputes and a cancelled event ...");
       without.awaitReady();
-      with.awaitReady();
+      withReturns.awaitReady();
       without.sell(false);
-      with.sell(true);
+      withReturns.sell(true);
       for (int step = 0; step < WARM_UP_STEPS; step++) {
         without.advanceClock(WARM_UP_STEP);
-        with.advanceClock(WARM_UP_STEP);
+        withReturns.advanceClock(WARM_UP_STEP);
       }
       report.accept("Idle CPU in % of a core; the JIT compilers' is separate, in brackets");
       report.accept(
@@ -75,21 +75,21 @@ final class IdleReturnsBench {
       for (int number = 1; number <= RUNS; number++) {
         // Both at once, so that a change in the machine's speed affects both.
         CpuMeter meterWithout = new CpuMeter(List.of(without.pid()));
-        CpuMeter meterWith = new CpuMeter(List.of(with.pid()));
+        CpuMeter meterWith = new CpuMeter(List.of(withReturns.pid()));
         without.advanceClock(Duration.ofMinutes(1));
-        with.advanceClock(Duration.ofMinutes(1));
+        withReturns.advanceClock(Duration.ofMinutes(1));
         Thread.sleep(run);
         runsWithout.add(Usage.of(meterWithout));
         runsWith.add(Usage.of(meterWith));
         report.accept(formatRow("run " + number, runsWithout.getLast(), runsWith.getLast()));
       }
-      if (with.countEventsWithReturns() != EVENTS) {
+      if (withReturns.countEventsWithReturns() != EVENTS) {
         throw new IOException("The returns did not stay open.");
       }
       Usage base = Usage.medianOf(runsWithout);
-      Usage loaded = Usage.medianOf(runsWith);
-      boolean ok = loaded.work <= MAX_RATIO * base.work;
-      report.accept(formatRow("median", base, loaded));
+      Usage loadedUsage = Usage.medianOf(runsWith);
+      boolean ok = loadedUsage.work <= MAX_RATIO * base.work;
+      report.accept(formatRow("median", base, loadedUsage));
       report.accept(
           "The ratio is " + (ok ? "within" : "above") + " the target of " + MAX_RATIO + ".");
       return ok;

@@ -61,16 +61,16 @@ final class OrganiserRequests {
 
   void putOnSale(int round) throws IOException, InterruptedException, ExecutionException {
     List<String> pictures = new ArrayList<>();
-    for (int at = 0; plan.pictureBytes() > 0 && at < plan.rate().pictures(); at++) {
-      pictures.add(uploadPicture(round * plan.rate().pictures() + at));
+    for (int i = 0; plan.pictureBytes() > 0 && i < plan.rate().pictures(); i++) {
+      pictures.add(uploadPicture(round * plan.rate().pictures() + i));
     }
     List<PlannedEvent> events = plan.events(round);
     List<Callable<String>> creations = new ArrayList<>();
-    for (int at = 0; at < events.size(); at++) {
-      PlannedEvent event = events.get(at);
+    for (int i = 0; i < events.size(); i++) {
+      PlannedEvent event = events.get(i);
       JsonObject details = details(event);
       if (!pictures.isEmpty()) {
-        details.put("picture", pictures.get(at * pictures.size() / events.size()));
+        details.put("picture", pictures.get(i * pictures.size() / events.size()));
       }
       creations.add(() -> create(event, details));
     }
@@ -92,10 +92,10 @@ final class OrganiserRequests {
       client.post("/v1/tills/" + till + "/closing", new JsonObject().put("counted", TILL_FLOAT));
     }
     openTills.clear();
-    for (int at = 1; at <= TILLS_A_ROUND; at++) {
+    for (int i = 1; i <= TILLS_A_ROUND; i++) {
       JsonObject till =
           new JsonObject()
-              .put("name", "Desk " + at)
+              .put("name", "Desk " + i)
               .put("currency", "EUR")
               .put("change", TILL_FLOAT);
       openTills.add(new JsonObject(client.post("/v1/tills", till)).getString("till"));

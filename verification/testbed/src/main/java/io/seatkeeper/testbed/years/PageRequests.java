@@ -57,8 +57,8 @@ final class PageRequests {
   /** Those that change the state come last. */
   List<PageRequest> all() throws IOException, InterruptedException {
     // From another placement group, so that the old event is first read by a timed request.
-    PlannedEvent ordered = plan.events(0).getLast();
-    String order = items(orders(ordered)).getJsonObject(0).getString("order");
+    PlannedEvent event = plan.events(0).getLast();
+    String order = items(orders(event)).getJsonObject(0).getString("order");
     String cursor = new JsonObject(client.get("/v1/changes?after=now")).getString("cursor");
     LocalDate firstDay = LocalDate.ofInstant(plan.start(), ZoneOffset.UTC);
     return List.of(
@@ -66,7 +66,7 @@ final class PageRequests {
         new PageRequest("orders of a coming event", () -> orders(coming)),
         new PageRequest("orders of an old event", () -> orders(old)),
         get("an old order", "/v1/orders/" + order),
-        get("its receipt", ordered.path() + "/orders/" + order + "/receipt"),
+        get("its receipt", event.path() + "/orders/" + order + "/receipt"),
         new PageRequest("search by name", () -> client.search("Gruber")),
         new PageRequest("search by address", () -> searchBuyer(coming)),
         get("events by key", "/v1/events?limit=25"),
@@ -104,14 +104,14 @@ final class PageRequests {
   }
 
   private PageRequest eventCreation() {
-    AtomicInteger created = new AtomicInteger();
+    AtomicInteger counter = new AtomicInteger();
     return new PageRequest(
         "creating an event",
         () ->
             client.post(
                 "/v1/events",
                 new JsonObject()
-                    .put("key", "extra-" + created.incrementAndGet())
+                    .put("key", "extra-" + counter.incrementAndGet())
                     .put("name", "Extra")
                     .put("chart", OrganiserRequests.CHART)));
   }
@@ -136,9 +136,9 @@ final class PageRequests {
     return new JsonObject(page).getJsonArray("items");
   }
 
-  private static void expect(String what, int expected, int actual) throws IOException {
+  private static void expect(String subject, int expected, int actual) throws IOException {
     if (actual != expected) {
-      throw new IOException("Expected " + expected + " " + what + ", but found " + actual + ".");
+      throw new IOException("Expected " + expected + " " + subject + ", but found " + actual + ".");
     }
   }
 }

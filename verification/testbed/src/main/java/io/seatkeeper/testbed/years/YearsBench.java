@@ -63,9 +63,9 @@ final class YearsBench {
 
     void addOne() throws IOException, InterruptedException {
       request.preparation().send();
-      long began = System.nanoTime();
+      long startNanos = System.nanoTime();
       characters = request.call().send().length();
-      millis.add((System.nanoTime() - began) / NANOS_PER_MILLI);
+      millis.add((System.nanoTime() - startNanos) / NANOS_PER_MILLI);
     }
 
     /** The first half of the calls is the warm-up. */
@@ -86,30 +86,30 @@ final class YearsBench {
    */
   YearsReport measure(HistoryPlan plan, Path folder) throws IOException, InterruptedException {
     History tenth = writeHistory(plan.tenth(), folder.resolve("tenth"));
-    History whole = writeHistory(plan, folder.resolve("whole"));
+    History fullHistory = writeHistory(plan, folder.resolve("whole"));
     progress.accept("Measuring ...");
     List<Cost> costs = new ArrayList<>();
-    costs.add(restartTime(tenth, whole));
-    RunningNode small = start(tenth);
-    RunningNode large = start(whole);
-    try (YearsNodeProcess _ = small.process();
-        YearsNodeProcess _ = large.process()) {
+    costs.add(restartTime(tenth, fullHistory));
+    RunningNode smallNode = start(tenth);
+    RunningNode largeNode = start(fullHistory);
+    try (YearsNodeProcess _ = smallNode.process();
+        YearsNodeProcess _ = largeNode.process()) {
       // A task's first run after a start is not idling.
-      small.process().advanceClock(MINUTE);
-      large.process().advanceClock(MINUTE);
-      costs.add(measureHeap("live heap after a restart", small, large));
-      costs.add(idleCpu(small.process(), large.process()));
-      PageRequests ofTenth = new PageRequests(small.client(), tenth.plan());
-      PageRequests ofWhole = new PageRequests(large.client(), whole.plan());
+      smallNode.process().advanceClock(MINUTE);
+      largeNode.process().advanceClock(MINUTE);
+      costs.add(measureHeap("live heap after a restart", smallNode, largeNode));
+      costs.add(idleCpu(smallNode.process(), largeNode.process()));
+      PageRequests ofTenth = new PageRequests(smallNode.client(), tenth.plan());
+      PageRequests ofWhole = new PageRequests(largeNode.client(), fullHistory.plan());
       costs.addAll(latencies(ofTenth.all(), ofWhole.all()));
       ofTenth.verifyHistory();
       ofWhole.verifyHistory();
-      costs.add(measureHeap("live heap after the requests", small, large));
+      costs.add(measureHeap("live heap after the requests", smallNode, largeNode));
     }
     List<Cost> others =
         List.of(
-            new Cost("live heap before a restart", "MB", tenth.heapMb(), whole.heapMb(), ""),
-            new Cost("data directory", "MB", tenth.diskMb(), whole.diskMb(), ""));
+            new Cost("live heap before a restart", "MB", tenth.heapMb(), fullHistory.heapMb(), ""),
+            new Cost("data directory", "MB", tenth.diskMb(), fullHistory.diskMb(), ""));
     OperatingSystemMXBean machine = ManagementFactory.getOperatingSystemMXBean();
     return new YearsReport(
         plan, costs, others, machine.getSystemLoadAverage() / machine.getAvailableProcessors());
@@ -132,11 +132,11 @@ final class YearsBench {
   }
 
   private RunningNode start(History history) throws IOException, InterruptedException {
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     YearsNodeProcess node = cleanup.add(YearsNodeProcess.start(history.folder(), history.offset()));
     BlockingApiClient client = node.awaitReady();
     client.awaitReadModel();
-    return new RunningNode(node, client, (System.nanoTime() - began) / NANOS_PER_MILLI);
+    return new RunningNode(node, client, (System.nanoTime() - startNanos) / NANOS_PER_MILLI);
   }
 
   private Cost restartTime(History tenth, History whole) throws IOException, InterruptedException {
@@ -162,12 +162,12 @@ final class YearsBench {
   }
 
   /** Both at once. Time advances by a minute, so that the tasks of every minute are included. */
-  private Cost idleCpu(YearsNodeProcess small, YearsNodeProcess large)
+  private Cost idleCpu(YearsNodeProcess smallNode, YearsNodeProcess largeNode)
       throws IOException, InterruptedException {
-    CpuMeter ofTenth = new CpuMeter(List.of(small.pid()));
-    CpuMeter ofWhole = new CpuMeter(List.of(large.pid()));
-    small.advanceClock(MINUTE);
-    large.advanceClock(MINUTE);
+    CpuMeter ofTenth = new CpuMeter(List.of(smallNode.pid()));
+    CpuMeter ofWhole = new CpuMeter(List.of(largeNode.pid()));
+    smallNode.advanceClock(MINUTE);
+    largeNode.advanceClock(MINUTE);
     Thread.sleep(options.idle());
     return new Cost("idle CPU", "%", ofTenth.percentOfCore(), ofWhole.percentOfCore(), "");
   }
@@ -175,8 +175,8 @@ final class YearsBench {
   private List<Cost> latencies(List<PageRequest> ofTenth, List<PageRequest> ofWhole)
       throws IOException, InterruptedException {
     List<Cost> costs = new ArrayList<>();
-    for (int at = 0; at < ofTenth.size(); at++) {
-      costs.add(latency(new Timings(ofTenth.get(at)), new Timings(ofWhole.get(at))));
+    for (int i = 0; i < ofTenth.size(); i++) {
+      costs.add(latency(new Timings(ofTenth.get(i)), new Timings(ofWhole.get(i))));
     }
     return costs;
   }

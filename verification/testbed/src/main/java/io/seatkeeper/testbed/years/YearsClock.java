@@ -33,9 +33,9 @@ record YearsClock(AdjustableTime time, Scheduler scheduler) {
   void advanceAndRunTasks(Duration duration) throws IOException, InterruptedException {
     time.advance(duration);
     long nanos = time.nanos();
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     while (!scheduler.hasCaughtUpTo(nanos)) {
-      if (System.nanoTime() - began > TIMEOUT.toNanos()) {
+      if (System.nanoTime() - startNanos > TIMEOUT.toNanos()) {
         throw new IOException("A periodic task ran for more than " + TIMEOUT.toSeconds() + " s.");
       }
       Thread.sleep(POLL);
@@ -49,21 +49,21 @@ record YearsClock(AdjustableTime time, Scheduler scheduler) {
    * @throws IOException if it has stopped shrinking for good
    */
   void await(String failure, LongSupplier backlog) throws IOException, InterruptedException {
-    long smallest = Long.MAX_VALUE;
+    long minLeft = Long.MAX_VALUE;
     long shrank = 0;
-    long nudged = 0;
+    long nudgeNanos = 0;
     for (long left = backlog.getAsLong(); left > 0; left = backlog.getAsLong()) {
       long now = System.nanoTime();
-      if (left < smallest) {
-        smallest = left;
+      if (left < minLeft) {
+        minLeft = left;
         shrank = now;
-        nudged = now;
+        nudgeNanos = now;
       } else if (now - shrank > TIMEOUT.toNanos()) {
         throw new IOException(
             failure + " after " + TIMEOUT.toSeconds() + " s without progress (" + left + " left).");
-      } else if (now - nudged > NUDGE_AFTER.toNanos()) {
+      } else if (now - nudgeNanos > NUDGE_AFTER.toNanos()) {
         time.advance(Duration.ofMinutes(1));
-        nudged = now;
+        nudgeNanos = now;
       }
       Thread.sleep(POLL);
     }

@@ -34,23 +34,23 @@ public final class LimitSharing {
 
   /** Measures this node's demand again. Call it about twice a second. */
   public void measure() {
-    Map<String, Double> measured = new HashMap<>();
+    Map<String, Double> result = new HashMap<>();
     for (Mode mode : Mode.values()) {
       SharedLimit limit = limits.apply(mode);
       if (limit != null) {
-        limit.measureDemand().forEach((call, wanted) -> measured.put(prefix(mode) + call, wanted));
+        limit.measureDemand().forEach((call, rate) -> result.put(prefix(mode) + call, rate));
       }
     }
-    demand = Map.copyOf(measured);
+    demand = Map.copyOf(result);
   }
 
   /**
    * Gives this node's providers their shares.
    *
    * @param others the {@link #demand} of each other node
-   * @param available the fraction of each limit that these nodes may use together
+   * @param capacity the fraction of each limit that these nodes may use together
    */
-  public void divide(Collection<Map<String, Double>> others, double available) {
+  public void divide(Collection<Map<String, Double>> others, double capacity) {
     for (Mode mode : Mode.values()) {
       SharedLimit limit = limits.apply(mode);
       if (limit == null) {
@@ -58,13 +58,13 @@ public final class LimitSharing {
       }
       Map<String, Double> shares = new HashMap<>();
       demand.forEach(
-          (key, own) -> {
+          (key, ownDemand) -> {
             if (key.startsWith(prefix(mode))) {
               List<Double> rest = others.stream().map(each -> each.getOrDefault(key, 0.0)).toList();
-              shares.put(key.substring(prefix(mode).length()), share(own, rest, available));
+              shares.put(key.substring(prefix(mode).length()), share(ownDemand, rest, capacity));
             }
           });
-      limit.assign(shares, available / (others.size() + 1));
+      limit.assign(shares, capacity / (others.size() + 1));
     }
   }
 
@@ -77,23 +77,23 @@ public final class LimitSharing {
    * Max-min fairness: small demands are met, and the large ones get equal parts of the rest. What
    * nobody needs is divided evenly, so that any node can speed up at once.
    */
-  private static double share(double own, List<Double> others, double available) {
+  private static double share(double ownDemand, List<Double> others, double capacity) {
     int nodes = others.size() + 1;
-    double least = RESERVE * available / nodes;
+    double floor = RESERVE * capacity / nodes;
     double[] demands =
-        DoubleStream.concat(DoubleStream.of(own), others.stream().mapToDouble(each -> each))
-            .map(each -> Math.max(each, least))
+        DoubleStream.concat(DoubleStream.of(ownDemand), others.stream().mapToDouble(value -> value))
+            .map(value -> Math.max(value, floor))
             .sorted()
             .toArray();
-    double wanted = Math.max(own, least);
-    double left = available;
+    double demand = Math.max(ownDemand, floor);
+    double left = capacity;
     for (int met = 0; met < nodes; met++) {
       double equalPart = left / (nodes - met);
       if (demands[met] > equalPart) {
-        return Math.min(wanted, equalPart);
+        return Math.min(demand, equalPart);
       }
       left -= demands[met];
     }
-    return wanted + left / nodes;
+    return demand + left / nodes;
   }
 }

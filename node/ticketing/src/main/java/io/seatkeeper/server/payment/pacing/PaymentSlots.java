@@ -75,11 +75,11 @@ public final class PaymentSlots {
 
   /** The owner may connect a provider, or change its limit, at any time. */
   private void resize() {
-    int wanted = Math.max(least, seconds * paymentsPerSecond.getAsInt());
-    if (wanted != capacity) {
+    int size = Math.max(least, seconds * paymentsPerSecond.getAsInt());
+    if (size != capacity) {
       synchronized (this) {
-        permits.change(wanted - capacity);
-        capacity = wanted;
+        permits.change(size - capacity);
+        capacity = size;
       }
     }
   }

@@ -50,7 +50,7 @@ final class IdempotencyKeySequence {
    */
   <T> T sendOnce(String name, long graceNanos, KeyedCall<T> call)
       throws StripeException, InterruptedException {
-    for (int passed = 0; true; passed++) {
+    for (int attempt = 0; true; attempt++) {
       Position position = positionOf(name);
       int number = position == null ? 1 : position.number;
       try {
@@ -64,7 +64,7 @@ final class IdempotencyKeySequence {
         long since = position == null ? now : position.sinceNanos;
         boolean next = isReplayed(e) && now - since >= graceNanos;
         savePosition(name, next ? new Position(number + 1, now) : new Position(number, since));
-        if (!next || passed == MAX_SKIPS) {
+        if (!next || attempt == MAX_SKIPS) {
           throw e;
         }
       }

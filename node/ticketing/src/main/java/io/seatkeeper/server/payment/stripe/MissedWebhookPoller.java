@@ -112,9 +112,9 @@ final class MissedWebhookPoller {
     }
 
     /** Handles events, oldest first. Those after a failed one are retried with it. */
-    private boolean handleEvents(List<StripeFields> found) throws InterruptedException {
+    private boolean handleEvents(List<StripeFields> batch) throws InterruptedException {
       boolean done = true;
-      for (StripeFields event : found.reversed()) {
+      for (StripeFields event : batch.reversed()) {
         try {
           events.handle(event);
           lastEventId = done ? event.text("id") : lastEventId;
@@ -132,30 +132,30 @@ final class MissedWebhookPoller {
 
     /** Returns all events, newest first. */
     private List<StripeFields> fetchAll() throws StripeException, InterruptedException {
-      List<StripeFields> all = new ArrayList<>();
+      List<StripeFields> events = new ArrayList<>();
       StripeFields page;
       String before = "";
       int pages = 0;
       do {
         page = client.listEvents(types, undelivered, "", before);
-        all.addAll(page.objects("data"));
-        before = all.isEmpty() ? "" : all.getLast().text("id");
+        events.addAll(page.objects("data"));
+        before = events.isEmpty() ? "" : events.getLast().text("id");
       } while (page.isTrue("has_more") && ++pages < MAX_PAGES);
-      return all;
+      return events;
     }
 
     /** Returns the events after the last one handled, newest first. */
     private List<StripeFields> fetchNewer() throws StripeException, InterruptedException {
-      List<StripeFields> all = new ArrayList<>();
+      List<StripeFields> events = new ArrayList<>();
       StripeFields page;
       String after = lastEventId;
       int pages = 0;
       do {
         page = client.listEvents(types, undelivered, after, "");
-        all.addAll(0, page.objects("data"));
-        after = all.isEmpty() ? after : all.getFirst().text("id");
+        events.addAll(0, page.objects("data"));
+        after = events.isEmpty() ? after : events.getFirst().text("id");
       } while (page.isTrue("has_more") && ++pages < MAX_PAGES);
-      return all;
+      return events;
     }
   }
 

@@ -47,8 +47,8 @@ final class PaymentStatusCache {
 
   synchronized void putAttempt(OrderName order, PaymentAttempt attempt) {
     attempts.put(order, attempt);
-    CachedPayment known = payments.get(order);
-    if (known == null || !known.payment.equals(attempt.payment())) {
+    CachedPayment cacheEntry = payments.get(order);
+    if (cacheEntry == null || !cacheEntry.payment.equals(attempt.payment())) {
       invalidate(order, attempt.payment());
     }
   }

@@ -64,8 +64,8 @@ final class PollSchedule {
     if (!now.isOnDuty()) {
       return false;
     }
-    Duration usual = now.isBusy() ? busyInterval : idleInterval;
-    Duration pause = faults == 0 ? usual : min(usual, retryDelay);
+    Duration interval = now.isBusy() ? busyInterval : idleInterval;
+    Duration pause = faults == 0 ? interval : min(interval, retryDelay);
     return !polled || time.nanos() - polledNanos >= pause.toNanos();
   }
 
@@ -75,7 +75,7 @@ final class PollSchedule {
     retryDelay = RETRIES.delay(faults);
   }
 
-  private static Duration min(Duration one, Duration other) {
-    return one.compareTo(other) < 0 ? one : other;
+  private static Duration min(Duration first, Duration other) {
+    return first.compareTo(other) < 0 ? first : other;
   }
 }

@@ -58,22 +58,22 @@ final class StripeAccount implements MerchantAccount {
   public Capabilities capabilities() throws AccountException {
     StripeFields configuration = defaultConfiguration();
     // Confirmations expand the payment method. Without this permission, cards would fail too.
-    PaymentMethodListParams one =
+    PaymentMethodListParams params =
         PaymentMethodListParams.builder()
             .setType(PaymentMethodListParams.Type.CARD)
             .setLimit(1L)
             .build();
-    var _ = call("read access to PaymentMethods", () -> client.v1().paymentMethods().list(one));
+    var _ = call("read access to PaymentMethods", () -> client.v1().paymentMethods().list(params));
 
-    Map<PaymentMethod, String> unavailable = new EnumMap<>(PaymentMethod.class);
+    Map<PaymentMethod, String> unavailableMethods = new EnumMap<>(PaymentMethod.class);
     for (PaymentMethod method : PaymentMethod.values()) {
       if (!configuration.object(method.apiName()).isTrue("available")) {
-        unavailable.put(
+        unavailableMethods.put(
             method, "Turn it on in Stripe's Dashboard, under Settings, Payment methods.");
       }
     }
     String country = "";
-    if (!unavailable.containsKey(PaymentMethod.KLARNA)) {
+    if (!unavailableMethods.containsKey(PaymentMethod.KLARNA)) {
       try {
         country =
             call(
@@ -84,12 +84,12 @@ final class StripeAccount implements MerchantAccount {
         if (e.isTemporary()) {
           throw e;
         }
-        unavailable.put(
+        unavailableMethods.put(
             PaymentMethod.KLARNA,
             "Its currencies depend on the account's country. " + e.getMessage());
       }
     }
-    return new Capabilities(country, unavailable);
+    return new Capabilities(country, unavailableMethods);
   }
 
   /** Each platform to which the account is connected adds a default of its own. */
@@ -114,23 +114,23 @@ final class StripeAccount implements MerchantAccount {
   /** A domain that the owner has disabled at Stripe stays disabled. */
   @Override
   public Domain registerDomain(String host) throws AccountException {
-    StripeFields known = lookUp(host);
+    StripeFields knownDomain = lookUp(host);
     PaymentMethodDomainService domains = client.v1().paymentMethodDomains();
-    if (known == null) {
+    if (knownDomain == null) {
       var params = PaymentMethodDomainCreateParams.builder().setDomainName(host).build();
       return toDomain(call(DOMAINS, () -> domains.create(params)));
     }
-    Domain domain = toDomain(known);
-    return domain.status() == DomainStatus.INACTIVE && known.isTrue("enabled")
-        ? toDomain(call(DOMAINS, () -> domains.validate(known.text("id"))))
+    Domain domain = toDomain(knownDomain);
+    return domain.status() == DomainStatus.INACTIVE && knownDomain.isTrue("enabled")
+        ? toDomain(call(DOMAINS, () -> domains.validate(knownDomain.text("id"))))
         : domain;
   }
 
   private @Nullable StripeFields lookUp(String host) throws AccountException {
     var params = PaymentMethodDomainListParams.builder().setDomainName(host).build();
-    List<StripeFields> found =
+    List<StripeFields> domains =
         call(DOMAINS, () -> client.v1().paymentMethodDomains().list(params)).objects("data");
-    return found.isEmpty() ? null : found.getFirst();
+    return domains.isEmpty() ? null : domains.getFirst();
   }
 
   private static Domain toDomain(StripeFields domain) {
@@ -157,11 +157,11 @@ final class StripeAccount implements MerchantAccount {
     try {
       return StripeFields.parse(call.execute().getLastResponse().body().getBytes(UTF_8));
     } catch (PermissionException e) {
-      Matcher named = PERMISSION.matcher(String.valueOf(e.getMessage()));
+      Matcher matcher = PERMISSION.matcher(String.valueOf(e.getMessage()));
       throw new AccountException(
           "The restricted key needs "
               + permission
-              + (named.find() ? " (" + named.group() + ")" : "")
+              + (matcher.find() ? " (" + matcher.group() + ")" : "")
               + ". Edit the key in Stripe's Dashboard, under Developers, API keys.",
           false);
     } catch (AuthenticationException _) {

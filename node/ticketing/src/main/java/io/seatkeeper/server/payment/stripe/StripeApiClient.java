@@ -134,21 +134,21 @@ final class StripeApiClient {
   private <T> T callWithRetry(Endpoint kind, Call<T> call)
       throws StripeException, InterruptedException {
     StripeRateLimiter limiter = pacing.limiter(kind);
-    for (int tried = 1; true; tried++) {
+    for (int attempt = 1; true; attempt++) {
       limiter.await(clock);
       Duration delay;
       try {
-        T answer = call.execute();
+        T response = call.execute();
         limiter.recordResponse(false);
-        return answer;
+        return response;
       } catch (StripeException e) {
         boolean locked = LOCKED.equals(e.getCode());
         boolean tooMany = e instanceof RateLimitException && !locked;
         limiter.recordResponse(tooMany);
         boolean busy = tooMany || locked || Integer.valueOf(BUSY).equals(status(e));
-        delay = (locked ? LOCK_RETRIES : RETRIES).delay(tried, retryAfter(e));
+        delay = (locked ? LOCK_RETRIES : RETRIES).delay(attempt, retryAfter(e));
         // A buyer is waiting. After a longer delay, reconciliation takes over.
-        if (!busy || tried == TRIES || delay.compareTo(RETRIES.maxDelay()) > 0) {
+        if (!busy || attempt == TRIES || delay.compareTo(RETRIES.maxDelay()) > 0) {
           countAccountError(kind, e);
           throw e;
         }
@@ -171,8 +171,8 @@ final class StripeApiClient {
     if (AccountErrorCounter.isKeyError(e)
         && !(kind == Endpoint.EVENTS && e instanceof PermissionException)) {
       counter.onKeyRejected(e);
-    } else if (kind == Endpoint.CREATE && e instanceof InvalidRequestException refused) {
-      counter.onPaymentRejected(refused);
+    } else if (kind == Endpoint.CREATE && e instanceof InvalidRequestException rejection) {
+      counter.onPaymentRejected(rejection);
     }
   }
 
@@ -198,14 +198,14 @@ final class StripeApiClient {
     if (!charge.name().difference().isEmpty()) {
       params.putMetadata(DIFFERENCE, charge.name().difference()).putMetadata(KIND, "difference");
     }
-    PaymentIntent made =
+    PaymentIntent intent =
         keys.sendOnce(
             charge.idempotencyId() + ":create",
             0,
             key -> callWithRetry(Endpoint.CREATE, () -> intents.create(params.build(), key)));
-    boolean repeated = IdempotencyKeySequence.isReplayed(made.getLastResponse());
+    boolean repeated = IdempotencyKeySequence.isReplayed(intent.getLastResponse());
     // A repeated answer is the first one, whatever has become of the payment since.
-    return repeated ? fetchPayment(made.getId()) : made;
+    return repeated ? fetchPayment(intent.getId()) : intent;
   }
 
   PaymentIntent fetchPayment(String payment) throws StripeException, InterruptedException {
@@ -224,11 +224,11 @@ final class StripeApiClient {
    * methods are set here because the create request cannot vary; they must equal those of the
    * page's form.
    */
-  PaymentIntent confirm(String payment, String token, List<PaymentMethod> offered)
+  PaymentIntent confirm(String payment, String token, List<PaymentMethod> methods)
       throws StripeException, InterruptedException {
     PaymentIntentConfirmParams.Builder params =
         PaymentIntentConfirmParams.builder().setConfirmationToken(token);
-    if (!offered.isEmpty()) {
+    if (!methods.isEmpty()) {
       // Manual capture for the whole payment would exclude the immediate methods.
       PaymentMethodOptions.Builder options =
           PaymentMethodOptions.builder().putExtraParam(CARD, MANUAL);
@@ -236,7 +236,7 @@ final class StripeApiClient {
           .setCaptureMethod(PaymentIntentConfirmParams.CaptureMethod.AUTOMATIC)
           .addPaymentMethodType(CARD)
           .addExpand(METHOD);
-      for (PaymentMethod method : offered) {
+      for (PaymentMethod method : methods) {
         params.addPaymentMethodType(method.apiName());
         if (!method.isImmediate()) {
           options.putExtraParam(method.apiName(), MANUAL);
@@ -303,17 +303,17 @@ final class StripeApiClient {
   }
 
   private List<PaymentIntent> search(String query) throws StripeException, InterruptedException {
-    List<PaymentIntent> all = new ArrayList<>();
-    StripeSearchResult<PaymentIntent> found;
+    List<PaymentIntent> results = new ArrayList<>();
+    StripeSearchResult<PaymentIntent> page;
     String next = null;
     do {
       PaymentIntentSearchParams params =
           PaymentIntentSearchParams.builder().setQuery(query).setLimit(PAGE).setPage(next).build();
-      found = callWithRetry(Endpoint.SEARCH, () -> intents.search(params));
-      all.addAll(found.getData());
-      next = found.getNextPage();
-    } while (Boolean.TRUE.equals(found.getHasMore()));
-    return all;
+      page = callWithRetry(Endpoint.SEARCH, () -> intents.search(params));
+      results.addAll(page.getData());
+      next = page.getNextPage();
+    } while (Boolean.TRUE.equals(page.getHasMore()));
+    return results;
   }
 
   /**
@@ -350,14 +350,14 @@ final class StripeApiClient {
   /** The same with their methods, which a key for cards alone may not be permitted to read. */
   List<PaymentIntent> paymentsWithMethods(Instant from, @Nullable Instant to)
       throws StripeException, InterruptedException {
-    List<PaymentIntent> plain = listPayments(from, to, List.of());
+    List<PaymentIntent> plainIntents = listPayments(from, to, List.of());
     boolean needed =
-        plain.stream()
+        plainIntents.stream()
             .anyMatch(
                 intent ->
                     StaleAuthorisationSweep.orderNameOf(intent) != null
                         && intent.getPaymentMethodTypes().size() > 1);
-    return needed ? listPayments(from, to, List.of("data." + METHOD)) : plain;
+    return needed ? listPayments(from, to, List.of("data." + METHOD)) : plainIntents;
   }
 
   private List<PaymentIntent> listPayments(Instant from, @Nullable Instant to, List<String> expand)

@@ -118,21 +118,21 @@ final class StripeEvents {
     OrderName its = orderOf(metadata);
     OrderName order =
         its == null ? null : its.withDifference(metadata.text(StripeApiClient.DIFFERENCE));
-    Standing seen = paymentStatus(intent);
-    if (order == null || seen instanceof Pending) {
+    Standing standing = paymentStatus(intent);
+    if (order == null || standing instanceof Pending) {
       return;
     }
     CachedPayment before = cache.get(order);
     String payment = intent.text("id");
     if (before != null && before.payment().equals(payment)) {
-      if (seen.equals(before.standing()) || isFinal(before.standing())) {
+      if (standing.equals(before.standing()) || isFinal(before.standing())) {
         return;
       }
       cache.invalidate(order, payment);
     } else if (before == null) {
       cache.invalidate(order, payment);
     }
-    listeners.forEach(listener -> listener.payment(order, seen));
+    listeners.forEach(listener -> listener.payment(order, standing));
   }
 
   private static Standing paymentStatus(StripeFields intent) {
@@ -208,7 +208,7 @@ final class StripeEvents {
     String currency = dispute.text("currency").toUpperCase(Locale.ROOT);
     Dispute.State state = disputeState(dispute.text("status"));
     Long dueBy = dispute.object("evidence_details").number("due_by");
-    Dispute parsed =
+    Dispute parsedDispute =
         new Dispute(
             dispute.text("id"),
             payment,
@@ -219,7 +219,7 @@ final class StripeEvents {
             TimeUnit.SECONDS.toMillis(orZero(dispute.number("created"))),
             dueBy == null || state != Dispute.State.OPEN ? null : TimeUnit.SECONDS.toMillis(dueBy));
     for (PaymentNews listener : listeners) {
-      listener.dispute(order, parsed);
+      listener.dispute(order, parsedDispute);
     }
   }
 

@@ -58,12 +58,12 @@ record StripeFields(Map<?, ?> fields) {
 
   /** The objects of a list. */
   List<StripeFields> objects(String name) {
-    List<StripeFields> all = new ArrayList<>();
+    List<StripeFields> result = new ArrayList<>();
     for (Object item : fields.get(name) instanceof List<?> items ? items : List.of()) {
       if (item instanceof Map<?, ?> inner) {
-        all.add(new StripeFields(inner));
+        result.add(new StripeFields(inner));
       }
     }
-    return all;
+    return result;
   }
 }

@@ -37,7 +37,7 @@ public record StripeKeys(String secret, String publishable, List<String> signing
               + " Stripe's Dashboard.");
     }
     signingSecrets = List.copyOf(signingSecrets);
-    if (!signingSecrets.stream().allMatch(each -> each.startsWith(SIGNING))) {
+    if (!signingSecrets.stream().allMatch(value -> value.startsWith(SIGNING))) {
       throw new IllegalArgumentException(
           "A webhook's secret must begin with "
               + SIGNING
@@ -117,8 +117,8 @@ public record StripeKeys(String secret, String publishable, List<String> signing
     return value.strip().replaceAll("^([\"'])(.*)\\1$", "$2");
   }
 
-  private static String singleValue(Map<String, List<String>> read, String name) {
-    List<String> keys = read.getOrDefault(name, List.of());
+  private static String singleValue(Map<String, List<String>> keysByName, String name) {
+    List<String> keys = keysByName.getOrDefault(name, List.of());
     if (keys.size() != 1) {
       throw new IllegalArgumentException(
           "The file needs one line \"" + name + ": ...\", but has " + keys.size() + ".");

@@ -61,19 +61,19 @@ final class StripePaymentIntents {
    *
    * @param begun the ID of the order's payment; empty if none is known
    */
-  Standing authorise(Charge charge, String begun, Card card, List<PaymentMethod> offered)
+  Standing authorise(Charge charge, String begun, Card card, List<PaymentMethod> methods)
       throws StripeException, InterruptedException {
-    PaymentIntent made = begun.isEmpty() ? create(charge) : client.fetchPayment(begun);
-    cache.invalidate(charge.name(), made.getId());
-    boolean fresh = made.getStatus().equals(UNPAID) && made.getLastPaymentError() == null;
+    PaymentIntent intent = begun.isEmpty() ? create(charge) : client.fetchPayment(begun);
+    cache.invalidate(charge.name(), intent.getId());
+    boolean fresh = intent.getStatus().equals(UNPAID) && intent.getLastPaymentError() == null;
     boolean mayEnd = charge.name().difference().isEmpty();
     if (fresh && mayEnd && charge.remainingMillis() < MIN_REMAINING_MILLIS) {
       throw NotDoneException.tooLate();
     }
     if (fresh) {
-      return confirm(charge, made.getId(), card, offered);
+      return confirm(charge, intent.getId(), card, methods);
     }
-    return resolve(charge, made);
+    return resolve(charge, intent);
   }
 
   /** Caches the status and the method of a payment that may have been confirmed elsewhere. */
@@ -83,13 +83,13 @@ final class StripePaymentIntents {
         && intent.getPaymentMethod() != null
         && charge.payment().isEmpty()
         && cache.attemptOf(charge.name()).isNone()) {
-      PaymentIntent expanded =
+      PaymentIntent fullIntent =
           intent.getPaymentMethodObject() == null
               ? client.fetchPaymentWithMethod(intent.getId())
               : intent;
-      var used = expanded.getPaymentMethodObject();
-      if (used != null && PaymentMethod.fromApiName(used.getType()) != null) {
-        cache.putAttempt(charge.name(), new PaymentAttempt(intent.getId(), used.getType()));
+      var method = fullIntent.getPaymentMethodObject();
+      if (method != null && PaymentMethod.fromApiName(method.getType()) != null) {
+        cache.putAttempt(charge.name(), new PaymentAttempt(intent.getId(), method.getType()));
       }
     }
     Standing standing = cacheStatus(charge, intent);
@@ -104,12 +104,12 @@ final class StripePaymentIntents {
     }
   }
 
-  private Standing confirm(Charge charge, String payment, Card card, List<PaymentMethod> offered)
+  private Standing confirm(Charge charge, String payment, Card card, List<PaymentMethod> methods)
       throws StripeException, InterruptedException {
     try {
-      PaymentIntent confirmed = client.confirm(payment, card.number(), offered);
+      PaymentIntent confirmedIntent = client.confirm(payment, card.number(), methods);
       counter.onKnownToken();
-      return resolve(charge, confirmed);
+      return resolve(charge, confirmedIntent);
     } catch (CardException e) {
       counter.onKnownToken();
       LOG.debug("{} was declined: {}", charge.name(), e.getCode());
@@ -119,10 +119,10 @@ final class StripePaymentIntents {
         counter.onUnknownToken(charge.name(), e);
         throw NotDoneException.unknownToken();
       }
-      PaymentIntent reported = intentInError(e);
+      PaymentIntent reportedIntent = intentInError(e);
       // Another node may have paid with the same token a moment ago.
-      PaymentIntent now = reported == null ? client.fetchPayment(payment) : reported;
-      if (reported != null || !now.getStatus().equals(UNPAID)) {
+      PaymentIntent now = reportedIntent == null ? client.fetchPayment(payment) : reportedIntent;
+      if (reportedIntent != null || !now.getStatus().equals(UNPAID)) {
         return resolve(charge, now);
       }
       LOG.error(
@@ -141,9 +141,9 @@ final class StripePaymentIntents {
     if (!(after instanceof GivenUp)) {
       return after;
     }
-    Standing declined = new Declined();
-    cache.put(charge.name(), payment, declined);
-    return declined;
+    Standing standing = new Declined();
+    cache.put(charge.name(), payment, standing);
+    return standing;
   }
 
   Standing cancel(Charge charge, String payment) throws StripeException, InterruptedException {
@@ -174,23 +174,23 @@ final class StripePaymentIntents {
     if (refund == null) {
       return standing;
     }
-    Standing returned = new Returned(payment, refund);
-    cache.put(charge.name(), payment, returned);
-    return returned;
+    Standing result = new Returned(payment, refund);
+    cache.put(charge.name(), payment, result);
+    return result;
   }
 
   /** Stripe rejects a step that comes too late, and includes the payment's state in the error. */
-  private PaymentIntent intentAfterConflict(InvalidRequestException late, String payment)
+  private PaymentIntent intentAfterConflict(InvalidRequestException conflict, String payment)
       throws StripeException, InterruptedException {
-    PaymentIntent now = intentInError(late);
-    if (now == null && !UNEXPECTED.equals(late.getCode())) {
-      throw late;
+    PaymentIntent now = intentInError(conflict);
+    if (now == null && !UNEXPECTED.equals(conflict.getCode())) {
+      throw conflict;
     }
     return now == null ? client.fetchPayment(payment) : now;
   }
 
-  private static @Nullable PaymentIntent intentInError(InvalidRequestException late) {
-    StripeError error = late.getStripeError();
+  private static @Nullable PaymentIntent intentInError(InvalidRequestException conflict) {
+    StripeError error = conflict.getStripeError();
     return error == null || !UNEXPECTED.equals(error.getCode()) ? null : error.getPaymentIntent();
   }
 

@@ -216,23 +216,23 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   @Override
-  public Standing authorise(Charge charge, Card card, List<PaymentMethod> offered)
+  public Standing authorise(Charge charge, Card card, List<PaymentMethod> methods)
       throws InterruptedException {
     String fault = StripeAmount.validate(charge.currency(), charge.amount());
     if (fault != null) {
       counter.onInvalidPrice(charge.name(), fault);
       throw NotDoneException.refused();
     }
-    CachedPayment its = cache.get(charge.name());
-    if (its != null && its.standing() != null) {
-      return its.standing();
+    CachedPayment cacheEntry = cache.get(charge.name());
+    if (cacheEntry != null && cacheEntry.standing() != null) {
+      return cacheEntry.standing();
     }
-    String begun = its == null ? "" : its.payment();
+    String knownPayment = cacheEntry == null ? "" : cacheEntry.payment();
     if (pacing.waitMillis() > maxBacklogMillis(charge)) {
-      cache.invalidate(charge.name(), begun);
+      cache.invalidate(charge.name(), knownPayment);
       return new Pending();
     }
-    return callStripeForUser(charge, () -> intents.authorise(charge, begun, card, offered));
+    return callStripeForUser(charge, () -> intents.authorise(charge, knownPayment, card, methods));
   }
 
   /**
@@ -260,9 +260,9 @@ public final class StripeProvider implements PaymentProvider {
    * Returns Stripe's ID of the order's payment; empty if there is none, or the shop collected it.
    */
   private String paymentIdOf(Charge charge) {
-    CachedPayment its = cache.get(charge.name());
-    if (its != null && !its.payment().isEmpty()) {
-      return its.payment();
+    CachedPayment cacheEntry = cache.get(charge.name());
+    if (cacheEntry != null && !cacheEntry.payment().isEmpty()) {
+      return cacheEntry.payment();
     }
     return charge.payment().startsWith(PAYMENT) ? charge.payment() : "";
   }
@@ -274,9 +274,9 @@ public final class StripeProvider implements PaymentProvider {
 
   @Override
   public Standing find(Charge charge) throws InterruptedException {
-    CachedPayment its = cache.get(charge.name());
-    if (its != null && its.standing() != null) {
-      return its.standing();
+    CachedPayment cacheEntry = cache.get(charge.name());
+    if (cacheEntry != null && cacheEntry.standing() != null) {
+      return cacheEntry.standing();
     }
     String payment = paymentIdOf(charge);
     return payment.isEmpty()
@@ -293,13 +293,13 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   @Override
-  public @Nullable PartRefund refundPart(Charge charge, long amount, Set<String> known)
+  public @Nullable PartRefund refundPart(Charge charge, long amount, Set<String> knownRefunds)
       throws InterruptedException {
     String payment = charge.payment();
     if (!payment.startsWith(PAYMENT) || !StripeAmount.canRefund(charge.currency(), amount)) {
       return null;
     }
-    return callStripeForRefund(charge, () -> refunds.refundPart(charge, amount, known));
+    return callStripeForRefund(charge, () -> refunds.refundPart(charge, amount, knownRefunds));
   }
 
   private <T> T callStripeForRefund(Charge charge, StripeCall<T> call) throws InterruptedException {
@@ -328,8 +328,8 @@ public final class StripeProvider implements PaymentProvider {
 
   @Override
   public boolean defersPoll(Charge charge) {
-    CachedPayment its = cache.get(charge.name());
-    return (its == null || its.standing() == null) && polls.defers(charge);
+    CachedPayment cacheEntry = cache.get(charge.name());
+    return (cacheEntry == null || cacheEntry.standing() == null) && polls.defers(charge);
   }
 
   @Override
@@ -344,11 +344,11 @@ public final class StripeProvider implements PaymentProvider {
       return;
     }
     try {
-      PaymentIntent shown =
+      PaymentIntent intent =
           client.fetchPayment(approval.substring(0, approval.indexOf("_secret_")));
-      Map<String, String> names = shown.getMetadata();
+      Map<String, String> names = intent.getMetadata();
       if (names != null && charge.idempotencyId().equals(names.get(StripeApiClient.PAYMENT))) {
-        intents.resolve(charge, shown);
+        intents.resolve(charge, intent);
       }
     } catch (StripeException e) {
       LOG.debug(
@@ -370,11 +370,11 @@ public final class StripeProvider implements PaymentProvider {
 
   @Override
   public Listening listen(PaymentNews news) {
-    Listening told = events.addListener(news);
-    Listening read = poller.start();
+    Listening subscription = events.addListener(news);
+    Listening polling = poller.start();
     return () -> {
-      read.close();
-      told.close();
+      polling.close();
+      subscription.close();
     };
   }
 
@@ -403,12 +403,12 @@ public final class StripeProvider implements PaymentProvider {
     return callStripe(
         charge,
         () -> {
-          List<MadeRefund> made = refunds.list(payment, charge.currency());
-          if (made.stream().anyMatch(refund -> refund.state() == MadeRefund.State.FAILED)) {
+          List<MadeRefund> result = refunds.list(payment, charge.currency());
+          if (result.stream().anyMatch(refund -> refund.state() == MadeRefund.State.FAILED)) {
             // It may be known as returned.
             cache.invalidate(charge.name(), payment);
           }
-          return made;
+          return result;
         });
   }
 }

@@ -88,8 +88,8 @@ final class StripeRateLimiter {
 
   private void catchUp() {
     long now = clockNanos.getAsLong();
-    double earned = perSecond() * (now - allowedNanos) / SECOND_NANOS;
-    allowed = Math.min(allowed + earned, arrived + Math.max(1, BURST_SECONDS * perSecond()));
+    double earnedPermits = perSecond() * (now - allowedNanos) / SECOND_NANOS;
+    allowed = Math.min(allowed + earnedPermits, arrived + Math.max(1, BURST_SECONDS * perSecond()));
     allowedNanos = now;
   }
 
@@ -119,10 +119,10 @@ final class StripeRateLimiter {
   synchronized double measureDemand() {
     catchUp();
     long nanos = Math.max(1, allowedNanos - sampleBefore.nanos);
-    double recent = (double) (arrived - sampleBefore.arrived) * SECOND_NANOS / nanos;
+    double recentRate = (double) (arrived - sampleBefore.arrived) * SECOND_NANOS / nanos;
     sampleBefore = lastSample;
     lastSample = new Sample(allowedNanos, arrived);
-    return (HEADROOM * recent + Math.max(0, arrived - allowed)) / (maxPerSecond * throttle);
+    return (HEADROOM * recentRate + Math.max(0, arrived - allowed)) / (maxPerSecond * throttle);
   }
 
   /** Records whether a call was rate-limited, and adjusts the rate at the end of a window. */
@@ -134,11 +134,11 @@ final class StripeRateLimiter {
       return;
     }
     catchUp();
-    double accepted = 1 - (double) rejections / responses;
+    double acceptRate = 1 - (double) rejections / responses;
     throttle =
         rejections == 0
             ? Math.min(1, throttle + THROTTLE_STEP)
-            : Math.max(MIN_THROTTLE, throttle * Math.max(MIN_DECREASE_FACTOR, accepted));
+            : Math.max(MIN_THROTTLE, throttle * Math.max(MIN_DECREASE_FACTOR, acceptRate));
     windowStartNanos = now;
     responses = 0;
     rejections = 0;

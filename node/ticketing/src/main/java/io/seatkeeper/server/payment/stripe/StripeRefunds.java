@@ -29,16 +29,16 @@ final class StripeRefunds {
   @Nullable String refundRemainder(Charge charge, PaymentIntent intent)
       throws StripeException, InterruptedException {
     List<Refund> all = client.listRefunds(intent.getId());
-    List<Refund> made =
+    List<Refund> liveRefunds =
         new ArrayList<>(all.stream().filter(one -> !hasStatus(one, "failed", "canceled")).toList());
     // Somebody may have returned a part in Stripe's Dashboard.
-    if (made.stream().mapToLong(Refund::getAmount).sum() < intent.getAmount()) {
-      int failed = all.size() - made.size();
-      String key = charge.idempotencyId() + ":refund:" + failed;
-      made.addFirst(client.refund(intent.getId(), key));
+    if (liveRefunds.stream().mapToLong(Refund::getAmount).sum() < intent.getAmount()) {
+      int failedCount = all.size() - liveRefunds.size();
+      String key = charge.idempotencyId() + ":refund:" + failedCount;
+      liveRefunds.addFirst(client.refund(intent.getId(), key));
     }
-    return made.stream().allMatch(refund -> hasStatus(refund, "succeeded"))
-        ? made.getFirst().getId()
+    return liveRefunds.stream().allMatch(refund -> hasStatus(refund, "succeeded"))
+        ? liveRefunds.getFirst().getId()
         : null;
   }
 

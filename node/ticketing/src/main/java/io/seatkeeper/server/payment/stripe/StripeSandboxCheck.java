@@ -161,14 +161,14 @@ public final class StripeSandboxCheck {
   private void checkMethods(
       @Nullable List<PaymentMethod> chosen,
       Capabilities account,
-      String preferred,
+      String preferredCurrency,
       Duration approvalTime)
       throws InterruptedException {
-    List<PaymentMethod> available = new ArrayList<>();
+    List<PaymentMethod> availableMethods = new ArrayList<>();
     for (PaymentMethod method : chosen == null ? List.of(PaymentMethod.values()) : chosen) {
       String advice = account.unavailable().get(method);
       if (advice == null) {
-        available.add(method);
+        availableMethods.add(method);
       } else {
         report(
             chosen == null ? Result.SKIPPED : Result.MISMATCH,
@@ -177,13 +177,13 @@ public final class StripeSandboxCheck {
     }
     String country = account.country();
     Set<String> currencies = new HashSet<>();
-    for (PaymentMethod method : available) {
+    for (PaymentMethod method : availableMethods) {
       String currency =
-          method.acceptsIn(country, preferred)
-              ? preferred
+          method.acceptsIn(country, preferredCurrency)
+              ? preferredCurrency
               : method.currenciesIn(country).getFirst();
       List<PaymentMethod> form =
-          available.stream().filter(each -> each.acceptsIn(country, currency)).toList();
+          availableMethods.stream().filter(each -> each.acceptsIn(country, currency)).toList();
       if (currencies.add(currency)) {
         check(
             "Card beside the methods for " + currency + ": pay and refund",
@@ -252,13 +252,13 @@ public final class StripeSandboxCheck {
   private void payByCard(Charge charge, List<PaymentMethod> form)
       throws AccountException, InterruptedException {
     Standing first = provider.authorise(charge, buyer.cardToken(SandboxBuyer.GOOD_CARD), form);
-    Charge paid = charge.reserved(expect("confirmation", Authorised.class, first).payment());
-    Standing repeated =
+    Charge paidCharge = charge.reserved(expect("confirmation", Authorised.class, first).payment());
+    Standing repeat =
         new StripeProvider(settings, scheduler)
             .authorise(charge, buyer.cardToken(SandboxBuyer.GOOD_CARD), form);
-    require(repeated.equals(first), "another node got " + repeated + " instead of " + first);
-    expect("capture", Taken.class, provider.capture(paid));
-    refund(paid);
+    require(repeat.equals(first), "another node got " + repeat + " instead of " + first);
+    expect("capture", Taken.class, provider.capture(paidCharge));
+    refund(paidCharge);
   }
 
   /** Starts a payment, and returns the page on which it is approved. */
@@ -287,12 +287,12 @@ public final class StripeSandboxCheck {
         instanceof AwaitsBuyer) {
       throw new ScenarioException(Result.SKIPPED, "nobody approved it in time");
     }
-    Standing approved = pollWhile(Pending.class, SETTLE_TIME, () -> provider.find(charge));
+    Standing approval = pollWhile(Pending.class, SETTLE_TIME, () -> provider.find(charge));
     Charge paid = charge.reserved(provider.attemptOf(charge).payment());
     if (method.isImmediate()) {
-      expect("approval", Taken.class, approved);
+      expect("approval", Taken.class, approval);
     } else {
-      expect("approval", Authorised.class, approved);
+      expect("approval", Authorised.class, approval);
       var _ = provider.capture(paid);
       expect(
           "capture", Taken.class, pollWhile(Pending.class, SETTLE_TIME, () -> provider.find(paid)));
@@ -300,22 +300,22 @@ public final class StripeSandboxCheck {
     refund(paid);
   }
 
-  private void refund(Charge paid) throws InterruptedException {
-    expect("late cancellation", Taken.class, provider.giveUp(paid));
-    PartRefund part = provider.refundPart(paid, PART, Set.of());
+  private void refund(Charge paidCharge) throws InterruptedException {
+    expect("late cancellation", Taken.class, provider.giveUp(paidCharge));
+    PartRefund part = provider.refundPart(paidCharge, PART, Set.of());
     require(part != null && part.amount() == PART, "the partial refund gave " + part);
-    Standing refunded = pollWhile(Taken.class, SETTLE_TIME, () -> provider.refund(paid));
-    List<MadeRefund> refunds = provider.refunds(paid, paid.payment());
+    Standing result = pollWhile(Taken.class, SETTLE_TIME, () -> provider.refund(paidCharge));
+    List<MadeRefund> refunds = provider.refunds(paidCharge, paidCharge.payment());
     require(
-        refunds.stream().noneMatch(each -> each.state() == MadeRefund.State.FAILED),
+        refunds.stream().noneMatch(refund -> refund.state() == MadeRefund.State.FAILED),
         "a refund failed");
     require(
-        refunds.stream().mapToLong(MadeRefund::amount).sum() == paid.amount(),
+        refunds.stream().mapToLong(MadeRefund::amount).sum() == paidCharge.amount(),
         "the refunds do not add up to the payment: " + refunds);
-    if (refunded instanceof Taken) {
+    if (result instanceof Taken) {
       throw new ScenarioException(Result.SKIPPED, "it was paid, and its refund is still pending");
     }
-    expect("refund", Returned.class, refunded);
+    expect("refund", Returned.class, result);
   }
 
   private Standing pollWhile(Class<? extends Standing> waiting, Duration timeout, Lookup lookup)

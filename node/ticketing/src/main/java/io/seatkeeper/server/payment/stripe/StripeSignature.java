@@ -45,9 +45,9 @@ final class StripeSignature {
     }
     boolean right = false;
     for (String secret : secrets) {
-      byte[] wanted = sign(secret, time, body).getBytes(UTF_8);
+      byte[] expected = sign(secret, time, body).getBytes(UTF_8);
       for (byte[] signature : signatures) {
-        right |= MessageDigest.isEqual(wanted, signature);
+        right |= MessageDigest.isEqual(expected, signature);
       }
     }
     if (!right) {

@@ -102,7 +102,7 @@ public final class StripeStatement {
       boolean captured = intent.getStatus().equals("succeeded");
       if (order != null && (captured || isLiveAttempt(intent))) {
         String currency = intent.getCurrency().toUpperCase(Locale.ROOT);
-        long refunded =
+        long refundedAmount =
             refunds.getOrDefault(intent.getId(), List.of()).stream()
                 .map(refund -> StripeRefunds.toMadeRefund(refund, currency))
                 .filter(refund -> refund.state() != MadeRefund.State.FAILED)
@@ -115,7 +115,7 @@ public final class StripeStatement {
                 Instant.ofEpochSecond(intent.getCreated()),
                 currency,
                 StripeAmount.toMinorUnits(currency, intent.getAmount()),
-                refunded,
+                refundedAmount,
                 methodOf(intent),
                 !captured));
       }

@@ -58,7 +58,7 @@ public record Palette(Accent light, Accent dark) {
     return new Accent(hex(rgb), hex(contrast(rgb, WHITE) >= MIN_CONTRAST ? WHITE : BLACK));
   }
 
-  private static int readable(int rgb, int surface, int opposite) {
+  private static int readable(int rgb, int surface, int fallback) {
     if (contrast(rgb, surface) >= MIN_CONTRAST) {
       return rgb;
     }
@@ -67,10 +67,10 @@ public record Palette(Accent light, Accent dark) {
     int min = Math.min(channels[0], Math.min(channels[1], channels[2]));
     if (max - min < MIN_CHROMA) {
       // A button in the nearest readable grey would look disabled.
-      return opposite;
+      return fallback;
     }
     double original = (max + min) / 2.0;
-    int step = luminance(opposite) > luminance(surface) ? 1 : -1;
+    int step = luminance(fallback) > luminance(surface) ? 1 : -1;
     int result = rgb;
     // Ends at white or black at the latest.
     for (int lightness = (int) original;
@@ -86,8 +86,8 @@ public record Palette(Accent light, Accent dark) {
     return result;
   }
 
-  private static double contrast(int one, int other) {
-    double ratio = (luminance(one) + 0.05) / (luminance(other) + 0.05);
+  private static double contrast(int first, int other) {
+    double ratio = (luminance(first) + 0.05) / (luminance(other) + 0.05);
     return Math.max(ratio, 1 / ratio);
   }
 

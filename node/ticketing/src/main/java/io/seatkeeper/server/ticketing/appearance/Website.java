@@ -25,8 +25,8 @@ public record Website(boolean secure, String host, String port) {
   private static final int MAX_PORT = 65_535;
 
   /** Reads a domain or the URL of any page. Without a scheme, only loopback means plain HTTP. */
-  public static Optional<Website> parse(String typed) {
-    Matcher address = ADDRESS.matcher(typed.strip().toLowerCase(Locale.ROOT));
+  public static Optional<Website> parse(String input) {
+    Matcher address = ADDRESS.matcher(input.strip().toLowerCase(Locale.ROOT));
     if (!address.matches() || DEVIATIONS.matcher(address.group(2)).find()) {
       return Optional.empty();
     }
@@ -38,10 +38,10 @@ public record Website(boolean secure, String host, String port) {
     }
     String scheme = address.group(1);
     boolean secure = scheme == null ? !LOOPBACK.matcher(host).matches() : scheme.equals("https");
-    int usual = secure ? 443 : 80;
-    int port = address.group(3) == null ? usual : Integer.parseInt(address.group(3));
+    int defaultPort = secure ? 443 : 80;
+    int port = address.group(3) == null ? defaultPort : Integer.parseInt(address.group(3));
     return HOST.matcher(host).matches() && port > 0 && port <= MAX_PORT
-        ? Optional.of(new Website(secure, host, port == usual ? "" : ":" + port))
+        ? Optional.of(new Website(secure, host, port == defaultPort ? "" : ":" + port))
         : Optional.empty();
   }
 

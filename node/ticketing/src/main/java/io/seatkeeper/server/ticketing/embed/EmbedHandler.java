@@ -109,15 +109,15 @@ public final class EmbedHandler implements Handler<HttpServerRequest> {
     Future<Content> content =
         event == null
             ? onEventLoop(listings.listingsOfAllCells())
-                .map(all -> list(all, run, request.query(), words))
-            : onEventLoop(listings.find(event)).map(found -> card(found, words));
+                .map(shows -> list(shows, run, request.query(), words))
+            : onEventLoop(listings.find(event)).map(listing -> card(listing, words));
     content
-        .onSuccess(found -> send(request, language, framing.toString(), found))
+        .onSuccess(result -> send(request, language, framing.toString(), result))
         .onFailure(_ -> PageResponses.sendText(request, 503, UNAVAILABLE));
   }
 
   private boolean isAllowed(Website site) {
-    return theme.get().embedSites().stream().anyMatch(allowed -> allowed.covers(site));
+    return theme.get().embedSites().stream().anyMatch(allowedSite -> allowedSite.covers(site));
   }
 
   private static Content notAllowed(Optional<Website> site, EventListingTexts words) {
@@ -130,25 +130,25 @@ public final class EmbedHandler implements Handler<HttpServerRequest> {
 
   private static Content card(Optional<PricedListing> event, EventListingTexts words) {
     return event
-        .map(found -> new Content(200, Map.of("card", EventCard.of(found, words))))
+        .map(listing -> new Content(200, Map.of("card", EventCard.of(listing, words))))
         .orElseGet(() ->
             Content.notice(
                 404, words.text("shows.embedUnknown"), words.text("shows.embedUnknownHint")));
   }
 
   private static Content list(
-      List<PublicEventListing> all,
+      List<PublicEventListing> allShows,
       @Nullable String run,
       @Nullable String query,
       EventListingTexts words) {
-    List<PublicEventListing> shown =
-        all.stream()
+    List<PublicEventListing> shows =
+        allShows.stream()
             .filter(PublicEventListing::listed)
-            .filter(each -> run == null || RunKeys.of(each.event()).equals(run))
+            .filter(show -> run == null || RunKeys.of(show.event()).equals(run))
             .toList();
-    return shown.isEmpty()
+    return shows.isEmpty()
         ? Content.notice(200, words.text("shows.embedEmpty"), "")
-        : new Content(200, EventListingPage.listModel(shown, query, words));
+        : new Content(200, EventListingPage.listModel(shows, query, words));
   }
 
   private static <T> Future<T> onEventLoop(CompletionStage<T> stage) {
@@ -165,10 +165,10 @@ public final class EmbedHandler implements Handler<HttpServerRequest> {
             content.status == 200 ? CacheHeaders.MOMENT : CacheHeaders.NEVER);
     Map<String, Object> model = new HashMap<>(content.model);
     model.put("keyHeader", pages.readsKeyHeader());
-    PageDocument themed = document.withTheme(theme.get());
+    PageDocument themedDocument = document.withTheme(theme.get());
     PageResponses.sendHtml(
         request,
-        themed.securityPolicy(null).replace(NO_FRAMING, framing),
-        themed.html(texts, language, model));
+        themedDocument.securityPolicy(null).replace(NO_FRAMING, framing),
+        themedDocument.html(texts, language, model));
   }
 }

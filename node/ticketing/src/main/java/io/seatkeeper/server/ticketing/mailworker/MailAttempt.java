@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 @Json
 public record MailAttempt(
     String to, SmtpClient.Delivery delivery, String reason, @Nullable NotifiedState told) {
-  public static MailAttempt of(EmailMessage email, SmtpClient.SendResult answer) {
-    return new MailAttempt(email.to(), answer.delivery(), answer.reason(), email.notifiedState());
+  public static MailAttempt of(EmailMessage email, SmtpClient.SendResult result) {
+    return new MailAttempt(email.to(), result.delivery(), result.reason(), email.notifiedState());
   }
 
   public boolean isThrottled() {

@@ -48,12 +48,12 @@ public final class MailConnection {
   }
 
   /** Moves the connection if its turn is over, and returns whether it is on another node. */
-  public boolean isDelegated(SmtpClient local) throws InterruptedException {
+  public boolean isDelegated(SmtpClient client) throws InterruptedException {
     suspect = null;
     if (time.nanos() - usedNanos > IDLE_NANOS) {
-      moveToWorker(null, local);
+      moveToWorker(null, client);
     } else if (mailsInTurn >= MAILS_PER_TURN) {
-      moveToWorker(workers.leastBusy(MailWorker.KIND).orElse(null), local);
+      moveToWorker(workers.leastBusy(MailWorker.KIND).orElse(null), client);
     }
     return worker != null;
   }
@@ -86,11 +86,11 @@ public final class MailConnection {
   }
 
   /** Sends an email from this node. */
-  public MailAttempt send(SmtpClient local, EmailMessage email) throws InterruptedException {
+  public MailAttempt send(SmtpClient client, EmailMessage email) throws InterruptedException {
     if (worker != null) {
-      moveToWorker(null, local);
+      moveToWorker(null, client);
     }
-    MailAttempt attempt = MailAttempt.of(email, local.sendOn(number, email));
+    MailAttempt attempt = MailAttempt.of(email, client.sendOn(number, email));
     if (suspect != null && attempt.delivery() == SmtpClient.Delivery.SENT) {
       suspect.suspend();
     }
@@ -103,7 +103,7 @@ public final class MailConnection {
     usedNanos = time.nanos();
   }
 
-  private void moveToWorker(WorkerPool.@Nullable Worker next, SmtpClient local)
+  private void moveToWorker(WorkerPool.@Nullable Worker next, SmtpClient client)
       throws InterruptedException {
     WorkerPool.Worker previous = worker;
     worker = next;
@@ -112,7 +112,7 @@ public final class MailConnection {
       if (previous != null && !previous.equals(next)) {
         MailWorker.disconnect(previous, number);
       } else if (previous == null && next != null) {
-        local.disconnect(number);
+        client.disconnect(number);
       }
     } catch (PeerRefusedException | PeerUnreachableException e) {
       LOG.debug("A node did not close its connection to the mail server, which will time out", e);

@@ -246,10 +246,10 @@ public final class EmailTexts {
     return text("mail.changed");
   }
 
-  public String newStart(Instant now, Instant was, ZoneId zone) {
+  public String newStart(Instant now, Instant before, ZoneId zone) {
     return text("mail.newStart")
         .replace("{now}", ticketTexts().formatStart(now, zone))
-        .replace("{was}", ticketTexts().formatStart(was, zone));
+        .replace("{was}", ticketTexts().formatStart(before, zone));
   }
 
   public String unchangedEventsIntro() {

@@ -80,10 +80,10 @@ final class EventCalendarFeeds {
     if (value.isEmpty()) {
       return;
     }
-    String whole = name + ":" + value;
+    String line = name + ":" + value;
     int bytes = 0;
-    for (int at = 0; at < whole.length(); at += Character.charCount(whole.codePointAt(at))) {
-      String character = Character.toString(whole.codePointAt(at));
+    for (int i = 0; i < line.length(); i += Character.charCount(line.codePointAt(i))) {
+      String character = Character.toString(line.codePointAt(i));
       int length = character.getBytes(UTF_8).length;
       if (bytes + length > LINE_BYTES) {
         text.append("\r\n ");
@@ -97,19 +97,19 @@ final class EventCalendarFeeds {
 
   /** The shows as an Atom feed, the newest first. */
   static byte[] renderAtom(List<PublicEventListing> shows, EventListingTexts texts, String origin) {
-    Instant changed =
+    Instant updateTime =
         shows.stream()
             .map(PublicEventListing::changed)
             .max(Instant::compareTo)
             .orElse(Instant.EPOCH);
     List<FeedEntry> entries =
         shows.stream()
-            .sorted((one, other) -> other.changed().compareTo(one.changed()))
+            .sorted((first, other) -> other.changed().compareTo(first.changed()))
             .map(show -> feedEntry(show, texts, origin))
             .toList();
     String title = texts.text("shows.title");
     return FEED.render(
-            Map.of("origin", origin, "title", title, "updated", changed, "entries", entries))
+            Map.of("origin", origin, "title", title, "updated", updateTime, "entries", entries))
         // XML cannot represent these control characters, not even as entities.
         .replaceAll("[\\p{Cntrl}&&[^\\t\\n]]", " ")
         .getBytes(UTF_8);

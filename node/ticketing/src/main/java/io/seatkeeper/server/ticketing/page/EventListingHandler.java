@@ -39,11 +39,11 @@ final class EventListingHandler {
       EventListingSource source,
       PageTexts texts,
       LostOrderPage lostOrderPage,
-      LiveReloadFiles edited) {
+      LiveReloadFiles liveReload) {
     this.source = source;
     this.texts = texts;
     this.lostOrderPage = lostOrderPage;
-    this.page = new EventListingPage(edited);
+    this.page = new EventListingPage(liveReload);
   }
 
   static boolean servesPath(String path) {
@@ -66,12 +66,12 @@ final class EventListingHandler {
           String language = VisitorLanguage.of(request);
           if (isEventCalendar(path)) {
             String event = path.substring(EVENT.length(), path.length() - EVENT_CALENDAR.length());
-            List<PublicEventListing> one =
-                list.stream().filter(each -> each.event().equals(event)).toList();
+            List<PublicEventListing> matches =
+                list.stream().filter(listing -> listing.event().equals(event)).toList();
             send(
                 request,
                 "text/calendar; charset=utf-8",
-                EventCalendarFeeds.renderCalendar(one, origin));
+                EventCalendarFeeds.renderCalendar(matches, origin));
           } else if (path.equals(CALENDAR)) {
             send(
                 request,
@@ -104,11 +104,11 @@ final class EventListingHandler {
   }
 
   /** Passes an event's listing to a callback; null if it has none. */
-  void withListing(String event, Consumer<@Nullable PublicEventListing> then) {
+  void withListing(String event, Consumer<@Nullable PublicEventListing> callback) {
     withListings(
         source.listings(),
         shows ->
-            then.accept(
+            callback.accept(
                 shows.stream()
                     .filter(show -> show.event().equals(event))
                     .findFirst()
@@ -120,10 +120,10 @@ final class EventListingHandler {
     withListings(
         source
             .listings()
-            .thenCompose(local ->
-                local.isEmpty()
+            .thenCompose(localListings ->
+                localListings.isEmpty()
                     ? source.listingsOfAllCells()
-                    : CompletableFuture.completedStage(local)),
+                    : CompletableFuture.completedStage(localListings)),
         shows ->
             then.accept(
                 shows.isEmpty()
@@ -145,7 +145,7 @@ final class EventListingHandler {
   private static void withListings(
       CompletionStage<List<PublicEventListing>> listings, Consumer<List<PublicEventListing>> then) {
     Future.fromCompletionStage(listings, Vertx.currentContext())
-        .onComplete(read -> then.accept(read.succeeded() ? read.result() : List.of()));
+        .onComplete(result -> then.accept(result.succeeded() ? result.result() : List.of()));
   }
 
   private static void send(HttpServerRequest request, String type, byte[] body) {

@@ -72,8 +72,8 @@ public final class EventListingPage {
 
   record DateLink(String url, boolean onSale, String day, String time, List<String> notes) {}
 
-  EventListingPage(LiveReloadFiles edited) {
-    this.document = new PageDocument(edited, "shows/list.html");
+  EventListingPage(LiveReloadFiles liveReload) {
+    this.document = new PageDocument(liveReload, "shows/list.html");
   }
 
   /** The search is a plain form. */
@@ -87,30 +87,30 @@ public final class EventListingPage {
   /**
    * The page in a visitor's language.
    *
-   * @param all the listed events; at least one
+   * @param listings the listed events; at least one
    * @param mails whether buyers can have their order links resent
    */
   byte[] html(
       PageTheme theme,
-      List<PublicEventListing> all,
-      EventListingQuery requested,
+      List<PublicEventListing> listings,
+      EventListingQuery requestedQuery,
       PageTexts texts,
       String language,
       String origin,
       boolean mails) {
-    List<List<PublicEventListing>> matching = byProduction(requested.filter(all));
-    EventListingQuery query = requested.clampPage(matching.size());
+    List<List<PublicEventListing>> matches = byProduction(requestedQuery.filter(listings));
+    EventListingQuery query = requestedQuery.clampPage(matches.size());
     List<PublicEventListing> openDates =
-        query.pageOf(matching).stream()
+        query.pageOf(matches).stream()
             .flatMap(dates -> dates.stream().limit(MAX_OPEN_DATES))
             .toList();
-    String venue = all.getFirst().letterhead().name();
+    String venue = listings.getFirst().letterhead().name();
     String title = texts.text(language, "shows.title");
     Map<String, Object> model =
-        new HashMap<>(pageModel(matching, query, new EventListingTexts(texts, language)));
+        new HashMap<>(pageModel(matches, query, new EventListingTexts(texts, language)));
     model.put("title", venue.isEmpty() ? title : venue + " · " + title);
     model.put("jsonLd", StructuredEventData.jsonLd(openDates, origin));
-    model.put("legal", all.getFirst().legal().forFooter(texts, language));
+    model.put("legal", listings.getFirst().legal().forFooter(texts, language));
     model.put("mails", mails);
     return document.withTheme(theme).html(texts, language, model);
   }

@@ -34,7 +34,7 @@ record EventListingQuery(String search, int page, OrderSource source) {
           OrderSource.sanitise(
               parameters.entrySet().stream()
                   .collect(
-                      Collectors.toMap(Map.Entry::getKey, each -> each.getValue().getLast()))));
+                      Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().getLast()))));
     } catch (IllegalArgumentException _) {
       return new EventListingQuery("", 1, OrderSource.NONE);
     }

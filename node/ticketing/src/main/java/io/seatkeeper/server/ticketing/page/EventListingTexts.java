@@ -44,11 +44,11 @@ public final class EventListingTexts {
       return "";
     }
     ZonedDateTime first = starts.getFirst();
-    PublicEventListing closing = dates.getLast();
-    Instant ends = closing.ends();
+    PublicEventListing lastDate = dates.getLast();
+    Instant ends = lastDate.ends();
     ZonedDateTime last =
-        ends != null && EventSpan.lastsSeveralDays(closing.starts(), ends, closing.zone())
-            ? ends.atZone(closing.zone())
+        ends != null && EventSpan.lastsSeveralDays(lastDate.starts(), ends, lastDate.zone())
+            ? ends.atZone(lastDate.zone())
             : starts.getLast();
     if (!first.toLocalDate().equals(last.toLocalDate())) {
       return formatDate(first, "MMMd") + " – " + formatDate(last, "yMMMd");

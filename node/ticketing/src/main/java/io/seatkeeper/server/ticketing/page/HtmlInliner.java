@@ -38,23 +38,23 @@ record HtmlInliner(HtmlTemplate template, Map<String, String> inlined, String po
    */
   static HtmlInliner of(
       String source, String folder, String texts, Function<String, PageFile> files) {
-    Function<String, String> read = path -> files.apply(path).plain().toString(UTF_8);
-    Map<String, String> inlined = new HashMap<>();
-    inlined.put("importmap", ImportMap.JSON);
-    inlined.put("start", read.apply("/page/page-start.js"));
+    Function<String, String> reader = path -> files.apply(path).plain().toString(UTF_8);
+    Map<String, String> inlinedFiles = new HashMap<>();
+    inlinedFiles.put("importmap", ImportMap.JSON);
+    inlinedFiles.put("start", reader.apply("/page/page-start.js"));
     String template =
         ICON.matcher(source)
             .replaceFirst(
-                icon -> "data:image/svg+xml;base64," + base64(bytes(read.apply(icon.group()))));
+                icon -> "data:image/svg+xml;base64," + base64(bytes(reader.apply(icon.group()))));
     template =
         STYLES
             .matcher(template)
             .replaceFirst(links -> {
-              inlined.put(
+              inlinedFiles.put(
                   "style",
                   FILE.matcher(links.group())
                       .results()
-                      .map(link -> read.apply(link.group()))
+                      .map(link -> reader.apply(link.group()))
                       .collect(Collectors.joining()));
               return "<style>{{{style}}}</style>\n";
             });
@@ -64,33 +64,33 @@ record HtmlInliner(HtmlTemplate template, Map<String, String> inlined, String po
             .replace(ROOT, ROOT + "{{>pages/theme-attributes}}")
             .replace(
                 ENTRY, "<script type=\"module\">{{{start}}}</script>\n" + texts + "\n" + ENTRY);
-    return withPolicy(HtmlTemplate.of(template), inlined);
+    return withPolicy(HtmlTemplate.of(template), inlinedFiles);
   }
 
   /** Adds the venue's colors to the styles. */
   HtmlInliner withTheme(PageTheme theme) {
-    Map<String, String> themed = new HashMap<>(inlined);
-    themed.merge("style", theme.css(), String::concat);
-    return withPolicy(template, themed);
+    Map<String, String> themedFiles = new HashMap<>(inlined);
+    themedFiles.merge("style", theme.css(), String::concat);
+    return withPolicy(template, themedFiles);
   }
 
-  private static HtmlInliner withPolicy(HtmlTemplate template, Map<String, String> inlined) {
+  private static HtmlInliner withPolicy(HtmlTemplate template, Map<String, String> inlinedFiles) {
     return new HtmlInliner(
         template,
-        Map.copyOf(inlined),
+        Map.copyOf(inlinedFiles),
         "default-src 'none'; script-src 'self' %s %s; style-src 'self' %s; img-src 'self' data:;"
                 .formatted(
-                    hashOf(inlined, "importmap"),
-                    hashOf(inlined, "start"),
-                    hashOf(inlined, "style"))
+                    hashOf(inlinedFiles, "importmap"),
+                    hashOf(inlinedFiles, "start"),
+                    hashOf(inlinedFiles, "style"))
             + " connect-src 'self'; worker-src 'self'; base-uri 'none'; form-action 'none';"
             + " frame-ancestors 'none'");
   }
 
   /** Browsers normalise line endings before they hash. */
-  private static String hashOf(Map<String, String> inlined, String name) {
-    String read = inlined.getOrDefault(name, "").replace("\r\n", "\n");
-    return "'sha256-" + base64(PageFile.sha256(bytes(read))) + "'";
+  private static String hashOf(Map<String, String> inlinedFiles, String name) {
+    String content = inlinedFiles.getOrDefault(name, "").replace("\r\n", "\n");
+    return "'sha256-" + base64(PageFile.sha256(bytes(content))) + "'";
   }
 
   private static byte[] bytes(String text) {

@@ -13,10 +13,10 @@ final class LostOrderPage {
   private final PageDocument document;
   private final PageDocument withoutMail;
 
-  LostOrderPage(BooleanSupplier mailEnabled, LiveReloadFiles edited) {
+  LostOrderPage(BooleanSupplier mailEnabled, LiveReloadFiles liveReload) {
     this.mailEnabled = mailEnabled;
-    this.document = new PageDocument(edited, "shows/orders.html");
-    this.withoutMail = new PageDocument(edited, "shows/no-mail.html");
+    this.document = new PageDocument(liveReload, "shows/orders.html");
+    this.withoutMail = new PageDocument(liveReload, "shows/no-mail.html");
   }
 
   PageDocument document() {

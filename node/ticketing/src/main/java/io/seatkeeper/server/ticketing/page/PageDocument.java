@@ -60,11 +60,11 @@ public final class PageDocument {
     this.theme = PageTheme.NONE;
   }
 
-  private PageDocument(PageDocument plain, PageTheme theme) {
-    this.liveReload = plain.liveReload;
-    this.file = plain.file;
-    this.texts = plain.texts;
-    this.shipped = plain.shipped.withTheme(theme);
+  private PageDocument(PageDocument base, PageTheme theme) {
+    this.liveReload = base.liveReload;
+    this.file = base.file;
+    this.texts = base.texts;
+    this.shipped = base.shipped.withTheme(theme);
     this.theme = theme;
   }
 
@@ -73,12 +73,12 @@ public final class PageDocument {
    * security policy from the same result, because the policy has the hash of the styles.
    */
   public PageDocument withTheme(PageTheme current) {
-    PageDocument themed = lastThemed;
-    if (themed == null || !Objects.equals(themed.theme, current)) {
-      themed = new PageDocument(this, current);
-      lastThemed = themed;
+    PageDocument themedDocument = lastThemed;
+    if (themedDocument == null || !Objects.equals(themedDocument.theme, current)) {
+      themedDocument = new PageDocument(this, current);
+      lastThemed = themedDocument;
     }
-    return themed;
+    return themedDocument;
   }
 
   /**
@@ -86,10 +86,10 @@ public final class PageDocument {
    * it would not know the files of the next release.
    */
   static PageDocument withImmutableFiles(
-      LiveReloadFiles edited, String file, PageTextBundles bundles) {
+      LiveReloadFiles liveReload, String file, PageTextBundles bundles) {
     String version = '?' + PageFile.VERSION + "{{" + VERSION_OF + bundles.fileName() + "}}";
     return new PageDocument(
-        edited, file, StaticFiles.BUILT_IN.folder(), textsScriptTag(bundles, version));
+        liveReload, file, StaticFiles.BUILT_IN.folder(), textsScriptTag(bundles, version));
   }
 
   private static String textsScriptTag(PageTextBundles bundles, String version) {

@@ -195,10 +195,10 @@ public final class PageHandler implements Handler<HttpServerRequest> {
       return findFile("/page" + path);
     }
     liveReload.refreshTexts(texts);
-    PageFile newer =
+    PageFile reloadedFile =
         liveReload.file(StaticFiles.CHECK_IN_WORKERS.contains(path) ? "/page" + path : path);
-    return newer != null
-        ? newer
+    return reloadedFile != null
+        ? reloadedFile
         : StaticFiles.BUILT_IN.files().getOrDefault(path, texts.file(path));
   }
 
@@ -211,7 +211,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
       listings.respond(request, path, theme.get());
     } else if (path.equals(LostOrderPage.PATH)) {
       listings.withLegalLinks(
-          request, legal -> send(request, lostOrderPage.document(), Map.of("legal", legal)));
+          request, links -> send(request, lostOrderPage.document(), Map.of("legal", links)));
     } else if (BOX_OFFICE_PATHS.contains(path)) {
       // It frames the embedded shop as a preview.
       PageResponses.sendHtml(
@@ -269,13 +269,13 @@ public final class PageHandler implements Handler<HttpServerRequest> {
         : Future.fromCompletionStage(lookup.publicKey(event), Vertx.currentContext());
   }
 
-  private void withAccess(HttpServerRequest request, String event, Consumer<Access> then) {
+  private void withAccess(HttpServerRequest request, String event, Consumer<Access> callback) {
     Future.fromCompletionStage(audience.accessOf(request, event), Vertx.currentContext())
-        .onComplete(found -> {
-          if (found.failed() || found.result() == Access.PRIVATE) {
+        .onComplete(result -> {
+          if (result.failed() || result.result() == Access.PRIVATE) {
             request.response().putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER);
           }
-          then.accept(found.succeeded() ? found.result() : Access.HIDDEN);
+          callback.accept(result.succeeded() ? result.result() : Access.HIDDEN);
         });
   }
 
@@ -319,11 +319,11 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     CardForm cards = shop.isEmpty() ? cardFormFor(key) : null;
     listings.withLegalLinks(
         request,
-        legal ->
+        links ->
             send(
                 request,
                 queueDocument,
-                Map.of("event", event, "key", key, "shop", shop, "legal", legal),
+                Map.of("event", event, "key", key, "shop", shop, "legal", links),
                 cards));
   }
 

@@ -51,7 +51,7 @@ public final class PageTexts {
     static Translations build(
         Map<String, Map<String, Map<String, String>>> overrides,
         Function<String, NavigableMap<String, Map<String, String>>> source) {
-      Map<String, NavigableMap<String, Map<String, String>>> all = new HashMap<>();
+      Map<String, NavigableMap<String, Map<String, String>>> byLanguage = new HashMap<>();
       Map<String, PageFile> files = new HashMap<>();
       for (String language : Languages.SUPPORTED) {
         NavigableMap<String, Map<String, String>> texts = readWithFallback(source, language);
@@ -59,7 +59,7 @@ public final class PageTexts {
             .getOrDefault(language, Map.of())
             .forEach((name, forms) ->
                 texts.computeIfPresent(name, (_, ours) -> overrideIfCompatible(ours, forms)));
-        all.put(language, texts);
+        byLanguage.put(language, texts);
         Map<String, String> parts = jsonByPart(texts);
         parts
             .keySet()
@@ -70,13 +70,13 @@ public final class PageTexts {
               path(language, page.fileName()), buildModule(language, parts, page.parts(), FIRST));
         }
       }
-      return new Translations(all, files);
+      return new Translations(byLanguage, files);
     }
 
     /** Ignores an override from an earlier release whose plural forms no longer match. */
     private static Map<String, String> overrideIfCompatible(
-        Map<String, String> ours, Map<String, String> kept) {
-      return kept.keySet().equals(ours.keySet()) ? kept : ours;
+        Map<String, String> defaults, Map<String, String> overrides) {
+      return overrides.keySet().equals(defaults.keySet()) ? overrides : defaults;
     }
 
     /** The JSON of each part, by part name. */
@@ -103,7 +103,7 @@ public final class PageTexts {
      */
     private static PageFile buildModule(
         String language, Map<String, String> texts, List<String> parts, String first) {
-      String brought =
+      String entries =
           parts.stream()
               .map(part -> "%s: %s".formatted(part, texts.get(part)))
               .collect(Collectors.joining(",\n"));
@@ -114,7 +114,7 @@ public final class PageTexts {
           Object.assign(page.parts, {
           %s });
           """
-              .formatted(first, language, brought);
+              .formatted(first, language, entries);
       return PageFile.of(PageFile.typeOf(".js"), module.getBytes(UTF_8), false);
     }
   }

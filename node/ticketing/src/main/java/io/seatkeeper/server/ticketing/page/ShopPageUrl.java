@@ -83,14 +83,14 @@ public record ShopPageUrl(String text, String origin) {
   }
 
   private static String escapeNonAscii(String address) {
-    StringBuilder escaped = new StringBuilder(address.length());
-    for (byte each : address.getBytes(UTF_8)) {
-      if (each > ' ' && each < 0x7F) {
-        escaped.append((char) each);
+    StringBuilder result = new StringBuilder(address.length());
+    for (byte b : address.getBytes(UTF_8)) {
+      if (b > ' ' && b < 0x7F) {
+        result.append((char) b);
       } else {
-        escaped.append("%%%02X".formatted(each));
+        result.append("%%%02X".formatted(b));
       }
     }
-    return escaped.toString();
+    return result.toString();
   }
 }

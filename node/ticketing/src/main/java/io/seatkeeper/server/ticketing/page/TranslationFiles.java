@@ -63,14 +63,14 @@ public final class TranslationFiles {
 
   /** Writes texts as JSON for the pages' modules. */
   static String toJson(Map<String, Map<String, String>> texts) {
-    StringWriter written = new StringWriter();
-    try (JsonGenerator json = JSON.createGenerator(written)) {
+    StringWriter out = new StringWriter();
+    try (JsonGenerator json = JSON.createGenerator(out)) {
       json.writeStartObject();
       for (Map.Entry<String, Map<String, String>> text : texts.entrySet()) {
         json.writeFieldName(text.getKey());
-        String only = text.getValue().get(ONLY);
-        if (only != null) {
-          json.writeString(only);
+        String singleForm = text.getValue().get(ONLY);
+        if (singleForm != null) {
+          json.writeString(singleForm);
         } else {
           json.writeStartObject();
           for (Map.Entry<String, String> form : text.getValue().entrySet()) {
@@ -83,6 +83,6 @@ public final class TranslationFiles {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return written.toString();
+    return out.toString();
   }
 }

@@ -24,29 +24,29 @@ public final class VisitorLanguage {
 
   /** Returns the response's language. One that the link names is saved in a cookie. */
   static String of(HttpServerRequest request) {
-    String named = fromQuery(request.query());
-    if (named != null) {
+    String queryLanguage = fromQuery(request.query());
+    if (queryLanguage != null) {
       request
           .response()
           .addCookie(
-              Cookie.cookie(COOKIE, named)
+              Cookie.cookie(COOKIE, queryLanguage)
                   .setPath("/")
                   .setMaxAge(COOKIE_MAX_AGE.toSeconds())
                   .setSameSite(CookieSameSite.LAX));
-      return named;
+      return queryLanguage;
     }
-    String chosen = fromCookie(request);
-    return chosen == null
+    String cookieLanguage = fromCookie(request);
+    return cookieLanguage == null
         ? fromAcceptLanguage(request.getHeader(HttpHeaders.ACCEPT_LANGUAGE))
-        : chosen;
+        : cookieLanguage;
   }
 
   /** The language of a page that neither reads nor sets cookies. */
   public static String withoutCookies(HttpServerRequest request) {
-    String named = fromQuery(request.query());
-    return named == null
+    String queryLanguage = fromQuery(request.query());
+    return queryLanguage == null
         ? fromAcceptLanguage(request.getHeader(HttpHeaders.ACCEPT_LANGUAGE))
-        : named;
+        : queryLanguage;
   }
 
   /** Whether a link or cookie overrides the browser's language preference. */
@@ -55,9 +55,9 @@ public final class VisitorLanguage {
   }
 
   private static @Nullable String fromCookie(HttpServerRequest request) {
-    Cookie chosen = request.getCookie(COOKIE);
-    return chosen != null && Languages.SUPPORTED.contains(chosen.getValue())
-        ? chosen.getValue()
+    Cookie cookie = request.getCookie(COOKIE);
+    return cookie != null && Languages.SUPPORTED.contains(cookie.getValue())
+        ? cookie.getValue()
         : null;
   }
 
@@ -74,15 +74,15 @@ public final class VisitorLanguage {
   }
 
   private static String fromAcceptLanguage(@Nullable String header) {
-    String found = null;
+    String language = null;
     if (header != null) {
       try {
         List<LanguageRange> ranges = LanguageRange.parse(header);
-        found = Locale.lookupTag(ranges, Languages.SUPPORTED);
+        language = Locale.lookupTag(ranges, Languages.SUPPORTED);
       } catch (IllegalArgumentException _) {
         // A header that nobody can read asks for nothing.
       }
     }
-    return found == null ? Languages.DEFAULT : found;
+    return language == null ? Languages.DEFAULT : language;
   }
 }

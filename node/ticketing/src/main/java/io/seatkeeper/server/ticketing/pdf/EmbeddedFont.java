@@ -79,10 +79,10 @@ final class EmbeddedFont {
     PdfResource subset = subsets.get(wanted);
     if (subset == null) {
       try (PDDocument scratch = new PDDocument()) {
-        PDType0Font embedded = PDType0Font.load(scratch, font, true);
-        wanted.stream().forEach(embedded::addToSubset);
-        embedded.subset();
-        subset = PdfResource.of(embedded.getCOSObject());
+        PDType0Font subsetFont = PDType0Font.load(scratch, font, true);
+        wanted.stream().forEach(subsetFont::addToSubset);
+        subsetFont.subset();
+        subset = PdfResource.of(subsetFont.getCOSObject());
       }
       subsets.put(wanted, subset);
     }

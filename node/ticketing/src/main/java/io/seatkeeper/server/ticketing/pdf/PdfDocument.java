@@ -54,10 +54,10 @@ public final class PdfDocument {
         COSDictionary resources = new COSDictionary();
         resources.setItem(COSName.FONT, fonts);
         resources.setItem(COSName.XOBJECT, imagesOf(page, images, objects));
-        PDPage added = new PDPage(page.size());
-        added.setResources(new PDResources(resources));
-        added.setContents(compressStream(page.content(), objects));
-        document.addPage(added);
+        PDPage pdPage = new PDPage(page.size());
+        pdPage.setResources(new PDResources(resources));
+        pdPage.setContents(compressStream(page.content(), objects));
+        document.addPage(pdPage);
       }
       ByteArrayOutputStream bytes = new ByteArrayOutputStream(USUAL_BYTES);
       // Object streams would save a few hundred bytes. Fonts and contents are compressed anyway.
@@ -69,13 +69,13 @@ public final class PdfDocument {
   }
 
   private static COSDictionary imagesOf(
-      PdfPage page, Map<PdfImage, COSBase> embedded, COSDocument objects) throws IOException {
+      PdfPage page, Map<PdfImage, COSBase> embeddedImages, COSDocument objects) throws IOException {
     COSDictionary images = new COSDictionary();
     for (PdfImage image : page.images()) {
-      if (!embedded.containsKey(image)) {
-        embedded.put(image, image.resource().copyInto(objects));
+      if (!embeddedImages.containsKey(image)) {
+        embeddedImages.put(image, image.resource().copyInto(objects));
       }
-      images.setItem(PdfPage.IMAGE + images.size(), embedded.get(image));
+      images.setItem(PdfPage.IMAGE + images.size(), embeddedImages.get(image));
     }
     return images;
   }

@@ -46,18 +46,18 @@ record PdfLine(String text, @Nullable Shape outline, float width) {
     boolean otherScript =
         clean.codePoints().anyMatch(each -> Character.isLetterOrDigit(each) && !font.hasGlyph(each))
             || Bidi.requiresBidi(clean.toCharArray(), 0, clean.length());
-    PdfLine outlined = otherScript ? outlineWithSystemFont(clean) : null;
-    if (outlined != null) {
-      return outlined;
+    PdfLine outline = otherScript ? outlineWithSystemFont(clean) : null;
+    if (outline != null) {
+      return outline;
     }
-    String written =
+    String printableText =
         SPACES.matcher(filterCodePoints(clean, font::hasGlyph)).replaceAll(" ").strip();
-    return new PdfLine(written, null, font.width(written));
+    return new PdfLine(printableText, null, font.width(printableText));
   }
 
   private static boolean isPlainAscii(String text) {
-    for (int at = 0; at < text.length(); at++) {
-      if (text.charAt(at) < ' ' || text.charAt(at) > '~') {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
         return false;
       }
     }
@@ -68,9 +68,9 @@ record PdfLine(String text, @Nullable Shape outline, float width) {
     return outline == null && text.isEmpty();
   }
 
-  private static String filterCodePoints(String text, IntPredicate wanted) {
+  private static String filterCodePoints(String text, IntPredicate filter) {
     return text.codePoints()
-        .filter(wanted)
+        .filter(filter)
         .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
         .toString();
   }
@@ -78,16 +78,16 @@ record PdfLine(String text, @Nullable Shape outline, float width) {
   /** The outlines of a text, with the shapes and directions of its script. */
   private static @Nullable PdfLine outlineWithSystemFont(String text) {
     try {
-      Font here = new Font(Font.SANS_SERIF, Font.PLAIN, 1);
-      String shown = filterCodePoints(text, here::canDisplay);
-      if (shown.codePoints().noneMatch(Character::isLetterOrDigit)) {
+      Font systemFont = new Font(Font.SANS_SERIF, Font.PLAIN, 1);
+      String printableText = filterCodePoints(text, systemFont::canDisplay);
+      if (printableText.codePoints().noneMatch(Character::isLetterOrDigit)) {
         return null;
       }
       // A size of 1 would round the outlines.
       FontRenderContext smooth = new FontRenderContext(null, true, true);
-      TextLayout layout = new TextLayout(shown, here.deriveFont(100f), smooth);
-      AffineTransform small = AffineTransform.getScaleInstance(0.01, 0.01);
-      return new PdfLine("", layout.getOutline(small), layout.getAdvance() / 100);
+      TextLayout layout = new TextLayout(printableText, systemFont.deriveFont(100f), smooth);
+      AffineTransform scale = AffineTransform.getScaleInstance(0.01, 0.01);
+      return new PdfLine("", layout.getOutline(scale), layout.getAdvance() / 100);
     } catch (RuntimeException | LinkageError | InternalError e) {
       // Java on a server may have no fonts at all.
       LOG.debug("Cannot render text with this machine's fonts: {}", e.toString());

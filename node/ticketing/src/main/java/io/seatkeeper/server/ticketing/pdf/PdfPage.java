@@ -86,9 +86,9 @@ public final class PdfPage {
   /** Appends an operator after its operands. */
   PdfPage add(String operator, float... operands) {
     for (float operand : operands) {
-      long scaled = Math.round((double) operand * SCALE);
-      long magnitude = Math.abs(scaled);
-      content.append(scaled < 0 ? "-" : "").append(magnitude / SCALE);
+      long value = Math.round((double) operand * SCALE);
+      long magnitude = Math.abs(value);
+      content.append(value < 0 ? "-" : "").append(magnitude / SCALE);
       if (magnitude % SCALE != 0) {
         // The leading 1 keeps the fraction's zeros, and becomes the point.
         int point = content.length();

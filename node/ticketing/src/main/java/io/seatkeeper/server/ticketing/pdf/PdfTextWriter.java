@@ -26,8 +26,8 @@ public final class PdfTextWriter {
   public record Style(float size, boolean bold, float grey) {}
 
   public void writeRightAligned(String text, float right, float y, Style style, float width) {
-    float needed = Math.min(width, PdfLine.of(text).width() * style.size);
-    write(text, right - needed, y, style, width);
+    float textWidth = Math.min(width, PdfLine.of(text).width() * style.size);
+    write(text, right - textWidth, y, style, width);
   }
 
   /** Writes one line, shrunk or truncated to fit, and returns its width. */
@@ -48,13 +48,13 @@ public final class PdfTextWriter {
    * @return the y coordinate for the next text
    */
   public float wrap(String text, float x, float y, Style style, float width, int maxLines) {
-    float below = y;
+    float baseline = y;
     for (PdfLine line : breakIntoLines(text, width / style.size, maxLines)) {
-      below -= style.size;
-      write(line, x, below, style);
-      below -= style.size * 0.25f;
+      baseline -= style.size;
+      write(line, x, baseline, style);
+      baseline -= style.size * 0.25f;
     }
-    return below;
+    return baseline;
   }
 
   private List<PdfLine> breakIntoLines(String text, float width, int maxLines) {
@@ -76,7 +76,7 @@ public final class PdfTextWriter {
 
   /** The end of the words that fit on a line. A word that is too long is broken. */
   private int findLineEnd(String text, float width) {
-    int fits = 0;
+    int end = 0;
     int at = 0;
     while (at < text.length()) {
       int next = at + 1;
@@ -84,9 +84,9 @@ public final class PdfTextWriter {
         next++;
       }
       if (PdfLine.of(text.substring(0, next)).width() > width) {
-        return fits > 0 ? fits : fittingLength(text, width);
+        return end > 0 ? end : fittingLength(text, width);
       }
-      fits = next;
+      end = next;
       at = next;
     }
     return text.length();
@@ -132,9 +132,9 @@ public final class PdfTextWriter {
     float lastY = 0;
     for (PathIterator path = shape.getPathIterator(null); !path.isDone(); path.next()) {
       int kind = path.currentSegment(to);
-      for (int at = 0; at < to.length; at += 2) {
-        to[at] = x + to[at] * style.size;
-        to[at + 1] = y - to[at + 1] * style.size;
+      for (int i = 0; i < to.length; i += 2) {
+        to[i] = x + to[i] * style.size;
+        to[i + 1] = y - to[i + 1] * style.size;
       }
       switch (kind) {
         case PathIterator.SEG_MOVETO -> page.add("m", to[0], to[1]);

@@ -82,7 +82,7 @@ public record Buyer(
 
   /** The newest mail of a kind; null when there was none. */
   public @Nullable BuyerMail latestMail(String kind) {
-    return mails.stream().filter(each -> each.kind().equals(kind)).findFirst().orElse(null);
+    return mails.stream().filter(entry -> entry.kind().equals(kind)).findFirst().orElse(null);
   }
 
   /** The emails that did not reach this buyer; none if there is no address to resend them to. */
@@ -102,29 +102,29 @@ public record Buyer(
    */
   Buyer withMailResult(BuyerMail other, @Nullable NotifiedState news) {
     List<BuyerMail> others =
-        mails.stream().filter(each -> !each.kind().equals(other.kind())).toList();
+        mails.stream().filter(entry -> !entry.kind().equals(other.kind())).toList();
     return copyWith(copy -> {
       copy.mails = Stream.concat(others.stream(), Stream.of(other)).toList();
       copy.told = notifiedAfter(other, news);
     });
   }
 
-  private @Nullable NotifiedState notifiedAfter(BuyerMail sent, @Nullable NotifiedState news) {
+  private @Nullable NotifiedState notifiedAfter(BuyerMail sentMail, @Nullable NotifiedState news) {
     if (news == null) {
       return told;
     }
     // An email about a refund may have been sent while this one was under way.
-    return told != null && sent.kind().equals(BuyerMail.EVENT_CHANGED)
+    return told != null && sentMail.kind().equals(BuyerMail.EVENT_CHANGED)
         ? told.withStarts(news.starts())
         : news.inheritStarts(told);
   }
 
   /** A copy without some emails, and with the given notified state. */
-  Buyer withoutMails(List<BuyerMail> gone, @Nullable NotifiedState known) {
-    List<BuyerMail> left = mails.stream().filter(each -> !gone.contains(each)).toList();
+  Buyer withoutMails(List<BuyerMail> removedMails, @Nullable NotifiedState state) {
+    List<BuyerMail> left = mails.stream().filter(entry -> !removedMails.contains(entry)).toList();
     return copyWith(copy -> {
       copy.mails = left;
-      copy.told = known;
+      copy.told = state;
     });
   }
 

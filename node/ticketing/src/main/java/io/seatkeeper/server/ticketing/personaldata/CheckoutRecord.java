@@ -32,7 +32,7 @@ public record CheckoutRecord(
   /** The answer to a question; empty for none. */
   public String answerTo(String key) {
     return answers.stream()
-        .filter(each -> each.key.equals(key))
+        .filter(entry -> entry.key.equals(key))
         .map(CheckoutAnswer::answer)
         .findFirst()
         .orElse("");

@@ -68,8 +68,8 @@ public record Erasure(
   }
 
   /** Without a later trace than the known one, a record was stored after the erasure. */
-  public boolean isLaterThan(@Nullable PersonalDataRecord known) {
-    return known == null || KIND.parse(known).atWallMillis < atWallMillis;
+  public boolean isLaterThan(@Nullable PersonalDataRecord record) {
+    return record == null || KIND.parse(record).atWallMillis < atWallMillis;
   }
 
   /** The key of the trace's own record. */

@@ -141,9 +141,9 @@ public final class GroupFences {
     if (change.bytes().length() > 0) {
       return kinds.groupOf(change.kind(), change.key(), change.bytes());
     }
-    PersonalDataRecord erased =
+    PersonalDataRecord erasedRecord =
         store.read(view -> view.record(change.workspace(), change.kind(), change.key()));
-    return erased == null ? null : groupOf(erased);
+    return erasedRecord == null ? null : groupOf(erasedRecord);
   }
 
   /**
@@ -159,11 +159,11 @@ public final class GroupFences {
       List<PersonalDataChange> changes)
       throws InterruptedException {
     store.catchUp(NO_WORKSPACE);
-    PersonalDataRecord stored = recordOf(group);
-    if (!expected.test(Optional.ofNullable(stored).map(KIND::parse))) {
+    PersonalDataRecord record = recordOf(group);
+    if (!expected.test(Optional.ofNullable(record).map(KIND::parse))) {
       return false;
     }
-    long revision = stored == null ? 0 : stored.revision();
+    long revision = record == null ? 0 : record.revision();
     PersonalDataChange fence =
         next == null
             ? KIND.erase(NO_WORKSPACE, group, revision)

@@ -92,7 +92,7 @@ public final class MailOutbox {
       throws InterruptedException {
     return enqueue(
         buyers.stream()
-            .map(stored -> new Addition(workspace, stored, stored.buyer().failedMails()))
+            .map(record -> new Addition(workspace, record, record.buyer().failedMails()))
             .toList());
   }
 
@@ -105,14 +105,14 @@ public final class MailOutbox {
     Instant now = time.instant();
     List<PersonalDataChange> changes = new ArrayList<>();
     for (Addition addition : additions) {
-      StoredBuyer stored = addition.stored;
-      Buyer buyer = stored.buyer();
+      StoredBuyer record = addition.stored;
+      Buyer buyer = record.buyer();
       for (BuyerMail mail : addition.mails) {
         buyer =
             buyer.withMailResult(
                 new BuyerMail(mail.kind(), mail.number(), MailState.WAITING, now.toString(), ""),
                 null);
-        QueuedEmail unsent =
+        QueuedEmail email =
             new QueuedEmail(
                 buyer.event(),
                 buyer.order(),
@@ -121,9 +121,9 @@ public final class MailOutbox {
                 now.toEpochMilli(),
                 false);
         changes.add(
-            enqueueChange(addition.workspace, stored.group(), unsent, stored.endsWallMillis()));
+            enqueueChange(addition.workspace, record.group(), email, record.endsWallMillis()));
       }
-      changes.add(PersonalDataStore.replaceBuyerChange(addition.workspace, stored, buyer));
+      changes.add(PersonalDataStore.replaceBuyerChange(addition.workspace, record, buyer));
     }
     return tryApply(changes);
   }
@@ -134,15 +134,15 @@ public final class MailOutbox {
    */
   public void recordDeferral(Waiting waiting, String reason) throws InterruptedException {
     QueuedEmail mail = waiting.mail;
-    StoredBuyer stored = personalData.buyer(waiting.workspace, waiting.group, mail.order());
+    StoredBuyer record = personalData.buyer(waiting.workspace, waiting.group, mail.order());
     String since = Instant.ofEpochMilli(mail.since()).toString();
     BuyerMail put = new BuyerMail(mail.kind(), mail.number(), MailState.WAITING, since, reason);
-    if (stored != null && !stored.buyer().mails().contains(put) && isStillQueued(waiting)) {
+    if (record != null && !record.buyer().mails().contains(put) && isStillQueued(waiting)) {
       var _ =
           tryApply(
               List.of(
                   PersonalDataStore.replaceBuyerChange(
-                      waiting.workspace, stored, stored.buyer().withMailResult(put, null))));
+                      waiting.workspace, record, record.buyer().withMailResult(put, null))));
     }
   }
 
@@ -177,8 +177,8 @@ public final class MailOutbox {
 
   private List<PersonalDataChange> changesForResult(Result result, String now) {
     Waiting waiting = result.waiting;
-    PersonalDataRecord queued = personalData.record(waiting.workspace, UNSENT, keyOf(waiting));
-    if (queued == null || queued.revision() != waiting.revision) {
+    PersonalDataRecord record = personalData.record(waiting.workspace, UNSENT, keyOf(waiting));
+    if (record == null || record.revision() != waiting.revision) {
       return List.of();
     }
     QueuedEmail mail = waiting.mail;
@@ -195,7 +195,7 @@ public final class MailOutbox {
                     waiting.workspace,
                     UndeliveredMails.keyPrefix(waiting.group, mail.order()) + mail.kind(),
                     failure,
-                    queued.endsWallMillis()));
+                    record.endsWallMillis()));
       }
       return changes;
     }
@@ -212,18 +212,18 @@ public final class MailOutbox {
   /**
    * Removes emails, sent or queued, so that others of their kinds can be queued.
    *
-   * @param known the buyer's notified state without them
+   * @param state the buyer's notified state without them
    * @return false if the buyer was changed concurrently, and nothing was done
    */
   public boolean removeMails(
-      String workspace, StoredBuyer stored, List<BuyerMail> mails, @Nullable NotifiedState known)
+      String workspace, StoredBuyer record, List<BuyerMail> mails, @Nullable NotifiedState state)
       throws InterruptedException {
     List<PersonalDataChange> changes = new ArrayList<>();
     changes.add(
         PersonalDataStore.replaceBuyerChange(
-            workspace, stored, stored.buyer().withoutMails(mails, known)));
+            workspace, record, record.buyer().withoutMails(mails, state)));
     for (BuyerMail mail : mails) {
-      String key = key(mail.kind(), stored.buyer().order(), stored.group());
+      String key = key(mail.kind(), record.buyer().order(), record.group());
       changes.add(UNSENT.erase(workspace, key));
     }
     return tryApply(changes);
@@ -263,11 +263,11 @@ public final class MailOutbox {
     try {
       personalData.apply(changes);
       return true;
-    } catch (ProblemException refused) {
-      if (refused.problem().is(Rejection.PAPER_CHANGED)) {
+    } catch (ProblemException e) {
+      if (e.problem().is(Rejection.PAPER_CHANGED)) {
         return false;
       }
-      throw refused;
+      throw e;
     }
   }
 }

@@ -18,12 +18,12 @@ public record NotifiedState(int places, long moneyBack, @Nullable Map<String, St
     this(places, moneyBack, null);
   }
 
-  public NotifiedState withStarts(@Nullable Map<String, String> named) {
-    return new NotifiedState(places, moneyBack, named);
+  public NotifiedState withStarts(@Nullable Map<String, String> newStarts) {
+    return new NotifiedState(places, moneyBack, newStarts);
   }
 
   /** This state, keeping the start times of an earlier one unless it has its own. */
-  NotifiedState inheritStarts(@Nullable NotifiedState earlier) {
-    return starts == null && earlier != null ? withStarts(earlier.starts) : this;
+  NotifiedState inheritStarts(@Nullable NotifiedState previous) {
+    return starts == null && previous != null ? withStarts(previous.starts) : this;
   }
 }

@@ -64,7 +64,7 @@ public final class PersonalDataIndex {
             : PersonalDataStore.buyerOrRecipient(
                 store.record(new Name(workspace, PersonalDataStore.ORDER.name(), key)),
                 store.record(new Name(workspace, ReceiptRecipientStore.KIND.name(), key)));
-    return Stream.ofNullable(person).map(found -> new Match(found, transfer != null));
+    return Stream.ofNullable(person).map(buyer -> new Match(buyer, transfer != null));
   }
 
   private static List<String> matchingKeys(
@@ -130,9 +130,9 @@ public final class PersonalDataIndex {
    */
   public List<PersonalDataRecord> recordsAbout(String workspace, String mail) {
     String address = PersonalDataStore.normaliseAddress(mail);
-    List<PersonalDataRecord> own = recordsOfKinds(workspace, _ -> true, mail);
-    Stream<String> ordered =
-        own.stream().filter(PersonalDataStore.ORDER::matches).map(PersonalDataRecord::key);
+    List<PersonalDataRecord> ownRecords = recordsOfKinds(workspace, _ -> true, mail);
+    Stream<String> orders =
+        ownRecords.stream().filter(PersonalDataStore.ORDER::matches).map(PersonalDataRecord::key);
     // SQLite changes the case of ASCII letters only, so it selects by the at sign.
     List<String> mentioning =
         query(
@@ -151,10 +151,10 @@ public final class PersonalDataIndex {
             });
     Stream<PersonalDataRecord> metadata =
         Stream.concat(
-            loadMetadata(workspace, ordered),
+            loadMetadata(workspace, orders),
             loadMetadata(workspace, mentioning.stream())
                 .filter(record -> KeptMetadata.KIND.parse(record).mentions(address)));
-    return Stream.concat(own.stream(), metadata.distinct()).toList();
+    return Stream.concat(ownRecords.stream(), metadata.distinct()).toList();
   }
 
   private Stream<PersonalDataRecord> loadMetadata(String workspace, Stream<String> keys) {

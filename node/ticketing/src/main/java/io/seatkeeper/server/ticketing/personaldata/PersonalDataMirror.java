@@ -106,19 +106,19 @@ final class PersonalDataMirror implements Mirror {
             view ->
                 new LogState(
                     view.changedSince(cursor), view.contentHash(), view.purgeBeforeIndex()));
-    List<Name> changed = state.changes.keys();
-    if (changed != null && changed.isEmpty() && state.cleanFrom == cleanFrom) {
+    List<Name> changedNames = state.changes.keys();
+    if (changedNames != null && changedNames.isEmpty() && state.cleanFrom == cleanFrom) {
       return;
     }
-    if (changed == null) {
+    if (changedNames == null) {
       boolean same = sql.queryLong("SELECT hash FROM progress") == state.hash;
-      changed = same ? List.of() : findStaleRows(sql);
+      changedNames = same ? List.of() : findStaleRows(sql);
     }
-    List<Name> names = changed.stream().distinct().toList();
+    List<Name> names = changedNames.stream().distinct().toList();
     for (List<Name> batch : names.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
-      for (CurrentRecords each :
+      for (CurrentRecords records :
           log.read(view -> batch.stream().map(name -> CurrentRecords.of(view, name)).toList())) {
-        update(sql, each);
+        update(sql, records);
       }
     }
     if (sql.queryLong("SELECT has_erased AND clean_from <> ? FROM progress", state.cleanFrom)
@@ -135,22 +135,22 @@ final class PersonalDataMirror implements Mirror {
 
   /** The names of rows whose records are gone, then of new and changed records, oldest first. */
   private List<Name> findStaleRows(Sql sql) throws SQLException {
-    Map<Name, PersonalDataRecord> missing = new HashMap<>();
-    log.read(PersonalDataView::all).forEach(record -> missing.put(record.name(), record));
+    Map<Name, PersonalDataRecord> missingRows = new HashMap<>();
+    log.read(PersonalDataView::all).forEach(record -> missingRows.put(record.name(), record));
     List<Name> names = new ArrayList<>();
     sql.scan(
         "SELECT workspace, kind, key, revision FROM records",
         row -> {
           Name name = new Name(row.getString(1), row.getString(2), row.getString(3));
-          PersonalDataRecord record = missing.get(name);
+          PersonalDataRecord record = missingRows.get(name);
           if (record == null) {
             names.add(name);
           } else if (record.revision() == row.getLong(4)) {
-            missing.remove(name);
+            missingRows.remove(name);
           }
           return true;
         });
-    missing.values().stream()
+    missingRows.values().stream()
         .sorted(
             Comparator.comparingLong(PersonalDataRecord::revision)
                 .thenComparing(PersonalDataRecord::name))
@@ -225,7 +225,7 @@ final class PersonalDataMirror implements Mirror {
         PersonalDataStore.ORDER.matches(record)
             ? PersonalDataStore.parseBuyer(record).buyer()
             : null;
-    List<BuyerMail> failed = buyer == null ? List.of() : buyer.failedMails();
+    List<BuyerMail> failedMails = buyer == null ? List.of() : buyer.failedMails();
     sql.update(
         "INSERT INTO records VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
         record.key().hashCode(),
@@ -239,8 +239,8 @@ final class PersonalDataMirror implements Mirror {
             ? buyer.event()
             : isAboutOrder(record.kind()) ? PersonalDataStore.subjectOf(record).event() : null,
         buyer != null && !buyer.bought(),
-        failed.size(),
-        latestMailMillis(failed),
+        failedMails.size(),
+        latestMailMillis(failedMails),
         buyer != null && buyer.unconfirmed() ? latestMailMillis(buyer.mails()) : null);
   }
 
@@ -253,12 +253,12 @@ final class PersonalDataMirror implements Mirror {
 
   /** The text by which an order's buyer is found; null if nothing is stored about them. */
   private static @Nullable SearchText searchTextOf(CurrentRecords current) {
-    PersonalDataStore.StoredBuyer stored =
+    PersonalDataStore.StoredBuyer record =
         PersonalDataStore.buyerOrRecipient(current.buyer, current.recipient);
-    if (stored == null) {
+    if (record == null) {
       return null;
     }
-    Buyer buyer = stored.buyer();
+    Buyer buyer = record.buyer();
     String recipient =
         current.buyer == null || current.recipient == null
             ? ""

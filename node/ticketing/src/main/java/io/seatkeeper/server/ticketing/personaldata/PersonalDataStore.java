@@ -147,9 +147,9 @@ public final class PersonalDataStore {
 
   /** The change that replaces a buyer, unless the record has changed since it was read. */
   public static PersonalDataChange replaceBuyerChange(
-      String workspace, StoredBuyer stored, Buyer buyer) {
+      String workspace, StoredBuyer record, Buyer buyer) {
     return ORDER.put(
-        workspace, key(stored.group, buyer.order()), stored.revision, stored.endsWallMillis, buyer);
+        workspace, key(record.group, buyer.order()), record.revision, record.endsWallMillis, buyer);
   }
 
   /** An order's buyer, receipt recipient and metadata, in this order, as far as they are stored. */
@@ -323,10 +323,10 @@ public final class PersonalDataStore {
     awaitOpen();
     try {
       Reply reply = log.submitChanges(changes).get();
-      if (reply.outcome() instanceof Refused refused) {
-        throw refused.subject().equals(GroupFences.KIND.name())
+      if (reply.outcome() instanceof Refused rejection) {
+        throw rejection.subject().equals(GroupFences.KIND.name())
             ? CellMoves.unsettled()
-            : Problem.of(refused).toException();
+            : Problem.of(rejection).toException();
       }
       log.await(reply, CATCH_UP).get();
       return ((PaperStored) reply.outcome()).revision();

@@ -66,23 +66,23 @@ public final class PromoCodeHolderStore {
       long endsWallMillis)
       throws InterruptedException {
     List<PersonalDataRecord> before = personalData.records(workspace, KIND, list + "/");
-    Set<String> kept = new HashSet<>();
+    Set<String> keptKeys = new HashSet<>();
     for (List<String> codes :
         names.keySet().stream().gather(Gatherers.windowFixed(NAMES_PER_RECORD)).toList()) {
-      Map<String, String> some = new HashMap<>();
-      codes.forEach(code -> some.put(code, names.get(code)));
-      String key = list + "/" + kept.size() + "/" + group;
+      Map<String, String> batch = new HashMap<>();
+      codes.forEach(code -> batch.put(code, names.get(code)));
+      String key = list + "/" + keptKeys.size() + "/" + group;
       personalData.store(
           workspace,
           KIND,
           key,
           PersonalDataChange.ANY_REVISION,
           endsWallMillis,
-          new Holders(some, event));
-      kept.add(key);
+          new Holders(batch, event));
+      keptKeys.add(key);
     }
     for (PersonalDataRecord record : before) {
-      if (!kept.contains(record.key())) {
+      if (!keptKeys.contains(record.key())) {
         personalData.erase(workspace, KIND, record.key());
       }
     }

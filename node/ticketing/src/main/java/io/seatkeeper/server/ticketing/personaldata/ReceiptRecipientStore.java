@@ -77,17 +77,17 @@ public final class ReceiptRecipientStore {
   /**
    * Changes the end of a recipient's retention, unless the record has changed since it was read.
    */
-  public void retainUntil(String workspace, RecipientRecord found, long endsWallMillis)
+  public void retainUntil(String workspace, RecipientRecord record, long endsWallMillis)
       throws InterruptedException {
-    store(workspace, found.group, found.revision, endsWallMillis, found.recipient);
+    store(workspace, record.group, record.revision, endsWallMillis, record.recipient);
   }
 
   public void updateBuyerAddress(String workspace, String group, String order, String mail)
       throws InterruptedException {
     PersonalDataRecord record = personalData.record(workspace, KIND, key(group, order));
     if (record != null && !parse(record).recipient.mail.equals(mail)) {
-      KeptRecipient known = parse(record).recipient;
-      store(workspace, group, record.revision(), record.endsWallMillis(), known.withMail(mail));
+      KeptRecipient recipient = parse(record).recipient;
+      store(workspace, group, record.revision(), record.endsWallMillis(), recipient.withMail(mail));
     }
   }
 

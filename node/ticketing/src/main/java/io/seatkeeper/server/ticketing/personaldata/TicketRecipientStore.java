@@ -110,10 +110,10 @@ public final class TicketRecipientStore {
     }
 
     public Recipient withNotification(String kind, long email) {
-      Map<String, Long> all = new TreeMap<>(notified);
-      all.put(kind, email);
+      Map<String, Long> copy = new TreeMap<>(notified);
+      copy.put(kind, email);
       return new Recipient(
-          mail, language, event, reference, id, ticket, acceptedMillis, place, all, number, name);
+          mail, language, event, reference, id, ticket, acceptedMillis, place, copy, number, name);
     }
   }
 

@@ -75,12 +75,12 @@ final class TrigramQuery {
   private static List<Trigram> trigrams(Sql sql, String spelling) throws SQLException {
     int[] letters = spelling.codePoints().toArray();
     List<Trigram> trigrams = new ArrayList<>();
-    for (int at = 0; at + LENGTH <= letters.length; at++) {
-      String trigram = new String(letters, at, LENGTH);
+    for (int i = 0; i + LENGTH <= letters.length; i++) {
+      String trigram = new String(letters, i, LENGTH);
       if (trigram.codePoints().allMatch(TrigramQuery::isIndexable)) {
-        String quoted = '"' + trigram.replace("\"", "\"\"") + '"';
-        long rarity = sql.queryLong(RARITY, quoted);
-        trigrams.add(new Trigram(quoted, rarity == 0 ? Long.MAX_VALUE : rarity));
+        String phrase = '"' + trigram.replace("\"", "\"\"") + '"';
+        long rarity = sql.queryLong(RARITY, phrase);
+        trigrams.add(new Trigram(phrase, rarity == 0 ? Long.MAX_VALUE : rarity));
       }
     }
     trigrams.sort(Comparator.comparingLong(Trigram::rarity).reversed());

@@ -80,11 +80,11 @@ public record UndeliveredMails(PersonalDataStore personalData, TimeSource time) 
       Failure failure = KIND.parse(record);
       QueuedEmail was = failure.queued;
       if (was != null) {
-        QueuedEmail again =
+        QueuedEmail newEmail =
             new QueuedEmail(
                 was.event(), was.order(), was.kind(), was.number(), time.millis(), was.byStaff());
         changes.add(
-            MailOutbox.enqueueChange(workspace, failure.group, again, record.endsWallMillis()));
+            MailOutbox.enqueueChange(workspace, failure.group, newEmail, record.endsWallMillis()));
         changes.add(KIND.erase(workspace, record.key()));
       }
     }

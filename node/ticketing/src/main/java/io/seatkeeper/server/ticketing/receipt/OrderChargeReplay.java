@@ -86,37 +86,37 @@ public final class OrderChargeReplay {
   }
 
   private void replayCorrection(Correction correction) {
-    List<TaxedPriceComponent> changed = new ArrayList<>();
-    chargesForLines(correction.returned()).forEach(charge -> changed.add(charge.negate()));
-    changed.addAll(chargesForLines(correction.taken()));
+    List<TaxedPriceComponent> changes = new ArrayList<>();
+    chargesForLines(correction.returned()).forEach(charge -> changes.add(charge.negate()));
+    changes.addAll(chargesForLines(correction.taken()));
     if (correction.adjusted() > 0) {
-      changed.addAll(retainedCharges(correction.returned(), correction.adjusted()));
+      changes.addAll(retainedCharges(correction.returned(), correction.adjusted()));
     } else if (correction.adjusted() < 0) {
-      changed.addAll(allowanceCharges(changed, -correction.adjusted()));
+      changes.addAll(allowanceCharges(changes, -correction.adjusted()));
     }
-    addStatement(correction.wallMillis(), changed);
+    addStatement(correction.wallMillis(), changes);
   }
 
   /** Reverses all charges except the amounts retained, earlier and now. */
   private void replayCancellation(OrderRevision revision) {
-    List<TaxedPriceComponent> changed = new ArrayList<>();
-    long kept = 0;
+    List<TaxedPriceComponent> changes = new ArrayList<>();
+    long keptAmount = 0;
     for (TaxedPriceComponent charge : charges) {
       if (charge.kind() == Kind.KEPT) {
-        kept += charge.amount();
+        keptAmount += charge.amount();
       } else {
-        changed.add(charge.negate());
+        changes.add(charge.negate());
       }
     }
-    long more = OrderRevisions.retainedAtEnd(order) - kept;
-    changed.addAll(more == 0 ? List.of() : retainedCharges(order.lines(), more));
-    addStatement(revision.wallMillis(), changed);
+    long remainder = OrderRevisions.retainedAtEnd(order) - keptAmount;
+    changes.addAll(remainder == 0 ? List.of() : retainedCharges(order.lines(), remainder));
+    addStatement(revision.wallMillis(), changes);
   }
 
-  private void addStatement(long wallMillis, List<TaxedPriceComponent> changed) {
-    charges.addAll(changed);
+  private void addStatement(long wallMillis, List<TaxedPriceComponent> changes) {
+    charges.addAll(changes);
     List<TaxSum> now = TaxSum.sumByRate(charges, included);
-    statements.add(new ReceiptAmounts(wallMillis, changed, TaxSum.difference(statedTaxes, now)));
+    statements.add(new ReceiptAmounts(wallMillis, changes, TaxSum.difference(statedTaxes, now)));
     statedTaxes = now;
   }
 
@@ -126,18 +126,18 @@ public final class OrderChargeReplay {
     lines.stream()
         .sorted(BY_PLACE)
         .forEach(line -> quantities.merge(line.withQuantity(1), line.quantity(), Integer::sum));
-    List<TaxedPriceComponent> found = new ArrayList<>();
+    List<TaxedPriceComponent> result = new ArrayList<>();
     quantities.forEach(
         (line, quantity) -> {
           TaxRate rate = rates.apply(line.event()).ticketRate(line.ticketType());
-          found.add(new TaxedPriceComponent(Kind.TICKET, line, rate, line.price(), quantity));
+          result.add(new TaxedPriceComponent(Kind.TICKET, line, rate, line.price(), quantity));
           if (line.fee() > 0) {
-            found.add(
+            result.add(
                 new TaxedPriceComponent(
                     Kind.FEE, null, line, feeRate(line.event()), line.fee(), quantity));
           }
         });
-    return found;
+    return result;
   }
 
   private TaxRate feeRate(int event) {
@@ -145,15 +145,15 @@ public final class OrderChargeReplay {
   }
 
   /** A retained amount comes from the fees first, then from the prices, line by line. */
-  private List<TaxedPriceComponent> retainedCharges(List<OrderLine> returned, long amount) {
+  private List<TaxedPriceComponent> retainedCharges(List<OrderLine> returnedLines, long amount) {
     Map<TaxRate, Long> parts = new LinkedHashMap<>();
     long left = amount;
-    for (OrderLine line : returned) {
+    for (OrderLine line : returnedLines) {
       long fee = Math.min(left, line.fee() * line.quantity());
       parts.merge(feeRate(line.event()), fee, Long::sum);
       left -= fee;
     }
-    for (OrderLine line : returned) {
+    for (OrderLine line : returnedLines) {
       long price = Math.min(left, line.price() * line.quantity());
       parts.merge(rates.apply(line.event()).ticketRate(line.ticketType()), price, Long::sum);
       left -= price;
@@ -164,19 +164,19 @@ public final class OrderChargeReplay {
 
   /** An allowance lowers all prices proportionally. */
   private List<TaxedPriceComponent> allowanceCharges(
-      List<TaxedPriceComponent> changed, long amount) {
+      List<TaxedPriceComponent> changes, long amount) {
     List<TaxedPriceComponent> now = new ArrayList<>(charges);
-    now.addAll(changed);
+    now.addAll(changes);
     List<TaxSum> sums =
         TaxSum.sumByRate(now, included).stream().filter(sum -> sum.gross() > 0).toList();
     long left = amount;
-    long of = sums.stream().mapToLong(TaxSum::gross).sum();
+    long total = sums.stream().mapToLong(TaxSum::gross).sum();
     Map<TaxRate, Long> parts = new LinkedHashMap<>();
     for (TaxSum sum : sums) {
-      long part = Math.round((double) left * sum.gross() / of);
+      long part = Math.round((double) left * sum.gross() / total);
       parts.merge(sum.rate(), part, Long::sum);
       left -= part;
-      of -= sum.gross();
+      total -= sum.gross();
     }
     parts.merge(feeRate(order.event()), left, Long::sum);
     return chargesByRate(Kind.ALLOWANCE, parts, -1);
@@ -203,15 +203,15 @@ public final class OrderChargeReplay {
       Item item = new Item(charge.kind(), charge.line(), charge.rate(), charge.unitPrice());
       items.merge(item, charge.quantity(), Integer::sum);
     }
-    List<TaxedPriceComponent> joined = new ArrayList<>();
+    List<TaxedPriceComponent> result = new ArrayList<>();
     items.forEach(
         (item, quantity) -> {
           if (quantity != 0) {
-            joined.add(
+            result.add(
                 new TaxedPriceComponent(item.kind, item.line, item.rate, item.each, quantity));
           }
         });
-    joined.sort(Comparator.comparing(TaxedPriceComponent::kind));
-    return joined;
+    result.sort(Comparator.comparing(TaxedPriceComponent::kind));
+    return result;
   }
 }

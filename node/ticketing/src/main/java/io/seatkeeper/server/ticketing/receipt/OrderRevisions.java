@@ -37,19 +37,19 @@ public record OrderRevisions(
    */
   public static OrderRevisions of(OrderView order, List<OrderRevision> history) {
     List<OrderLine> lines = new ArrayList<>(order.lines());
-    List<OrderLine> returned = new ArrayList<>(order.corrections().returned());
+    List<OrderLine> returnedLines = new ArrayList<>(order.corrections().returned());
     Deque<Correction> corrections = new ArrayDeque<>();
-    for (int at = history.size() - 1; at > 0; at--) {
-      OrderRevision revision = history.get(at);
-      OrderRevision before = history.get(at - 1);
+    for (int i = history.size() - 1; i > 0; i--) {
+      OrderRevision revision = history.get(i);
+      OrderRevision before = history.get(i - 1);
       if (revision.isCorrectionOf(before)) {
-        List<OrderLine> taken = removeAddedLines(lines, revision.taken());
-        int left = Math.max(0, returned.size() - revision.returned());
-        List<OrderLine> back = List.copyOf(returned.subList(left, returned.size()));
-        returned.subList(left, returned.size()).clear();
+        List<OrderLine> addedLines = removeAddedLines(lines, revision.taken());
+        int left = Math.max(0, returnedLines.size() - revision.returned());
+        List<OrderLine> back = List.copyOf(returnedLines.subList(left, returnedLines.size()));
+        returnedLines.subList(left, returnedLines.size()).clear();
         back.forEach(line -> restoreLine(lines, line));
-        long adjusted = revision.total() - before.total() - sum(taken) + sum(back);
-        corrections.addFirst(new Correction(revision.wallMillis(), back, taken, adjusted));
+        long adjustment = revision.total() - before.total() - sum(addedLines) + sum(back);
+        corrections.addFirst(new Correction(revision.wallMillis(), back, addedLines, adjustment));
       }
     }
     OrderRevision paid = history.getFirst();
@@ -62,7 +62,7 @@ public record OrderRevisions(
     return originalLines.stream().anyMatch(line -> line.event() == event)
         ? wallMillis
         : corrections.stream()
-            .filter(each -> each.taken.stream().anyMatch(line -> line.event() == event))
+            .filter(correction -> correction.taken.stream().anyMatch(line -> line.event() == event))
             .mapToLong(Correction::wallMillis)
             .findFirst()
             .orElse(wallMillis);
@@ -70,12 +70,12 @@ public record OrderRevisions(
 
   /** Searches from the end, because a correction appends its lines. */
   private static List<OrderLine> removeAddedLines(List<OrderLine> lines, List<AddedTickets> taken) {
-    List<OrderLine> found = new ArrayList<>();
+    List<OrderLine> result = new ArrayList<>();
     for (AddedTickets place : taken.reversed()) {
       int at = indexOfLine(lines, place);
       if (at >= 0) {
         OrderLine line = lines.get(at);
-        found.addFirst(line.withQuantity(place.quantity()));
+        result.addFirst(line.withQuantity(place.quantity()));
         if (line.quantity() == place.quantity()) {
           lines.remove(at);
         } else {
@@ -83,32 +83,32 @@ public record OrderRevisions(
         }
       }
     }
-    return found;
+    return result;
   }
 
   private static int indexOfLine(List<OrderLine> lines, AddedTickets place) {
     int larger = -1;
-    for (int at = lines.size() - 1; at >= 0; at--) {
-      OrderLine line = lines.get(at);
+    for (int i = lines.size() - 1; i >= 0; i--) {
+      OrderLine line = lines.get(i);
       if (line.event() == place.event() && line.object() == place.object()) {
         if (line.quantity() == place.quantity()) {
-          return at;
+          return i;
         }
-        larger = larger < 0 && line.quantity() > place.quantity() ? at : larger;
+        larger = larger < 0 && line.quantity() > place.quantity() ? i : larger;
       }
     }
     return larger;
   }
 
-  private static void restoreLine(List<OrderLine> lines, OrderLine returned) {
-    for (int at = 0; at < lines.size(); at++) {
-      OrderLine line = lines.get(at);
-      if (line.withQuantity(1).equals(returned.withQuantity(1))) {
-        lines.set(at, line.withQuantity(line.quantity() + returned.quantity()));
+  private static void restoreLine(List<OrderLine> lines, OrderLine returnedLine) {
+    for (int i = 0; i < lines.size(); i++) {
+      OrderLine line = lines.get(i);
+      if (line.withQuantity(1).equals(returnedLine.withQuantity(1))) {
+        lines.set(i, line.withQuantity(line.quantity() + returnedLine.quantity()));
         return;
       }
     }
-    lines.addFirst(returned);
+    lines.addFirst(returnedLine);
   }
 
   static long sum(List<OrderLine> lines) {
@@ -117,10 +117,10 @@ public record OrderRevisions(
 
   /** The amount that the organiser retains of an ended order. */
   static long retainedAtEnd(OrderView order) {
-    long kept = order.corrections().retainedAtEnd();
-    for (Adjustment each : order.corrections().adjustments()) {
-      kept += Math.max(0, each.amount());
+    long keptAmount = order.corrections().retainedAtEnd();
+    for (Adjustment adjustment : order.corrections().adjustments()) {
+      keptAmount += Math.max(0, adjustment.amount());
     }
-    return kept;
+    return keptAmount;
   }
 }

@@ -22,12 +22,12 @@ public record ReceiptAmounts(
     Map<TaxRate, Integer> last = new HashMap<>();
     Map<TaxRate, Long> left = new HashMap<>();
     taxes.forEach(sum -> left.put(sum.rate(), sum.tax()));
-    for (int at = 0; at < parts.length; at++) {
-      TaxedPriceComponent charge = charges.get(at);
-      parts[at] = (charge.unitPrice() - charge.rate().net(charge.unitPrice())) * charge.quantity();
-      left.merge(charge.rate(), -parts[at], Long::sum);
+    for (int i = 0; i < parts.length; i++) {
+      TaxedPriceComponent charge = charges.get(i);
+      parts[i] = (charge.unitPrice() - charge.rate().net(charge.unitPrice())) * charge.quantity();
+      left.merge(charge.rate(), -parts[i], Long::sum);
       if (charge.unitPrice() != 0) {
-        last.put(charge.rate(), at);
+        last.put(charge.rate(), i);
       }
     }
     last.forEach((rate, at) -> parts[at] += left.getOrDefault(rate, 0L));

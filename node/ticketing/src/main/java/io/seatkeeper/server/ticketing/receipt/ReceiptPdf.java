@@ -86,11 +86,11 @@ public final class ReceiptPdf {
     flow.drawRule();
     String show = "";
     for (ReceiptLine line : receipt.lines()) {
-      String its = eventHeading(line);
-      if (!its.isEmpty() && !its.equals(show)) {
-        flow.writeText(its, BOLD, 2);
+      String lineHeading = eventHeading(line);
+      if (!lineHeading.isEmpty() && !lineHeading.equals(show)) {
+        flow.writeText(lineHeading, BOLD, 2);
       }
-      show = its;
+      show = lineHeading;
       ReceiptSeat seat = line.seat();
       String place =
           seat == null ? line.place() : texts.seat(seat.section(), seat.row(), seat.number());

@@ -36,18 +36,18 @@ public record TaxHistory(List<TaxVersion> versions, long untaxedUntilWallMillis)
 
   /** The rates for an order. The first version also applies to orders that precede it. */
   public TaxRates ratesAt(long orderedWallMillis) {
-    TaxVersion found = null;
+    TaxVersion match = null;
     for (TaxVersion version : versions) {
-      if (found == null || version.sinceWallMillis <= orderedWallMillis) {
-        found = version;
+      if (match == null || version.sinceWallMillis <= orderedWallMillis) {
+        match = version;
       }
     }
-    return new TaxRates(found == null ? null : found.taxes);
+    return new TaxRates(match == null ? null : match.taxes);
   }
 
   public TaxHistory withVersion(long sinceWallMillis, Taxes taxes) {
-    List<TaxVersion> longer = new ArrayList<>(versions);
-    longer.add(new TaxVersion(sinceWallMillis, taxes));
-    return new TaxHistory(longer, untaxedUntilWallMillis);
+    List<TaxVersion> newVersions = new ArrayList<>(versions);
+    newVersions.add(new TaxVersion(sinceWallMillis, taxes));
+    return new TaxHistory(newVersions, untaxedUntilWallMillis);
   }
 }

@@ -19,9 +19,9 @@ public record TaxRates(@Nullable Taxes taxes) {
     if (taxes == null) {
       return TaxRate.UNSET;
     }
-    for (TypeRate each : Objects.requireNonNullElse(taxes.ticketTypes(), List.<TypeRate>of())) {
-      if (each.ticketType().equals(ticketType)) {
-        return rate(each.percent(), each.reason());
+    for (TypeRate rate : Objects.requireNonNullElse(taxes.ticketTypes(), List.<TypeRate>of())) {
+      if (rate.ticketType().equals(ticketType)) {
+        return rate(rate.percent(), rate.reason());
       }
     }
     return rate(taxes.tickets());

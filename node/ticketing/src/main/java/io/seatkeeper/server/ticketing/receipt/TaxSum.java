@@ -27,10 +27,10 @@ public record TaxSum(TaxRate rate, long net, long gross) {
       sum[0] += charge.rate().net(charge.unitPrice()) * charge.quantity();
       sum[1] += charge.amount();
     }
-    List<TaxSum> found = new ArrayList<>();
+    List<TaxSum> result = new ArrayList<>();
     sums.forEach(
-        (rate, sum) -> found.add(new TaxSum(rate, included ? rate.net(sum[1]) : sum[0], sum[1])));
-    return found;
+        (rate, sum) -> result.add(new TaxSum(rate, included ? rate.net(sum[1]) : sum[0], sum[1])));
+    return result;
   }
 
   /** The difference between two lists of sums, omitting unchanged rates. */

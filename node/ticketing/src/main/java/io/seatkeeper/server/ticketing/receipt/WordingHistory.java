@@ -57,7 +57,7 @@ public record WordingHistory(
   /** The version for a receipt of this time; null when nothing was changed since. */
   public @Nullable WordingVersion versionAt(long issuedWallMillis) {
     return versions.stream()
-        .filter(each -> issuedWallMillis <= each.untilWallMillis)
+        .filter(version -> issuedWallMillis <= version.untilWallMillis)
         .findFirst()
         .orElse(null);
   }
@@ -113,23 +113,23 @@ public record WordingHistory(
    * With a later version, which extends the last one if both say the same. A missing seller that is
    * required is no version: its receipts get the next seller.
    */
-  public WordingHistory withVersion(WordingVersion later) {
-    if (requiresSeller() && later.lacksSeller()) {
+  public WordingHistory withVersion(WordingVersion version) {
+    if (requiresSeller() && version.lacksSeller()) {
       return this;
     }
-    if (later.untilWallMillis <= untilWallMillis()) {
+    if (version.untilWallMillis <= untilWallMillis()) {
       // Groups with a time of their own have issued receipts that only this version covers.
       return requiredAfter != null && !versions.isEmpty() && versions.getLast().lacksSeller()
-          ? withVersion(new WordingVersion(untilWallMillis() + 1, later.event, later.seller))
+          ? withVersion(new WordingVersion(untilWallMillis() + 1, version.event, version.seller))
           : this;
     }
-    List<WordingVersion> longer = new ArrayList<>(versions);
-    if (!longer.isEmpty()
-        && Objects.equals(longer.getLast().event, later.event)
-        && Objects.equals(longer.getLast().seller, later.seller)) {
-      longer.removeLast();
+    List<WordingVersion> newVersions = new ArrayList<>(versions);
+    if (!newVersions.isEmpty()
+        && Objects.equals(newVersions.getLast().event, version.event)
+        && Objects.equals(newVersions.getLast().seller, version.seller)) {
+      newVersions.removeLast();
     }
-    longer.add(later);
-    return new WordingHistory(longer, sellerRequired, requiredAfter);
+    newVersions.add(version);
+    return new WordingHistory(newVersions, sellerRequired, requiredAfter);
   }
 }

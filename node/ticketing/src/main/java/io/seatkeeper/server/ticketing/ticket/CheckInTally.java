@@ -45,44 +45,44 @@ public record CheckInTally(int inside, List<Entrance> entrances, List<DuplicateE
   /**
    * Computes the tally.
    *
-   * @param moved the replacements of exchanged tickets: a holder who is inside stays inside
+   * @param moves the replacements of exchanged tickets: a holder who is inside stays inside
    */
-  public static CheckInTally of(List<PhoneScans> phones, Map<Ticket, Ticket> moved) {
+  public static CheckInTally of(List<PhoneScans> phones, Map<Ticket, Ticket> moves) {
     Map<String, Entrance> entrances = new TreeMap<>();
     List<Entry> entries = new ArrayList<>();
     for (PhoneScans phone : phones) {
-      List<Scan> effective = phone.effectiveScans();
-      entrances.merge(phone.entrance(), tallyEntrance(phone, effective), Entrance::plus);
-      effective.forEach(scan -> entries.add(new Entry(phone.entrance(), scan)));
+      List<Scan> scans = phone.effectiveScans();
+      entrances.merge(phone.entrance(), tallyEntrance(phone, scans), Entrance::plus);
+      scans.forEach(scan -> entries.add(new Entry(phone.entrance(), scan)));
     }
     // The sort keeps the order in which one phone made scans of the same second.
     entries.sort(Comparator.comparingLong(entry -> entry.scan.seconds()));
     Map<Ticket, Entry> last = new HashMap<>();
-    Set<Ticket> inside = new HashSet<>();
-    List<DuplicateEntry> twice = new ArrayList<>();
+    Set<Ticket> ticketsInside = new HashSet<>();
+    List<DuplicateEntry> duplicates = new ArrayList<>();
     for (Entry entry : entries) {
-      Ticket scanned = Ticket.of(entry.scan);
-      Ticket ticket = moved.getOrDefault(scanned, scanned);
+      Ticket scannedTicket = Ticket.of(entry.scan);
+      Ticket ticket = moves.getOrDefault(scannedTicket, scannedTicket);
       if (entry.scan.step() == Step.OUT) {
-        inside.remove(ticket);
-      } else if (inside.add(ticket)) {
+        ticketsInside.remove(ticket);
+      } else if (ticketsInside.add(ticket)) {
         last.put(ticket, entry);
       } else {
-        twice.add(new DuplicateEntry(ticket, last.getOrDefault(ticket, entry), entry));
+        duplicates.add(new DuplicateEntry(ticket, last.getOrDefault(ticket, entry), entry));
       }
     }
-    return new CheckInTally(inside.size(), List.copyOf(entrances.values()), twice);
+    return new CheckInTally(ticketsInside.size(), List.copyOf(entrances.values()), duplicates);
   }
 
-  private static Entrance tallyEntrance(PhoneScans phone, List<Scan> effective) {
+  private static Entrance tallyEntrance(PhoneScans phone, List<Scan> scans) {
     int in = 0;
     int byHand = 0;
     long seconds = 0;
-    for (Scan scan : effective) {
+    for (Scan scan : scans) {
       in += scan.step() == Step.IN ? 1 : 0;
       byHand += scan.step() == Step.IN && scan.byHand() ? 1 : 0;
       seconds = Math.max(seconds, scan.seconds());
     }
-    return new Entrance(phone.entrance(), 1, in, effective.size() - in, byHand, seconds);
+    return new Entrance(phone.entrance(), 1, in, scans.size() - in, byHand, seconds);
   }
 }

@@ -24,17 +24,17 @@ public record PhoneScans(String phone, String entrance, List<Scan> scans) {
   /** Returns the scans that were not undone. */
   public List<Scan> effectiveScans() {
     Map<Ticket, Deque<Integer>> before = new HashMap<>();
-    List<Scan> effective = new ArrayList<>(scans);
+    List<Scan> result = new ArrayList<>(scans);
     for (int number = 0; number < scans.size(); number++) {
       Scan scan = scans.get(number);
       Deque<Integer> steps = before.computeIfAbsent(Ticket.of(scan), _ -> new ArrayDeque<>());
       if (scan.step() != Scan.Step.UNDONE) {
         steps.push(number);
       } else if (!steps.isEmpty()) {
-        effective.set(steps.pop(), scan);
+        result.set(steps.pop(), scan);
       }
     }
-    effective.removeIf(scan -> scan.step() == Scan.Step.UNDONE);
-    return effective;
+    result.removeIf(scan -> scan.step() == Scan.Step.UNDONE);
+    return result;
   }
 }

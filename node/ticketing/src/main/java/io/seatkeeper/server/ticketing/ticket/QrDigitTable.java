@@ -33,9 +33,9 @@ final class QrDigitTable {
   /** The same as {@link QrMasks#linesWithFirstMask}. */
   long[] encode(String digits) {
     long[] lines = zeros.clone();
-    for (int at = 0; at < digits.length(); at += GROUP_DIGITS) {
-      int first = at / GROUP_DIGITS * GROUP_BITS;
-      int group = Integer.parseInt(digits, at, at + GROUP_DIGITS, 10);
+    for (int i = 0; i < digits.length(); i += GROUP_DIGITS) {
+      int first = i / GROUP_DIGITS * GROUP_BITS;
+      int group = Integer.parseInt(digits, i, i + GROUP_DIGITS, 10);
       for (int bits = group; bits != 0; bits &= bits - 1) {
         long[] pattern = patterns[first + Integer.numberOfTrailingZeros(bits)];
         for (int line = 0; line < lines.length; line++) {

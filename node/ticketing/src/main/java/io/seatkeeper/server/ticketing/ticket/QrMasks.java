@@ -57,12 +57,12 @@ final class QrMasks {
   private static ByteMatrix withBestMask(String text, long[] lines) throws WriterException {
     int size = lines.length / 2;
     long[] best = lines;
-    int lowest = Integer.MAX_VALUE;
+    int minPenalty = Integer.MAX_VALUE;
     for (long[] difference : maskDifferences(text, lines)) {
       long[] candidate = xor(lines, difference);
       int penalty = penalty(candidate, size);
-      if (penalty < lowest) {
-        lowest = penalty;
+      if (penalty < minPenalty) {
+        minPenalty = penalty;
         best = candidate;
       }
     }
@@ -99,9 +99,9 @@ final class QrMasks {
     long[] lines = new long[2 * size];
     for (int y = 0; y < size; y++) {
       for (int x = 0; x < size; x++) {
-        long dark = modules.get(x, y);
-        lines[y] |= dark << x;
-        lines[size + x] |= dark << y;
+        long bit = modules.get(x, y);
+        lines[y] |= bit << x;
+        lines[size + x] |= bit << y;
       }
     }
     return lines;
@@ -109,8 +109,8 @@ final class QrMasks {
 
   static long[] xor(long[] first, long[] second) {
     long[] result = new long[first.length];
-    for (int at = 0; at < result.length; at++) {
-      result[at] = first[at] ^ second[at];
+    for (int i = 0; i < result.length; i++) {
+      result[i] = first[i] ^ second[i];
     }
     return result;
   }
@@ -121,17 +121,17 @@ final class QrMasks {
       penalty +=
           runPenalty(sameColourAsNext(line, size)) + FINDER_PENALTY * countFinderPatterns(line);
     }
-    int dark = Long.bitCount(lines[0]);
+    int darkCount = Long.bitCount(lines[0]);
     for (int y = 1; y < size; y++) {
       long blocks =
           sameColourAsNext(lines[y], size)
               & sameColourAsNext(lines[y - 1], size)
               & ~(lines[y] ^ lines[y - 1]);
       penalty += BLOCK_PENALTY * Long.bitCount(blocks);
-      dark += Long.bitCount(lines[y]);
+      darkCount += Long.bitCount(lines[y]);
     }
     int total = size * size;
-    int stepsOfFivePercent = Math.abs(2 * dark - total) * 10 / total;
+    int stepsOfFivePercent = Math.abs(2 * darkCount - total) * 10 / total;
     return penalty + BALANCE_PENALTY * stepsOfFivePercent;
   }
 
@@ -148,8 +148,8 @@ final class QrMasks {
 
   /** Counts the pattern 1011101 with four light modules before or after it. */
   private static int countFinderPatterns(long line) {
-    long dark = line & (line >>> 2) & (line >>> 3) & (line >>> 4) & (line >>> 6);
-    long patterns = dark & ~((line >>> 1) | (line >>> 5));
+    long darkBits = line & (line >>> 2) & (line >>> 3) & (line >>> 4) & (line >>> 6);
+    long patterns = darkBits & ~((line >>> 1) | (line >>> 5));
     long darkBefore = (line << 1) | (line << 2) | (line << 3) | (line << 4);
     long darkAfter = (line >>> 7) | (line >>> 8) | (line >>> 9) | (line >>> 10);
     return Long.bitCount(patterns & ~(darkBefore & darkAfter));

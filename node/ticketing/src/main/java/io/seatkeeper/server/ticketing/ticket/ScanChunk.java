@@ -45,9 +45,9 @@ public record ScanChunk(String entrance, List<Scan> scans, List<Long> revisions)
 
   /** A copy that records every scan's revision, given the document's current revision. */
   public ScanChunk withRevisions(long documentRevision) {
-    List<Long> all =
-        IntStream.range(0, scans.size()).mapToObj(at -> revisionOf(at, documentRevision)).toList();
-    return new ScanChunk(entrance, scans, all);
+    List<Long> newRevisions =
+        IntStream.range(0, scans.size()).mapToObj(i -> revisionOf(i, documentRevision)).toList();
+    return new ScanChunk(entrance, scans, newRevisions);
   }
 
   /**
@@ -55,8 +55,8 @@ public record ScanChunk(String entrance, List<Scan> scans, List<Long> revisions)
    *
    * @throws IllegalArgumentException if it is malformed, or its version is unknown to this build
    */
-  public static ScanChunk read(byte[] stored) {
-    ByteBuffer bytes = ByteBuffer.wrap(stored);
+  public static ScanChunk read(byte[] data) {
+    ByteBuffer bytes = ByteBuffer.wrap(data);
     try {
       byte version = bytes.get();
       if (version != PLAIN && version != DATED) {
@@ -90,10 +90,10 @@ public record ScanChunk(String entrance, List<Scan> scans, List<Long> revisions)
   }
 
   /** A copy with as many of the given scans as fit. */
-  public ScanChunk withScans(List<Scan> more) {
-    List<Scan> all = new ArrayList<>(scans);
-    all.addAll(more.subList(0, Math.min(more.size(), MAX_SCANS - scans.size())));
-    return new ScanChunk(entrance, all, revisions);
+  public ScanChunk withScans(List<Scan> newScans) {
+    List<Scan> result = new ArrayList<>(scans);
+    result.addAll(newScans.subList(0, Math.min(newScans.size(), MAX_SCANS - scans.size())));
+    return new ScanChunk(entrance, result, revisions);
   }
 
   private byte[] writeRevisions() {
@@ -102,7 +102,7 @@ public record ScanChunk(String entrance, List<Scan> scans, List<Long> revisions)
     int at = 0;
     while (at < revisions.size()) {
       long revision = revisions.get(at);
-      int length = (int) revisions.stream().skip(at).takeWhile(each -> each == revision).count();
+      int length = (int) revisions.stream().skip(at).takeWhile(other -> other == revision).count();
       bytes.write(length);
       long step = revision - before;
       for (; step >>> 7 != 0; step >>>= 7) {

@@ -112,10 +112,10 @@ public record TicketCode(
       return null;
     }
     // The array may have a leading zero byte for the sign, or be shorter.
-    byte[] found = number.toByteArray();
-    int used = Math.min(found.length, length);
+    byte[] magnitude = number.toByteArray();
+    int count = Math.min(magnitude.length, length);
     byte[] bytes = new byte[length];
-    System.arraycopy(found, found.length - used, bytes, length - used, used);
+    System.arraycopy(magnitude, magnitude.length - count, bytes, length - count, count);
     return bytes;
   }
 
@@ -135,14 +135,14 @@ public record TicketCode(
   }
 
   static void writeUnsigned(ByteBuffer buffer, long value, int bytes) {
-    for (int at = bytes - 1; at >= 0; at--) {
-      buffer.put((byte) (value >>> (at * Byte.SIZE)));
+    for (int i = bytes - 1; i >= 0; i--) {
+      buffer.put((byte) (value >>> (i * Byte.SIZE)));
     }
   }
 
   static long readUnsigned(ByteBuffer buffer, int bytes) {
     long value = 0;
-    for (int at = 0; at < bytes; at++) {
+    for (int i = 0; i < bytes; i++) {
       value = (value << Byte.SIZE) | (buffer.get() & 0xFF);
     }
     return value;

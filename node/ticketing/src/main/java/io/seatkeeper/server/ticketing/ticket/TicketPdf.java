@@ -89,11 +89,11 @@ public final class TicketPdf {
     for (int first = 0; first < tickets.size(); first += onAPage) {
       Printer printer =
           new Printer(document.addPage(roll ? ROLL : PDRectangle.A4), logo, buyer, roll);
-      for (int at = first; at < Math.min(first + onAPage, tickets.size()); at++) {
+      for (int i = first; i < Math.min(first + onAPage, tickets.size()); i++) {
         if (roll) {
-          printer.printOnRoll(tickets.get(at));
+          printer.printOnRoll(tickets.get(i));
         } else {
-          printer.printOnSheet(tickets.get(at), PDRectangle.A4.getHeight() - (at - first) * HEIGHT);
+          printer.printOnSheet(tickets.get(i), PDRectangle.A4.getHeight() - (i - first) * HEIGHT);
         }
       }
     }
@@ -138,19 +138,19 @@ public final class TicketPdf {
         page.fillRectangle(
             Palette.rgb(letterhead.color()), MARGIN / 2, bottom + 20, 6, HEIGHT - 44);
       }
-      float below = printLetterhead(top - MARGIN + 8) - 8;
-      printEvent(ticket, below, printPoster(ticket, below - 2));
+      float y = printLetterhead(top - MARGIN + 8) - 8;
+      printEvent(ticket, y, printPoster(ticket, y - 2));
       printSeat(ticket, bottom + MARGIN + 8);
       printQrCode(ticket, WIDTH - MARGIN / 2 - CODE, top - (HEIGHT - CODE) / 2 + 8);
     }
 
     void printOnRoll(Ticket ticket) {
-      float below = printEvent(ticket, printLetterhead(ROLL.getHeight() - ROLL_MARGIN) - 6, 0) - 60;
-      printSeat(ticket, below);
+      float y = printEvent(ticket, printLetterhead(ROLL.getHeight() - ROLL_MARGIN) - 6, 0) - 60;
+      printSeat(ticket, y);
       printQrCode(
           ticket,
           (ROLL.getWidth() - CODE) / 2,
-          below - 6 - (ticket.accessibility() == null ? 0 : ACCESSIBILITY_HEIGHT));
+          y - 6 - (ticket.accessibility() == null ? 0 : ACCESSIBILITY_HEIGHT));
     }
 
     /** Returns the width that it takes. */

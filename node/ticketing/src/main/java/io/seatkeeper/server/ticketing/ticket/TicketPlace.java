@@ -23,11 +23,11 @@ public record TicketPlace(int event, int object, int ordinal, String ticketType)
   /** The places of an unchanged order's lines. */
   static List<TicketPlace> of(List<OrderLine> lines) {
     List<TicketPlace> places = new ArrayList<>();
-    Map<Long, Integer> counted = new HashMap<>();
+    Map<Long, Integer> counts = new HashMap<>();
     for (OrderLine line : lines) {
       long object = ((long) line.event() << Integer.SIZE) | line.object();
       for (int person = 0; person < line.quantity(); person++) {
-        int ordinal = counted.merge(object, 1, Integer::sum) - 1;
+        int ordinal = counts.merge(object, 1, Integer::sum) - 1;
         places.add(new TicketPlace(line.event(), line.object(), ordinal, line.ticketType()));
       }
     }

@@ -37,7 +37,7 @@ public record TicketPlaces(
   /** The time at which the paid order last returned a ticket of an event; empty if it never did. */
   public OptionalLong returnedWallMillis(int event) {
     return exchanges.stream()
-        .filter(each -> each.returned.stream().anyMatch(line -> line.event() == event))
+        .filter(exchange -> exchange.returned.stream().anyMatch(line -> line.event() == event))
         .mapToLong(Exchange::wallMillis)
         .max();
   }
@@ -47,9 +47,9 @@ public record TicketPlaces(
     return Stream.concat(
         Stream.of(place),
         former.stream()
-            .filter(each -> each.replacement.equals(place))
+            .filter(entry -> entry.replacement.equals(place))
             .map(FormerTicket::ticket)
-            .filter(each -> each.event() == place.event()));
+            .filter(ticket -> ticket.event() == place.event()));
   }
 
   /** The lines that an order returned, and those that it got instead. */

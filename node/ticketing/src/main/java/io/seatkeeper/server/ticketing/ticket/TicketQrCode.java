@@ -104,12 +104,12 @@ public final class TicketQrCode {
         pixels.put(row);
       }
     }
-    ByteBuffer compressed = ByteBuffer.allocate(pixels.capacity());
+    ByteBuffer output = ByteBuffer.allocate(pixels.capacity());
     try (Deflater deflater = new Deflater(Deflater.BEST_SPEED)) {
       deflater.setInput(pixels.flip());
       deflater.finish();
       while (!deflater.finished()) {
-        deflater.deflate(compressed);
+        deflater.deflate(output);
       }
     }
     ByteBuffer header =
@@ -117,7 +117,7 @@ public final class TicketQrCode {
     ByteBuffer png = ByteBuffer.allocate(pixels.capacity());
     png.putLong(PNG_SIGNATURE);
     putChunk(png, "IHDR", header.rewind());
-    putChunk(png, "IDAT", compressed.flip());
+    putChunk(png, "IDAT", output.flip());
     putChunk(png, "IEND", ByteBuffer.allocate(0));
     byte[] file = new byte[png.position()];
     png.get(0, file);

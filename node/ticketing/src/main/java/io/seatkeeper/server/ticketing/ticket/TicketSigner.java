@@ -24,12 +24,12 @@ public final class TicketSigner {
 
   /** The same as {@link TicketCode#signed}. */
   public String sign(TicketCode content, SigningKey key) {
-    CacheKey signed = new CacheKey(content, key);
-    String code = codes.get(signed);
+    CacheKey cacheKey = new CacheKey(content, key);
+    String code = codes.get(cacheKey);
     if (code == null) {
       // Outside the cache's lock, so that several threads can sign at once.
       code = content.signed(key);
-      codes.put(signed, code);
+      codes.put(cacheKey, code);
     }
     return code;
   }

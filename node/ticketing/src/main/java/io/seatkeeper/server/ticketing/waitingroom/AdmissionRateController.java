@@ -58,13 +58,13 @@ final class AdmissionRateController {
   /**
    * Resumes from a waiting room's current state.
    *
-   * @param choosing the number of visitors inside
-   * @param came the total number who have entered through the queue
+   * @param activeBuyers the number of visitors inside
+   * @param arrivals the total number who have entered through the queue
    */
-  AdmissionRateController(int choosing, long came) {
-    limit = Math.max(INITIAL_LIMIT, choosing);
-    lastChoosing = choosing;
-    lastCame = came;
+  AdmissionRateController(int activeBuyers, long arrivals) {
+    limit = Math.max(INITIAL_LIMIT, activeBuyers);
+    lastChoosing = activeBuyers;
+    lastCame = arrivals;
   }
 
   /** The number of visitors who may choose seats at once. */
@@ -77,14 +77,14 @@ final class AdmissionRateController {
    *
    * @param nowMillis monotonic time
    * @param quick whether hold latency was on target since the last step
-   * @param came counts the arrivals within a range of positions
+   * @param arrivals counts the arrivals within a range of positions
    */
   Step nextStep(
       long nowMillis,
       WaitingRoomStatistics figures,
       AdmissionPolicy policy,
       boolean quick,
-      LongBinaryOperator came) {
+      LongBinaryOperator arrivals) {
     adaptLimit(figures, quick);
     calls.addLast(new Call(nowMillis, figures.called()));
     while (calls.getFirst().millis() < nowMillis - WINDOW_MILLIS) {
@@ -96,10 +96,10 @@ final class AdmissionRateController {
             0,
             Math.min(concurrencyLimit() - figures.choosing(), figures.free() - figures.looking()));
     long settled = calledCountAt(nowMillis - ARRIVAL_MILLIS);
-    double share = estimateTurnout(settled, came);
-    double awaited =
-        (figures.called() - settled) * share - came.applyAsLong(settled, figures.called());
-    long more = (long) Math.ceil(Math.max(0, spots - Math.max(0, awaited)) / share);
+    double share = estimateTurnout(settled, arrivals);
+    double awaitedCount =
+        (figures.called() - settled) * share - arrivals.applyAsLong(settled, figures.called());
+    long more = (long) Math.ceil(Math.max(0, spots - Math.max(0, awaitedCount)) / share);
     if (policy.perMinute() > 0) {
       // What is left of a person is called with the next step.
       allowed = Math.min(allowed, 1) + policy.perMinute() * stepMillis(nowMillis) / 60_000.0;
@@ -138,13 +138,13 @@ final class AdmissionRateController {
   }
 
   private long calledCountAt(long millis) {
-    long called = calls.getFirst().called();
+    long count = calls.getFirst().called();
     for (Call call : calls) {
       if (call.millis() > millis) {
         break;
       }
-      called = call.called();
+      count = call.called();
     }
-    return called;
+    return count;
   }
 }

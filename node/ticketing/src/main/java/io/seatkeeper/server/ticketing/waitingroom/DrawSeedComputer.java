@@ -45,14 +45,14 @@ final class DrawSeedComputer implements AutoCloseable {
                     beacon.roundAfter(draw.closedWallMillis()),
                     () -> wanted);
         if (value != null) {
-          byte[] made =
+          byte[] milestones =
               DrawSeedChain.milestones(
                   DrawSeedChain.startHash(draw.queueHash().toArray(), value), steps, () -> wanted);
           seed =
-              made == null
+              milestones == null
                   ? null
                   : new RecordSeed(
-                      event, draw.queueHash(), Bytes.copyOf(made), Bytes.copyOf(value));
+                      event, draw.queueHash(), Bytes.copyOf(milestones), Bytes.copyOf(value));
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -68,12 +68,12 @@ final class DrawSeedComputer implements AutoCloseable {
       return chain.seed;
     }
     cancel(draw.queueHash());
-    Chain begun = new Chain(beacon);
-    chains.put(draw.queueHash(), begun);
+    Chain newChain = new Chain(beacon);
+    chains.put(draw.queueHash(), newChain);
     Thread.ofPlatform()
         .name("draw-seed")
         .daemon()
-        .start(() -> begun.run(event, draw, settings.chainSteps()));
+        .start(() -> newChain.run(event, draw, settings.chainSteps()));
     return null;
   }
 

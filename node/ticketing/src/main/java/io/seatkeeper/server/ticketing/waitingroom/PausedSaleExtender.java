@@ -32,10 +32,10 @@ final class PausedSaleExtender {
       givenUntilLogMillis.remove(event.event());
       return null;
     }
-    long given = givenUntilLogMillis.computeIfAbsent(event.event(), _ -> logMillis);
-    return given - logMillis > AHEAD_MILLIS / 2
+    long givenUntil = givenUntilLogMillis.computeIfAbsent(event.event(), _ -> logMillis);
+    return givenUntil - logMillis > AHEAD_MILLIS / 2
         ? null
-        : new AddTime(event.event(), logMillis + AHEAD_MILLIS - given);
+        : new AddTime(event.event(), logMillis + AHEAD_MILLIS - givenUntil);
   }
 
   void recordExtension(AddTime time) {

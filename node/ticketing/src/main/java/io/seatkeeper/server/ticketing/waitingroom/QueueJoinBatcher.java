@@ -49,7 +49,7 @@ public final class QueueJoinBatcher implements AutoCloseable {
   /** Signs the receipt for a committed batch. */
   @FunctionalInterface
   public interface Signer {
-    PlaceInLine.Receipt sign(String event, SlipsLogged logged, JoinBatch batch);
+    PlaceInLine.Receipt sign(String event, SlipsLogged outcome, JoinBatch batch);
   }
 
   public QueueJoinBatcher(RoomLog log, Signer signer, TimeSource time) {
@@ -70,11 +70,11 @@ public final class QueueJoinBatcher implements AutoCloseable {
       byte[] entry,
       BiConsumer<@Nullable Supplier<PlaceInLine>, @Nullable Throwable> callback) {
     while (!closed) {
-      PendingBatch pending = pendingBatches.computeIfAbsent(event, PendingBatch::new);
-      if (pending.add(entry, callback)) {
+      PendingBatch batch = pendingBatches.computeIfAbsent(event, PendingBatch::new);
+      if (batch.add(entry, callback)) {
         return true;
       }
-      pendingBatches.remove(event, pending);
+      pendingBatches.remove(event, batch);
     }
     return false;
   }
@@ -118,31 +118,31 @@ public final class QueueJoinBatcher implements AutoCloseable {
       try {
         MerkleTree tree = new MerkleTree(new QueueDrawHasher(), entries);
         Bytes root = Bytes.copyOf(tree.root());
-        SlipsLogged logged =
+        SlipsLogged outcome =
             (SlipsLogged) log.send(event, number -> new LogSlips(number, root, entries.size()));
         notifyJoiners(
-            tree, logged, signer.sign(event, logged, new JoinBatch(root, entries.size())));
+            tree, outcome, signer.sign(event, outcome, new JoinBatch(root, entries.size())));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        callbacks.forEach(each -> each.accept(null, e));
+        callbacks.forEach(callback -> callback.accept(null, e));
       } catch (RuntimeException e) {
-        callbacks.forEach(each -> each.accept(null, e));
+        callbacks.forEach(callback -> callback.accept(null, e));
       }
     }
 
-    private void notifyJoiners(MerkleTree tree, SlipsLogged logged, PlaceInLine.Receipt receipt) {
+    private void notifyJoiners(MerkleTree tree, SlipsLogged outcome, PlaceInLine.Receipt receipt) {
       for (int leaf = 0; leaf < callbacks.size(); leaf++) {
-        int own = leaf;
+        int leafIndex = leaf;
         callbacks
             .get(leaf)
             .accept(
                 () ->
                     new PlaceInLine(
-                        logged.batch(),
-                        own,
-                        Base64Url.of(tree.path(own)),
-                        logged.before(),
-                        logged.late(),
+                        outcome.batch(),
+                        leafIndex,
+                        Base64Url.of(tree.path(leafIndex)),
+                        outcome.before(),
+                        outcome.late(),
                         receipt),
                 null);
       }

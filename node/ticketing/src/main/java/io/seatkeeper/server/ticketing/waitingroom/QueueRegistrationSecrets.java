@@ -26,12 +26,12 @@ public record QueueRegistrationSecrets(SigningKeys.Version key, String event) {
   private static final Set<String> GMAIL = Set.of("gmail.com", "googlemail.com");
 
   public byte[] secretForMail(String address) {
-    String plain = NormalizedText.stripInvisible(address).toLowerCase(Locale.ROOT);
-    int at = plain.lastIndexOf('@');
+    String plainAddress = NormalizedText.stripInvisible(address).toLowerCase(Locale.ROOT);
+    int at = plainAddress.lastIndexOf('@');
     // What follows a plus reaches the same person; at Gmail dots do not count either.
-    String name = plain.substring(0, at).replaceFirst("(?<=.)\\+.*", "");
+    String name = plainAddress.substring(0, at).replaceFirst("(?<=.)\\+.*", "");
     String domain =
-        IDN.toASCII(plain.substring(at + 1), IDN.ALLOW_UNASSIGNED).replaceFirst("\\.$", "");
+        IDN.toASCII(plainAddress.substring(at + 1), IDN.ALLOW_UNASSIGNED).replaceFirst("\\.$", "");
     return secretFor(
         "mail "
             + (GMAIL.contains(domain)
@@ -78,7 +78,7 @@ public record QueueRegistrationSecrets(SigningKeys.Version key, String event) {
         : null;
   }
 
-  private byte[] derive(String what) {
-    return Hmac.sign(key, ("registration\n" + event + "\n" + what).getBytes(UTF_8));
+  private byte[] derive(String subject) {
+    return Hmac.sign(key, ("registration\n" + event + "\n" + subject).getBytes(UTF_8));
   }
 }

@@ -23,27 +23,27 @@ public final class QueueSpeedEstimator {
    *
    * @param nowMillis monotonic time
    */
-  public synchronized @Nullable Range recordAndEstimate(long nowMillis, long called) {
-    if (!samples.isEmpty() && samples.getLast().called() > called) {
+  public synchronized @Nullable Range recordAndEstimate(long nowMillis, long calledCount) {
+    if (!samples.isEmpty() && samples.getLast().called() > calledCount) {
       samples.clear();
     }
-    samples.addLast(new Sample(nowMillis, called));
+    samples.addLast(new Sample(nowMillis, calledCount));
     while (samples.getFirst().millis() < nowMillis - LONG_MILLIS) {
       samples.removeFirst();
     }
-    if (nowMillis - samples.getFirst().millis() < MIN_MILLIS || called == 0) {
+    if (nowMillis - samples.getFirst().millis() < MIN_MILLIS || calledCount == 0) {
       return null;
     }
-    double lately = perMinute(nowMillis - SHORT_MILLIS, nowMillis, called);
-    double before = perMinute(nowMillis - LONG_MILLIS, nowMillis, called);
-    long least = (long) (Math.min(lately, before) * (1 - MARGIN));
-    return new Range(least, (long) Math.ceil(Math.max(lately, before) * (1 + MARGIN)));
+    double recentRate = perMinute(nowMillis - SHORT_MILLIS, nowMillis, calledCount);
+    double before = perMinute(nowMillis - LONG_MILLIS, nowMillis, calledCount);
+    long minRate = (long) (Math.min(recentRate, before) * (1 - MARGIN));
+    return new Range(minRate, (long) Math.ceil(Math.max(recentRate, before) * (1 + MARGIN)));
   }
 
-  private double perMinute(long fromMillis, long nowMillis, long called) {
-    for (Sample each : samples) {
-      if (each.millis() >= fromMillis && each.millis() < nowMillis) {
-        return (called - each.called()) * 60_000.0 / (nowMillis - each.millis());
+  private double perMinute(long fromMillis, long nowMillis, long calledCount) {
+    for (Sample sample : samples) {
+      if (sample.millis() >= fromMillis && sample.millis() < nowMillis) {
+        return (calledCount - sample.called()) * 60_000.0 / (nowMillis - sample.millis());
       }
     }
     return 0;

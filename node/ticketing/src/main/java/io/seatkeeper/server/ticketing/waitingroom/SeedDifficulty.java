@@ -47,11 +47,11 @@ public final class SeedDifficulty {
             : TimeSource.SYSTEM::nanos;
     long bestNanos = Long.MAX_VALUE;
     for (long spent = 0; spent < MEASURED_NANOS; ) {
-      long began = nanos.getAsLong();
+      long startNanos = nanos.getAsLong();
       DrawSeedChain.milestones(new byte[QueueDrawHasher.BYTES], STEPS_A_RUN, () -> true);
-      long took = Math.max(1_000_000, nanos.getAsLong() - began);
-      bestNanos = Math.min(bestNanos, took);
-      spent += took;
+      long elapsedNanos = Math.max(1_000_000, nanos.getAsLong() - startNanos);
+      bestNanos = Math.min(bestNanos, elapsedNanos);
+      spent += elapsedNanos;
     }
     return STEPS_A_RUN * 1_000_000_000 / bestNanos;
   }

@@ -30,12 +30,12 @@ public final class WaitingRoomAdmitter {
 
     /** Counts the arrivals within a range of positions. */
     long countArrivals(long from, long until) {
-      long came = 0;
-      for (int at = 0; at < positions.size(); at++) {
-        long position = positions.getLong(at);
-        came += position >= from && position < until ? 1 : 0;
+      long count = 0;
+      for (int i = 0; i < positions.size(); i++) {
+        long position = positions.getLong(i);
+        count += position >= from && position < until ? 1 : 0;
       }
-      return came;
+      return count;
     }
 
     void readArrivals(WaitingRoomView room) {

@@ -92,8 +92,8 @@ public final class WaitingRoomTask implements AutoCloseable {
     long logMillis = shard.logMillis();
     for (RoomCommand command : shard.read(view -> leaderCommands(view, ours, isQuick, logMillis))) {
       CompletableFuture<Reply> reply = shard.submit(Request.unkeyed(command));
-      if (command instanceof AddTime added && isDone(reply)) {
-        ours.extender().recordExtension(added);
+      if (command instanceof AddTime extension && isDone(reply)) {
+        ours.extender().recordExtension(extension);
       }
     }
   }
@@ -109,7 +109,7 @@ public final class WaitingRoomTask implements AutoCloseable {
   }
 
   private List<RoomCommand> finishedSeeds(Shard shard, ShardView view) {
-    List<RoomCommand> known = new ArrayList<>();
+    List<RoomCommand> commands = new ArrayList<>();
     Set<Bytes> lines = new HashSet<>();
     for (EventView event : view.eventsWithRooms()) {
       WaitingRoomView room = Objects.requireNonNull(event.room());
@@ -117,22 +117,22 @@ public final class WaitingRoomTask implements AutoCloseable {
         if (draw.closed() && !draw.isDrawn()) {
           lines.add(draw.queueHash());
           Optional.ofNullable(seeds.pollSeed(event.event(), draw, room.settings()))
-              .ifPresent(known::add);
+              .ifPresent(commands::add);
         }
       }
     }
     undrawn.put(shard, lines);
-    return known;
+    return commands;
   }
 
   private List<RoomCommand> leaderCommands(
-      ShardView view, LeaderState ours, boolean isQuick, long logMillis) {
+      ShardView view, LeaderState leaderState, boolean isQuick, long logMillis) {
     List<RoomCommand> commands = new ArrayList<>();
     long nowMillis = TimeUnit.NANOSECONDS.toMillis(time.nanos());
     for (EventView event : view.eventsWithRooms()) {
-      Optional.ofNullable(ours.admitter().nextAdmission(view, event, nowMillis, isQuick))
+      Optional.ofNullable(leaderState.admitter().nextAdmission(view, event, nowMillis, isQuick))
           .ifPresent(commands::add);
-      Optional.ofNullable(ours.extender().dueExtension(view, event, logMillis))
+      Optional.ofNullable(leaderState.extender().dueExtension(view, event, logMillis))
           .ifPresent(commands::add);
     }
     return commands;

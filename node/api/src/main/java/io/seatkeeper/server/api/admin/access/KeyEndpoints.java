@@ -130,9 +130,9 @@ public final class KeyEndpoints {
 
   /** A retry returns the same key, but never brings it back once it is revoked. */
   private ApiResponse add(Exchange exchange) throws InterruptedException {
-    KeyRequests.NewKey wanted = exchange.body(KeyRequests.NewKey.class);
-    boolean secret = isSecret(wanted);
-    KeyRole role = KeyRoleNames.parse(wanted.role());
+    KeyRequests.NewKey request = exchange.body(KeyRequests.NewKey.class);
+    boolean secret = isSecret(request);
+    KeyRole role = KeyRoleNames.parse(request.role());
     if (!secret && role != KeyRole.OWNER) {
       throw Problems.invalidValue("/role", "Only secret keys have a role. Omit role or kind.");
     }
@@ -142,25 +142,25 @@ public final class KeyEndpoints {
         new RequestRandomness(shards.catalogue(), dispatcher, keyring).of(exchange).apply("key");
     String key = WorkspaceKeys.formatKey(workspace.mode(), secret, random);
     String hash = WorkspaceKeys.storedHash(key, keyring.stored().seals());
-    ApiResponse added =
-        ApiResponse.json(201, new NewAccessKey(wanted.name(), secret ? SECRET : PUBLIC, key))
+    ApiResponse response =
+        ApiResponse.json(201, new NewAccessKey(request.name(), secret ? SECRET : PUBLIC, key))
             .withHeader("cache-control", "no-store");
     if (isRevoked(workspace, hash)) {
-      return added;
+      return response;
     }
-    AddKey command = new AddKey(workspace.workspace(), wanted.name(), secret, hash, role);
+    AddKey command = new AddKey(workspace.workspace(), request.name(), secret, hash, role);
     Reply reply = submitAndRefresh(new Request(command, requestKey));
     if (workspaceOf(exchange.credential()).keys().stream()
-        .noneMatch(known -> known.hash().equals(hash))) {
+        .noneMatch(other -> other.hash().equals(hash))) {
       // The log remembers an earlier attempt, whose key this one could not learn.
-      throw Problem.of(Rejection.KEY_EXISTS, wanted.name()).toException();
+      throw Problem.of(Rejection.KEY_EXISTS, request.name()).toException();
     }
     if (keyring.lacksBuyerSecret(hash)) {
-      String sealed = keyring.seal(WorkspaceKeys.hash(key));
+      String sealedHash = keyring.seal(WorkspaceKeys.hash(key));
       submitAndRefresh(
-          Request.unkeyed(BuyerSecrets.storeCommand(workspace.workspace(), hash, sealed)));
+          Request.unkeyed(BuyerSecrets.storeCommand(workspace.workspace(), hash, sealedHash)));
     }
-    return CommandDispatcher.withCausalToken(added, reply);
+    return CommandDispatcher.withCausalToken(response, reply);
   }
 
   private boolean isRevoked(WorkspaceView workspace, String hash) {
@@ -168,8 +168,8 @@ public final class KeyEndpoints {
     return shards.catalogue().read(view -> view.document(workspace.workspace(), document)) != null;
   }
 
-  private static boolean isSecret(KeyRequests.NewKey wanted) {
-    String kind = wanted.kind() == null ? SECRET : wanted.kind();
+  private static boolean isSecret(KeyRequests.NewKey request) {
+    String kind = request.kind() == null ? SECRET : request.kind();
     if (!kind.equals(SECRET) && !kind.equals(PUBLIC)) {
       throw Problems.invalidValue("/kind", "The key's kind must be secret or public.");
     }

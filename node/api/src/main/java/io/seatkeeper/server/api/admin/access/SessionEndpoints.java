@@ -183,12 +183,12 @@ public final class SessionEndpoints {
     if (!WorkspaceKeys.isKey(key)) {
       return null;
     }
-    Credential known = keys.lookUp(key);
-    if (known == null && keys.mayBeStale()) {
+    Credential credential = keys.lookUp(key);
+    if (credential == null && keys.mayBeStale()) {
       keys.refresh();
       return keys.lookUp(key);
     }
-    return known;
+    return credential;
   }
 
   private ApiResponse read(Exchange exchange) {
@@ -214,19 +214,19 @@ public final class SessionEndpoints {
     while (!done) {
       StoredDocument document =
           catalogue.read(view -> view.document(workspace, RevokedSessions.DOCUMENT));
-      Bytes ended = RevokedSessions.of(document).withSession(session, time.millis());
+      Bytes content = RevokedSessions.of(document).withSession(session, time.millis());
       long revision = document == null ? 0 : document.revision();
-      StorePaper store = new StorePaper(workspace, RevokedSessions.DOCUMENT, revision, ended);
+      StorePaper store = new StorePaper(workspace, RevokedSessions.DOCUMENT, revision, content);
       try {
         dispatcher.submit(catalogue, Request.unkeyed(store));
         done = true;
-      } catch (ProblemException refused) {
+      } catch (ProblemException e) {
         // Retry after a concurrent logout.
-        done = !refused.problem().is(Rejection.PAPER_CHANGED);
+        done = !e.problem().is(Rejection.PAPER_CHANGED);
         if (done) {
           LOG.warn(
               "Could not revoke a session; copies of its cookie stay valid until it expires",
-              refused);
+              e);
         }
       }
     }

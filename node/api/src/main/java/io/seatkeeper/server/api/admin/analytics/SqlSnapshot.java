@@ -138,15 +138,15 @@ final class SqlSnapshot {
   }
 
   private Iterator<List<SnapshotRow>> rowsOf(String workspace, int number, LatestOrders latest) {
-    EventWithOrders read = readEvent(number, latest);
-    if (read == null) {
+    EventWithOrders eventOrders = readEvent(number, latest);
+    if (eventOrders == null) {
       return Collections.emptyIterator();
     }
     OrderMapper mapper = new OrderMapper(archive, null);
     // An order for several dates is written with its first one.
-    Stream<OrderView> orders = read.orders.filter(order -> order.event() == number);
+    Stream<OrderView> orders = eventOrders.orders.filter(order -> order.event() == number);
     return Stream.concat(
-            Stream.of(eventRows(workspace, read.event)),
+            Stream.of(eventRows(workspace, eventOrders.event)),
             orders.map(order -> orderRows(order, mapper)))
         .iterator();
   }
@@ -165,7 +165,7 @@ final class SqlSnapshot {
   /** Null if the event was purged meanwhile, and had no orders. */
   private @Nullable EventWithOrders readEvent(int number, LatestOrders latest) {
     for (Shard shard : shards.shardsToSearch(number).toList()) {
-      EventWithOrders read =
+      EventWithOrders eventOrders =
           shard.read(view -> {
             EventView event = view.event(number);
             return event == null
@@ -174,8 +174,8 @@ final class SqlSnapshot {
                     Event.of(event, event.deleted() ? Status.DELETED : Status.ACTIVE),
                     view.orders(number).stream());
           });
-      if (read != null) {
-        return read;
+      if (eventOrders != null) {
+        return eventOrders;
       }
     }
     EventArchive.PastEvent past = archive.purgedEvent(number, latest);
@@ -261,13 +261,13 @@ final class SqlSnapshot {
               OrderSource.NAMES.stream().map(source::get).toArray()));
     }
     List<Line> lines = mapper.mapLines(order);
-    for (int at = 0; at < lines.size(); at++) {
-      Line line = lines.get(at);
+    for (int i = 0; i < lines.size(); i++) {
+      Line line = lines.get(i);
       rows.add(
           SnapshotRow.of(
               order.event(),
               Table.ORDER_LINES,
-              order.lines().get(at).event(),
+              order.lines().get(i).event(),
               line.label(),
               line.section(),
               line.categoryName(),

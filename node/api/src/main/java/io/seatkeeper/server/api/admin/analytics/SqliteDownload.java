@@ -73,10 +73,10 @@ final class SqliteDownload implements Download {
    *
    * @param folder for this download alone; what a killed node left there is deleted
    * @param inMemory whether the content must stay off the disk
-   * @param ended runs once, when the folder is free again
+   * @param onEnd runs once, when the folder is free again
    */
-  static SqliteDownload start(Path folder, boolean inMemory, Content content, Runnable ended) {
-    SqliteDownload download = new SqliteDownload(folder, inMemory, ended);
+  static SqliteDownload start(Path folder, boolean inMemory, Content content, Runnable onEnd) {
+    SqliteDownload download = new SqliteDownload(folder, inMemory, onEnd);
     Thread.ofPlatform().daemon().name("sql-snapshot").start(() -> download.write(content));
     return download;
   }

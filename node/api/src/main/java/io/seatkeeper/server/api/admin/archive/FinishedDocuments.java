@@ -49,11 +49,11 @@ final class FinishedDocuments {
 
   /** Returns the commands that archive the finished documents. */
   List<Drop> archiveCommands(ArchiveDelays delays, Instant now) {
-    List<Drop> due = new ArrayList<>();
+    List<Drop> commands = new ArrayList<>();
     for (String prefix : immediate) {
       for (StoredDocument document : DocumentMirror.listResident(shards.catalogue(), prefix)) {
         String subject = ArchiveDocuments.subjectOf(document.name());
-        due.add(new ArchiveDocuments(document.workspace(), subject, immediate, 0));
+        commands.add(new ArchiveDocuments(document.workspace(), subject, immediate, 0));
       }
     }
     Map<DocumentKey, Long> lastChanges = lastChanges();
@@ -65,12 +65,12 @@ final class FinishedDocuments {
     lastChanges.forEach(
         (subject, millis) -> {
           if (!incoming && millis < changedBefore && !inUse.contains(subject.name())) {
-            due.add(
+            commands.add(
                 new ArchiveDocuments(
                     subject.workspace(), subject.name(), prefixesOf(subject.name()), 0));
           }
         });
-    return due;
+    return commands;
   }
 
   private List<String> prefixesOf(String subject) {

@@ -67,14 +67,14 @@ final class FinishedGroups {
     }
     Instant endedBefore = now.minus(delays.afterEnd());
     Instant changedBefore = now.minus(delays.afterChange());
-    List<Drop> due = new ArrayList<>();
-    groups.forEach((group, its) -> {
-      if (its.stream().allMatch(event -> endTime(event, lastChange).isBefore(endedBefore))
-          && its.stream().map(lastChange).allMatch(changedBefore::isAfter)) {
-        due.add(new ArchiveCommand.ArchiveGroup(group, 0));
+    List<Drop> commands = new ArrayList<>();
+    groups.forEach((group, groupEvents) -> {
+      if (groupEvents.stream().allMatch(event -> endTime(event, lastChange).isBefore(endedBefore))
+          && groupEvents.stream().map(lastChange).allMatch(changedBefore::isAfter)) {
+        commands.add(new ArchiveCommand.ArchiveGroup(group, 0));
       }
     });
-    return due;
+    return commands;
   }
 
   private Instant endTime(EventSummary event, Function<EventSummary, Instant> lastChange) {

@@ -56,10 +56,10 @@ public final class CellsFeature extends ApiFeature {
             "Age of this cell's copy of the global data, on its catalogue's leader",
             replicator::lagSeconds);
     if (!cells.isStandalone()) {
-      RestoredPrimary restored =
+      RestoredPrimary restoredPrimary =
           new RestoredPrimary(cells, catalogue, restores, context.homes(), replicator);
-      cells.registry().attachment().setSteps(restored);
-      context.dispatcher().addListener(restored);
+      cells.registry().attachment().setSteps(restoredPrimary);
+      context.dispatcher().addListener(restoredPrimary);
       schedule(
           new CellErasures(
                   cells, catalogue, context.personalData(), buyers.invoices(), context.time())

@@ -201,15 +201,15 @@ public final class GlobalDataReplicator implements WorkspacePropagation {
 
   private Differences compare(Digests theirs) throws InterruptedException {
     CellDirectory directory = cells.registry().update(Cell.parse(theirs.cell));
-    Map<String, Long> own = digests();
-    Map<String, List<Item>> differing = new HashMap<>();
+    Map<String, Long> ownDigests = digests();
+    Map<String, List<Item>> differences = new HashMap<>();
     for (GlobalData type : data) {
-      Long digest = own.get(type.name());
+      Long digest = ownDigests.get(type.name());
       if (digest != null && !digest.equals(theirs.byType.getOrDefault(type.name(), digest))) {
-        differing.put(type.name(), type.list().items());
+        differences.put(type.name(), type.list().items());
       }
     }
-    return new Differences(directory.toText(), differing, own.size() == data.size());
+    return new Differences(directory.toText(), differences, ownDigests.size() == data.size());
   }
 
   private Content fetch(Fetch request) {
@@ -226,9 +226,9 @@ public final class GlobalDataReplicator implements WorkspacePropagation {
         compare.onPrimary(new Digests(registry.describeOwnCell().toLine(), digests));
     List<ProblemException> failures = new ArrayList<>();
     for (GlobalData type : data) {
-      List<Item> wanted = differences.byType.get(type.name());
-      if (wanted != null) {
-        copy(type, wanted, failures);
+      List<Item> items = differences.byType.get(type.name());
+      if (items != null) {
+        copy(type, items, failures);
       }
     }
     keys.refresh();
@@ -244,18 +244,18 @@ public final class GlobalDataReplicator implements WorkspacePropagation {
   }
 
   /** An item that fails does not keep the others from being copied. */
-  private void copy(GlobalData type, List<Item> wanted, List<ProblemException> failures)
+  private void copy(GlobalData type, List<Item> items, List<ProblemException> failures)
       throws InterruptedException {
     Map<String, Item> surplus = new HashMap<>();
     type.list().items().forEach(item -> surplus.put(item.path(), item));
-    List<Item> changed = new ArrayList<>();
-    for (Item item : wanted) {
+    List<Item> changedItems = new ArrayList<>();
+    for (Item item : items) {
       if (!item.equals(surplus.remove(item.path()))) {
-        changed.add(item);
+        changedItems.add(item);
       }
     }
-    changed.addAll(0, surplus.values());
-    for (Item item : changed) {
+    changedItems.addAll(0, surplus.values());
+    for (Item item : changedItems) {
       try {
         Binary content =
             surplus.containsKey(item.path())
@@ -278,16 +278,16 @@ public final class GlobalDataReplicator implements WorkspacePropagation {
       if (type instanceof GlobalRecords) {
         continue;
       }
-      Set<Item> own = Set.copyOf(type.list().items());
+      Set<Item> ownItems = Set.copyOf(type.list().items());
       for (Item item : list.on(other, new Type(type.name())).items) {
         if (type instanceof GlobalWorkspaces
-            && own.stream().noneMatch(each -> each.path().equals(item.path()))) {
+            && ownItems.stream().noneMatch(ownItem -> ownItem.path().equals(item.path()))) {
           throw new PeerRefusedException(
               "The cell "
                   + other.name()
                   + " has gone live since the restore point. Restore this cell to a later time.");
         }
-        if (item.hash() == 0 && !own.contains(item)) {
+        if (item.hash() == 0 && !ownItems.contains(item)) {
           type.store(
               item,
               Objects.requireNonNull(fetch.on(other, new Fetch(type.name(), item)).bytes)

@@ -62,8 +62,8 @@ final class GlobalDocuments implements GlobalData {
   @Override
   public synchronized Listing list() {
     Changes<DocumentKey> changes = catalogue.read(view -> view.indexes().changedDocuments(cursor));
-    List<DocumentKey> changed = changes.keys();
-    if (changed == null || changed.stream().anyMatch(key -> kinds.isGlobal(key.name()))) {
+    List<DocumentKey> changedKeys = changes.keys();
+    if (changedKeys == null || changedKeys.stream().anyMatch(key -> kinds.isGlobal(key.name()))) {
       // Revocations must not wait behind pictures.
       listing =
           Listing.of(

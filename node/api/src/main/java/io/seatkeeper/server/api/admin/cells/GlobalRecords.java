@@ -25,15 +25,15 @@ record GlobalRecords(Shard catalogue, PersonalDataStore store, PersonalDataKind<
     }
     return Listing.of(
         catalogue.read(ShardView::workspaces).stream()
-            .flatMap(each -> store.records(each.workspace(), kind, "").stream())
-            .map(each -> Item.of(each.workspace(), each.key(), each.bytes().toArray()))
+            .flatMap(workspace -> store.records(workspace.workspace(), kind, "").stream())
+            .map(record -> Item.of(record.workspace(), record.key(), record.bytes().toArray()))
             .toList());
   }
 
   @Override
   public byte @Nullable [] read(Item item) {
-    PersonalDataRecord found = store.record(item.workspace(), kind, item.name());
-    return found == null ? null : found.bytes().toArray();
+    PersonalDataRecord record = store.record(item.workspace(), kind, item.name());
+    return record == null ? null : record.bytes().toArray();
   }
 
   @Override

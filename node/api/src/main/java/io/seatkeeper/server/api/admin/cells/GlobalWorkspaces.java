@@ -29,7 +29,7 @@ public record GlobalWorkspaces(Shard catalogue, IdempotentCommandSender sender)
   public Listing list() {
     return Listing.of(
         catalogue.read(ShardView::workspaces).stream()
-            .map(each -> Item.of(each.workspace(), "", encode(each)))
+            .map(workspace -> Item.of(workspace.workspace(), "", encode(workspace)))
             .toList());
   }
 

@@ -99,16 +99,16 @@ public final class HomeAssigner implements HomeAssignment, CommandDispatcher.Bef
   }
 
   private Assigned assignInPrimary(NewGroup request) throws InterruptedException {
-    Integer existing = homes.findLatest(request.group());
+    Integer home = homes.findLatest(request.group());
     // A group keeps its home, so a request that will fail must not choose one.
-    if (existing == null
+    if (home == null
         && shards
             .catalogue()
             .read(view ->
                 view.chart(request.workspace(), request.chart(), request.chartVersion()) == null)) {
       throw Problem.of(Rejection.CHART_UNKNOWN, request.chart()).toException();
     }
-    Cell cell = existing == null ? leastLoaded(request.region()) : cells.numbered(existing);
+    Cell cell = home == null ? leastLoaded(request.region()) : cells.numbered(home);
     if (cell.number() == Cell.PRIMARY) {
       return new Assigned(Cell.PRIMARY);
     }
@@ -139,20 +139,20 @@ public final class HomeAssigner implements HomeAssignment, CommandDispatcher.Bef
     // A cell whose nodes are still joining would lose the event with one machine.
     Comparator<Map.Entry<Cell, Load>> sturdiestFirst =
         Comparator.comparingInt(
-            each -> -Math.min(ClusterConfig.VOTERS, each.getKey().addresses().size()));
+            entry -> -Math.min(ClusterConfig.VOTERS, entry.getKey().addresses().size()));
     Map<Cell, Load> loads = load.onReachable(candidates, new Empty());
     if (loads.size() == candidates.size() && loads.values().stream().allMatch(Load::retiring)) {
       throw Problems.invalidValue(
           "/region", "The cell in that region is being retired. Use another region.");
     }
     return loads.entrySet().stream()
-        .filter(each -> !each.getValue().retiring)
+        .filter(entry -> !entry.getValue().retiring)
         .min(
             // A cell that spans regions stores the event in the others too.
-            Comparator.comparing((Map.Entry<Cell, Load> each) ->
-                    region != null && each.getKey().regions().size() > 1)
+            Comparator.comparing((Map.Entry<Cell, Load> entry) ->
+                    region != null && entry.getKey().regions().size() > 1)
                 .thenComparing(sturdiestFirst)
-                .thenComparingInt(each -> each.getValue().events))
+                .thenComparingInt(entry -> entry.getValue().events))
         .orElseThrow(() -> Cells.unavailable(candidates.getFirst()).toException())
         .getKey();
   }

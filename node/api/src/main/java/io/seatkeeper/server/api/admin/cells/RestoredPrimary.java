@@ -52,7 +52,7 @@ final class RestoredPrimary implements CellAttachment.Steps, CommandDispatcher.B
             _ ->
                 new Groups(
                     catalogue.read(ShardView::placements).stream()
-                        .filter(each -> Cell.ofPlacement(each).isEmpty())
+                        .filter(placement -> Cell.ofPlacement(placement).isEmpty())
                         .map(ShardPlacementView::group)
                         .toList()));
   }

@@ -105,14 +105,14 @@ final class Alertmanager implements AutoCloseable {
     return message == null || message.isEmpty() ? failure.getClass().getSimpleName() : message;
   }
 
-  private void cacheAlerts(List<AlertmanagerAlert> received) {
-    List<Alert> read = new ArrayList<>();
-    received.forEach(each -> read.add(toAlert(each)));
-    read.sort(
+  private void cacheAlerts(List<AlertmanagerAlert> response) {
+    List<Alert> result = new ArrayList<>();
+    response.forEach(item -> result.add(toAlert(item)));
+    result.sort(
         Comparator.comparingInt((Alert alert) -> severityRank(alert.severity()))
             .thenComparing(Alert::since, Comparator.reverseOrder()));
-    alerts = List.copyOf(read.subList(0, Math.min(MAX_ALERTS, read.size())));
-    omitted = read.size() - alerts.size();
+    alerts = List.copyOf(result.subList(0, Math.min(MAX_ALERTS, result.size())));
+    omitted = result.size() - alerts.size();
     failure = null;
     lastSuccessNanos = time.nanos();
   }

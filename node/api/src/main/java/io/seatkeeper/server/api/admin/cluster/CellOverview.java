@@ -49,13 +49,13 @@ final class CellOverview {
     }
     Map<Cell, Fetch> others = new HashMap<>();
     directory.others().forEach(cell -> others.put(cell, fetch(cell)));
-    Cluster own = state.current();
-    List<ClusterCell> all = new ArrayList<>();
+    Cluster cluster = state.current();
+    List<ClusterCell> overview = new ArrayList<>();
     for (Cell cell : directory.all()) {
       Fetch fetch = others.get(cell);
-      CellStatus status = fetch == null ? statusOf(own) : fetch.status.join().orElse(null);
+      CellStatus status = fetch == null ? statusOf(cluster) : fetch.status.join().orElse(null);
       boolean reachable = cells.registry().channels().isReachable(cell);
-      all.add(
+      overview.add(
           new ClusterCell(
               cell.name(),
               cell.number() == Cell.PRIMARY,
@@ -65,7 +65,7 @@ final class CellOverview {
               cell.addresses().size(),
               reachable ? status : null));
     }
-    return own.withCells(all);
+    return cluster.withCells(overview);
   }
 
   /** Concurrent callers share one call to each cell. */

@@ -39,15 +39,15 @@ final class ClusterCommandRates {
   }
 
   private CommandSeries localSeries(int seconds) {
-    CommandRates.Series own = rates.series(seconds);
+    CommandRates.Series series = rates.series(seconds);
     return new CommandSeries(
         EVERY_MILLIS,
         List.of(name),
-        own.committed(),
-        own.holds(),
-        own.rejected(),
-        own.medianMicros(),
-        own.p99Micros());
+        series.committed(),
+        series.holds(),
+        series.rejected(),
+        series.medianMicros(),
+        series.p99Micros());
   }
 
   byte[] localReport(int seconds) {
@@ -56,15 +56,15 @@ final class ClusterCommandRates {
 
   /** Returns the last complete seconds, merged over all nodes that respond. */
   CommandSeries clusterSeries(int seconds) {
-    CommandSeries all = localSeries(seconds);
+    CommandSeries total = localSeries(seconds);
     ClusterAdminClient others = clusterAdminClient;
     if (others != null) {
       for (byte[] report : others.fetchReports(SUBJECT, seconds, DEADLINE_MILLIS).values()) {
-        CommandSeries reported = parseReport(report);
-        all = reported == null ? all : sum(all, reported, seconds);
+        CommandSeries peerSeries = parseReport(report);
+        total = peerSeries == null ? total : sum(total, peerSeries, seconds);
       }
     }
-    return all;
+    return total;
   }
 
   /** Returns null for an incompatible format from another build. */
@@ -76,29 +76,29 @@ final class ClusterCommandRates {
     }
   }
 
-  private static CommandSeries sum(CommandSeries one, CommandSeries other, int seconds) {
-    List<String> nodes = new ArrayList<>(one.nodes());
+  private static CommandSeries sum(CommandSeries first, CommandSeries other, int seconds) {
+    List<String> nodes = new ArrayList<>(first.nodes());
     nodes.addAll(other.nodes());
     Collections.sort(nodes);
     return new CommandSeries(
         EVERY_MILLIS,
         nodes,
-        merge(one.committed(), other.committed(), seconds, Math::addExact),
-        merge(one.holds(), other.holds(), seconds, Math::addExact),
-        merge(one.refused(), other.refused(), seconds, Math::addExact),
-        merge(one.medianMicros(), other.medianMicros(), seconds, Math::max),
-        merge(one.slowMicros(), other.slowMicros(), seconds, Math::max));
+        merge(first.committed(), other.committed(), seconds, Math::addExact),
+        merge(first.holds(), other.holds(), seconds, Math::addExact),
+        merge(first.refused(), other.refused(), seconds, Math::addExact),
+        merge(first.medianMicros(), other.medianMicros(), seconds, Math::max),
+        merge(first.slowMicros(), other.slowMicros(), seconds, Math::max));
   }
 
   private static List<Integer> merge(
-      List<Integer> one, @Nullable List<Integer> other, int seconds, IntBinaryOperator how) {
+      List<Integer> first, @Nullable List<Integer> other, int seconds, IntBinaryOperator operator) {
     if (other == null || other.size() != seconds) {
-      return one;
+      return first;
     }
-    List<Integer> merged = new ArrayList<>(seconds);
+    List<Integer> result = new ArrayList<>(seconds);
     for (int second = 0; second < seconds; second++) {
-      merged.add(how.applyAsInt(one.get(second), other.get(second)));
+      result.add(operator.applyAsInt(first.get(second), other.get(second)));
     }
-    return merged;
+    return result;
   }
 }

@@ -103,7 +103,7 @@ public final class ClusterEndpoints implements AutoCloseable {
         ? ClusterState.STANDALONE_NAME
         : clusterAdminClient.nodes().stream()
             .filter(KnownNode::self)
-            .map(seen -> seen.status().name())
+            .map(node -> node.status().name())
             .findFirst()
             .orElse(ClusterState.STANDALONE_NAME);
   }
@@ -215,7 +215,7 @@ public final class ClusterEndpoints implements AutoCloseable {
         clusterAdminClient == null
             ? name.equals(ClusterState.STANDALONE_NAME)
             : clusterAdminClient.nodes().stream()
-                .anyMatch(seen -> seen.status().name().equals(name));
+                .anyMatch(node -> node.status().name().equals(name));
     if (!known) {
       throw Problem.of(
               ProblemCode.NODE_UNKNOWN,
@@ -238,10 +238,10 @@ public final class ClusterEndpoints implements AutoCloseable {
   }
 
   /** Waits briefly for a change to show in the peers' status, so that the response includes it. */
-  private void awaitPeerStatus(Predicate<List<KnownNode>> done) throws InterruptedException {
+  private void awaitPeerStatus(Predicate<List<KnownNode>> condition) throws InterruptedException {
     long deadlineNanos = time.nanos() + AWAIT_NANOS;
     ClusterAdminClient client = Objects.requireNonNull(clusterAdminClient);
-    while (!done.test(client.nodes()) && time.nanos() - deadlineNanos < 0) {
+    while (!condition.test(client.nodes()) && time.nanos() - deadlineNanos < 0) {
       time.sleep(Duration.ofMillis(POLL_MILLIS));
     }
   }
@@ -252,8 +252,8 @@ public final class ClusterEndpoints implements AutoCloseable {
 
   private static List<String> shardsLedBy(List<KnownNode> nodes, String name) {
     return nodes.stream()
-        .filter(seen -> seen.reachable() && seen.status().name().equals(name))
-        .flatMap(seen -> seen.status().groups().stream())
+        .filter(node -> node.reachable() && node.status().name().equals(name))
+        .flatMap(node -> node.status().groups().stream())
         .filter(PeerStatus.Log::leads)
         .map(PeerStatus.Log::group)
         .toList();
@@ -262,10 +262,10 @@ public final class ClusterEndpoints implements AutoCloseable {
   private static @Nullable String leaderOf(List<KnownNode> nodes, String shard) {
     String leader = null;
     long term = -1;
-    for (KnownNode seen : nodes) {
-      for (PeerStatus.Log log : seen.status().groups()) {
-        if (seen.reachable() && log.group().equals(shard) && log.leads() && log.term() > term) {
-          leader = seen.status().name();
+    for (KnownNode node : nodes) {
+      for (PeerStatus.Log log : node.status().groups()) {
+        if (node.reachable() && log.group().equals(shard) && log.leads() && log.term() > term) {
+          leader = node.status().name();
           term = log.term();
         }
       }

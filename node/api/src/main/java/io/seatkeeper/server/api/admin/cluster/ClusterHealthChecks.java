@@ -82,14 +82,14 @@ final class ClusterHealthChecks {
             String.format(
                 Locale.ROOT, "%s is %,d entries behind on %s.", replica.node(), lag, name));
       }
-      ClusterReplica same = byIndex.putIfAbsent(replica.appliedIndex(), replica);
-      if (same != null && !same.stateHash().equals(replica.stateHash())) {
+      ClusterReplica twin = byIndex.putIfAbsent(replica.appliedIndex(), replica);
+      if (twin != null && !twin.stateHash().equals(replica.stateHash())) {
         addFinding(
             "state-differs",
             Severity.CRITICAL,
             name,
             "%s and %s have diverging states of %s at index %d: one of them is wrong."
-                .formatted(same.node(), replica.node(), name, replica.appliedIndex()));
+                .formatted(twin.node(), replica.node(), name, replica.appliedIndex()));
       }
     }
   }
@@ -102,24 +102,24 @@ final class ClusterHealthChecks {
       Integer left = shard.lossesLeft();
       boolean mayLoseOne = voters.size() >= QuorumStatus.VOTERS_THAT_SURVIVE_ONE;
       if (shard.leader() != null && left != null && left == 0 && mayLoseOne) {
-        String missing =
+        String missingVoters =
             voters.stream()
                 .filter(voter -> !voter.heard())
                 .map(ClusterMember::node)
                 .collect(Collectors.joining(", "));
-        atRisk.computeIfAbsent(missing, _ -> new ArrayList<>()).add(shard.shard());
+        atRisk.computeIfAbsent(missingVoters, _ -> new ArrayList<>()).add(shard.shard());
       }
     }
     return atRisk;
   }
 
-  private void addAtRisk(String missing, List<String> names) {
+  private void addAtRisk(String missingVoters, List<String> names) {
     addFinding(
         "no-loss-left",
         Severity.CRITICAL,
-        missing,
+        missingVoters,
         "One more node failure will stop %s: voter %s is not responding."
-            .formatted(String.join(", ", names), missing));
+            .formatted(String.join(", ", names), missingVoters));
   }
 
   private void checkNode(ClusterNode node) {
@@ -151,23 +151,23 @@ final class ClusterHealthChecks {
   }
 
   private void checkDisk(ClusterNode node) {
-    Long free = node.diskFreeBytes();
+    Long freeBytes = node.diskFreeBytes();
     Long size = node.diskSizeBytes();
-    if (free == null || size == null || size <= 0) {
+    if (freeBytes == null || size == null || size <= 0) {
       return;
     }
-    boolean little = free < LOW_DISK_BYTES || free * 100 < size * LOW_DISK_PERCENT;
+    boolean little = freeBytes < LOW_DISK_BYTES || freeBytes * 100 < size * LOW_DISK_PERCENT;
     if (little) {
       addFinding(
           "disk-nearly-full",
-          free < CRITICAL_DISK_BYTES ? Severity.CRITICAL : Severity.WARNING,
+          freeBytes < CRITICAL_DISK_BYTES ? Severity.CRITICAL : Severity.WARNING,
           node.name(),
           String.format(
               Locale.ROOT,
               "%s has %,d MiB of %,d MiB left on its disk: the process exits when the disk is"
                   + " full.",
               node.name(),
-              free >> 20,
+              freeBytes >> 20,
               size >> 20));
     }
   }
@@ -175,9 +175,9 @@ final class ClusterHealthChecks {
   /** Maps each event that any live node reports as fenced to its shard. */
   private Map<String, String> fencedEvents() {
     Map<String, String> fenced = new LinkedHashMap<>();
-    for (NodeReplicas each : nodeReplicas) {
-      for (ReplicaReport replica : each.replicas()) {
-        if (each.node().alive() && replica.fenced() != null) {
+    for (NodeReplicas replicas : nodeReplicas) {
+      for (ReplicaReport replica : replicas.replicas()) {
+        if (replicas.node().alive() && replica.fenced() != null) {
           replica.fenced().forEach(event -> fenced.put(event, replica.shard()));
         }
       }

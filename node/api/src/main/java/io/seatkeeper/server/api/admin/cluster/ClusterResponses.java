@@ -29,8 +29,8 @@ public final class ClusterResponses {
               "All cells; absent in a cluster without cells. The other fields describe the cell of"
                   + " the responding node.")
           @Nullable List<ClusterCell> cells) {
-    Cluster withCells(List<ClusterCell> all) {
-      return new Cluster(node, alone, at, nodes, shards, checks, placement, all);
+    Cluster withCells(List<ClusterCell> newCells) {
+      return new Cluster(node, alone, at, nodes, shards, checks, placement, newCells);
     }
   }
 

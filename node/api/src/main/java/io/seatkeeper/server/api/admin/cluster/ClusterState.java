@@ -66,13 +66,13 @@ final class ClusterState {
   /** Waits briefly for unresponsive nodes. The result is cached, so concurrent callers share it. */
   synchronized Cluster current() {
     long nowNanos = time.nanos();
-    Cluster known = last;
-    if (known == null || nowNanos - lastNanos > FRESH_NANOS) {
-      known = collectStatus();
-      last = known;
+    Cluster cluster = last;
+    if (cluster == null || nowNanos - lastNanos > FRESH_NANOS) {
+      cluster = collectStatus();
+      last = cluster;
       lastNanos = time.nanos();
     }
-    return known;
+    return cluster;
   }
 
   private Cluster collectStatus() {
@@ -84,7 +84,7 @@ final class ClusterState {
     } else {
       Map<String, NodeReport> reports = fetchReports(others);
       List<KnownNode> seen = others.nodes();
-      lastReports.keySet().retainAll(seen.stream().map(each -> each.status().node()).toList());
+      lastReports.keySet().retainAll(seen.stream().map(peer -> peer.status().node()).toList());
       lastReports.putAll(reports);
       for (KnownNode each : seen) {
         nodes.add(toNodeReplicas(each, each.self() ? own : lastReports.get(each.status().node())));
@@ -92,11 +92,11 @@ final class ClusterState {
       others
           .neverSeenMembers()
           .forEach(member -> nodes.add(new NodeReplicas(unreachedNode(member), List.of())));
-      nodes.sort(Comparator.comparing(known -> known.node().name()));
+      nodes.sort(Comparator.comparing(peer -> peer.node().name()));
     }
     List<QuorumStatus> votes = others == null ? List.of() : reporter.node().quorumStatuses();
     ShardReplicaListing table = ShardReplicaListing.of(nodes, own, votes);
-    List<ClusterNode> named = nodes.stream().map(each -> table.withLedShards(each.node())).toList();
+    List<ClusterNode> named = nodes.stream().map(peer -> table.withLedShards(peer.node())).toList();
     String self =
         named.stream()
             .filter(ClusterNode::self)
@@ -122,7 +122,7 @@ final class ClusterState {
         tolerance.current().apiName(),
         tolerance.attainable().apiName(),
         regions.entrySet().stream()
-            .map(each -> new PreferredRegion(each.getKey(), each.getValue()))
+            .map(entry -> new PreferredRegion(entry.getKey(), entry.getValue()))
             .toList());
   }
 
@@ -145,13 +145,13 @@ final class ClusterState {
     return REPORT.toJsonBytes(reporter.report());
   }
 
-  private static ClusterNode standaloneNode(NodeReport own) {
+  private static ClusterNode standaloneNode(NodeReport ownReport) {
     return toClusterNode(
         new PeerStatus.Peer(STANDALONE_NAME, "", true),
         STANDALONE_NAME,
         "",
         new KnownNode(placeholderStatus(), true, true, 0),
-        own);
+        ownReport);
   }
 
   private static PeerStatus placeholderStatus() {
@@ -186,11 +186,11 @@ final class ClusterState {
       PeerStatus.Peer peer,
       String name,
       String region,
-      KnownNode seen,
+      KnownNode node,
       @Nullable NodeReport report) {
-    String zone = seen.status().locality().zone();
-    NodeReport reported = report == null ? NodeReport.EMPTY : report;
-    boolean draining = Objects.requireNonNullElse(reported.draining(), seen.status().draining());
+    String zone = node.status().locality().zone();
+    NodeReport nodeReport = report == null ? NodeReport.EMPTY : report;
+    boolean draining = Objects.requireNonNullElse(nodeReport.draining(), node.status().draining());
     return new ClusterNode(
         peer.id(),
         name,
@@ -198,30 +198,30 @@ final class ClusterState {
         zone.isEmpty() ? null : zone,
         peer.address(),
         peer.voter(),
-        seen.self(),
-        seen.reachable(),
-        seen.silentMillis(),
-        seen.reachable() && Objects.requireNonNullElse(reported.ready(), !draining),
+        node.self(),
+        node.reachable(),
+        node.silentMillis(),
+        node.reachable() && Objects.requireNonNullElse(nodeReport.ready(), !draining),
         draining,
         List.of(),
-        seen.status().clocks().stream()
+        node.status().clocks().stream()
             .map(clock -> new Clock(clock.node(), clock.offsetMillis(), clock.errorMillis()))
             .toList(),
-        reported.version(),
-        reported.behaviour(),
-        reported.upMillis(),
-        reported.clockTrusted(),
-        reported.diskFreeBytes(),
-        reported.diskSizeBytes(),
-        reported.watchers(),
-        seen.reachable() ? reported.reason() : null);
+        nodeReport.version(),
+        nodeReport.behaviour(),
+        nodeReport.upMillis(),
+        nodeReport.clockTrusted(),
+        nodeReport.diskFreeBytes(),
+        nodeReport.diskSizeBytes(),
+        nodeReport.watchers(),
+        node.reachable() ? nodeReport.reason() : null);
   }
 
   /** A member that has not responded since this process started. Only its address is known. */
   private static ClusterNode unreachedNode(PeerStatus.Peer member) {
     long silentMillis = ManagementFactory.getRuntimeMXBean().getUptime();
-    KnownNode seen = new KnownNode(placeholderStatus(), false, false, silentMillis);
-    return toClusterNode(member, member.address(), "", seen, null);
+    KnownNode node = new KnownNode(placeholderStatus(), false, false, silentMillis);
+    return toClusterNode(member, member.address(), "", node, null);
   }
 
   /** The fallback for builds that send no reports. */

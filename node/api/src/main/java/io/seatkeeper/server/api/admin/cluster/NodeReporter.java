@@ -54,7 +54,7 @@ public record NodeReporter(
   private ReplicaReport replicaReport(ReplicaStatus replica) {
     LocalShard shard = node.replica(replica.shard()).shard();
     ShardStatus status = shard.status();
-    FencedEvents fenced = shard.readState(NodeReporter::findFencedEvents);
+    FencedEvents fencedEvents = shard.readState(NodeReporter::findFencedEvents);
     return new ReplicaReport(
         replica.shard(),
         replica.role().word(),
@@ -64,7 +64,7 @@ public record NodeReporter(
         replica.leader(),
         replica.voter(),
         status.ready(),
-        fenced.behaviour(),
+        fencedEvents.behaviour(),
         replica.committedIndex(),
         replica.lastIndex(),
         replica.snapshotIndex(),
@@ -74,8 +74,8 @@ public record NodeReporter(
         status.queuedCommands(),
         status.queuedBytes(),
         status.entriesInFlight(),
-        fenced.count(),
-        fenced.first());
+        fencedEvents.count(),
+        fencedEvents.first());
   }
 
   private static FencedEvents findFencedEvents(StateMachineProgressView log) {

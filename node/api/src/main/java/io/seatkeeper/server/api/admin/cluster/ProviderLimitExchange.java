@@ -104,7 +104,7 @@ public final class ProviderLimitExchange implements AutoCloseable {
 
     boolean isDue() {
       Map<String, Double> demand = sharing.demand();
-      boolean busy = demand.values().stream().anyMatch(wanted -> wanted > 0);
+      boolean busy = demand.values().stream().anyMatch(amount -> amount > 0);
       if (demand.isEmpty() || (!busy && time.nanos() - nextNanos < 0)) {
         return false;
       }
@@ -117,15 +117,15 @@ public final class ProviderLimitExchange implements AutoCloseable {
   private void divide() {
     List<NodeDemand> others = askPeers();
     List<Cell> expected = otherActiveCells();
-    List<CellDemand> answers =
+    List<CellDemand> demands =
         otherCells.entrySet().stream()
-            .filter(each -> expected.stream().anyMatch(c -> c.number() == each.getKey().number()))
+            .filter(entry -> expected.stream().anyMatch(c -> c.number() == entry.getKey().number()))
             .map(Map.Entry::getValue)
             .toList();
-    answers.forEach(cell -> others.addAll(cell.nodes));
+    demands.forEach(cell -> others.addAll(cell.nodes));
     sharing.divide(
         others.stream().map(NodeDemand::calls).toList(),
-        (answers.size() + 1.0) / (expected.size() + 1));
+        (demands.size() + 1.0) / (expected.size() + 1));
   }
 
   private List<Cell> otherActiveCells() {
@@ -141,7 +141,7 @@ public final class ProviderLimitExchange implements AutoCloseable {
   /** Returns a mutable list with the latest demand of each other node in this cell. */
   private List<NodeDemand> askPeers() {
     Objects.requireNonNull(peers).fetchReports(SUBJECT, 0, DEADLINE_MILLIS).forEach(this::remember);
-    heard.values().removeIf(each -> time.nanos() - each.nanos > SILENT_NANOS);
+    heard.values().removeIf(report -> time.nanos() - report.nanos > SILENT_NANOS);
     return new ArrayList<>(heard.values().stream().map(Heard::demand).toList());
   }
 

@@ -82,12 +82,12 @@ public record Readiness(boolean serving, String reason) {
    * waiting to become a voter serves but is not ready: its cluster cannot lose another node.
    */
   static Readiness of(List<Log> logs, List<QuorumStatus> votes) {
-    Optional<Log> lacking =
+    Optional<Log> unreadyLog =
         logs.stream().filter(log -> !log.takesRequests() && log.led()).findFirst();
-    if (lacking.isPresent()) {
+    if (unreadyLog.isPresent()) {
       return notServing(
           "The node has not caught up with the leader of "
-              + lacking.get().shard()
+              + unreadyLog.get().shard()
               + ", or cannot reach it.");
     }
     return logs.stream().anyMatch(Log::takesRequests)
@@ -115,7 +115,7 @@ public record Readiness(boolean serving, String reason) {
   private static boolean hasRemoteLeader(Node node, String shard) {
     String self = node.identity().node().toString();
     return node.cluster().map(link -> link.adminClient().nodes()).orElse(List.of()).stream()
-        .filter(seen -> seen.reachable() && !seen.self())
+        .filter(peer -> peer.reachable() && !peer.self())
         .map(KnownNode::status)
         .flatMap(hello -> hello.groups().stream())
         .filter(log -> log.group().equals(shard))

@@ -23,13 +23,13 @@ record ShardReplicaListing(List<ClusterShard> shards) {
   /**
    * Merges the nodes' reports.
    *
-   * @param own this node's report, which lists every shard
+   * @param ownReport this node's report, which lists every shard
    */
   static ShardReplicaListing of(
-      List<NodeReplicas> nodes, NodeReport own, List<QuorumStatus> votes) {
+      List<NodeReplicas> nodes, NodeReport ownReport, List<QuorumStatus> votes) {
     List<ClusterShard> shards = new ArrayList<>();
-    for (ReplicaReport each : own.replicasOrEmpty()) {
-      String name = each.shard();
+    for (ReplicaReport report : ownReport.replicasOrEmpty()) {
+      String name = report.shard();
       QuorumStatus ofShard =
           votes.stream().filter(log -> log.shard().equals(name)).findFirst().orElse(null);
       shards.add(toClusterShard(name, nodes, ofShard));
@@ -40,22 +40,22 @@ record ShardReplicaListing(List<ClusterShard> shards) {
   private static ClusterShard toClusterShard(
       String name, List<NodeReplicas> nodes, @Nullable QuorumStatus votes) {
     String leader = null;
-    ReplicaReport leading = null;
-    for (NodeReplicas known : nodes) {
-      ReplicaReport replica = findReplica(known, name);
+    ReplicaReport leaderReport = null;
+    for (NodeReplicas node : nodes) {
+      ReplicaReport replica = findReplica(node, name);
       if (replica != null
-          && known.node().alive()
+          && node.node().alive()
           && replica.role().equals(ReplicaRole.LEADER.word())
-          && (leading == null || replica.term() > leading.term())) {
-        leader = known.node().name();
-        leading = replica;
+          && (leaderReport == null || replica.term() > leaderReport.term())) {
+        leader = node.node().name();
+        leaderReport = replica;
       }
     }
     List<ClusterReplica> replicas = new ArrayList<>();
-    for (NodeReplicas known : nodes) {
-      ReplicaReport replica = findReplica(known, name);
+    for (NodeReplicas node : nodes) {
+      ReplicaReport replica = findReplica(node, name);
       if (replica != null) {
-        replicas.add(toClusterReplica(known.node(), replica, leading));
+        replicas.add(toClusterReplica(node.node(), replica, leaderReport));
       }
     }
     return new ClusterShard(
@@ -76,8 +76,8 @@ record ShardReplicaListing(List<ClusterShard> shards) {
     return new ClusterMember(name, member.id(), votes, member.reachable());
   }
 
-  private static @Nullable ReplicaReport findReplica(NodeReplicas known, String shard) {
-    for (ReplicaReport replica : known.replicas()) {
+  private static @Nullable ReplicaReport findReplica(NodeReplicas node, String shard) {
+    for (ReplicaReport replica : node.replicas()) {
       if (replica.shard().equals(shard)) {
         return replica;
       }
@@ -86,7 +86,7 @@ record ShardReplicaListing(List<ClusterShard> shards) {
   }
 
   private static ClusterReplica toClusterReplica(
-      ClusterNode node, ReplicaReport replica, @Nullable ReplicaReport leading) {
+      ClusterNode node, ReplicaReport replica, @Nullable ReplicaReport leader) {
     return new ClusterReplica(
         node.name(),
         node.alive(),
@@ -94,7 +94,7 @@ record ShardReplicaListing(List<ClusterShard> shards) {
         replica.term(),
         replica.appliedIndex(),
         replica.stateHash(),
-        leading == null ? null : Math.max(0, leading.appliedIndex() - replica.appliedIndex()),
+        leader == null ? null : Math.max(0, leader.appliedIndex() - replica.appliedIndex()),
         replica.voter(),
         node.alive() ? replica.ready() : Boolean.FALSE,
         replica.behaviour(),

@@ -129,9 +129,9 @@ public final class WarmUpEndpoints {
     List<Cell> others = cells.directory().others();
     Map<Cell, WarmUpStatus> reports = cellCall.onReachable(others, new CellRequest(start));
     reports.values().forEach(report -> nodes.addAll(report.nodes()));
-    List<String> missing =
+    List<String> missingCells =
         others.stream().filter(cell -> !reports.containsKey(cell)).map(Cell::name).toList();
-    return ApiResponse.json(200, summarise(nodes, missing, null));
+    return ApiResponse.json(200, summarise(nodes, missingCells, null));
   }
 
   private ApiResponse readForEvent(Exchange exchange) {
@@ -147,16 +147,16 @@ public final class WarmUpEndpoints {
   }
 
   private List<NodeWarmUp> nodesOfCell(boolean start) {
-    State own = localState(start);
+    State ownState = localState(start);
     if (peers == null) {
-      return List.of(new NodeWarmUp(ClusterState.STANDALONE_NAME, own.word()));
+      return List.of(new NodeWarmUp(ClusterState.STANDALONE_NAME, ownState.word()));
     }
     Map<String, byte[]> reports = peers.fetchReports(SUBJECT, start ? START : 0, DEADLINE_MILLIS);
     List<NodeWarmUp> nodes = new ArrayList<>();
     for (ClusterAdminClient.KnownNode node : peers.nodes()) {
       if (node.reachable()) {
         byte[] report = reports.getOrDefault(node.status().node(), new byte[0]);
-        State state = node.self() ? own : State.fromWord(new String(report, UTF_8));
+        State state = node.self() ? ownState : State.fromWord(new String(report, UTF_8));
         nodes.add(new NodeWarmUp(node.status().name(), state.word()));
       }
     }

@@ -76,8 +76,8 @@ public record DraftGuard(
     return route.withEndpoint(
         exchange -> {
           String key = exchange.param("event");
-          EventMetadata cached = events.findCached(WorkspaceScope.any(), key);
-          if (cached != null && (!cached.draft() || isSaleByStaff(route, exchange, cached))) {
+          EventMetadata metadata = events.findCached(WorkspaceScope.any(), key);
+          if (metadata != null && (!metadata.draft() || isSaleByStaff(route, exchange, metadata))) {
             route.endpoint().handle(exchange);
             return;
           }
@@ -102,7 +102,7 @@ public record DraftGuard(
   }
 
   private Verdict judgePicture(Map<Draft, Caller> callers) {
-    if (callers.entrySet().stream().noneMatch(each -> maySee(each.getValue(), each.getKey()))) {
+    if (callers.entrySet().stream().noneMatch(entry -> maySee(entry.getValue(), entry.getKey()))) {
       throw PictureEndpoints.unknownPicture();
     }
     return new Verdict.Private();
@@ -173,11 +173,11 @@ public record DraftGuard(
     return events
         .findAsync(WorkspaceScope.any(), key)
         .thenCompose(
-            found ->
-                found.isEmpty() || !found.get().draft()
+            event ->
+                event.isEmpty() || !event.get().draft()
                     ? CompletableFuture.completedStage(PageAudience.Access.PUBLIC)
                     : CompletableFuture.supplyAsync(
-                        () -> pageAccess(caller, found.get()), Thread::startVirtualThread));
+                        () -> pageAccess(caller, event.get()), Thread::startVirtualThread));
   }
 
   private PageAudience.Access pageAccess(Caller caller, EventMetadata event) {

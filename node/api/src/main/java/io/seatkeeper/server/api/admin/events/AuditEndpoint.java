@@ -98,11 +98,11 @@ public final class AuditEndpoint {
                   0,
                   parseFilter(metadata, exchange),
                   MAX_PAGE_SIZE);
-          TableExport empty = format.apply(timeZone(metadata));
+          TableExport export = format.apply(timeZone(metadata));
           if (!downloads.tryAcquire()) {
             throw Problems.overloaded(2).toException();
           }
-          return new AuditLogRows(auditLog, query, entry -> toAuditItem(metadata, entry), empty);
+          return new AuditLogRows(auditLog, query, entry -> toAuditItem(metadata, entry), export);
         },
         rows ->
             TableDownload.send(
@@ -111,7 +111,7 @@ public final class AuditEndpoint {
 
   private static ZoneId timeZone(EventMetadata metadata) {
     return ZoneId.of(
-        metadata.readOr(ApiTimes.UTC, (_, seen) -> ApiTimes.timeZoneOf(seen.sale().schedule())));
+        metadata.readOr(ApiTimes.UTC, (_, event) -> ApiTimes.timeZoneOf(event.sale().schedule())));
   }
 
   private ApiResponse readPage(Exchange exchange) {
@@ -149,10 +149,10 @@ public final class AuditEndpoint {
   }
 
   /** Normalises the reference of an order that was opened here. Other references stay as typed. */
-  private static String resolveOrderReference(EventMetadata metadata, String typed) {
-    String reference = OrderKeys.normaliseReference(typed);
+  private static String resolveOrderReference(EventMetadata metadata, String input) {
+    String reference = OrderKeys.normaliseReference(input);
     boolean known = metadata.shard().read(view -> view.order(metadata.number(), reference) != null);
-    return known ? reference : typed;
+    return known ? reference : input;
   }
 
   private static Direction parseDirection(Exchange exchange) {
@@ -171,15 +171,15 @@ public final class AuditEndpoint {
     String key = SeatDetailsEndpoints.emptyToNull(entry.change().by());
     return switch (entry.change()) {
       case ObjectChanged change -> {
-        VenueObject drawn = metadata.venueContaining(change.object()).object(change.object());
-        boolean area = drawn.kind() == ObjectKind.AREA;
+        VenueObject venueObject = metadata.venueContaining(change.object()).object(change.object());
+        boolean area = venueObject.kind() == ObjectKind.AREA;
         yield new AuditItem(
             change.eventVersion(),
             entry.index(),
             entry.logMillis(),
             at,
             change.reason().name().toLowerCase(Locale.ROOT),
-            drawn.label(),
+            venueObject.label(),
             area ? null : change.previousStatus(),
             area ? null : change.status(),
             change.forSale(),

@@ -91,10 +91,10 @@ public final class DeletedEventDocuments {
   }
 
   /** Ensures that a new event inherits no documents from an earlier event with the same key. */
-  public void clearReusedKey(EventMetadata created) throws InterruptedException {
+  public void clearReusedKey(EventMetadata event) throws InterruptedException {
     // A node that died while it deleted that one has left them.
-    List<EventMetadata> deleted = events.findDeleted(WorkspaceScope.of(created), created.key());
-    releaseKey(deleted.isEmpty() ? created : deleted.getFirst());
+    List<EventMetadata> deletedEvents = events.findDeleted(WorkspaceScope.of(event), event.key());
+    releaseKey(deletedEvents.isEmpty() ? event : deletedEvents.getFirst());
   }
 
   /** Prepares to purge a deleted event, whose documents may have stayed under its key. */
@@ -142,10 +142,10 @@ public final class DeletedEventDocuments {
   private void submit(PaperCommand command) throws InterruptedException {
     try {
       dispatcher.submit(catalogue, Request.unkeyed(command));
-    } catch (ProblemException refused) {
+    } catch (ProblemException e) {
       // The periodic task or another node was faster.
-      if (!refused.problem().is(Rejection.PAPER_UNKNOWN)) {
-        throw refused;
+      if (!e.problem().is(Rejection.PAPER_UNKNOWN)) {
+        throw e;
       }
     }
   }
@@ -155,13 +155,13 @@ public final class DeletedEventDocuments {
     if (!catalogue.status().leader()) {
       return;
     }
-    List<StoredDocument> all =
+    List<StoredDocument> documents =
         DocumentMirror.listResident(catalogue, DocumentStore.DELETED.prefix());
-    if (all.isEmpty()) {
+    if (documents.isEmpty()) {
       return;
     }
     catchUp();
-    for (StoredDocument document : all) {
+    for (StoredDocument document : documents) {
       int number =
           Integer.parseInt(
               document.name(),
@@ -187,8 +187,8 @@ public final class DeletedEventDocuments {
     for (Shard shard : shards.eventShards()) {
       String key =
           shard.read(view -> {
-            EventView seen = view.event(event);
-            return seen == null ? null : seen.key();
+            EventView eventView = view.event(event);
+            return eventView == null ? null : eventView.key();
           });
       if (key != null) {
         return key;

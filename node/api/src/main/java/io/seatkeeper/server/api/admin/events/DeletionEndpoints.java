@@ -124,19 +124,19 @@ public final class DeletionEndpoints {
 
   private ApiResponse list(Exchange exchange) {
     String workspace = exchange.credential().workspace();
-    List<DeletedEvent> found = new ArrayList<>();
+    List<DeletedEvent> deletedEvents = new ArrayList<>();
     for (Shard shard : shards.eventShards()) {
       shard
           .read(view -> deletedEvents(view, workspace))
           .forEach((number, event) ->
-              found.add(event.withStartOf(eventDetails.getDeleted(workspace, number))));
+              deletedEvents.add(event.withStartOf(eventDetails.getDeleted(workspace, number))));
     }
-    return ApiResponse.json(200, latestFirst(found.stream()));
+    return ApiResponse.json(200, latestFirst(deletedEvents.stream()));
   }
 
-  private static DeletedEvents latestFirst(Stream<DeletedEvent> found) {
+  private static DeletedEvents latestFirst(Stream<DeletedEvent> deletedEvents) {
     return new DeletedEvents(
-        found.sorted(Comparator.comparing(DeletedEvent::deletedAt).reversed()).toList());
+        deletedEvents.sorted(Comparator.comparing(DeletedEvent::deletedAt).reversed()).toList());
   }
 
   private static Map<Integer, DeletedEvent> deletedEvents(ShardView view, String workspace) {
@@ -203,9 +203,9 @@ public final class DeletionEndpoints {
 
   /** The deleted event that a path names; null when there is none. */
   private @Nullable EventMetadata findDeleted(Exchange exchange) {
-    List<EventMetadata> deleted =
+    List<EventMetadata> deletedEvents =
         events.findDeleted(WorkspaceScope.of(exchange), exchange.param("event"));
-    return deleted.isEmpty() ? null : deleted.getFirst();
+    return deletedEvents.isEmpty() ? null : deletedEvents.getFirst();
   }
 
   @FunctionalInterface

@@ -171,46 +171,46 @@ public final class EventCopier {
    * @throws io.seatkeeper.server.problem.ProblemException if a date is rejected; the earlier ones
    *     remain
    */
-  Copied copy(Exchange exchange, EventMetadata event, Copies wanted) throws InterruptedException {
-    Original original = event.read((_, seen) -> Original.of(seen));
+  Copied copy(Exchange exchange, EventMetadata event, Copies request) throws InterruptedException {
+    Original original = event.read((_, view) -> Original.of(view));
     Show show = rescheduler.lastDatedDetails(event);
     ShowTimeParser parser = ShowTimeParser.of(show);
-    boolean sameSale = Boolean.TRUE.equals(wanted.sameSale());
+    boolean sameSale = Boolean.TRUE.equals(request.sameSale());
     List<CopiedEvent> copies = new ArrayList<>();
-    List<CopiedEvent> existing = new ArrayList<>();
+    List<CopiedEvent> existingCopies = new ArrayList<>();
     List<PlannedDate> dates =
         planner.plan(
             event,
-            wanted,
+            request,
             (date, position) -> new StepSender(exchange, date.key(), position).hasBegun(date));
     // A date that has begun is recorded as a draft, because its year or month may be mistyped.
     Instant now = time.instant();
-    Predicate<PlannedDate> sells =
+    Predicate<PlannedDate> isOnSale =
         date -> sameSale && original.isSelling() && date.starts().isAfter(now);
-    requireConsistentTimes(show, dates, original.sale, sells);
+    requireConsistentTimes(show, dates, original.sale, isOnSale);
     for (int position = 0; position < dates.size(); position++) {
       PlannedDate date = dates.get(position);
-      (date.exists() ? existing : copies)
+      (date.exists() ? existingCopies : copies)
           .add(new CopiedEvent(date.key(), date.starts().toString()));
       if (!date.exists()) {
         StepSender steps = new StepSender(exchange, date.key(), position);
-        EventPromoCodes coded =
+        EventPromoCodes promoCodes =
             codes.get(event).forCopy(sameSale, limit -> parser.shiftToStart(limit, date.starts()));
         createCopy(
             steps,
             event,
             original.withPrices(parser.shiftTiers(original.prices, date.starts())),
             date,
-            coded,
-            sells.test(date));
+            promoCodes,
+            isOnSale.test(date));
       }
     }
-    return new Copied(copies, existing.isEmpty() ? null : existing);
+    return new Copied(copies, existingCopies.isEmpty() ? null : existingCopies);
   }
 
   /** Judges all dates before the first is created, as if the original were moved to each. */
   private static void requireConsistentTimes(
-      Show show, List<PlannedDate> dates, EventSale sale, Predicate<PlannedDate> sells) {
+      Show show, List<PlannedDate> dates, EventSale sale, Predicate<PlannedDate> isOnSale) {
     for (int position = 0; position < dates.size(); position++) {
       PlannedDate date = dates.get(position);
       if (date.exists()) {
@@ -220,9 +220,9 @@ public final class EventCopier {
         EventTimeRules.requireConsistent(
             show,
             ShowTimeParser.of(show).shiftToStart(show, date.starts()),
-            sells.test(date) ? sale.opensAtWallMillis() : Long.MAX_VALUE);
-      } catch (ProblemException rejected) {
-        throw rejected.problem().withPointer("/dates/" + position + "/startsAt").toException();
+            isOnSale.test(date) ? sale.opensAtWallMillis() : Long.MAX_VALUE);
+      } catch (ProblemException e) {
+        throw e.problem().withPointer("/dates/" + position + "/startsAt").toException();
       }
     }
   }
@@ -234,10 +234,10 @@ public final class EventCopier {
    * @param known the draft's number if an earlier attempt created it; otherwise 0
    * @return the draft's number
    */
-  public int recreateAsDraft(Shard shard, int deleted, String workspace, int known)
+  public int recreateAsDraft(Shard shard, int deletedNumber, String workspace, int known)
       throws InterruptedException {
     Original original =
-        shard.read(view -> Original.of(Objects.requireNonNull(view.event(deleted))));
+        shard.read(view -> Original.of(Objects.requireNonNull(view.event(deletedNumber))));
     EventShardAssigner.EventPlacement place =
         assigner.assignAndProvision(workspace, original.key, original.chart, original.chartVersion);
     IdempotentCommandSender steps = assigner.commandSender();
@@ -267,8 +267,8 @@ public final class EventCopier {
       return event
           .shard()
           .read(view ->
-              view.outcomeOf(first) instanceof EventCreated created
-                  && created.event() == event.number());
+              view.outcomeOf(first) instanceof EventCreated creation
+                  && creation.event() == event.number());
     }
 
     @Override
@@ -287,7 +287,7 @@ public final class EventCopier {
       EventMetadata event,
       Original original,
       PlannedDate date,
-      EventPromoCodes coded,
+      EventPromoCodes promoCodes,
       boolean sameSale)
       throws InterruptedException {
     String key = date.key();
@@ -295,10 +295,10 @@ public final class EventCopier {
         assigner.assignAndProvision(original.workspace, key, original.chart, original.chartVersion);
     Shard shard = place.shard();
     int number = createDraft(steps, place, original, original.workspace, key);
-    if (!coded.equals(EventPromoCodes.NONE)) {
+    if (!promoCodes.equals(EventPromoCodes.NONE)) {
       // Codes precede prices, so that members' prices are never public.
       codes.update(
-          original.workspace, key, kept -> kept.equals(EventPromoCodes.NONE) ? coded : kept);
+          original.workspace, key, kept -> kept.equals(EventPromoCodes.NONE) ? promoCodes : kept);
     }
     copyPricesAndObjects(steps, shard, original, number);
     for (DocumentStore<?> store : copiedUnchanged) {

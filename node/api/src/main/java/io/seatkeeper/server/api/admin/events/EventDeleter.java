@@ -79,9 +79,9 @@ public final class EventDeleter {
     Request delete = Request.unkeyed(new DeleteEvent(event.number(), over));
     try {
       return dispatcher.submit(event, delete);
-    } catch (ProblemException rejected) {
-      if (!endsSale || !rejected.problem().is(Rejection.EVENT_SELLS)) {
-        throw rejected;
+    } catch (ProblemException e) {
+      if (!endsSale || !e.problem().is(Rejection.EVENT_SELLS)) {
+        throw e;
       }
     }
     pauseSale(dispatcher, event);

@@ -114,24 +114,24 @@ public final class EventDetailsEndpoints {
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
-    Show typed = exchange.body(Show.class);
+    Show request = exchange.body(Show.class);
     EventMetadata event = events.find(exchange);
-    Show wanted = validateAndNormalise(event, typed.withoutRescheduling());
-    UpdateResult<Show> stored =
+    Show show = validateAndNormalise(event, request.withoutRescheduling());
+    UpdateResult<Show> result =
         rescheduler.change(
             event,
-            _ -> wanted,
-            Objects.requireNonNullElse(typed.rescheduling(), Rescheduling.DEFAULT));
-    long revision = DocumentStore.revisionOf(stored.reply());
+            _ -> show,
+            Objects.requireNonNullElse(request.rescheduling(), Rescheduling.DEFAULT));
+    long revision = DocumentStore.revisionOf(result.reply());
     return CommandDispatcher.withCausalToken(
-        detailsResponse(event, Versioned.of(event, revision, time.millis(), stored.record())),
-        stored.reply());
+        detailsResponse(event, Versioned.of(event, revision, time.millis(), result.record())),
+        result.reply());
   }
 
-  private Show validateAndNormalise(EventMetadata metadata, Show typed) {
-    var _ = ShowTimeParser.inAnyOrder(typed);
-    validateWebsiteAndCountry(typed);
-    Show show = OffsetTimeZone.withInferredZone(typed, zoneOfSale(metadata));
+  private Show validateAndNormalise(EventMetadata metadata, Show request) {
+    var _ = ShowTimeParser.inAnyOrder(request);
+    validateWebsiteAndCountry(request);
+    Show show = OffsetTimeZone.withInferredZone(request, zoneOfSale(metadata));
     if (show.picture() != null && !pictures.contains(metadata.workspace(), show.picture())) {
       throw Problems.invalidValue(
           "/picture", "There is no such picture. Upload it with POST /v1/pictures first.");
@@ -140,7 +140,7 @@ public final class EventDetailsEndpoints {
   }
 
   private static String zoneOfSale(EventMetadata metadata) {
-    return metadata.readOr("", (_, seen) -> seen.sale().schedule().timeZone());
+    return metadata.readOr("", (_, view) -> view.sale().schedule().timeZone());
   }
 
   private static void validateWebsiteAndCountry(Show show) {
@@ -152,14 +152,14 @@ public final class EventDetailsEndpoints {
         show.place() == null ? null : show.place().country(), "/place/country");
   }
 
-  private ApiResponse detailsResponse(EventMetadata metadata, Versioned<Show> kept) {
+  private ApiResponse detailsResponse(EventMetadata metadata, Versioned<Show> details) {
     String name =
         metadata
             .shard()
             .read(
                 view -> {
-                  EventView seen = view.event(metadata.number());
-                  return seen == null ? null : seen.name();
+                  EventView eventView = view.event(metadata.number());
+                  return eventView == null ? null : eventView.name();
                 });
     Letterhead letterhead = profiles.letterhead(metadata.workspace());
     Seller seller = sellers.sellerOf(metadata.workspace());
@@ -172,8 +172,8 @@ public final class EventDetailsEndpoints {
         new KeptShow(
             metadata.key(),
             requireName(metadata, name),
-            eventDetails.documents().editionOf(kept),
-            kept.record(),
+            eventDetails.documents().editionOf(details),
+            details.record(),
             cancellationNote(metadata),
             letterhead.name().isEmpty() ? null : letterhead.name(),
             letterhead.logo().isEmpty() ? null : letterhead.logo(),

@@ -228,18 +228,18 @@ public final class EventEndpoints {
             : dispatcher.submit(
                 event, new Request(command, exchange.keys().requestKey(event.group(), null)));
     storeRequiredDetails(event.workspace(), event.key(), body.settings());
-    Event updated =
+    Event response =
         toResponse(
             readSnapshot(shard, event.number(), event.key()), event.workspace(), event.mode());
-    return CommandDispatcher.withCausalToken(ApiResponse.json(200, updated), reply);
+    return CommandDispatcher.withCausalToken(ApiResponse.json(200, response), reply);
   }
 
   /** Stores the details that the event's page requires of buyers. The engine does not need them. */
   private void storeRequiredDetails(
-      String workspace, String key, EventRequests.@Nullable Settings wanted)
+      String workspace, String key, EventRequests.@Nullable Settings settings)
       throws InterruptedException {
-    if (wanted != null && wanted.mailOptional() != null) {
-      AskedOfBuyers asks = new AskedOfBuyers(wanted.mailOptional());
+    if (settings != null && settings.mailOptional() != null) {
+      AskedOfBuyers asks = new AskedOfBuyers(settings.mailOptional());
       requiredDetails.store(workspace, key, PaperCommand.ANY_REVISION, asks);
     }
   }
@@ -305,7 +305,7 @@ public final class EventEndpoints {
     Event toResponse(
         Mode mode,
         DoubleSaleDetector detector,
-        AskedOfBuyers asked,
+        AskedOfBuyers questions,
         ShowTimeParser parser,
         boolean cancelled,
         @Nullable String cell) {
@@ -326,7 +326,7 @@ public final class EventEndpoints {
           saleState,
           saleStopped,
           detector.soldTwice(number),
-          EventRules.of(settings, asked.mailOptional()),
+          EventRules.of(settings, questions.mailOptional()),
           starts == null ? null : starts.toString(),
           starts == null ? null : parser.zone().getId(),
           cancelled ? true : null,

@@ -208,22 +208,22 @@ public final class EventIndex implements Mirror {
           Position from =
               startOfPage(
                   search.past, search.after, now, firstCurrentStart(sql, search.workspace, now));
-          Set<Position> found = new LinkedHashSet<>();
+          Set<Position> positions = new LinkedHashSet<>();
           sql.scan(
               search.past ? BY_START.formatted("<", "DESC") : BY_START.formatted(">", "ASC"),
               row -> {
                 if (words.stream()
                     .allMatch(new SearchText(row.getString(3), row.getString(4))::contains)) {
-                  found.add(new Position(row.getLong(1), row.getString(2)));
+                  positions.add(new Position(row.getLong(1), row.getString(2)));
                 }
-                return found.size() < limit;
+                return positions.size() < limit;
               },
               search.workspace,
               from.startsAtMillis,
               from.key,
               now.toEpochMilli(),
               search.past ? 1 : 0);
-          return List.copyOf(found);
+          return List.copyOf(positions);
         });
   }
 
@@ -298,7 +298,7 @@ public final class EventIndex implements Mirror {
   }
 
   private static Set<Integer> findStaleEvents(Sql sql, Shard shard) throws SQLException {
-    Set<Row> missing =
+    Set<Row> missingRows =
         new HashSet<>(
             shard.<List<Row>>read(
                 view ->
@@ -306,16 +306,16 @@ public final class EventIndex implements Mirror {
                         .flatMap(event -> Stream.ofNullable(Row.of(event)))
                         .toList()));
     Set<Integer> numbers = new TreeSet<>();
-    for (Row stored :
+    for (Row storedRow :
         sql.list(
             "SELECT number, workspace, key, name FROM events WHERE shard = ?",
             row -> new Row(row.getInt(1), row.getString(2), row.getString(3), row.getString(4)),
             shard.name())) {
-      if (!missing.remove(stored)) {
-        numbers.add(stored.number);
+      if (!missingRows.remove(storedRow)) {
+        numbers.add(storedRow.number);
       }
     }
-    missing.forEach(row -> numbers.add(row.number));
+    missingRows.forEach(row -> numbers.add(row.number));
     return numbers;
   }
 

@@ -100,11 +100,11 @@ final class EventListEndpoints {
             past,
             text,
             Position.parseCursor(exchange.query(Route.AFTER)));
-    List<Position> found = index.find(search, time.instant(), limit + 1);
-    Position last = found.size() > limit ? found.get(limit - 1) : null;
+    List<Position> positions = index.find(search, time.instant(), limit + 1);
+    Position last = positions.size() > limit ? positions.get(limit - 1) : null;
     return toPage(
         exchange,
-        found.stream().limit(limit).map(Position::key),
+        positions.stream().limit(limit).map(Position::key),
         last == null ? null : last.toCursor());
   }
 
@@ -159,9 +159,9 @@ final class EventListEndpoints {
     MergedPage<String, Event> page =
         MergedPage.of(
             pages.stream()
-                .flatMap(each -> each.items().stream())
+                .flatMap(part -> part.items().stream())
                 .collect(Collectors.toMap(cursor, event -> event, (first, _) -> first)),
-            pages.stream().flatMap(each -> Stream.ofNullable(each.next())).toList(),
+            pages.stream().flatMap(part -> Stream.ofNullable(part.next())).toList(),
             order,
             parseLimit(exchange));
     return new Events(page.items(), page.next());

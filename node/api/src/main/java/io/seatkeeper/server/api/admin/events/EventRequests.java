@@ -75,16 +75,16 @@ public final class EventRequests {
               "Whether buyers may omit their email address on the event's own page. API orders"
                   + " never need one. Requires feature version 8.")
           @Nullable Boolean mailOptional) {
-    static SettingsChange toSettingsChange(@Nullable Settings wanted) {
-      return wanted == null
+    static SettingsChange toSettingsChange(@Nullable Settings settings) {
+      return settings == null
           ? SettingsChange.NONE
           : new SettingsChange(
-              wanted.purchaseLimit,
-              wanted.objectsPerToken,
-              wanted.maxHoldMillis,
-              wanted.maxExtensions,
-              wanted.maxExtendedMillis,
-              wanted.refuseLoneSeats);
+              settings.purchaseLimit,
+              settings.objectsPerToken,
+              settings.maxHoldMillis,
+              settings.maxExtensions,
+              settings.maxExtendedMillis,
+              settings.refuseLoneSeats);
     }
   }
 }

@@ -43,13 +43,13 @@ public final class EventRevenue {
     if (sum.equals(EventRevenueView.NONE)) {
       return List.of(toMoney(currency, sum));
     }
-    Map<String, EventRevenueView> counted = cachedTotals(shard, event).byCurrency;
-    if (counted.keySet().stream().allMatch(currency::equals)) {
+    Map<String, EventRevenueView> revenues = cachedTotals(shard, event).byCurrency;
+    if (revenues.keySet().stream().allMatch(currency::equals)) {
       return List.of(toMoney(currency, sum));
     }
     List<Money> money = new ArrayList<>();
-    money.add(toMoney(currency, counted.getOrDefault(currency, EventRevenueView.NONE)));
-    counted.forEach((other, amounts) -> {
+    money.add(toMoney(currency, revenues.getOrDefault(currency, EventRevenueView.NONE)));
+    revenues.forEach((other, amounts) -> {
       if (!other.equals(currency)) {
         money.add(toMoney(other, amounts));
       }
@@ -58,19 +58,19 @@ public final class EventRevenue {
   }
 
   private CachedTotals cachedTotals(Shard shard, int event) {
-    CachedTotals known = events.get(event);
-    if (known == null || time.nanos() - known.expiryNanos >= 0) {
-      known = sumOrders(shard, event);
-      events.put(event, known);
+    CachedTotals totals = events.get(event);
+    if (totals == null || time.nanos() - totals.expiryNanos >= 0) {
+      totals = sumOrders(shard, event);
+      events.put(event, totals);
     }
-    return known;
+    return totals;
   }
 
   private CachedTotals sumOrders(Shard shard, int event) {
-    long begun = time.nanos();
+    long startNanos = time.nanos();
     Map<String, EventRevenueView> byCurrency = sumByCurrency(shard, event);
-    long ended = time.nanos();
-    return new CachedTotals(ended + REST * (ended - begun), byCurrency);
+    long endNanos = time.nanos();
+    return new CachedTotals(endNanos + REST * (endNanos - startNanos), byCurrency);
   }
 
   /** Reads all of an event's orders, so cache the result. */

@@ -90,8 +90,8 @@ public final class EventShardAssigner {
     if (shards.catalogue().read(find) == null) {
       ShardReads.catchUp(List.of(shards.catalogue()), CATCH_UP);
     }
-    ChartView wanted = shards.catalogue().read(find);
-    if (wanted == null) {
+    ChartView chartView = shards.catalogue().read(find);
+    if (chartView == null) {
       throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
     }
     // Recorded with one shard too: another node may already know of a second.
@@ -100,15 +100,15 @@ public final class EventShardAssigner {
       return new EventPlacement(shard, version);
     }
     provisioner.copyWorkspace(shards.catalogue(), shard, workspace);
-    provisioner.copyChart(shard, wanted);
-    return new EventPlacement(shard, wanted.version());
+    provisioner.copyChart(shard, chartView);
+    return new EventPlacement(shard, chartView.version());
   }
 
   /** The shard of an event's group; a new group is assigned one. */
   private Shard placeGroup(String key) throws InterruptedException {
     String group = EventDirectory.groupOf(key);
-    ShardPlacementView placed = shards.catalogue().read(view -> view.placement(group));
-    String name = placed == null ? null : placed.shard();
+    ShardPlacementView placement = shards.catalogue().read(view -> view.placement(group));
+    String name = placement == null ? null : placement.shard();
     if (name == null) {
       Reply reply =
           commandSender.send(shards.catalogue(), new PlaceGroup(group, pickLeastLoadedShard(key)));
@@ -116,7 +116,7 @@ public final class EventShardAssigner {
     }
     Shard shard = shards.named(name);
     if (shard == null) {
-      throw Cell.ofPlacement(placed).isPresent()
+      throw Cell.ofPlacement(placement).isPresent()
           ? events.inAnotherCell(group)
           : EventDirectory.notCaughtUp();
     }
@@ -139,7 +139,7 @@ public final class EventShardAssigner {
 
   private long eventCountOn(Shard shard) {
     return shard.read(ShardView::eventCount)
-        + assigned.stream().filter(each -> each.shard.equals(shard)).count();
+        + assigned.stream().filter(assignment -> assignment.shard.equals(shard)).count();
   }
 
   /** These commands are idempotent, so they need no idempotency key. */

@@ -154,13 +154,13 @@ public final class EventStatisticsEndpoint {
       }
     }
 
-    private void addArea(EventView event, VenueObject drawn, int object, int state) {
+    private void addArea(EventView event, VenueObject venueObject, int object, int state) {
       int areaHeld = event.areaHeld(object);
       int areaBooked = event.areaBooked(object);
-      seats += drawn.capacity();
+      seats += venueObject.capacity();
       held += areaHeld;
       booked += areaBooked;
-      addFree(state, drawn.capacity() - areaHeld - areaBooked);
+      addFree(state, venueObject.capacity() - areaHeld - areaBooked);
     }
 
     private void addFree(int state, int places) {

@@ -68,8 +68,8 @@ public final class LiveEndpoints {
 
   private void serveSeatMap(Exchange exchange) {
     String ifNoneMatch = exchange.header(HttpHeaders.IF_NONE_MATCH);
-    String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
-    boolean gzip = Gzip.isAccepted(accepted);
+    String acceptEncoding = exchange.header(HttpHeaders.ACCEPT_ENCODING);
+    boolean gzip = Gzip.isAccepted(acceptEncoding);
     var _ =
         readSeatMap(exchange)
             .thenApplyAsync(

@@ -87,17 +87,17 @@ public final class RebookingOptions {
 
   private ApiResponse list(Exchange exchange) {
     EventMetadata event = orders.events().find(exchange);
-    LoadedOrder found = orders.find(event, OrderAccess.pathReference(exchange));
+    LoadedOrder loadedOrder = orders.find(event, OrderAccess.pathReference(exchange));
     SortedMap<String, Candidate> near = new TreeMap<>();
     for (Shard shard : shards.eventShards()) {
       for (Candidate candidate : shard.read(view -> findCandidates(view, event))) {
-        near.merge(candidate.key, candidate, (one, other) -> other.activeOnShard ? other : one);
+        near.merge(candidate.key, candidate, (first, other) -> other.activeOnShard ? other : first);
       }
     }
     List<OtherDate> items = new ArrayList<>();
     for (Candidate candidate : near.values()) {
       Show show = eventDetails.get(event.workspace(), candidate.key).record();
-      String hindrance = ineligibilityReason(event, found.order(), candidate, show);
+      String hindrance = ineligibilityReason(event, loadedOrder.order(), candidate, show);
       items.add(
           new OtherDate(
               candidate.key,
@@ -130,8 +130,8 @@ public final class RebookingOptions {
 
   private @Nullable String ineligibilityReason(
       EventMetadata event, OrderView order, Candidate other, Show show) {
-    Instant over = ScannerTokenExpiry.checkInEnd(ShowTimeParser.of(show));
-    if (over != null && over.isBefore(time.instant())) {
+    Instant checkInEnd = ScannerTokenExpiry.checkInEnd(ShowTimeParser.of(show));
+    if (checkInEnd != null && checkInEnd.isBefore(time.instant())) {
       return "over";
     }
     if (cancellations.find(event.workspace(), other.key) != null) {

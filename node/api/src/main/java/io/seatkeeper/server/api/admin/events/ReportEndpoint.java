@@ -160,16 +160,16 @@ public final class ReportEndpoint {
     }
 
     private void addObject(int object) {
-      VenueObject drawn = venue.object(object);
+      VenueObject venueObject = venue.object(object);
       int status = copy.statuses[object];
       for (Row row :
           List.of(
               rowFor(byStatus, copy.statusNames.get(status)),
-              categoryRow(drawn),
-              sectionRow(drawn),
+              categoryRow(venueObject),
+              sectionRow(venueObject),
               rowFor(byChannel, copy.channels[object]))) {
         row.objects++;
-        row.people += drawn.capacity();
+        row.people += venueObject.capacity();
         row.free += status == EventView.FREE ? 1 : 0;
         row.held += status == EventView.HELD ? 1 : 0;
         row.booked += status == EventView.BOOKED ? 1 : 0;
@@ -179,30 +179,30 @@ public final class ReportEndpoint {
     }
 
     private void addArea(int object) {
-      VenueObject drawn = venue.object(object);
-      if (drawn.isRemoved()) {
+      VenueObject venueObject = venue.object(object);
+      if (venueObject.isRemoved()) {
         return;
       }
-      int held = 0;
-      int booked = 0;
+      int heldCount = 0;
+      int bookedCount = 0;
       for (AllotmentView part : copy.allotments.get(venue.areaOf(object))) {
         Row row = rowFor(byChannel, part.channel());
         row.objects++;
         row.people += part.capacity();
         addPlaces(row, part.capacity(), part.held(), part.booked());
         countUnavailable(row, object, part.capacity());
-        held += part.held();
-        booked += part.booked();
+        heldCount += part.held();
+        bookedCount += part.booked();
       }
-      for (Row row : List.of(categoryRow(drawn), sectionRow(drawn))) {
+      for (Row row : List.of(categoryRow(venueObject), sectionRow(venueObject))) {
         row.objects++;
-        row.people += drawn.capacity();
-        addPlaces(row, drawn.capacity(), held, booked);
-        countUnavailable(row, object, drawn.capacity());
+        row.people += venueObject.capacity();
+        addPlaces(row, venueObject.capacity(), heldCount, bookedCount);
+        countUnavailable(row, object, venueObject.capacity());
       }
-      addStatus(object, EventView.HELD, held);
-      addStatus(object, EventView.BOOKED, booked);
-      addStatus(object, EventView.FREE, drawn.capacity() - held - booked);
+      addStatus(object, EventView.HELD, heldCount);
+      addStatus(object, EventView.BOOKED, bookedCount);
+      addStatus(object, EventView.FREE, venueObject.capacity() - heldCount - bookedCount);
     }
 
     /** An area is counted under each status that a part of it has, with that part. */
@@ -220,10 +220,10 @@ public final class ReportEndpoint {
       }
     }
 
-    private static void addPlaces(Row row, int places, int held, int booked) {
-      row.held += held;
-      row.booked += booked;
-      row.free += places - held - booked;
+    private static void addPlaces(Row row, int places, int heldCount, int bookedCount) {
+      row.held += heldCount;
+      row.booked += bookedCount;
+      row.free += places - heldCount - bookedCount;
     }
 
     private void countUnavailable(Row row, int object, int places) {
@@ -231,12 +231,12 @@ public final class ReportEndpoint {
       row.blocked += copy.blocked[object] ? places : 0;
     }
 
-    private Row categoryRow(VenueObject drawn) {
-      return rowFor(byCategory, venue.categories().get(drawn.category()).key());
+    private Row categoryRow(VenueObject venueObject) {
+      return rowFor(byCategory, venue.categories().get(venueObject.category()).key());
     }
 
-    private Row sectionRow(VenueObject drawn) {
-      return rowFor(bySection, venue.sections().get(drawn.section()).label());
+    private Row sectionRow(VenueObject venueObject) {
+      return rowFor(bySection, venue.sections().get(venueObject.section()).label());
     }
 
     private static Row rowFor(Map<String, Row> table, String key) {
@@ -277,9 +277,9 @@ public final class ReportEndpoint {
       writeRows(table, "channel", byChannel);
     }
 
-    private static void writeRows(TableExport table, String by, Map<String, Row> rows) {
+    private static void writeRows(TableExport table, String grouping, Map<String, Row> rows) {
       for (Map.Entry<String, Row> row : rows.entrySet()) {
-        table.cell(by).cell(row.getKey());
+        table.cell(grouping).cell(row.getKey());
         row.getValue().write(table);
       }
     }

@@ -94,13 +94,13 @@ public final class SaleEndpoints {
   }
 
   private ApiResponse setState(Exchange exchange) throws InterruptedException {
-    String wanted = exchange.body(SaleRequests.State.class).state();
+    String newState = exchange.body(SaleRequests.State.class).state();
     return submitChange(
         exchange,
         (metadata, _) ->
-            wanted.equals(STOPPED)
+            newState.equals(STOPPED)
                 ? new StopSale(metadata.number())
-                : new SetSaleState(metadata.number(), SaleBodies.parseState(wanted)));
+                : new SetSaleState(metadata.number(), SaleBodies.parseState(newState)));
   }
 
   /** These commands are idempotent, so they need no idempotency key. */
@@ -111,12 +111,12 @@ public final class SaleEndpoints {
         () -> {
           EventMetadata metadata = events.find(exchange);
           EventSale before = readSnapshot(metadata, _ -> List.of()).sale;
-          Command requested = command.apply(metadata, before);
-          Reply reply = dispatcher.submit(metadata, Request.unkeyed(requested));
+          Command change = command.apply(metadata, before);
+          Reply reply = dispatcher.submit(metadata, Request.unkeyed(change));
           long now = bodies.now();
           return CommandDispatcher.withCausalToken(
               saleResponse(
-                  readSnapshot(metadata, view -> SaleWarnings.of(view, requested, before, now))),
+                  readSnapshot(metadata, view -> SaleWarnings.of(view, change, before, now))),
               reply);
         });
   }
@@ -127,7 +127,7 @@ public final class SaleEndpoints {
   private static SaleSnapshot readSnapshot(
       EventMetadata metadata, Function<EventView, List<String>> notes) {
     return metadata.read(
-        (view, found) -> new SaleSnapshot(found.sale(), view.wallMillis(), notes.apply(found)));
+        (view, event) -> new SaleSnapshot(event.sale(), view.wallMillis(), notes.apply(event)));
   }
 
   private ApiResponse saleResponse(SaleSnapshot snapshot) {

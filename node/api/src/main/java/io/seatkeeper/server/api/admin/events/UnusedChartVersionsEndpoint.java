@@ -93,9 +93,9 @@ final class UnusedChartVersionsEndpoint {
   /** Fails unless every cell responds. */
   private Removal plan(ChartView newest) throws InterruptedException {
     Chart chart = new Chart(newest.workspace(), newest.chart());
-    Set<Integer> used = new HashSet<>();
-    findUsed.onAll(chart).forEach(versions -> used.addAll(versions.numbers));
-    return new Removal(chart, newest.version(), used);
+    Set<Integer> usedVersions = new HashSet<>();
+    findUsed.onAll(chart).forEach(versions -> usedVersions.addAll(versions.numbers));
+    return new Removal(chart, newest.version(), usedVersions);
   }
 
   /** Each shard has its own copies of the primary catalogue's versions. */
@@ -123,9 +123,9 @@ final class UnusedChartVersionsEndpoint {
    */
   private Set<Integer> usedVersions(String workspace, String chart) {
     ShardReads.catchUp(shards.eventShards(), CATCH_UP);
-    Set<Integer> used = new HashSet<>();
+    Set<Integer> usedVersions = new HashSet<>();
     for (Shard shard : shards.eventShards()) {
-      used.addAll(
+      usedVersions.addAll(
           shard.<List<Integer>>read(view ->
               Stream.concat(view.events().stream(), view.deletedEvents().stream())
                   .filter(each -> each.workspace().equals(workspace) && each.chart().equals(chart))
@@ -133,17 +133,17 @@ final class UnusedChartVersionsEndpoint {
                   .toList()));
     }
     ShardReads.catchUp(List.of(shards.catalogue()), CATCH_UP);
-    used.addAll(wordingArchive.chartVersionsInUse(workspace, chart));
-    return used;
+    usedVersions.addAll(wordingArchive.chartVersionsInUse(workspace, chart));
+    return usedVersions;
   }
 
   /** A version may have come into use, or have been removed by another request. */
   private void remove(Shard shard, RemoveChartVersion command) throws InterruptedException {
     if (allowRejection(() -> dispatcher.submit(shard, Request.unkeyed(command))).outcome()
-            instanceof Refused refused
-        && refused.rejection() != Rejection.CHART_VERSION_IN_USE
-        && refused.rejection() != Rejection.CHART_UNKNOWN) {
-      throw Problem.of(refused).toException();
+            instanceof Refused outcome
+        && outcome.rejection() != Rejection.CHART_VERSION_IN_USE
+        && outcome.rejection() != Rejection.CHART_UNKNOWN) {
+      throw Problem.of(outcome).toException();
     }
   }
 }

@@ -74,7 +74,7 @@ public final class NodeEndpoints {
               writer.beginObject();
               writer.name("live");
               writer.value(stop.isEmpty());
-              writeReason(writer, stop.map(why -> why.reason().word()).orElse(""));
+              writeReason(writer, stop.map(cause -> cause.reason().word()).orElse(""));
               writer.endObject();
             }));
   }

@@ -31,8 +31,8 @@ final class EncryptedResponse {
 
   static byte[] encrypt(ApiResponse response, byte[] key)
       throws IOException, GeneralSecurityException {
-    ByteArrayOutputStream plain = new ByteArrayOutputStream();
-    try (DataOutputStream out = new DataOutputStream(new DeflaterOutputStream(plain))) {
+    ByteArrayOutputStream plaintext = new ByteArrayOutputStream();
+    try (DataOutputStream out = new DataOutputStream(new DeflaterOutputStream(plaintext))) {
       out.writeShort(response.status());
       out.writeUTF(response.contentType());
       out.writeShort(response.headers().size());
@@ -43,17 +43,17 @@ final class EncryptedResponse {
     }
     byte[] nonce = new byte[NONCE_BYTES];
     RANDOM.nextBytes(nonce);
-    byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, key, nonce).doFinal(plain.toByteArray());
-    return ByteBuffer.allocate(NONCE_BYTES + encrypted.length).put(nonce).put(encrypted).array();
+    byte[] ciphertext = cipher(Cipher.ENCRYPT_MODE, key, nonce).doFinal(plaintext.toByteArray());
+    return ByteBuffer.allocate(NONCE_BYTES + ciphertext.length).put(nonce).put(ciphertext).array();
   }
 
-  static ApiResponse decrypt(byte[] sealed, byte[] key)
+  static ApiResponse decrypt(byte[] sealedBytes, byte[] key)
       throws IOException, GeneralSecurityException {
-    byte[] plain =
-        cipher(Cipher.DECRYPT_MODE, key, sealed)
-            .doFinal(sealed, NONCE_BYTES, sealed.length - NONCE_BYTES);
+    byte[] plaintext =
+        cipher(Cipher.DECRYPT_MODE, key, sealedBytes)
+            .doFinal(sealedBytes, NONCE_BYTES, sealedBytes.length - NONCE_BYTES);
     try (DataInputStream in =
-        new DataInputStream(new InflaterInputStream(new ByteArrayInputStream(plain)))) {
+        new DataInputStream(new InflaterInputStream(new ByteArrayInputStream(plaintext)))) {
       int status = in.readShort();
       String contentType = in.readUTF();
       List<String> headers = new ArrayList<>();

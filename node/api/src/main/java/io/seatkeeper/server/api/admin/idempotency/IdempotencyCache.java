@@ -141,8 +141,8 @@ public final class IdempotencyCache {
               case CACHED ->
                   wrapRoute(route, (exchange, first) -> exchange.respond(markReplayed(first)));
               case CURRENT_STATE -> {
-                Endpoint read = findGetEndpoint(route, routes);
-                yield wrapRoute(route, (exchange, _) -> replayCurrentState(exchange, read));
+                Endpoint getEndpoint = findGetEndpoint(route, routes);
+                yield wrapRoute(route, (exchange, _) -> replayCurrentState(exchange, getEndpoint));
               }
             })
         .toList();
@@ -150,16 +150,16 @@ public final class IdempotencyCache {
 
   private static Endpoint findGetEndpoint(Route change, List<Route> routes) {
     return routes.stream()
-        .filter(each ->
-            each.method().equals(HttpMethod.GET) && each.template().equals(change.template()))
+        .filter(other ->
+            other.method().equals(HttpMethod.GET) && other.template().equals(change.template()))
         .findFirst()
         .orElseThrow()
         .endpoint();
   }
 
-  private static void replayCurrentState(Exchange exchange, Endpoint read) {
+  private static void replayCurrentState(Exchange exchange, Endpoint getEndpoint) {
     exchange.interceptResponse(response -> exchange.respond(markReplayed(response)));
-    read.handle(exchange);
+    getEndpoint.handle(exchange);
   }
 
   private Route wrapRoute(Route route, BiConsumer<Exchange, ApiResponse> replay) {
@@ -212,8 +212,8 @@ public final class IdempotencyCache {
       // Named after its group, a response moves with it to another cell.
       slots.addFirst(slotOf(keys, caller, shard, group + ".", incarnation));
       CellMove move = moves.find(group);
-      for (long earlier : move == null ? List.<Long>of() : move.origin().incarnations()) {
-        slots.add(slotOf(keys, caller, shard, group + ".", earlier));
+      for (long formerIncarnation : move == null ? List.<Long>of() : move.origin().incarnations()) {
+        slots.add(slotOf(keys, caller, shard, group + ".", formerIncarnation));
       }
     }
     ApiResponse first = null;
@@ -242,17 +242,17 @@ public final class IdempotencyCache {
 
   private @Nullable ApiResponse read(Slot slot) throws IOException, GeneralSecurityException {
     // A response stays where it is when its event moves to another shard.
-    StoredDocument stored =
+    StoredDocument document =
         shards.shards().stream()
-            .flatMap(each ->
-                each.read(view -> Stream.ofNullable(view.document(slot.workspace, slot.name))))
+            .flatMap(shard ->
+                shard.read(view -> Stream.ofNullable(view.document(slot.workspace, slot.name))))
             .max(Comparator.comparingLong(StoredDocument::storedWallMillis))
             .orElse(null);
-    byte[] encrypted =
-        stored == null || stored.storedWallMillis() < expiryCutoffMillis()
+    byte[] ciphertext =
+        document == null || document.storedWallMillis() < expiryCutoffMillis()
             ? null
-            : keyring.open(stored.bytes().toArray());
-    return encrypted == null ? null : EncryptedResponse.decrypt(encrypted, slot.secret.toArray());
+            : keyring.open(document.bytes().toArray());
+    return ciphertext == null ? null : EncryptedResponse.decrypt(ciphertext, slot.secret.toArray());
   }
 
   /** Events on other shards go on selling while the catalogue has no leader. */
@@ -272,18 +272,18 @@ public final class IdempotencyCache {
   /** The request has taken effect, so the response is returned even if it cannot be stored. */
   private ApiResponse store(Slot slot, Route route, ApiResponse response)
       throws IOException, GeneralSecurityException, InterruptedException {
-    ApiResponse kept =
+    ApiResponse storedResponse =
         route.replay() == Replay.CACHED
             ? withoutPersonalData(route, response)
             : ApiResponse.empty(response.status());
-    byte[] encrypted = EncryptedResponse.encrypt(kept, slot.secret.toArray());
+    byte[] ciphertext = EncryptedResponse.encrypt(storedResponse, slot.secret.toArray());
     try {
       // Somebody who has a backup may guess a request and its idempotency key.
-      Bytes sealed = Bytes.copyOf(keyring.seal(encrypted));
+      Bytes sealedBytes = Bytes.copyOf(keyring.seal(ciphertext));
       dispatcher.submit(
           slot.shard,
           Request.unkeyed(
-              new StorePaper(slot.workspace, slot.name, PaperCommand.ANY_REVISION, sealed)));
+              new StorePaper(slot.workspace, slot.name, PaperCommand.ANY_REVISION, sealedBytes)));
     } catch (ProblemException | ShardException e) {
       LOG.warn("The response of {} was not cached: {}", route.template(), e.getMessage());
     }
@@ -314,13 +314,13 @@ public final class IdempotencyCache {
   }
 
   private void evictFrom(Shard shard) {
-    List<StoredDocument> all = DocumentMirror.listResident(shard, KIND.prefix());
-    for (List<StoredDocument> some :
-        selectForEviction(all, expiryCutoffMillis(), BOUNDS).stream()
+    List<StoredDocument> documents = DocumentMirror.listResident(shard, KIND.prefix());
+    for (List<StoredDocument> batch :
+        selectForEviction(documents, expiryCutoffMillis(), BOUNDS).stream()
             .gather(Gatherers.windowFixed(EVICTED_AT_ONCE))
             .toList()) {
       // What fails is still there in the next round.
-      some.stream()
+      batch.stream()
           .map(document ->
               new RemovePaper(document.workspace(), document.name(), document.revision()))
           .map(remove -> shard.submit(Request.unkeyed(remove)).handle((_, _) -> true))
@@ -331,26 +331,26 @@ public final class IdempotencyCache {
 
   /** The responses that have expired, and the oldest of those that exceed the bounds. */
   static List<StoredDocument> selectForEviction(
-      List<StoredDocument> all, long oldestWallMillis, Bounds bounds) {
+      List<StoredDocument> documents, long oldestWallMillis, Bounds bounds) {
     List<StoredDocument> newestFirst =
-        all.stream()
+        documents.stream()
             .sorted(
                 Comparator.comparingLong(StoredDocument::storedWallMillis)
                     .thenComparingLong(StoredDocument::revision)
                     .reversed())
             .toList();
-    int kept = 0;
+    int keptCount = 0;
     long bytes = 0;
     for (StoredDocument document : newestFirst) {
       bytes += document.bytes().length();
-      if (kept == bounds.responses
+      if (keptCount == bounds.responses
           || bytes > bounds.bytes
           || document.storedWallMillis() < oldestWallMillis) {
         break;
       }
-      kept++;
+      keptCount++;
     }
-    return newestFirst.subList(kept, newestFirst.size());
+    return newestFirst.subList(keptCount, newestFirst.size());
   }
 
   /** The event by which a request is routed; empty for none. */

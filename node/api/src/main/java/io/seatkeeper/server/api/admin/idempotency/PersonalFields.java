@@ -45,36 +45,36 @@ public final class PersonalFields {
       return withBody(response, body);
     }
     JsonObject body = bodyWithOrders(route, response);
-    List<JsonObject> noted = body == null ? List.of() : ordersWithMetadata(body);
-    noted.forEach(order -> order.put(METADATA, new JsonObject()));
-    return body == null || noted.isEmpty() ? response : withBody(response, body);
+    List<JsonObject> orders = body == null ? List.of() : ordersWithMetadata(body);
+    orders.forEach(order -> order.put(METADATA, new JsonObject()));
+    return body == null || orders.isEmpty() ? response : withBody(response, body);
   }
 
   /** The response to replay. Not for event loops. */
-  ApiResponse refill(Route route, ApiResponse cached, Exchange exchange)
+  ApiResponse refill(Route route, ApiResponse response, Exchange exchange)
       throws InterruptedException {
-    JsonObject body = bodyWithOrders(route, cached);
-    List<JsonObject> noted = body == null ? List.of() : ordersWithMetadata(body);
-    if (body == null || noted.isEmpty()) {
-      return cached;
+    JsonObject body = bodyWithOrders(route, response);
+    List<JsonObject> orders = body == null ? List.of() : ordersWithMetadata(body);
+    if (body == null || orders.isEmpty()) {
+      return response;
     }
     List<Order> current =
-        returns(route, cached, Basket.class) ? baskets.of(exchange) : findOrder(body, exchange);
-    for (JsonObject order : noted) {
+        returns(route, response, Basket.class) ? baskets.of(exchange) : findOrder(body, exchange);
+    for (JsonObject order : orders) {
       current.stream()
-          .filter(each -> each.order().equals(order.getString("order")))
-          .flatMap(each -> Stream.ofNullable(each.metadata()))
+          .filter(candidate -> candidate.order().equals(order.getString("order")))
+          .flatMap(candidate -> Stream.ofNullable(candidate.metadata()))
           .findFirst()
           .ifPresentOrElse(values -> order.put(METADATA, values), () -> order.remove(METADATA));
     }
-    return withBody(cached, body);
+    return withBody(response, body);
   }
 
   private List<Order> findOrder(JsonObject order, Exchange exchange) {
     String workspace = exchange.credential().workspace();
     return Stream.ofNullable(
             orders.findOrNull(workspace, order.getString("event"), order.getString("order")))
-        .map(found -> found.toBody(exchange, true))
+        .map(loadedOrder -> loadedOrder.toBody(exchange, true))
         .toList();
   }
 

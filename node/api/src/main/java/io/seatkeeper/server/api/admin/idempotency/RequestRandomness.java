@@ -47,21 +47,21 @@ public record RequestRandomness(Shard catalogue, CommandDispatcher dispatcher, K
   }
 
   private byte[] findOrCreateSeed(String workspace, String name) throws InterruptedException {
-    byte[] created = SealingKeys.randomBytes(SEED_BYTES);
+    byte[] seed = SealingKeys.randomBytes(SEED_BYTES);
     try {
-      Bytes sealed = Bytes.copyOf(keyring.seal(created));
-      dispatcher.submit(catalogue, Request.unkeyed(new StorePaper(workspace, name, 0, sealed)));
-      return created;
-    } catch (ProblemException refused) {
-      if (refused.problem().status() >= 500 && !refused.problem().is(Rejection.TOO_MUCH_STATE)) {
-        throw refused;
+      Bytes sealedSeed = Bytes.copyOf(keyring.seal(seed));
+      dispatcher.submit(catalogue, Request.unkeyed(new StorePaper(workspace, name, 0, sealedSeed)));
+      return seed;
+    } catch (ProblemException e) {
+      if (e.problem().status() >= 500 && !e.problem().is(Rejection.TOO_MUCH_STATE)) {
+        throw e;
       }
     }
     // An earlier attempt has stored one, or the catalogue is full, which must not keep an owner
     // from replacing a key.
     ShardReads.catchUp(List.of(catalogue), Duration.ofSeconds(2));
-    StoredDocument stored = catalogue.read(view -> view.document(workspace, name));
-    byte[] earlier = stored == null ? null : keyring.open(stored.bytes().toArray());
-    return earlier == null ? created : earlier;
+    StoredDocument document = catalogue.read(view -> view.document(workspace, name));
+    byte[] storedSeed = document == null ? null : keyring.open(document.bytes().toArray());
+    return storedSeed == null ? seed : storedSeed;
   }
 }

@@ -104,24 +104,24 @@ final class GuestBooker {
    * @param twin distinguishes parts of one party in the same area
    */
   PartyOrder findOrder(EventMetadata metadata, GuestParty party, int twin) {
-    String who =
+    String guest =
         party.reference().isEmpty()
             ? NormalizedText.fold(party.name() + "\n" + party.mail())
             : party.reference();
-    String whole = metadata.key() + "\n" + who + "\n" + party.quantityByObject().keySet() + twin;
-    ByteBuffer hash = ByteBuffer.wrap(WorkspaceKeys.sha256().digest(whole.getBytes(UTF_8)));
+    String seed = metadata.key() + "\n" + guest + "\n" + party.quantityByObject().keySet() + twin;
+    ByteBuffer hash = ByteBuffer.wrap(WorkspaceKeys.sha256().digest(seed.getBytes(UTF_8)));
     RequestKey identity = new RequestKey(hash.getLong(), hash.getLong(), 0, 0);
     for (int attempt = 0; ; attempt++) {
-      OrderKeys.OrderIds naming =
+      OrderKeys.OrderIds ids =
           orders.keysOf(metadata).deriveIds(metadata.group(), identity, attempt);
       OrderView order =
-          metadata.shard().read(view -> view.order(metadata.number(), naming.reference()));
+          metadata.shard().read(view -> view.order(metadata.number(), ids.reference()));
       boolean isTaken =
           order != null
-              && (order.state() == OrderState.EXPIRED || !naming.opened(order.idempotencyId()));
+              && (order.state() == OrderState.EXPIRED || !ids.opened(order.idempotencyId()));
       if (!isTaken || attempt == MAX_ATTEMPTS) {
         return new PartyOrder(
-            party, naming.orThoseOf(order), order == null || isTaken ? null : order.state());
+            party, ids.orThoseOf(order), order == null || isTaken ? null : order.state());
       }
     }
   }
@@ -140,19 +140,19 @@ final class GuestBooker {
    *
    * @return the rejection; null on success
    */
-  @Nullable Problem book(EventMetadata metadata, PartyOrder listed, Options options)
+  @Nullable Problem book(EventMetadata metadata, PartyOrder partyOrder, Options options)
       throws InterruptedException {
-    Refused refused =
-        listed.state() == null
-            ? holdAndOpenOrder(metadata, listed, Math.min(HOLD_MILLIS, options.maxHoldMillis))
+    Refused rejection =
+        partyOrder.state() == null
+            ? holdAndOpenOrder(metadata, partyOrder, Math.min(HOLD_MILLIS, options.maxHoldMillis))
             : null;
-    if (refused != null) {
-      return Problem.of(refused);
+    if (rejection != null) {
+      return Problem.of(rejection);
     }
     // Store the buyer first, because the confirmation triggers the email.
-    storeBuyer(metadata, listed, options);
+    storeBuyer(metadata, partyOrder, options);
     return rejectionOf(
-        () -> operations.confirm(orders.find(metadata, listed.naming().reference()), "", null));
+        () -> operations.confirm(orders.find(metadata, partyOrder.naming().reference()), "", null));
   }
 
   /** The engine's rejection concerns one order. Any other failure interrupts the import. */
@@ -170,33 +170,33 @@ final class GuestBooker {
   }
 
   private @Nullable Refused holdAndOpenOrder(
-      EventMetadata metadata, PartyOrder listed, long holdMillis) throws InterruptedException {
-    GuestParty party = listed.party();
+      EventMetadata metadata, PartyOrder partyOrder, long holdMillis) throws InterruptedException {
+    GuestParty party = partyOrder.party();
     long token = random.nextLong() | 1;
-    SortedMap<Integer, Integer> wanted = party.quantityByObject();
-    int[] objects = wanted.keySet().stream().mapToInt(Integer::intValue).toArray();
-    int[] quantities = wanted.values().stream().mapToInt(Integer::intValue).toArray();
+    SortedMap<Integer, Integer> demand = party.quantityByObject();
+    int[] objects = demand.keySet().stream().mapToInt(Integer::intValue).toArray();
+    int[] quantities = demand.values().stream().mapToInt(Integer::intValue).toArray();
     Function<EventMetadata, HoldObjects> hold =
         at ->
             new HoldObjects(
                 new TokenLease(token, at.workspace(), at.shard().minLogMillis() + holdMillis, ""),
                 List.of(Selection.withQuantities(at.number(), objects, quantities)),
                 ChannelAccess.EVERY);
-    Function<EventMetadata, OpenOrder> open =
+    Function<EventMetadata, OpenOrder> openOrder =
         at ->
             new OpenOrder(
                 at.number(),
-                listed.naming().reference(),
+                partyOrder.naming().reference(),
                 token,
                 party.orderItems(at.number()),
                 at.shard().minLogMillis() + holdMillis,
-                listed.naming().idempotencyId(),
+                partyOrder.naming().idempotencyId(),
                 Caller.ORGANISER,
                 ExternallyPaidOrders.CODE,
                 true,
                 new ShopNote(party.reference(), "", ""));
     // An interruption between two commands would leave a hold that blocks the resumed import.
-    return trySubmit(metadata, at -> new StartPurchase(hold.apply(at), open.apply(at), ""));
+    return trySubmit(metadata, at -> new StartPurchase(hold.apply(at), openOrder.apply(at), ""));
   }
 
   private @Nullable Refused trySubmit(
@@ -204,12 +204,12 @@ final class GuestBooker {
       throws InterruptedException {
     Reply reply =
         allowRejection(() -> dispatcher.submit(metadata, at -> Request.unkeyed(command.apply(at))));
-    return reply.outcome() instanceof Refused refused ? refused : null;
+    return reply.outcome() instanceof Refused rejection ? rejection : null;
   }
 
-  private void storeBuyer(EventMetadata metadata, PartyOrder listed, Options options)
+  private void storeBuyer(EventMetadata metadata, PartyOrder partyOrder, Options options)
       throws InterruptedException {
-    GuestParty party = listed.party();
+    GuestParty party = partyOrder.party();
     if (party.name().isEmpty() && party.mail().isEmpty()) {
       return;
     }
@@ -224,7 +224,7 @@ final class GuestBooker {
         retention.endWallMillis(metadata.workspace(), metadata.key(), true),
         Buyer.ofPaidOrder(
                 metadata.key(),
-                listed.naming().reference(),
+                partyOrder.naming().reference(),
                 party.name(),
                 party.mail(),
                 party.language().isEmpty() ? options.language : party.language())
@@ -236,10 +236,10 @@ final class GuestBooker {
    *
    * @return the rejection; null on success
    */
-  @Nullable Problem correct(EventMetadata event, ImportedOrder imported)
+  @Nullable Problem correct(EventMetadata event, ImportedOrder importedOrder)
       throws InterruptedException {
-    for (ImportedOrder.Correction each : imported.corrections()) {
-      OrderService.LoadedOrder order = orders.find(event, imported.order.reference());
+    for (ImportedOrder.Correction each : importedOrder.corrections()) {
+      OrderService.LoadedOrder order = orders.find(event, importedOrder.order.reference());
       Problem rejection =
           rejectionOf(() ->
               each.taken().isEmpty()
@@ -253,9 +253,9 @@ final class GuestBooker {
   }
 
   /** A new address has had no tickets yet, and gets them on request or with a reissue. */
-  Buyer updatedBuyer(ImportedOrder imported, Buyer next) {
+  Buyer updatedBuyer(ImportedOrder importedOrder, Buyer next) {
     boolean moved =
-        !next.mail().equalsIgnoreCase(Objects.requireNonNull(imported.buyer).buyer().mail());
+        !next.mail().equalsIgnoreCase(Objects.requireNonNull(importedOrder.buyer).buyer().mail());
     return moved
         ? next.withMails(List.of(NotificationService.heldBackMarker(time.instant())))
         : next;

@@ -105,10 +105,10 @@ final class GuestColumnHints implements ColumnHints {
   public void reviewRead(ColumnReview review) {
     quantities.reviewRead(review);
     List<String> meanings = review.proposedMeanings();
-    for (int at = 0; at < meanings.size(); at++) {
-      boolean isOrder = meanings.get(at).equals(ORDER.parameterName());
-      if (isOrder || meanings.get(at).equals(TYPE.parameterName())) {
-        reviewValues(review, review.profile(at), isOrder);
+    for (int i = 0; i < meanings.size(); i++) {
+      boolean isOrder = meanings.get(i).equals(ORDER.parameterName());
+      if (isOrder || meanings.get(i).equals(TYPE.parameterName())) {
+        reviewValues(review, review.profile(i), isOrder);
       }
     }
   }

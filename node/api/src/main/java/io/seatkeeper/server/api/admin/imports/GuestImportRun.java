@@ -53,16 +53,16 @@ final class GuestImportRun {
   void changeAndBook(GuestBooker.Options options) throws InterruptedException, ExecutionException {
     runConcurrently(
         difference.corrected,
-        each ->
+        entry ->
             count(
-                each,
-                Objects.requireNonNull(each.party),
-                booker.correct(event, each),
+                entry,
+                Objects.requireNonNull(entry.party),
+                booker.correct(event, entry),
                 changedOrders));
     runConcurrently(
         difference.renamed.entrySet(),
-        each -> {
-          booker.updateBuyer(event, each.getKey(), each.getValue());
+        entry -> {
+          booker.updateBuyer(event, entry.getKey(), entry.getValue());
           changedOrders.incrementAndGet();
         });
     runConcurrently(
@@ -80,12 +80,12 @@ final class GuestImportRun {
   }
 
   void sendTickets(List<ImportedOrder> orders) throws InterruptedException, ExecutionException {
-    runConcurrently(orders, each -> booker.sendTickets(event, each));
+    runConcurrently(orders, order -> booker.sendTickets(event, order));
   }
 
   /** The new orders that were not rejected. */
   List<PartyOrder> booked() {
-    return difference.missing.stream().filter(each -> !failures.containsKey(each)).toList();
+    return difference.missing.stream().filter(order -> !failures.containsKey(order)).toList();
   }
 
   int failedCount() {
@@ -101,7 +101,7 @@ final class GuestImportRun {
     ExampleCollector lines = new ExampleCollector();
     failures.values().stream()
         .sorted(Comparator.comparingInt(Failure::line))
-        .forEach(each -> lines.add(() -> "line " + each.line + " (" + each.reason + ")"));
+        .forEach(failure -> lines.add(() -> "line " + failure.line + " (" + failure.reason + ")"));
     lines.report(
         report::addNote,
         "These orders were not booked or changed; import the list again to see why");
@@ -126,10 +126,10 @@ final class GuestImportRun {
   }
 
   /** Runs the steps under the caller's API key. After a failure, only those in flight finish. */
-  private static <T> void runConcurrently(Collection<T> all, Step<T> step)
+  private static <T> void runConcurrently(Collection<T> items, Step<T> step)
       throws InterruptedException, ExecutionException {
     String acting = CurrentApiKey.name();
-    Queue<T> left = new ConcurrentLinkedQueue<>(all);
+    Queue<T> left = new ConcurrentLinkedQueue<>(items);
     Callable<Boolean> worker =
         () -> {
           try {
@@ -143,7 +143,7 @@ final class GuestImportRun {
         };
     List<FutureTask<Boolean>> tasks =
         Stream.generate(() -> new FutureTask<>(worker))
-            .limit(Math.min(MAX_IN_FLIGHT, all.size()))
+            .limit(Math.min(MAX_IN_FLIGHT, items.size()))
             .toList();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       tasks.forEach(task -> threads.execute(() -> CurrentApiKey.runAs(acting, task)));

@@ -104,7 +104,7 @@ final class GuestListDifference {
             part ->
                 booker.findOrder(
                     event, part, twins.merge(part.quantityByObject().keySet(), 1, Integer::sum)))
-        .flatMap(listed -> Stream.ofNullable(imported.find(listed.naming().reference())))
+        .flatMap(match -> Stream.ofNullable(imported.find(match.naming().reference())))
         .toList();
   }
 
@@ -124,23 +124,23 @@ final class GuestListDifference {
 
   /** The same seat shows that it is the same guest. In an area, only the organiser can tell. */
   private void claimSimilar(List<Entry> entries, UploadedSpreadsheetRows list) {
-    ExampleCollector unclear = new ExampleCollector();
+    ExampleCollector ambiguities = new ExampleCollector();
     for (Entry entry : entries) {
       List<ImportedOrder> similar = firstUnmatchedOrder(entry, imported::similarMatches);
       boolean sameSeat =
           similar.stream()
               .anyMatch(
-                  each ->
+                  order ->
                       entry.open.stream()
-                          .anyMatch(place -> !isArea(place) && each.hasUnclaimed(place.object())));
+                          .anyMatch(place -> !isArea(place) && order.hasUnclaimed(place.object())));
       if (sameSeat || options.similar.equals("same")) {
         confirmedSame.addAll(sameSeat ? List.of() : similar);
         claimPlaces(entry, similar);
       } else if (!similar.isEmpty() && options.similar.isEmpty()) {
-        unclear.add(() -> "line " + entry.party.line());
+        ambiguities.add(() -> "line " + entry.party.line());
       }
     }
-    unclear.report(
+    ambiguities.report(
         lines -> {
           throw list.choiceRequired(
               SeatListImportQuestion.Code.SIMILAR,
@@ -158,23 +158,23 @@ final class GuestListDifference {
   }
 
   private void claimPlaces(Entry entry, List<ImportedOrder> orders) {
-    List<ImportedOrder> sorted =
-        orders.stream().sorted(Comparator.comparing(each -> !each.isBooked())).toList();
-    sorted.stream()
+    List<ImportedOrder> sortedOrders =
+        orders.stream().sorted(Comparator.comparing(candidate -> !candidate.isBooked())).toList();
+    sortedOrders.stream()
         .filter(ImportedOrder::isCancelledByImport)
         .forEach(entry.cancelledByImport::add);
     for (ImportedOrder.Claim claim : ImportedOrder.Claim.values()) {
-      for (ImportedOrder order : sorted) {
-        List<Place> open = new ArrayList<>();
+      for (ImportedOrder order : sortedOrders) {
+        List<Place> openPlaces = new ArrayList<>();
         for (Place place : entry.open) {
-          int had = order.claim(place, claim);
-          barcodes.addAll(barcodesOf(order.order.reference(), place.slice(0, had)));
-          if (had < place.quantity()) {
-            open.add(place.slice(had, place.quantity()));
+          int claimedCount = order.claim(place, claim);
+          barcodes.addAll(barcodesOf(order.order.reference(), place.slice(0, claimedCount)));
+          if (claimedCount < place.quantity()) {
+            openPlaces.add(place.slice(claimedCount, place.quantity()));
           }
         }
-        boolean matches = order.isBooked() || !open.equals(entry.open);
-        entry.open = open;
+        boolean matches = order.isBooked() || !openPlaces.equals(entry.open);
+        entry.open = openPlaces;
         if (matches) {
           entry.orders.add(order);
           order.party =
@@ -197,21 +197,21 @@ final class GuestListDifference {
   private void planBookings(Entry entry) {
     List<Place> places = new ArrayList<>();
     for (Place place : entry.open) {
-      ImportedOrder former =
+      ImportedOrder formerOrder =
           Stream.concat(entry.orders.stream(), entry.cancelledByImport.stream())
-              .filter(each -> each.hasLostToImport(place.object()))
+              .filter(order -> order.hasLostToImport(place.object()))
               .findFirst()
               .orElse(null);
-      if (former != null && !options.updates) {
-        former.party = Objects.requireNonNullElse(former.party, entry.party);
-        outdated.add(former);
+      if (formerOrder != null && !options.updates) {
+        formerOrder.party = Objects.requireNonNullElse(formerOrder.party, entry.party);
+        outdated.add(formerOrder);
         continue;
       }
       ImportedOrder sameArea =
           !isArea(place) || entry.party.quantity() > options.maxPeople
               ? null
               : entry.orders.stream()
-                  .filter(each -> each.order.quantityOf(event.number(), place.object()) > 0)
+                  .filter(order -> order.order.quantityOf(event.number(), place.object()) > 0)
                   .findFirst()
                   .orElse(null);
       if (sameArea == null || (options.updates && sameArea.isBooked())) {
@@ -223,13 +223,13 @@ final class GuestListDifference {
     }
     Map<Set<Integer>, Integer> twins = new HashMap<>();
     for (GuestParty part : entry.party.withPlaces(places).split(options.maxPeople)) {
-      PartyOrder listed;
+      PartyOrder partyOrder;
       do {
-        listed =
+        partyOrder =
             booker.findOrder(
                 event, part, twins.merge(part.quantityByObject().keySet(), 1, Integer::sum));
-      } while (!listed.isMissing());
-      missing.add(listed);
+      } while (!partyOrder.isMissing());
+      missing.add(partyOrder);
     }
   }
 
@@ -243,21 +243,21 @@ final class GuestListDifference {
     }
     if (order.buyer != null && !party.places().isEmpty()) {
       Buyer before = order.buyer.buyer();
-      Buyer listed =
+      Buyer listedBuyer =
           before
               .withContact(
                   party.name().isEmpty() ? before.name() : party.name(),
                   party.mail().isEmpty() ? before.mail() : party.mail())
               .withLanguage(party.language().isEmpty() ? before.language() : party.language());
-      Buyer completed =
+      Buyer completedBuyer =
           before.withContact(
               before.name().isEmpty() ? party.name() : before.name(),
               before.mail().isEmpty() ? party.mail() : before.mail());
-      Buyer next = options.updates || confirmedSame.contains(order) ? listed : completed;
+      Buyer next = options.updates || confirmedSame.contains(order) ? listedBuyer : completedBuyer;
       if (!next.equals(before)) {
         renamed.put(order, next);
       }
-      if (!next.equals(listed)) {
+      if (!next.equals(listedBuyer)) {
         outdated.add(order);
       }
     }
@@ -265,7 +265,7 @@ final class GuestListDifference {
 
   /** The existing orders that the list has. */
   List<ImportedOrder> matchedOrders() {
-    return imported.all().stream().filter(each -> each.party != null).toList();
+    return imported.all().stream().filter(order -> order.party != null).toList();
   }
 
   int changedCount() {
@@ -281,13 +281,13 @@ final class GuestListDifference {
   }
 
   void addNotes(ListImportReport report) {
-    List<ImportedOrder> known = matchedOrders();
-    long booked = known.stream().filter(ImportedOrder::isBooked).count();
+    List<ImportedOrder> matches = matchedOrders();
+    long bookedCount = matches.stream().filter(ImportedOrder::isBooked).count();
     // A list that has grown looks the same as one whose import was interrupted.
-    if (!missing.isEmpty() && booked > 0) {
+    if (!missing.isEmpty() && bookedCount > 0) {
       report.addNote(
           "An earlier import booked %d of this list's orders. This one adds the other %d."
-              .formatted(booked, missing.size()));
+              .formatted(bookedCount, missing.size()));
     }
     noteOrders(
         report,
@@ -296,7 +296,7 @@ final class GuestListDifference {
             + " changed");
     noteOrders(
         report,
-        corrected.stream().filter(each -> !each.unclaimed.isEmpty()),
+        corrected.stream().filter(order -> !order.unclaimed.isEmpty()),
         "These orders lose the places that the list no longer has");
     noteOrders(
         report,
@@ -308,28 +308,28 @@ final class GuestListDifference {
         "These orders get the name, address or language from the list");
     noteOrders(
         report,
-        known.stream().filter(each -> each.isBooked() && each.isEditedHere),
+        matches.stream().filter(order -> order.isBooked() && order.isEditedHere),
         "These orders were changed here and stay as they are");
     noteOrders(
         report,
-        known.stream().filter(each -> !each.isBooked() && !each.isCancelledByImport()),
+        matches.stream().filter(order -> !order.isBooked() && !order.isCancelledByImport()),
         "These orders were cancelled here and are not booked again");
-    ExampleCollector absent = new ExampleCollector();
+    ExampleCollector absentOrders = new ExampleCollector();
     imported.all().stream()
-        .filter(each -> !known.isEmpty() && each.party == null && each.isBooked())
-        .forEach(each -> absent.add(each.order::reference));
-    absent.report(
+        .filter(order -> !matches.isEmpty() && order.party == null && order.isBooked())
+        .forEach(order -> absentOrders.add(order.order::reference));
+    absentOrders.report(
         report::addNote, "These orders from earlier imports are not in this list and stay booked");
   }
 
   private static void noteOrders(
-      ListImportReport report, Stream<ImportedOrder> orders, String what) {
+      ListImportReport report, Stream<ImportedOrder> orders, String note) {
     ExampleCollector lines = new ExampleCollector();
     orders
-        .map(each -> Objects.requireNonNull(each.party).line())
+        .map(order -> Objects.requireNonNull(order.party).line())
         .distinct()
         .sorted()
         .forEach(line -> lines.add(() -> "line " + line));
-    lines.report(report::addNote, what);
+    lines.report(report::addNote, note);
   }
 }

@@ -156,23 +156,23 @@ final class GuestListImportEndpoint {
       return importList(exchange, event, true);
     }
     String name = event.workspace() + "/" + event.key();
-    CountDownLatch own = new CountDownLatch(1);
-    for (CountDownLatch other = running.putIfAbsent(name, own);
+    CountDownLatch latch = new CountDownLatch(1);
+    for (CountDownLatch other = running.putIfAbsent(name, latch);
         other != null;
-        other = running.putIfAbsent(name, own)) {
+        other = running.putIfAbsent(name, latch)) {
       other.await();
     }
     try {
       return importList(exchange, event, false);
     } finally {
       running.remove(name);
-      own.countDown();
+      latch.countDown();
     }
   }
 
   private ApiResponse importList(Exchange exchange, EventMetadata event, boolean checks)
       throws InterruptedException, ExecutionException {
-    EventSettings settings = event.read((_, seen) -> seen.settings());
+    EventSettings settings = event.read((_, view) -> view.settings());
     GuestBooker.Options options =
         new GuestBooker.Options(
             SeatListQuery.parseFlag(exchange, MAILS, false),
@@ -185,82 +185,82 @@ final class GuestListImportEndpoint {
     personalData.catchUp(event.workspace());
     ListImportReport report = new ListImportReport();
     try (Permit permit = importLimiter.acquireForTable(exchange.body().uncompressedSize())) {
-      ValidatedList checked =
+      ValidatedList list =
           permit.parse(() -> validateList(exchange, event, settings, permit, report));
-      GuestListDifference difference = checked.difference;
-      List<ImportedOrder> unsent =
+      GuestListDifference difference = list.difference;
+      List<ImportedOrder> unsentOrders =
           difference.matchedOrders().stream()
-              .filter(each -> options.mails() && awaitsTickets(difference, each))
+              .filter(order -> options.mails() && awaitsTickets(difference, order))
               .toList();
       GuestImportRun run = new GuestImportRun(event, booker, difference);
       if (!checks) {
-        apply(event, checked, run, options, unsent);
+        apply(event, list, run, options, unsentOrders);
       }
       difference.addNotes(report);
       run.noteFailures(report);
       List<PartyOrder> booked = run.booked();
-      long mailed =
+      long mailCount =
           booked.stream().filter(each -> options.mails() && !each.party().mail().isEmpty()).count();
       return ApiResponse.json(
           200,
           new BroughtGuests(
               booked.size(),
-              booked.stream().mapToInt(each -> each.party().quantity()).sum(),
+              booked.stream().mapToInt(order -> order.party().quantity()).sum(),
               difference.matchedOrders().size(),
-              (int) mailed + unsent.size(),
+              (int) mailCount + unsentOrders.size(),
               run.failedCount(),
               report.notes(),
               run.changedCount(),
               difference.outdatedCount(),
               barcodesOf(difference, booked).size(),
-              checked.preview,
-              checked.openQuestions));
+              list.preview,
+              list.openQuestions));
     }
   }
 
   private void apply(
       EventMetadata event,
-      ValidatedList checked,
+      ValidatedList list,
       GuestImportRun run,
       GuestBooker.Options options,
-      List<ImportedOrder> unsent)
+      List<ImportedOrder> unsentOrders)
       throws InterruptedException {
     try {
       removals.store(
           event,
-          checked.difference.corrected.stream()
+          list.difference.corrected.stream()
               .collect(
                   Collectors.toMap(
-                      each -> each.order.reference(), ImportedOrder::removalsAfterCorrections)));
+                      order -> order.order.reference(), ImportedOrder::removalsAfterCorrections)));
       run.changeAndBook(options);
-      barcodes.update(event, barcodesOf(checked.difference, run.booked()), checked.endedBarcodes);
-      run.sendTickets(unsent);
+      barcodes.update(event, barcodesOf(list.difference, run.booked()), list.endedBarcodes);
+      run.sendTickets(unsentOrders);
     } catch (ExecutionException | ProblemException e) {
       throw run.interruptedBy(e);
     }
-    answers.remember(event.workspace(), checked.answers);
+    answers.remember(event.workspace(), list.answers);
   }
 
   private static List<ImportedBarcodeStore.BarcodeRequest> barcodesOf(
-      GuestListDifference difference, List<PartyOrder> booked) {
-    List<ImportedBarcodeStore.BarcodeRequest> all = new ArrayList<>(difference.barcodes);
-    for (PartyOrder each : booked) {
-      for (GuestParty.Place place : each.party().places()) {
-        all.addAll(GuestListDifference.barcodesOf(each.naming().reference(), place));
+      GuestListDifference difference, List<PartyOrder> bookedOrders) {
+    List<ImportedBarcodeStore.BarcodeRequest> requests = new ArrayList<>(difference.barcodes);
+    for (PartyOrder order : bookedOrders) {
+      for (GuestParty.Place place : order.party().places()) {
+        requests.addAll(GuestListDifference.barcodesOf(order.naming().reference(), place));
       }
     }
-    return all;
+    return requests;
   }
 
   /** Whether an order keeps tickets that have not been sent to its address. */
   private boolean awaitsTickets(GuestListDifference difference, ImportedOrder order) {
-    Buyer renamed = difference.renamed.get(order);
+    Buyer renamedBuyer = difference.renamed.get(order);
     return order.isBooked()
         && order.buyer != null
         && !Objects.requireNonNull(order.party).places().isEmpty()
         && !(difference.corrected.contains(order) && order.isUnclaimed())
         && NotificationService.areTicketsHeldBack(
-            renamed == null ? order.buyer.buyer() : booker.updatedBuyer(order, renamed));
+            renamedBuyer == null ? order.buyer.buyer() : booker.updatedBuyer(order, renamedBuyer));
   }
 
   private ValidatedList validateList(
@@ -270,8 +270,8 @@ final class GuestListImportEndpoint {
       Permit permit,
       ListImportReport report) {
     boolean keepsBarcodes = SeatListQuery.parseFlag(exchange, BARCODES, false);
-    List<OrderView> earlier = ImportedOrders.listOrders(event);
-    GuestImportMemory memory = new GuestImportMemory(permit, earlier.size());
+    List<OrderView> earlierOrders = ImportedOrders.listOrders(event);
+    GuestImportMemory memory = new GuestImportMemory(permit, earlierOrders.size());
     UploadedSpreadsheetRows list =
         new UploadedSpreadsheetRows(
             exchange,
@@ -282,8 +282,8 @@ final class GuestListImportEndpoint {
                 parseChoice(exchange, UnpaidRule.OPTION, UnpaidRule.BOOK, UnpaidRule.SKIP),
                 memory::reserveForRows),
             report);
-    ImportedOrders imported = new ImportedOrders(event, earlier, personalData, removals);
-    GuestListReader.Result read =
+    ImportedOrders imported = new ImportedOrders(event, earlierOrders, personalData, removals);
+    GuestListReader.Result result =
         new GuestListReader(
                 list,
                 event,
@@ -303,32 +303,32 @@ final class GuestListImportEndpoint {
                 SeatListQuery.parseFlag(exchange, UPDATE, false),
                 parseChoice(exchange, GuestListDifference.SIMILAR, "same", "new"),
                 maxPerOrder));
-    difference.compare(read.parties(), list);
-    Map<Integer, Integer> wanted = new HashMap<>();
+    difference.compare(result.parties(), list);
+    Map<Integer, Integer> demand = new HashMap<>();
     difference.corrected.forEach(order ->
         order.unclaimed.forEach(
-            line -> wanted.merge(line.object(), -line.quantity(), Integer::sum)));
+            line -> demand.merge(line.object(), -line.quantity(), Integer::sum)));
     difference.missing.stream()
-        .filter(each -> each.state() == null)
-        .flatMap(each -> each.party().places().stream())
-        .forEach(place -> requireFree(event, place, wanted, report));
+        .filter(partyOrder -> partyOrder.state() == null)
+        .flatMap(partyOrder -> partyOrder.party().places().stream())
+        .forEach(place -> requireFree(event, place, demand, report));
     report.requireNoErrors();
     requireRoom(event, difference.missing, memory);
-    ExampleCollector large = new ExampleCollector();
-    read.parties().stream()
+    ExampleCollector largeParties = new ExampleCollector();
+    result.parties().stream()
         .filter(party -> party.quantity() > maxPerOrder)
-        .forEach(party -> large.add(() -> "line " + party.line()));
-    large.report(
+        .forEach(party -> largeParties.add(() -> "line " + party.line()));
+    largeParties.report(
         report::addNote,
         "An order for this event can have at most "
             + maxPerOrder
             + " people, so these are split into several orders");
     return new ValidatedList(
         difference,
-        read.endedBarcodes(),
+        result.endedBarcodes(),
         list.preview(report),
         list.openQuestions(),
-        list.toRemember(read.doubtfulStatuses()));
+        list.toRemember(result.doubtfulStatuses()));
   }
 
   private static void requireRoom(
@@ -337,22 +337,22 @@ final class GuestListImportEndpoint {
       throw Problem.of(Rejection.TOO_MUCH_STATE, "orders").toException();
     }
     memory.reserveForOrders(
-        orders.size(), orders.stream().mapToLong(each -> each.party().places().size()).sum());
+        orders.size(), orders.stream().mapToLong(order -> order.party().places().size()).sum());
   }
 
-  private static String parseChoice(Exchange exchange, String option, String one, String other) {
-    String given = SeatListQuery.queryOrEmpty(exchange, option);
-    if (!List.of("", one, other).contains(given)) {
+  private static String parseChoice(Exchange exchange, String option, String first, String other) {
+    String value = SeatListQuery.queryOrEmpty(exchange, option);
+    if (!List.of("", first, other).contains(value)) {
       throw Problems.invalidQuery(
-          option, "Use %s=%s or %s=%s.".formatted(option, one, option, other));
+          option, "Use %s=%s or %s=%s.".formatted(option, first, option, other));
     }
-    return given;
+    return value;
   }
 
   private static String parseLanguage(Exchange exchange) {
-    String given = SeatListQuery.queryOrEmpty(exchange, LANGUAGE);
-    String language = GuestListReader.parseLanguage(given);
-    if (language.isEmpty() && !given.isEmpty()) {
+    String value = SeatListQuery.queryOrEmpty(exchange, LANGUAGE);
+    String language = GuestListReader.parseLanguage(value);
+    if (language.isEmpty() && !value.isEmpty()) {
       throw Problems.invalidQuery(
           LANGUAGE, "The language must be one of " + String.join(", ", Languages.SUPPORTED) + ".");
     }
@@ -363,11 +363,11 @@ final class GuestListImportEndpoint {
   private static void requireFree(
       EventMetadata event,
       GuestParty.Place place,
-      Map<Integer, Integer> wanted,
+      Map<Integer, Integer> demand,
       ListImportReport report) {
-    int people = wanted.merge(place.object(), place.quantity(), Integer::sum);
+    int people = demand.merge(place.object(), place.quantity(), Integer::sum);
     String fault =
-        people <= 0 ? "" : event.read((_, seen) -> unavailableReason(seen, place.object(), people));
+        people <= 0 ? "" : event.read((_, view) -> unavailableReason(view, place.object(), people));
     if (!fault.isEmpty()) {
       report.addError(
           place.line(),
@@ -383,13 +383,13 @@ final class GuestListImportEndpoint {
       return "This place is blocked or not for sale. Make it available first.";
     }
     if (event.venue().areaOf(object) >= 0) {
-      int free =
+      int freeCount =
           event.venue().object(object).capacity()
               - event.areaHeld(object)
               - event.areaBooked(object);
-      return people > free
+      return people > freeCount
           ? "This area has room for "
-              + free
+              + freeCount
               + " more, and the list has "
               + people
               + " up to this row."

@@ -135,15 +135,15 @@ final class GuestListReader {
     this.places = new GuestPlaceReader(upload, event, options, report);
   }
 
-  Result read(ImportedOrders imported) {
+  Result read(ImportedOrders importedOrders) {
     if (list.lines().isEmpty()) {
       throw ListImportReport.rejection(
           "", ImportError.Code.MISSING_FIELD, "The list has no rows below its headers.", null);
     }
     List<SheetRow> rows = GuestShowFilter.select(upload, rowsWithoutTotals(), options.show, report);
-    List<String> doubtful = requireClearStatuses(rows);
+    List<String> doubts = requireClearStatuses(rows);
     rows.forEach(this::readRow);
-    places.chooseMissingSeats(imported);
+    places.chooseMissingSeats(importedOrders);
     cancelledRows.report(report::addNote, "Skipped because their status gives them no ticket");
     skipped.report(report::addNote, "Skipped because their status is not paid");
     byAnswer.report(report::addNote, "Skipped because of your answer about their status");
@@ -156,7 +156,7 @@ final class GuestListReader {
         "Each order uses the name and address in its first row, so these were ignored");
     places.noteUnknownTypes();
     list.noteUnreadColumns(report, options.keepsBarcodes ? Set.of() : Set.of(BARCODE));
-    return new Result(List.copyOf(parties.values()), endedBarcodes, doubtful);
+    return new Result(List.copyOf(parties.values()), endedBarcodes, doubts);
   }
 
   private List<SheetRow> rowsWithoutTotals() {
@@ -197,14 +197,14 @@ final class GuestListReader {
    * booked.
    */
   private List<String> requireClearStatuses(List<SheetRow> rows) {
-    List<DoubtfulStatus> all =
+    List<DoubtfulStatus> statuses =
         rows.stream()
             .filter(row -> list.cancellationReason(row).isEmpty())
             .flatMap(row -> list.doubtfulStatuses(row).stream())
             .distinct()
             .toList();
     List<DoubtfulStatus> open =
-        all.stream().filter(status -> upload.unpaid.books(status.text()) == null).toList();
+        statuses.stream().filter(status -> upload.unpaid.books(status.text()) == null).toList();
     if (open.stream().anyMatch(status -> upload.asks || status.isUnknown())) {
       String examples =
           open.stream()
@@ -221,7 +221,7 @@ final class GuestListReader {
               new SeatListImportQuestion.Choice(UnpaidRule.SKIP, examples),
               new SeatListImportQuestion.Choice(UnpaidRule.BOOK, examples)));
     }
-    return all.stream().map(DoubtfulStatus::text).toList();
+    return statuses.stream().map(DoubtfulStatus::text).toList();
   }
 
   private boolean isSkipped(String status) {
@@ -231,8 +231,8 @@ final class GuestListReader {
   private void readRow(SheetRow row) {
     String name = list.personName(row);
     boolean namesPerson = !(name + list.cell(row, MAIL) + list.cell(row, ORDER)).isEmpty();
-    String cancelled = list.cancellationReason(row);
-    String ended = cancelled.isEmpty() && places.hasNoTickets(row) ? "No tickets" : cancelled;
+    String cancellation = list.cancellationReason(row);
+    String ended = cancellation.isEmpty() && places.hasNoTickets(row) ? "No tickets" : cancellation;
     String status =
         list.doubtfulStatuses(row).stream()
             .map(DoubtfulStatus::text)
@@ -241,7 +241,7 @@ final class GuestListReader {
     if (!ended.isEmpty() || (!status.isEmpty() && isSkipped(status))) {
       (ended.isEmpty()
               ? skipped
-              : cancelled.isEmpty()
+              : cancellation.isEmpty()
                   ? withoutTickets
                   : list.saysCancelled(row) ? cancelledRows : byAnswer)
           .add(() -> "line " + row.number());
@@ -312,9 +312,9 @@ final class GuestListReader {
           "A name can have at most %d characters, and an order number at most %d."
               .formatted(MAX_NAME_LENGTH, Limits.SHOP_REFERENCE_CHARACTERS));
     }
-    String spoiled = CorruptedCellDetector.describeCorruption(name, "name", false);
-    if (spoiled != null) {
-      addError(row, name, ImportError.Code.BAD_VALUE, spoiled);
+    String corruption = CorruptedCellDetector.describeCorruption(name, "name", false);
+    if (corruption != null) {
+      addError(row, name, ImportError.Code.BAD_VALUE, corruption);
     }
     GuestParty party =
         parties.merge(
@@ -336,11 +336,11 @@ final class GuestListReader {
         : Languages.SUPPORTED.stream()
             .map(Locale::of)
             .filter(
-                each ->
+                locale ->
                     Stream.of(
-                            each.getLanguage(),
-                            each.getDisplayLanguage(each),
-                            each.getDisplayLanguage(Locale.ENGLISH))
+                            locale.getLanguage(),
+                            locale.getDisplayLanguage(locale),
+                            locale.getDisplayLanguage(Locale.ENGLISH))
                         .anyMatch(text.split("[-_]", 2)[0]::equalsIgnoreCase))
             .map(Locale::getLanguage)
             .findFirst()

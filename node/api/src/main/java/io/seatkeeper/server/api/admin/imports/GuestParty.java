@@ -68,13 +68,13 @@ record GuestParty(
               new GuestParty(place.line(), name, mail, language, reference, new ArrayList<>()));
           room = maxSize;
         }
-        int some = Math.min(left, room);
+        int count = Math.min(left, room);
         parts
             .getLast()
             .places()
-            .add(place.slice(place.quantity() - left, place.quantity() - left + some));
-        left -= some;
-        room -= some;
+            .add(place.slice(place.quantity() - left, place.quantity() - left + count));
+        left -= count;
+        room -= count;
       }
     }
     return parts;

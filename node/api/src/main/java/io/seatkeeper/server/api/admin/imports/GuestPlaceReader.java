@@ -154,62 +154,62 @@ final class GuestPlaceReader {
   /** Adds a row's places to its party, or reports why it has none. */
   void addPlaces(SheetRow row, GuestParty party) {
     String seats = seatText(row);
-    String named =
+    String placeName =
         ((list.cell(row, SECTION) + " " + list.cell(row, ROW)).strip() + " " + seats).strip();
     String spoiled = CorruptedCellDetector.describeCorruption(seats, "seat", true);
     List<Integer> objects = spoiled != null ? List.of() : findObjects(row);
     if (objects.isEmpty()
         && choosesSeats
-        && named.isEmpty() == namesNoPlaces
-        && chooser.hasSeatsIn(named)) {
+        && placeName.isEmpty() == namesNoPlaces
+        && chooser.hasSeatsIn(placeName)) {
       upload.requireConfirmedColumns(
           SeatListImportQuestion.Code.NO_SEATS,
           "The list names no seats, so each party would get the first free ones.");
       int quantity = readShares(row).stream().mapToInt(Share::quantity).sum();
-      unseated.add(new UnseatedRow(row, party, named, Math.max(1, quantity)));
+      unseated.add(new UnseatedRow(row, party, placeName, Math.max(1, quantity)));
       return;
     }
     if (objects.isEmpty()) {
-      String unknown =
-          named.isEmpty()
+      String fault =
+          placeName.isEmpty()
               ? "This row has no seat. Enter a seat or a standing area."
               : "This matches no seat in the venue, or more than one. Enter section, row and seat"
                   + " as in the seating chart, such as "
                   + venue.objectAtSpot(0).label()
                   + ".";
-      addError(row, named, ImportError.Code.PLACE_UNKNOWN, spoiled == null ? unknown : spoiled);
+      addError(row, placeName, ImportError.Code.PLACE_UNKNOWN, spoiled == null ? fault : spoiled);
       return;
     }
-    addObjects(row, party, named, objects);
+    addObjects(row, party, placeName, objects);
   }
 
   /** Seats the rows that name no seat. All parties first keep what earlier imports gave them. */
   void chooseMissingSeats(ImportedOrders imported) {
-    List<List<Integer>> kept =
+    List<List<Integer>> keptSeats =
         unseated.stream()
-            .map(each -> chooser.keep(each.scope, each.quantity, imported.objectsOf(each.party)))
+            .map(row -> chooser.keep(row.scope, row.quantity, imported.objectsOf(row.party)))
             .toList();
-    ExampleCollector chosen = new ExampleCollector();
-    for (int at = 0; at < unseated.size(); at++) {
-      UnseatedRow each = unseated.get(at);
-      List<Integer> seats = new ArrayList<>(kept.get(at));
-      seats.addAll(chooser.choose(each.scope, each.quantity - seats.size()));
-      if (seats.size() < each.quantity) {
+    ExampleCollector choices = new ExampleCollector();
+    for (int i = 0; i < unseated.size(); i++) {
+      UnseatedRow row = unseated.get(i);
+      List<Integer> seats = new ArrayList<>(keptSeats.get(i));
+      seats.addAll(chooser.choose(row.scope, row.quantity - seats.size()));
+      if (seats.size() < row.quantity) {
         addError(
-            each.row,
-            each.scope,
+            row.row,
+            row.scope,
             ImportError.Code.PLACE_TAKEN,
             "Too few seats are free and have a price. Enter another table, row or section.");
         continue;
       }
-      addObjects(each.row, each.party, each.scope, seats);
-      chosen.add(
-          () -> "line " + each.row.number() + " (" + venue.object(seats.getFirst()).label() + ")");
+      addObjects(row.row, row.party, row.scope, seats);
+      choices.add(
+          () -> "line " + row.row.number() + " (" + venue.object(seats.getFirst()).label() + ")");
     }
-    chosen.report(report::addNote, "These rows name no seat, and got seats beginning with");
+    choices.report(report::addNote, "These rows name no seat, and got seats beginning with");
   }
 
-  private void addObjects(SheetRow row, GuestParty party, String named, List<Integer> objects) {
+  private void addObjects(SheetRow row, GuestParty party, String placeName, List<Integer> objects) {
     List<Share> shares = readShares(row);
     Integer count =
         shares.isEmpty() ? null : Integer.valueOf(shares.stream().mapToInt(Share::quantity).sum());
@@ -222,20 +222,20 @@ final class GuestPlaceReader {
             || (count < objects.size() && (list.hasColumn(LAST_SEAT) || shares.size() > 1)))) {
       addError(
           row,
-          named,
+          placeName,
           ImportError.Code.UNCLEAR,
           "This row is for %d people but has seats for %d. List each seat."
               .formatted(count, objects.size()));
     }
-    int each = isArea && count != null ? count : 1;
-    people += (long) each * objects.size();
+    int perObject = isArea && count != null ? count : 1;
+    people += (long) perObject * objects.size();
     if (people > maxPeople) {
       throw SeatNameResolver.tooManySeats(row);
     }
     onPlaces.accept(firstLines.size() + objects.size());
-    Iterator<String> barcodes = readBarcodes(row, party, each * objects.size()).iterator();
-    for (int at = 0; at < objects.size(); at++) {
-      int object = objects.get(at);
+    Iterator<String> barcodes = readBarcodes(row, party, perObject * objects.size()).iterator();
+    for (int i = 0; i < objects.size(); i++) {
+      int object = objects.get(i);
       Integer first =
           venue.areaOf(object) >= 0 ? null : firstLines.putIfAbsent(object, row.number());
       if (first != null) {
@@ -246,22 +246,22 @@ final class GuestPlaceReader {
             "Line " + first + " has the same seat.");
         continue;
       }
-      for (Share share : isArea && count != null ? shares : List.of(shareOf(at, shares))) {
-        List<String> its =
+      for (Share share : isArea && count != null ? shares : List.of(shareOf(i, shares))) {
+        List<String> codes =
             Stream.generate(barcodes::next)
                 .limit(barcodes.hasNext() ? share.quantity() : 0)
                 .toList();
-        party.places().add(placeOf(row, object, share, its));
+        party.places().add(placeOf(row, object, share, codes));
       }
     }
   }
 
   /** The seats of a row go to its quantity columns in order. */
   private static Share shareOf(int seat, List<Share> shares) {
-    int passed = 0;
+    int total = 0;
     for (Share share : shares) {
-      passed += share.quantity();
-      if (seat < passed) {
+      total += share.quantity();
+      if (seat < total) {
         return new Share(share.heading(), 1);
       }
     }
@@ -273,13 +273,13 @@ final class GuestPlaceReader {
     List<Share> shares = new ArrayList<>(quantities.read(row, Limits.OBJECTS_PER_TOKEN, report));
     String cell = list.cell(row, COMPANIONS);
     if (!cell.isEmpty() && !CellWords.isNo(cell)) {
-      Integer more =
+      Integer count =
           CellWords.isYes(cell)
               ? Integer.valueOf(1)
               : list.parseCount(row, COMPANIONS, Limits.OBJECTS_PER_TOKEN, report);
       Share first = shares.isEmpty() ? new Share("", 1) : shares.removeFirst();
       shares.addFirst(
-          new Share(first.heading(), first.quantity() + Objects.requireNonNullElse(more, 0)));
+          new Share(first.heading(), first.quantity() + Objects.requireNonNullElse(count, 0)));
     }
     shares.removeIf(share -> share.quantity() == 0);
     return shares;
@@ -319,32 +319,32 @@ final class GuestPlaceReader {
   private GuestParty.Place placeOf(SheetRow row, int object, Share share, List<String> barcodes) {
     String heading = share.heading();
     String category = venue.categories().get(venue.object(object).category()).key();
-    List<Prices.TicketType> offered =
+    List<Prices.TicketType> offeredTypes =
         prices.ticketTypes().stream()
             .filter(type -> prices.price(category, type.key()) != null)
             .toList();
     boolean isByColumn = list.indexesOf(COUNT).size() > 1 && quantities.isConfirmed();
     Prices.TicketType named = typesOfHeadings.computeIfAbsent(heading, this::typeOf).orElse(null);
     String cell = list.cell(row, TYPE);
-    String given =
+    String typeName =
         named != null && (isByColumn || cell.isEmpty())
             ? named.name()
             : isByColumn && cell.isEmpty() ? heading : cell;
-    Prices.TicketType type = new TicketTypeMatcher(offered).exact(given);
+    Prices.TicketType type = new TicketTypeMatcher(offeredTypes).exact(typeName);
     if (type != null) {
       return new GuestParty.Place(
           row.number(), object, share.quantity(), type.key(), true, barcodes);
     }
-    if (offered.isEmpty() && !prices.isFree()) {
+    if (offeredTypes.isEmpty() && !prices.isFree()) {
       addError(
           row,
           venue.object(object).label(),
           ImportError.Code.NO_PRICE,
           "This seat's category has no price yet. Set one first; it will not be charged.");
-    } else if (!given.isEmpty() && !prices.isFree()) {
-      unknownTypes.add(given);
+    } else if (!typeName.isEmpty() && !prices.isFree()) {
+      unknownTypes.add(typeName);
     }
-    String first = offered.isEmpty() ? "" : offered.getFirst().key();
+    String first = offeredTypes.isEmpty() ? "" : offeredTypes.getFirst().key();
     return new GuestParty.Place(row.number(), object, share.quantity(), first, false, barcodes);
   }
 

@@ -116,9 +116,9 @@ public final class GuestRemovalStore {
           event.workspace(),
           documentName(event, part.getKey()),
           before -> {
-            Map<String, List<String>> all = new TreeMap<>(before.orders());
-            all.putAll(part.getValue());
-            return new Removals(all);
+            Map<String, List<String>> orders = new TreeMap<>(before.orders());
+            orders.putAll(part.getValue());
+            return new Removals(orders);
           });
     }
   }

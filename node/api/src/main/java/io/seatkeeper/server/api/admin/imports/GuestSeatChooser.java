@@ -44,10 +44,10 @@ final class GuestSeatChooser {
   }
 
   /** Assigns up to a quantity of a party's earlier seats, as far as they are in the scope. */
-  List<Integer> keep(String scope, int quantity, Stream<Integer> earlier) {
+  List<Integer> keep(String scope, int quantity, Stream<Integer> earlierSeats) {
     List<Integer> spots = spotsOf(scope);
-    List<Integer> kept =
-        earlier
+    List<Integer> keptSeats =
+        earlierSeats
             .distinct()
             .filter(
                 object ->
@@ -55,14 +55,14 @@ final class GuestSeatChooser {
                         && Collections.binarySearch(spots, venue.spotOf(object)) >= 0)
             .limit(quantity)
             .toList();
-    kept.forEach(this::assign);
-    return kept;
+    keptSeats.forEach(this::assign);
+    return keptSeats;
   }
 
   /** Assigns the first free seats, adjacent ones if possible; none if too few are free. */
   List<Integer> choose(String scope, int quantity) {
-    List<Integer> adjacent = find(scope, quantity, true);
-    List<Integer> seats = adjacent.isEmpty() ? find(scope, quantity, false) : adjacent;
+    List<Integer> adjacentSeats = find(scope, quantity, true);
+    List<Integer> seats = adjacentSeats.isEmpty() ? find(scope, quantity, false) : adjacentSeats;
     seats.forEach(this::assign);
     return seats;
   }
@@ -75,19 +75,19 @@ final class GuestSeatChooser {
   private List<Integer> find(String scope, int quantity, boolean adjacent) {
     List<Integer> spots = spotsOf(scope);
     String search = quantity + " " + adjacent + " " + scope;
-    List<Integer> found = new ArrayList<>();
+    List<Integer> seats = new ArrayList<>();
     int at = cursors.getOrDefault(search, 0);
-    for (; at < spots.size() && found.size() < quantity; at++) {
+    for (; at < spots.size() && seats.size() < quantity; at++) {
       int spot = spots.get(at);
       if (freeSpots.get(spot)) {
-        if (adjacent && !found.isEmpty() && !areAdjacent(found.getLast(), spot)) {
-          found.clear();
+        if (adjacent && !seats.isEmpty() && !areAdjacent(seats.getLast(), spot)) {
+          seats.clear();
         }
-        found.add(spot);
+        seats.add(spot);
       }
     }
     cursors.put(search, at);
-    return found.size() < quantity ? List.of() : found.stream().map(venue::objectAt).toList();
+    return seats.size() < quantity ? List.of() : seats.stream().map(venue::objectAt).toList();
   }
 
   private boolean areAdjacent(int spot, int next) {
@@ -104,12 +104,12 @@ final class GuestSeatChooser {
   }
 
   private void indexScopes() {
-    List<Integer> all = new ArrayList<>();
+    List<Integer> allSpots = new ArrayList<>();
     Map<String, List<Integer>> rows = new HashMap<>();
     for (int spot = 0; spot < venue.spotCount(); spot++) {
       VenueObject seat = venue.objectAtSpot(spot);
       if (seat.kind() == ObjectKind.SEAT) {
-        all.add(spot);
+        allSpots.add(spot);
         add(rows, seat.label().substring(0, Math.max(0, seat.label().lastIndexOf('-'))), spot);
         add(scopes, seat.section() < 0 ? "" : venue.sections().get(seat.section()).label(), spot);
       }
@@ -119,12 +119,12 @@ final class GuestSeatChooser {
     rows.forEach(
         (words, spots) -> {
           scopes.putIfAbsent(words, spots);
-          for (int at = words.indexOf(' '); at >= 0; at = words.indexOf(' ', at + 1)) {
-            bySuffix.merge(words.substring(at + 1), spots, (_, _) -> List.of());
+          for (int i = words.indexOf(' '); i >= 0; i = words.indexOf(' ', i + 1)) {
+            bySuffix.merge(words.substring(i + 1), spots, (_, _) -> List.of());
           }
         });
     bySuffix.forEach(scopes::putIfAbsent);
-    scopes.put("", all);
+    scopes.put("", allSpots);
   }
 
   private static void add(Map<String, List<Integer>> index, String name, int spot) {
@@ -136,18 +136,18 @@ final class GuestSeatChooser {
   private void findFreeSpots() {
     freeSpots.or(
         event.read(
-            (view, seen) -> {
-              BitSet free = new BitSet();
+            (view, eventView) -> {
+              BitSet result = new BitSet();
               for (int spot = 0; spot < venue.spotCount(); spot++) {
-                free.set(spot, seen.freeToPublic(venue.objectAt(spot)) > 0);
+                result.set(spot, eventView.freeToPublic(venue.objectAt(spot)) > 0);
               }
               // The parties of an interrupted import then get the same seats, and their orders.
               view.orders(event.number()).stream()
                   .filter(
-                      each -> each.state() == OrderState.OPEN && ImportedOrders.isImported(each))
-                  .flatMap(each -> each.lines().stream())
-                  .forEach(line -> free.set(venue.spotOf(line.object())));
-              return free;
+                      order -> order.state() == OrderState.OPEN && ImportedOrders.isImported(order))
+                  .flatMap(order -> order.lines().stream())
+                  .forEach(line -> result.set(venue.spotOf(line.object())));
+              return result;
             }));
     for (int spot = 0; spot < venue.spotCount(); spot++) {
       VenueObject seat = venue.objectAtSpot(spot);

@@ -33,19 +33,19 @@ final class GuestShowFilter {
     Map<String, List<SheetRow>> shows = new LinkedHashMap<>();
     String last = "";
     for (SheetRow row : rows) {
-      String named =
+      String showName =
           String.join(
               " ",
               Stream.concat(list.cells(row, SHOW).stream(), list.cells(row, SHOW_DATE).stream())
                   .toList());
-      last = named.isEmpty() ? last : named;
+      last = showName.isEmpty() ? last : showName;
       shows.computeIfAbsent(last, _ -> new ArrayList<>()).add(row);
     }
     if (shows.size() < 2 && (show.isEmpty() || shows.containsKey(""))) {
       return rows;
     }
     // Earlier releases read fewer columns, and so knew a show by a part of its name.
-    List<String> meant =
+    List<String> matches =
         show.isEmpty()
             ? List.of()
             : shows.containsKey(show)
@@ -53,7 +53,7 @@ final class GuestShowFilter {
                 : shows.keySet().stream()
                     .filter(name -> (" " + name + " ").contains(" " + show + " "))
                     .toList();
-    if (meant.size() != 1) {
+    if (matches.size() != 1) {
       throw upload.choiceRequired(
           SeatListImportQuestion.Code.SHOW,
           OPTION,
@@ -64,16 +64,16 @@ final class GuestShowFilter {
               .map(name -> new SeatListImportQuestion.Choice(name, ""))
               .toList());
     }
-    List<SheetRow> its = Objects.requireNonNull(shows.remove(meant.getFirst()));
+    List<SheetRow> showRows = Objects.requireNonNull(shows.remove(matches.getFirst()));
     shows.forEach(
-        (name, theirs) ->
-            theirs.forEach(
+        (name, otherRows) ->
+            otherRows.forEach(
                 row ->
                     report.addSkippedRow(
                         row,
                         list.personName(row),
                         "Another event: " + ExampleCollector.truncate(name))));
     report.addNote("Only the rows for " + ExampleCollector.truncate(show) + " were read.");
-    return its;
+    return showRows;
   }
 }

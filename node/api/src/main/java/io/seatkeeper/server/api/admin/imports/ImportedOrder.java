@@ -75,27 +75,27 @@ final class ImportedOrder {
     order.corrections().returned().stream()
         .filter(line -> line.event() == event)
         .forEach(returnedHere::add);
-    for (Removal each : removals) {
-      removedByImport.addAll(take(returnedHere, each.object(), each.quantity(), _ -> true));
+    for (Removal removal : removals) {
+      removedByImport.addAll(take(returnedHere, removal.object(), removal.quantity(), _ -> true));
     }
   }
 
   /** Removes up to a quantity of an object from some lines, and returns what it removed. */
   private static List<OrderLine> take(
       List<OrderLine> lines, int object, int quantity, Predicate<String> hasType) {
-    List<OrderLine> taken = new ArrayList<>();
-    int missing = quantity;
-    for (int at = 0; at < lines.size() && missing > 0; at++) {
-      OrderLine line = lines.get(at);
+    List<OrderLine> takenLines = new ArrayList<>();
+    int shortfall = quantity;
+    for (int i = 0; i < lines.size() && shortfall > 0; i++) {
+      OrderLine line = lines.get(i);
       if (line.object() == object && hasType.test(line.ticketType())) {
-        int some = Math.min(missing, line.quantity());
-        taken.add(line.withQuantity(some));
-        lines.set(at, line.withQuantity(line.quantity() - some));
-        missing -= some;
+        int count = Math.min(shortfall, line.quantity());
+        takenLines.add(line.withQuantity(count));
+        lines.set(i, line.withQuantity(line.quantity() - count));
+        shortfall -= count;
       }
     }
     lines.removeIf(line -> line.quantity() == 0);
-    return taken;
+    return takenLines;
   }
 
   private static int quantityOf(List<OrderLine> lines) {
@@ -138,14 +138,14 @@ final class ImportedOrder {
 
   /** Claims up to a place's quantity, and returns the quantity claimed. */
   int claim(Place place, Claim claim) {
-    List<OrderLine> claimed =
+    List<OrderLine> claimedLines =
         take(
             claim == Claim.RETURNED_HERE ? returnedHere : unclaimed,
             place.object(),
             place.quantity(),
             type ->
                 claim != Claim.SAME_TYPE || (place.namesType() && type.equals(place.ticketType())));
-    for (OrderLine line : claimed) {
+    for (OrderLine line : claimedLines) {
       boolean hasOtherType = place.namesType() && !line.ticketType().equals(place.ticketType());
       if (claim == Claim.RETURNED_HERE || (hasOtherType && has(returnedHere, line.object()))) {
         isEditedHere = true;
@@ -153,13 +153,13 @@ final class ImportedOrder {
         addTypeChange(line, place.ticketType());
       }
     }
-    return quantityOf(claimed);
+    return quantityOf(claimedLines);
   }
 
   private void addTypeChange(OrderLine line, String type) {
     Correction change =
         typeChanges.stream()
-            .filter(each -> each.hasRoomFor(line.object()))
+            .filter(candidate -> candidate.hasRoomFor(line.object()))
             .findFirst()
             .orElse(null);
     if (change == null) {
@@ -180,29 +180,29 @@ final class ImportedOrder {
 
   /** The corrections that make it match the list, in order. */
   List<Correction> corrections() {
-    List<Correction> all = new ArrayList<>(typeChanges);
+    List<Correction> result = new ArrayList<>(typeChanges);
     if (!unclaimed.isEmpty()) {
-      all.addFirst(
+      result.addFirst(
           new Correction(
               unclaimed.stream().map(line -> itemOf(line, line.ticketType())).toList(), List.of()));
     }
-    return all;
+    return result;
   }
 
   /** All that imports will have removed from it after those corrections. */
   List<Removal> removalsAfterCorrections() {
-    List<Removal> all = new ArrayList<>(removals);
+    List<Removal> result = new ArrayList<>(removals);
     if (isUnclaimed()) {
-      all.add(Removal.CANCELLATION);
-      return all;
+      result.add(Removal.CANCELLATION);
+      return result;
     }
     int count = order.corrections().count();
     for (Correction correction : corrections()) {
       for (OrderItem item : correction.returned) {
-        all.add(new Removal(count, item.object(), item.quantity()));
+        result.add(new Removal(count, item.object(), item.quantity()));
       }
       count++;
     }
-    return all;
+    return result;
   }
 }

@@ -36,10 +36,10 @@ final class ImportedOrders {
             view ->
                 view.orders(event.number()).stream()
                     .filter(
-                        each ->
-                            isImported(each)
-                                && each.state() != OrderState.OPEN
-                                && each.state() != OrderState.EXPIRED)
+                        order ->
+                            isImported(order)
+                                && order.state() != OrderState.OPEN
+                                && order.state() != OrderState.EXPIRED)
                     .toList());
   }
 
@@ -57,23 +57,23 @@ final class ImportedOrders {
       PersonalDataStore people,
       GuestRemovalStore removals) {
     for (OrderView order : orders) {
-      ImportedOrder imported =
+      ImportedOrder importedOrder =
           new ImportedOrder(
               order,
               event.number(),
               people.buyer(event.workspace(), event.group(), order.reference()),
               removals.madeIn(event, order));
-      byOrder.put(order.reference(), imported);
-      addToIndex(byReference, imported.shopReference(), imported);
-      addToIndex(byName, imported.name, imported);
-      addToIndex(byMail, imported.mail, imported);
+      byOrder.put(order.reference(), importedOrder);
+      addToIndex(byReference, importedOrder.shopReference(), importedOrder);
+      addToIndex(byName, importedOrder.name, importedOrder);
+      addToIndex(byMail, importedOrder.mail, importedOrder);
     }
   }
 
   private static void addToIndex(
-      Map<String, List<ImportedOrder>> index, String key, ImportedOrder imported) {
+      Map<String, List<ImportedOrder>> index, String key, ImportedOrder importedOrder) {
     if (!key.isEmpty()) {
-      index.computeIfAbsent(key, _ -> new ArrayList<>()).add(imported);
+      index.computeIfAbsent(key, _ -> new ArrayList<>()).add(importedOrder);
     }
   }
 
@@ -87,9 +87,9 @@ final class ImportedOrders {
 
   /** The orders with a party's order number, or else with its very name and address. */
   List<ImportedOrder> exactMatches(GuestParty party) {
-    List<ImportedOrder> numbered = byReference.get(party.reference());
-    return numbered != null
-        ? numbered
+    List<ImportedOrder> matches = byReference.get(party.reference());
+    return matches != null
+        ? matches
         : matchByNameAndMail(party, (name, mail) -> name == Match.SAME && mail == Match.SAME);
   }
 
@@ -101,10 +101,10 @@ final class ImportedOrders {
 
   /** The objects that earlier imports gave a party, those of booked orders first. */
   Stream<Integer> objectsOf(GuestParty party) {
-    List<ImportedOrder> exact = exactMatches(party);
-    return (exact.isEmpty() ? partialMatches(party) : exact)
+    List<ImportedOrder> matches = exactMatches(party);
+    return (matches.isEmpty() ? partialMatches(party) : matches)
         .stream()
-            .sorted(Comparator.comparing(each -> !each.isBooked()))
+            .sorted(Comparator.comparing(order -> !order.isBooked()))
             .flatMap(ImportedOrder::objects);
   }
 
@@ -118,20 +118,20 @@ final class ImportedOrders {
     MISSING,
     OTHER;
 
-    static Match of(String one, String other) {
-      return one.equals(other) ? SAME : one.isEmpty() || other.isEmpty() ? MISSING : OTHER;
+    static Match of(String first, String other) {
+      return first.equals(other) ? SAME : first.isEmpty() || other.isEmpty() ? MISSING : OTHER;
     }
   }
 
   private List<ImportedOrder> matchByNameAndMail(
-      GuestParty party, BiPredicate<Match, Match> wanted) {
+      GuestParty party, BiPredicate<Match, Match> filter) {
     String name = NormalizedText.fold(party.name());
     String mail = NormalizedText.fold(party.mail());
     return Stream.of(byName.get(name), byMail.get(mail))
         .filter(Objects::nonNull)
-        .flatMap(some -> some.stream().limit(MAX_NAMESAKES))
-        .filter(each -> party.reference().isEmpty() || each.shopReference().isEmpty())
-        .filter(each -> wanted.test(Match.of(name, each.name), Match.of(mail, each.mail)))
+        .flatMap(namesakes -> namesakes.stream().limit(MAX_NAMESAKES))
+        .filter(order -> party.reference().isEmpty() || order.shopReference().isEmpty())
+        .filter(order -> filter.test(Match.of(name, order.name), Match.of(mail, order.mail)))
         .distinct()
         .toList();
   }

@@ -137,9 +137,9 @@ final class MemberCodeReader {
   /**
    * Reads all rows.
    *
-   * @param elsewhere describes where else the event has a code; null for nowhere
+   * @param locator describes where else the event has a code; null for nowhere
    */
-  Result read(Function<String, @Nullable String> elsewhere) {
+  Result read(Function<String, @Nullable String> locator) {
     List<SheetRow> lines = upload.hasColumns() ? list.lines() : headerlessRows();
     if (!list.hasColumn(CODE) && list.hasColumn(MEMBER)) {
       report.addNote("The column \"" + list.header(MEMBER) + "\" was used for the codes.");
@@ -149,8 +149,8 @@ final class MemberCodeReader {
           !upload.hasColumns()
               ? row.cell(row.width() - 1)
               : list.cell(row, list.hasColumn(CODE) ? CODE : MEMBER);
-      String fault = code.isEmpty() ? null : validateCode(code, elsewhere);
-      String ended = code.isEmpty() ? "" : unusableReason(row);
+      String fault = code.isEmpty() ? null : validateCode(code, locator);
+      String skipReason = code.isEmpty() ? "" : unusableReason(row);
       if (code.isEmpty()
           || (row.isTotal()
               && (fault != null
@@ -158,9 +158,9 @@ final class MemberCodeReader {
                   || (SeatRangeCell.isNumber(code) && Long.toString(codes.size()).equals(code))))) {
         rowsWithoutCode.add(() -> "line " + row.number());
         report.addSkippedRow(row, "", "No code");
-      } else if (!ended.isEmpty()) {
+      } else if (!skipReason.isEmpty()) {
         spent.add(() -> "line " + row.number());
-        report.addSkippedRow(row, code, ended);
+        report.addSkippedRow(row, code, skipReason);
       } else if (fault != null) {
         report.addError(row.number(), code, ImportError.Code.BAD_VALUE, fault);
       } else {
@@ -202,12 +202,12 @@ final class MemberCodeReader {
     List<SheetRow> lines = list.lines();
     boolean haveDigits =
         lines.stream().skip(2).allMatch(MemberCodeReader::hasDigit) && hasDigit(lines.getLast());
-    List<SheetRow> below = lines.stream().dropWhile(row -> haveDigits && !hasDigit(row)).toList();
-    SheetRow first = below.getFirst();
+    List<SheetRow> rows = lines.stream().dropWhile(row -> haveDigits && !hasDigit(row)).toList();
+    SheetRow first = rows.getFirst();
     report.addNote(
         "The list has no Code header, so each row was read as a code, starting at line %d (%s)."
             .formatted(first.number(), ExampleCollector.truncate(first.cell(first.width() - 1))));
-    return below;
+    return rows;
   }
 
   static boolean isScientificNotation(String number) {
@@ -219,10 +219,10 @@ final class MemberCodeReader {
   }
 
   private static @Nullable String validateCode(
-      String code, Function<String, @Nullable String> elsewhere) {
-    String spoiled = CorruptedCellDetector.describeCorruption(code, "code", false);
-    if (spoiled != null) {
-      return spoiled;
+      String code, Function<String, @Nullable String> locator) {
+    String corruption = CorruptedCellDetector.describeCorruption(code, "code", false);
+    if (corruption != null) {
+      return corruption;
     }
     if (isScientificNotation(code)) {
       return "The spreadsheet has shortened this number. Format the column as text and enter it"
@@ -233,15 +233,15 @@ final class MemberCodeReader {
       return "A code must have %d to %d characters, not counting spaces and hyphens."
           .formatted(CommonRequests.MIN_CODE, CommonRequests.MAX_CODE);
     }
-    String where = elsewhere.apply(code);
-    return where == null ? null : "The event already has this code, " + where + ".";
+    String location = locator.apply(code);
+    return location == null ? null : "The event already has this code, " + location + ".";
   }
 
   private void addCode(SheetRow row, String code) {
-    OwnCode own = new OwnCode(code, readLimits(row));
-    String plain = EventPromoCodes.normalise(code);
-    OwnCode before = codes.putIfAbsent(plain, own);
-    firstLines.putIfAbsent(plain, row.number());
+    OwnCode ownCode = new OwnCode(code, readLimits(row));
+    String plainCode = EventPromoCodes.normalise(code);
+    OwnCode before = codes.putIfAbsent(plainCode, ownCode);
+    firstLines.putIfAbsent(plainCode, row.number());
     if (codes.size() > MAX_CODES) {
       throw ListImportReport.rejection(
           "",
@@ -258,7 +258,7 @@ final class MemberCodeReader {
           "A name can have at most " + PromoCodeHolderStore.MAX_NAME_LENGTH + " characters.");
     } else if (before == null && !name.isEmpty()) {
       names.put(code, name);
-    } else if (own.equals(before)) {
+    } else if (ownCode.equals(before)) {
       repeated.add(() -> code + " (line " + row.number() + ")");
     } else if (before != null) {
       report.addError(
@@ -269,7 +269,7 @@ final class MemberCodeReader {
                   ? "Line %d also has %s, with different uses or dates. Keep only one of them."
                   : "Line %d has %s, which is the same when case, spaces and hyphens are ignored."
                       + " Add a letter or zeros to one of them.")
-              .formatted(firstLines.get(plain), before.code()));
+              .formatted(firstLines.get(plainCode), before.code()));
     }
   }
 
@@ -296,9 +296,9 @@ final class MemberCodeReader {
         : parseIntOr(cell, defaultUses);
   }
 
-  private static int parseIntOr(String cell, int otherwise) {
+  private static int parseIntOr(String cell, int fallback) {
     int number = ListCells.parseWhole(cell);
-    return number < 0 ? otherwise : number;
+    return number < 0 ? fallback : number;
   }
 
   private int usedCount(SheetRow row) {

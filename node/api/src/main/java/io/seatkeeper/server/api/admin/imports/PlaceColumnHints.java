@@ -104,21 +104,21 @@ final class PlaceColumnHints {
     PlaceTrial best = choose(review, trials, asRead);
     SeatBlockHints blocks = new SeatBlockHints(review, sample, read);
     best = blocks.complete(best, fitting.getOrDefault(LAST_SEAT, List.of()));
-    SortedMap<Integer, ImportColumnKind> found = new TreeMap<>(best.columns());
+    SortedMap<Integer, ImportColumnKind> bestColumns = new TreeMap<>(best.columns());
     for (ImportColumnKind kind : List.of(SECTION, ROW)) {
       for (int column : candidates.getOrDefault(kind, List.of())) {
-        if (!found.containsValue(kind)
-            && !found.containsKey(column)
+        if (!bestColumns.containsValue(kind)
+            && !bestColumns.containsKey(column)
             && !isEntrance(review, column)
             && sample.contradicts(review.profile(column), kind, best)) {
-          found.put(column, kind);
+          bestColumns.put(column, kind);
         }
       }
     }
-    blocks.findQuantity(best).ifPresent(column -> found.putIfAbsent(column, COUNT));
-    blocks.doubtNeighbours(found);
-    found.keySet().removeAll(read.keySet());
-    found.forEach((column, kind) -> propose(review, column, kind));
+    blocks.findQuantity(best).ifPresent(column -> bestColumns.putIfAbsent(column, COUNT));
+    blocks.doubtNeighbours(bestColumns);
+    bestColumns.keySet().removeAll(read.keySet());
+    bestColumns.forEach((column, kind) -> propose(review, column, kind));
   }
 
   private static void propose(ColumnReview review, int column, ImportColumnKind kind) {
@@ -143,7 +143,7 @@ final class PlaceColumnHints {
 
   static IntStream columnsOf(ColumnReview review, String meaning) {
     List<String> meanings = review.proposedMeanings();
-    return IntStream.range(0, meanings.size()).filter(at -> meanings.get(at).equals(meaning));
+    return IntStream.range(0, meanings.size()).filter(i -> meanings.get(i).equals(meaning));
   }
 
   /**
@@ -161,11 +161,11 @@ final class PlaceColumnHints {
    */
   private static PlaceTrial choose(
       ColumnReview review, List<PlaceTrial> trials, PlaceTrial asRead) {
-    Map<Integer, Boolean> ascending = new HashMap<>();
+    Map<Integer, Boolean> isAscending = new HashMap<>();
     IntPredicate ascends =
         column ->
             !asRead.columns().containsKey(column)
-                && ascending.computeIfAbsent(column, _ -> ascends(review.lines(), column));
+                && isAscending.computeIfAbsent(column, _ -> ascends(review.lines(), column));
     Comparator<PlaceTrial> byFit =
         Comparator.comparingInt(PlaceTrial::placedRows)
             .thenComparing(
@@ -178,10 +178,10 @@ final class PlaceColumnHints {
             .filter(trial -> !usesLineNumbers(trial, review, ascends))
             .max(byFit)
             .orElse(asRead);
-    PlaceTrial chosen = 2 * unnumbered.placedRows() > best.placedRows() ? unnumbered : best;
-    return chosen.placedRows() < asRead.placedRows() || chosen.places().equals(asRead.places())
+    PlaceTrial choice = 2 * unnumbered.placedRows() > best.placedRows() ? unnumbered : best;
+    return choice.placedRows() < asRead.placedRows() || choice.places().equals(asRead.places())
         ? asRead
-        : chosen;
+        : choice;
   }
 
   static boolean isEntrance(ColumnReview review, int column) {
@@ -203,9 +203,9 @@ final class PlaceColumnHints {
         && ListCells.parseWhole(lines.getFirst().cell(column)) >= 0
         && IntStream.range(1, lines.size())
             .allMatch(
-                at ->
-                    ListCells.parseWhole(lines.get(at).cell(column))
-                        > ListCells.parseWhole(lines.get(at - 1).cell(column)));
+                i ->
+                    ListCells.parseWhole(lines.get(i).cell(column))
+                        > ListCells.parseWhole(lines.get(i - 1).cell(column)));
   }
 
   /**
@@ -227,11 +227,11 @@ final class PlaceColumnHints {
   /** A section can take two columns, such as Balcony and Left, so it is always looked for. */
   private Map<ImportColumnKind, List<Integer>> fittingColumns(
       ColumnReview review, Map<Integer, ImportColumnKind> read) {
-    Map<ImportColumnKind, List<Integer>> fitting = new EnumMap<>(ImportColumnKind.class);
+    Map<ImportColumnKind, List<Integer>> candidates = new EnumMap<>(ImportColumnKind.class);
     for (ImportColumnKind kind : List.of(SECTION, ROW, SEAT, LAST_SEAT)) {
       boolean isRead = read.containsValue(kind) || (kind == SEAT && read.containsValue(FIRST_SEAT));
       if (kind == SECTION || !isRead) {
-        fitting.put(
+        candidates.put(
             kind,
             columnsOf(review, "")
                 .filter(column -> !QuantityHints.isMeasure(review.profile(column)))
@@ -240,35 +240,35 @@ final class PlaceColumnHints {
                 .toList());
       }
     }
-    return fitting;
+    return candidates;
   }
 
   /** The few columns of each kind that are tried in every combination. */
   private static Map<ImportColumnKind, List<Integer>> nearest(
-      Map<ImportColumnKind, List<Integer>> fitting, Set<Integer> read) {
-    Map<ImportColumnKind, List<Integer>> nearest = new EnumMap<>(fitting);
-    nearest.replaceAll(
+      Map<ImportColumnKind, List<Integer>> candidates, Set<Integer> readColumns) {
+    Map<ImportColumnKind, List<Integer>> result = new EnumMap<>(candidates);
+    result.replaceAll(
         (_, columns) ->
             columns.stream()
-                .sorted(Comparator.comparingInt(column -> distance(column, read)))
+                .sorted(Comparator.comparingInt(column -> distance(column, readColumns)))
                 .limit(MAX_CANDIDATES)
                 .sorted()
                 .toList());
-    return nearest;
+    return result;
   }
 
   /** Adjacent columns in the usual order are tried wherever they stand in a wide list. */
   private static Stream<SortedMap<Integer, ImportColumnKind>> neighbours(
-      SortedMap<Integer, ImportColumnKind> read, Map<ImportColumnKind, List<Integer>> fitting) {
-    return fitting.getOrDefault(SEAT, List.of()).stream()
+      SortedMap<Integer, ImportColumnKind> read, Map<ImportColumnKind, List<Integer>> candidates) {
+    return candidates.getOrDefault(SEAT, List.of()).stream()
         .flatMap(
             seat -> {
-              Map<ImportColumnKind, List<Integer>> beside =
+              Map<ImportColumnKind, List<Integer>> nearColumns =
                   Map.of(
-                      SECTION, within(fitting.getOrDefault(SECTION, List.of()), seat - 2, seat),
-                      ROW, within(fitting.getOrDefault(ROW, List.of()), seat - 1, seat),
+                      SECTION, within(candidates.getOrDefault(SECTION, List.of()), seat - 2, seat),
+                      ROW, within(candidates.getOrDefault(ROW, List.of()), seat - 1, seat),
                       SEAT, List.of(seat));
-              return combinations(read, beside).stream()
+              return combinations(read, nearColumns).stream()
                   .filter(columns -> columns.get(seat) == SEAT);
             });
   }
@@ -283,10 +283,10 @@ final class PlaceColumnHints {
 
   /** Half of the values suffice, so that a typing error does not hide the column. */
   private boolean fits(ImportColumnKind kind, ColumnProfile column) {
-    List<String> tried =
+    List<String> samples =
         column.values().stream().limit(MAX_TRIED_VALUES).map(ColumnProfile.Value::text).toList();
-    return !tried.isEmpty()
-        && 2 * tried.stream().filter(text -> fits(kind, text)).count() >= tried.size();
+    return !samples.isEmpty()
+        && 2 * samples.stream().filter(text -> fits(kind, text)).count() >= samples.size();
   }
 
   private boolean fits(ImportColumnKind kind, String text) {
@@ -308,21 +308,21 @@ final class PlaceColumnHints {
   /** The columns that are read, with at most one more for each of section, row and seat. */
   private static List<SortedMap<Integer, ImportColumnKind>> combinations(
       SortedMap<Integer, ImportColumnKind> read, Map<ImportColumnKind, List<Integer>> candidates) {
-    List<SortedMap<Integer, ImportColumnKind>> all = new ArrayList<>(List.of(read));
+    List<SortedMap<Integer, ImportColumnKind>> result = new ArrayList<>(List.of(read));
     for (ImportColumnKind kind : List.of(SECTION, ROW, SEAT)) {
-      for (SortedMap<Integer, ImportColumnKind> columns : List.copyOf(all)) {
+      for (SortedMap<Integer, ImportColumnKind> columns : List.copyOf(result)) {
         candidates.getOrDefault(kind, List.of()).stream()
             .filter(column -> !columns.containsKey(column))
-            .forEach(column -> all.add(with(columns, column, kind)));
+            .forEach(column -> result.add(with(columns, column, kind)));
       }
     }
-    return all;
+    return result;
   }
 
   static SortedMap<Integer, ImportColumnKind> with(
       SortedMap<Integer, ImportColumnKind> columns, int column, ImportColumnKind kind) {
-    SortedMap<Integer, ImportColumnKind> more = new TreeMap<>(columns);
-    more.put(column, kind);
-    return more;
+    SortedMap<Integer, ImportColumnKind> copy = new TreeMap<>(columns);
+    copy.put(column, kind);
+    return copy;
   }
 }

@@ -50,14 +50,14 @@ final class PlaceSample {
    * standing place at the end of a long list is thus among them.
    */
   private static List<SheetRow> pick(List<SheetRow> lines, List<Integer> columns) {
-    Map<Integer, Set<String>> seen = new HashMap<>();
+    Map<Integer, Set<String>> seenValues = new HashMap<>();
     List<SheetRow> sample = new ArrayList<>();
     for (SheetRow row : lines) {
       if (sample.size() < MAX_SAMPLED_ROWS
           && columns.stream().allMatch(at -> row.cell(at).length() <= MAX_CELL_LENGTH)) {
         boolean isNew = sample.size() < FIRST_ROWS;
         for (int column : columns) {
-          Set<String> values = seen.computeIfAbsent(column, _ -> new HashSet<>());
+          Set<String> values = seenValues.computeIfAbsent(column, _ -> new HashSet<>());
           String cell = row.cell(column);
           isNew |= (values.size() < MAX_SAMPLED_VALUES || cell.isEmpty()) && values.add(cell);
         }
@@ -77,13 +77,13 @@ final class PlaceSample {
     if (column.shape() == ValueShape.SMALL_NUMBER) {
       return false;
     }
-    for (int at = 0; at < rows.size(); at++) {
-      String name = text(rows.get(at), column.column(), kind);
+    for (int i = 0; i < rows.size(); i++) {
+      String name = text(rows.get(i), column.column(), kind);
       // Beside a seat that names its own section or row, as B2 does, the column is something else.
-      String seat = cells(trial.columns(), rows.get(at), SEAT).findFirst().orElse("");
+      String seat = cells(trial.columns(), rows.get(i), SEAT).findFirst().orElse("");
       if (!name.isEmpty()
           && labels.hasWordsOf(kind, name)
-          && trial.places().get(at).stream()
+          && trial.places().get(i).stream()
               .filter(object -> labels.omits(seat, kind, object))
               .anyMatch(object -> !labels.isIn(object, kind, name))) {
         return true;
@@ -99,12 +99,12 @@ final class PlaceSample {
   PlaceTrial trial(SortedMap<Integer, ImportColumnKind> columns, ToLongFunction<SheetRow> count) {
     List<List<Integer>> places =
         rows.stream().map(row -> find(columns, row, count.applyAsLong(row))).toList();
-    Set<Integer> taken = new HashSet<>();
+    Set<Integer> takenObjects = new HashSet<>();
     int placedRows = 0;
     for (List<Integer> objects : places) {
       boolean isPlaced = !objects.isEmpty();
       for (int object : objects) {
-        isPlaced &= venue.areaOf(object) >= 0 || taken.add(object);
+        isPlaced &= venue.areaOf(object) >= 0 || takenObjects.add(object);
       }
       placedRows += isPlaced ? 1 : 0;
     }

@@ -102,26 +102,26 @@ final class PromoCodeImportEndpoint {
             ? null
             : requireImportableList(metadata, exchange);
     try (Permit permit = importLimiter.acquireForTable(exchange.body().uncompressedSize())) {
-      ValidatedList checked = permit.parse(() -> validateList(exchange, metadata, permit));
-      ApiResponse response = ApiResponse.json(200, checked.result);
+      ValidatedList validatedList = permit.parse(() -> validateList(exchange, metadata, permit));
+      ApiResponse response = ApiResponse.json(200, validatedList.result);
       return list == null
           ? response
-          : CommandDispatcher.withCausalToken(response, storeCodes(metadata, list, checked));
+          : CommandDispatcher.withCausalToken(response, storeCodes(metadata, list, validatedList));
     }
   }
 
-  private Reply storeCodes(EventMetadata metadata, KeptList list, ValidatedList checked)
+  private Reply storeCodes(EventMetadata metadata, KeptList list, ValidatedList validatedList)
       throws InterruptedException {
-    MemberCodeReader.Result read = checked.read;
-    Reply reply = store.storeImported(metadata, list, read.codes());
+    MemberCodeReader.Result result = validatedList.read;
+    Reply reply = store.storeImported(metadata, list, result.codes());
     codeHolderStore.replaceNames(
         metadata.workspace(),
         metadata.group(),
         metadata.key(),
         list.key(),
-        read.names(),
+        result.names(),
         retention.endWallMillis(metadata.workspace(), metadata.key(), true));
-    answers.remember(metadata.workspace(), checked.answers);
+    answers.remember(metadata.workspace(), validatedList.answers);
     return reply;
   }
 
@@ -155,7 +155,7 @@ final class PromoCodeImportEndpoint {
             report);
     Map<String, String> others = codesOutsideList(metadata, exchange.param("list"));
     KeptList before = store.get(metadata).findList(exchange.param("list"));
-    MemberCodeReader.Result read =
+    MemberCodeReader.Result result =
         new MemberCodeReader(
                 lines,
                 eventTimeZone(metadata),
@@ -164,7 +164,7 @@ final class PromoCodeImportEndpoint {
                 report,
                 time)
             .read(code -> others.get(EventPromoCodes.normalise(code)));
-    if (Json.type(ImportedCodes.class).toJsonBytes(read.codes()).length > MAX_STORED_BYTES) {
+    if (Json.type(ImportedCodes.class).toJsonBytes(result.codes()).length > MAX_STORED_BYTES) {
       throw ListImportReport.rejection(
           "",
           ImportError.Code.TOO_LARGE,
@@ -174,17 +174,17 @@ final class PromoCodeImportEndpoint {
     Map<String, OwnLimit> old =
         limitsByCode(
             before == null || !before.isImported() ? null : store.importedCodes(metadata, before));
-    Map<String, OwnLimit> now = limitsByCode(read.codes());
-    long kept = now.keySet().stream().filter(old::containsKey).count();
-    long same = now.entrySet().stream().filter(old.entrySet()::contains).count();
+    Map<String, OwnLimit> now = limitsByCode(result.codes());
+    long keptCount = now.keySet().stream().filter(old::containsKey).count();
+    long sameCount = now.entrySet().stream().filter(old.entrySet()::contains).count();
     return new ValidatedList(
-        read,
+        result,
         new BroughtCodes(
             now.size(),
-            read.names().size(),
-            (int) (now.size() - kept),
-            (int) (kept - same),
-            (int) (old.size() - kept),
+            result.names().size(),
+            (int) (now.size() - keptCount),
+            (int) (keptCount - sameCount),
+            (int) (old.size() - keptCount),
             report.notes(),
             lines.preview(report),
             lines.openQuestions()),
@@ -194,26 +194,26 @@ final class PromoCodeImportEndpoint {
   /** Keyed by normalised code. */
   private static Map<String, OwnLimit> limitsByCode(@Nullable ImportedCodes codes) {
     Map<String, OwnLimit> limits = new HashMap<>();
-    for (int at = 0; codes != null && at < codes.codes().size(); at++) {
-      limits.put(EventPromoCodes.normalise(codes.codes().get(at)), codes.codeAt(at).limit());
+    for (int i = 0; codes != null && i < codes.codes().size(); i++) {
+      limits.put(EventPromoCodes.normalise(codes.codes().get(i)), codes.codeAt(i).limit());
     }
     return limits;
   }
 
   /** Maps the event's normalised codes outside this list to a description of their location. */
   private Map<String, String> codesOutsideList(EventMetadata metadata, String key) {
-    EventPromoCodes kept = store.get(metadata);
+    EventPromoCodes promoCodes = store.get(metadata);
     Map<String, String> others = new HashMap<>();
-    for (KeptList list : kept.lists()) {
+    for (KeptList list : promoCodes.lists()) {
       if (list.isImported() && !list.ended() && !list.list().equals(key)) {
-        String where = "in the list " + list.name();
+        String location = "in the list " + list.name();
         store
             .importedCodes(metadata, list)
             .codes()
-            .forEach(code -> others.put(EventPromoCodes.normalise(code), where));
+            .forEach(code -> others.put(EventPromoCodes.normalise(code), location));
       }
     }
-    kept.codes().forEach(code -> others.put(code.plain(), "as " + code.code()));
+    promoCodes.codes().forEach(code -> others.put(code.plain(), "as " + code.code()));
     return others;
   }
 

@@ -47,11 +47,11 @@ final class QuantityHints {
     this.types = types;
   }
 
-  @Nullable ImportColumnKind propose(ColumnProfile column, Set<ImportColumnKind> present) {
+  @Nullable ImportColumnKind propose(ColumnProfile column, Set<ImportColumnKind> knownKinds) {
     if (column.allMatch(CellWords::isNo) || !isQuantity(column)) {
       return null;
     }
-    if (column.headingHas(BRINGS) && !present.contains(COMPANIONS)) {
+    if (column.headingHas(BRINGS) && !knownKinds.contains(COMPANIONS)) {
       return COMPANIONS;
     }
     if (countsPeople(column)) {
@@ -61,7 +61,7 @@ final class QuantityHints {
     return (column.mayMatter() || (column.rows() == 1 && column.maxNumber() > 1))
             && column.maxNumber() <= MAX_PARTY
             && !column.headingHas(NUMBERS)
-            && Stream.of(COUNT, ROW, SEAT, FIRST_SEAT).noneMatch(present::contains)
+            && Stream.of(COUNT, ROW, SEAT, FIRST_SEAT).noneMatch(knownKinds::contains)
         ? COUNT
         : null;
   }
@@ -97,8 +97,8 @@ final class QuantityHints {
     ColumnProfile total = review.profile(counts.getFirst());
     List<Integer> parts =
         IntStream.range(0, meanings.size())
-            .filter(at -> meanings.get(at).isEmpty())
-            .filter(at -> isQuantity(review.profile(at)) && countsPeople(review.profile(at)))
+            .filter(i -> meanings.get(i).isEmpty())
+            .filter(i -> isQuantity(review.profile(i)) && countsPeople(review.profile(i)))
             .boxed()
             .toList();
     hasTotal = true;

@@ -125,12 +125,12 @@ final class SeatBlockHints {
    * Asks about the numbers on each side of an unknown seat column. If they are the same in all
    * rows, their values cannot tell a price from a quantity or an end of the blocks.
    */
-  void doubtNeighbours(Map<Integer, ImportColumnKind> found) {
-    List<Integer> unread = columnsOf(review, "").boxed().toList();
-    found.keySet().stream()
-        .filter(column -> found.get(column) == SEAT && !read.containsKey(column))
+  void doubtNeighbours(Map<Integer, ImportColumnKind> kinds) {
+    List<Integer> unreadColumns = columnsOf(review, "").boxed().toList();
+    kinds.keySet().stream()
+        .filter(column -> kinds.get(column) == SEAT && !read.containsKey(column))
         .flatMap(seat -> Stream.of(seat - 1, seat + 1))
-        .filter(column -> unread.contains(column) && !found.containsKey(column))
+        .filter(column -> unreadColumns.contains(column) && !kinds.containsKey(column))
         .map(review::profile)
         .filter(column -> column.isConstant() && !column.values().isEmpty())
         .filter(QuantityHints::isQuantity)

@@ -59,19 +59,19 @@ final class SeatNameResolver {
     if ((section + row + seats).isEmpty()) {
       return venue.spotCount() == 1 ? List.of(venue.objectAt(0)) : List.of();
     }
-    List<Integer> found = resolveRange(section, row, seats, sheetRow);
-    if (!found.isEmpty()) {
-      return found;
+    List<Integer> objects = resolveRange(section, row, seats, sheetRow);
+    if (!objects.isEmpty()) {
+      return objects;
     }
-    List<Integer> all = new ArrayList<>();
+    List<Integer> result = new ArrayList<>();
     for (String piece : SEPARATOR.splitAsStream(seats).toList()) {
-      List<Integer> some = resolveRange(section, row, piece, sheetRow);
-      if (some.isEmpty()) {
+      List<Integer> range = resolveRange(section, row, piece, sheetRow);
+      if (range.isEmpty()) {
         return List.of();
       }
-      all.addAll(some);
+      result.addAll(range);
     }
-    return all;
+    return result;
   }
 
   private List<Integer> resolveRange(String section, String row, String seats, SheetRow sheetRow) {
@@ -87,12 +87,12 @@ final class SeatNameResolver {
     }
     String itsSection = section.isEmpty() ? cell.section() : section;
     String itsRow = cell.row().isEmpty() ? row : cell.row();
-    List<Integer> all =
+    List<Integer> objects =
         cell.names().stream()
             .map(name -> resolveSeat(itsSection, itsRow, name))
             .takeWhile(object -> object != NONE)
             .toList();
-    return all.size() < cell.names().size() ? List.of() : all;
+    return objects.size() < cell.names().size() ? List.of() : objects;
   }
 
   private int resolveSeat(String section, String row, String seat) {
@@ -100,29 +100,29 @@ final class SeatNameResolver {
         Stream.of(section, row, seat)
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining("-"));
-    int found = resolver.indexOfPasted(label);
-    if (found < 0 && section.isEmpty()) {
-      found = suffixIndex().getOrDefault(LabelResolver.normaliseWords(label), NONE);
-    } else if (found < 0 && venue.sections().isEmpty() && !(row + seat).isEmpty()) {
+    int object = resolver.indexOfPasted(label);
+    if (object < 0 && section.isEmpty()) {
+      object = suffixIndex().getOrDefault(LabelResolver.normaliseWords(label), NONE);
+    } else if (object < 0 && venue.sections().isEmpty() && !(row + seat).isEmpty()) {
       // The venue has no sections, so ignore the one in the row.
-      found = resolveSeat("", row, seat);
+      object = resolveSeat("", row, seat);
     }
-    return Math.max(NONE, found);
+    return Math.max(NONE, object);
   }
 
   private Map<String, Integer> suffixIndex() {
-    Map<String, Integer> known = bySuffix;
-    if (known == null) {
-      known = new HashMap<>();
+    Map<String, Integer> index = bySuffix;
+    if (index == null) {
+      index = new HashMap<>();
       for (int spot = 0; spot < venue.spotCount(); spot++) {
         int object = venue.objectAt(spot);
         String words = LabelResolver.normaliseWords(venue.object(object).label());
-        for (int at = words.indexOf(' '); at >= 0; at = words.indexOf(' ', at + 1)) {
-          known.merge(words.substring(at + 1), object, (_, _) -> SEVERAL);
+        for (int i = words.indexOf(' '); i >= 0; i = words.indexOf(' ', i + 1)) {
+          index.merge(words.substring(i + 1), object, (_, _) -> SEVERAL);
         }
       }
-      bySuffix = known;
+      bySuffix = index;
     }
-    return known;
+    return index;
   }
 }

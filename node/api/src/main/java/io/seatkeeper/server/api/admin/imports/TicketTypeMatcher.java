@@ -25,28 +25,28 @@ record TicketTypeMatcher(List<TicketType> types) {
 
   /** Also in the plural or beside other words, as in "Qty adults"; null for none or several. */
   @Nullable TicketType named(String heading) {
-    TicketType found = exact(heading);
+    TicketType match = exact(heading);
     String whole = CellWords.normalise(heading);
-    found = found != null ? found : only(name -> haveSameStem(name, whole));
+    match = match != null ? match : only(name -> haveSameStem(name, whole));
     List<String> words = ColumnHeaderNormalizer.wordsOf(heading);
-    return found != null
-        ? found
+    return match != null
+        ? match
         : only(name -> words.stream().anyMatch(word -> haveSameStem(name, word)));
   }
 
   private @Nullable TicketType only(Predicate<String> matches) {
-    List<TicketType> found =
+    List<TicketType> candidates =
         types.stream()
             .filter(
                 type ->
                     Stream.of(type.key(), type.name()).map(CellWords::normalise).anyMatch(matches))
             .toList();
-    return found.size() == 1 ? found.getFirst() : null;
+    return candidates.size() == 1 ? candidates.getFirst() : null;
   }
 
-  private static boolean haveSameStem(String one, String other) {
-    return Math.min(one.length(), other.length()) >= MIN_STEM
-        && Math.abs(one.length() - other.length()) <= MAX_ENDING
-        && (one.startsWith(other) || other.startsWith(one));
+  private static boolean haveSameStem(String first, String other) {
+    return Math.min(first.length(), other.length()) >= MIN_STEM
+        && Math.abs(first.length() - other.length()) <= MAX_ENDING
+        && (first.startsWith(other) || other.startsWith(first));
   }
 }

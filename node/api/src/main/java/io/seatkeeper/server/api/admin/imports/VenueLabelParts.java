@@ -47,10 +47,10 @@ final class VenueLabelParts {
 
   /** Whether a text is a section followed by a row, as Stalls A is. */
   boolean hasSectionAndRow(String text) {
-    List<String> all = wordsOf(text);
-    return all.size() > 1
-        && wordsOf(SECTION).containsAll(all.subList(0, all.size() - 1))
-        && wordsOf(ROW).contains(all.getLast());
+    List<String> words = wordsOf(text);
+    return words.size() > 1
+        && wordsOf(SECTION).containsAll(words.subList(0, words.size() - 1))
+        && wordsOf(ROW).contains(words.getLast());
   }
 
   /**
@@ -58,25 +58,25 @@ final class VenueLabelParts {
    * of a longer one, as Balcony is of Balcony Left.
    */
   boolean isIn(int object, ImportColumnKind kind, String name) {
-    List<Part> own = split(object);
+    List<Part> parts = split(object);
     return has(kind, name)
-        ? own.contains(new Part(kind, name.toLowerCase(Locale.ROOT)))
-        : own.stream()
+        ? parts.contains(new Part(kind, name.toLowerCase(Locale.ROOT)))
+        : parts.stream()
             .anyMatch(part -> part.kind == kind && wordsOf(part.text).containsAll(wordsOf(name)));
   }
 
   /** Whether a text leaves out the section or row of an object that has one. */
   boolean omits(String text, ImportColumnKind kind, int object) {
-    List<Part> own = split(object).stream().filter(part -> part.kind == kind).toList();
-    return !own.isEmpty()
-        && own.stream()
+    List<Part> parts = split(object).stream().filter(part -> part.kind == kind).toList();
+    return !parts.isEmpty()
+        && parts.stream()
             .noneMatch(
                 part -> part.text.isEmpty() || wordsOf(text).containsAll(wordsOf(part.text)));
   }
 
   private Set<String> collectWords(ImportColumnKind kind) {
     return (kind == SEAT ? Stream.of(SECTION, ROW, SEAT) : Stream.of(kind))
-        .flatMap(each -> partsOf(each).stream())
+        .flatMap(partKind -> partsOf(partKind).stream())
         .filter(part -> !part.isEmpty())
         .flatMap(part -> wordsOf(part).stream())
         .collect(Collectors.toSet());
@@ -107,14 +107,14 @@ final class VenueLabelParts {
     String section = index < 0 ? "" : venue.sections().get(index).label().toLowerCase(Locale.ROOT);
     String rest = label.startsWith(section + "-") ? label.substring(section.length() + 1) : label;
     int dash = rest.lastIndexOf('-');
-    List<Part> all = new ArrayList<>();
-    all.add(new Part(SECTION, section));
+    List<Part> result = new ArrayList<>();
+    result.add(new Part(SECTION, section));
     if (venue.areaOf(object) >= 0) {
-      all.add(new Part(SECTION, label));
+      result.add(new Part(SECTION, label));
     } else if (dash > 0) {
-      all.add(new Part(ROW, rest.substring(0, dash)));
+      result.add(new Part(ROW, rest.substring(0, dash)));
     }
-    all.add(new Part(SEAT, rest.substring(dash + 1)));
-    return all;
+    result.add(new Part(SEAT, rest.substring(dash + 1)));
+    return result;
   }
 }

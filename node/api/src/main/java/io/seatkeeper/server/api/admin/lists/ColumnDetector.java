@@ -171,10 +171,10 @@ public final class ColumnDetector {
     Set<Integer> asked =
         doubts.stream().flatMap(doubt -> doubt.about().stream()).collect(Collectors.toSet());
     for (int column = 0; column < width && !format.isComplete; column++) {
-      ImportColumnKind likely =
+      ImportColumnKind guess =
           columns.kindOf(column) == null && !asked.contains(column) ? guessKind(column) : null;
-      if (likely != null) {
-        columns.setKind(column, likely);
+      if (guess != null) {
+        columns.setKind(column, guess);
         doubts.add(
             new Doubt(
                 Code.UNKNOWN_COLUMN,
@@ -182,7 +182,7 @@ public final class ColumnDetector {
                 "The values in "
                     + describeColumn(column)
                     + " may change what is imported, and look like "
-                    + likely.parameterName()
+                    + guess.parameterName()
                     + "."));
       }
     }
@@ -191,10 +191,10 @@ public final class ColumnDetector {
 
   /** "Uses" beside "Max uses" is how often a code was used, even where both are equal. */
   private void addCompetingColumns(ImportColumnKind kind, List<Doubt> doubts) {
-    List<Integer> its = columns.indexesOf(kind);
-    for (int at = 1; at < its.size() && !kind.usesAllColumns(); at++) {
-      int other = its.get(at);
-      for (int first : its.subList(0, at)) {
+    List<Integer> indexes = columns.indexesOf(kind);
+    for (int i = 1; i < indexes.size() && !kind.usesAllColumns(); i++) {
+      int other = indexes.get(i);
+      for (int first : indexes.subList(0, i)) {
         if (columns.kindOf(first) == kind
             && columns.rank(first) == columns.rank(other)
             && (kind == USES || columnsDiffer(first, other))) {
@@ -218,11 +218,11 @@ public final class ColumnDetector {
     }
   }
 
-  private boolean columnsDiffer(int one, int other) {
+  private boolean columnsDiffer(int column, int other) {
     return lines.stream()
         .anyMatch(
             row -> {
-              String first = cellText(row, one);
+              String first = cellText(row, column);
               String second = cellText(row, other);
               return !first.isEmpty() && !second.isEmpty() && !first.equalsIgnoreCase(second);
             });
@@ -275,13 +275,13 @@ public final class ColumnDetector {
 
   /** Whether rows that are taken for one event differ in a column. */
   private boolean splitsAnEvent(int column) {
-    Map<List<List<String>>, String> seen = new HashMap<>();
+    Map<List<List<String>>, String> seenValues = new HashMap<>();
     return lines.stream()
         .anyMatch(
             row -> {
               String cell = cellText(row, column);
               return !cell.isEmpty()
-                  && !seen.computeIfAbsent(
+                  && !seenValues.computeIfAbsent(
                           List.of(cellsOf(row, SHOW), cellsOf(row, SHOW_DATE)), _ -> cell)
                       .equals(cell);
             });

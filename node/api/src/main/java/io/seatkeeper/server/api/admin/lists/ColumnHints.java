@@ -13,9 +13,9 @@ public interface ColumnHints {
   /**
    * The likely kind of an unread column; null for none.
    *
-   * @param present the kinds of the other columns
+   * @param knownKinds the kinds of the other columns
    */
-  @Nullable ImportColumnKind propose(ColumnProfile column, Set<ImportColumnKind> present);
+  @Nullable ImportColumnKind propose(ColumnProfile column, Set<ImportColumnKind> knownKinds);
 
   /** Scores a column as a candidate for the first required field; higher is more likely. */
   int scoreAsEssential(ColumnProfile column);

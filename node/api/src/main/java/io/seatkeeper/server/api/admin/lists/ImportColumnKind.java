@@ -151,21 +151,21 @@ public enum ImportColumnKind {
 
   /** Among columns of one kind, the lowest rank counts: the attendee comes before the buyer. */
   public static int headerRank(String header) {
-    String joined = ColumnHeaderNormalizer.normaliseAllWords(header);
-    if (VAGUE.contains(joined)) {
+    String allWords = ColumnHeaderNormalizer.normaliseAllWords(header);
+    if (VAGUE.contains(allWords)) {
       return PLAIN + 1;
     }
-    Matcher person = PERSON.matcher(joined);
-    return !person.matches() || joined.equals("order") || joined.startsWith("tickets")
+    Matcher person = PERSON.matcher(allWords);
+    return !person.matches() || allWords.equals("order") || allWords.startsWith("tickets")
         ? PLAIN
         : person.group(1) != null ? PLAIN - 1 : PLAIN + 1;
   }
 
   /** The first of some kinds that a header names; null for none. */
   public static @Nullable ImportColumnKind of(String header, List<ImportColumnKind> kinds) {
-    String joined = ColumnHeaderNormalizer.normaliseAllWords(header);
-    Matcher person = PERSON.matcher(joined);
-    if (person.matches() && !joined.equals("ticketname")) {
+    String allWords = ColumnHeaderNormalizer.normaliseAllWords(header);
+    Matcher person = PERSON.matcher(allWords);
+    if (person.matches() && !allWords.equals("ticketname")) {
       List<ImportColumnKind> parts = List.of(FIRST_NAME, LAST_NAME, NAME, MAIL);
       for (int part = 0; part < parts.size(); part++) {
         if (person.group(3 + part) != null) {
@@ -176,16 +176,16 @@ public enum ImportColumnKind {
     if (header.matches("\\+ ?1s?") && kinds.contains(COMPANIONS)) {
       return COMPANIONS;
     }
-    String telling = ColumnHeaderNormalizer.normalise(header);
+    String keyWords = ColumnHeaderNormalizer.normalise(header);
     SeatListColumnMapping.Column meaning = SeatListColumnMapping.meaningOf(header);
     return kinds.stream()
-        .filter(kind -> kind.matchesHeader(joined, telling, meaning))
+        .filter(kind -> kind.matchesHeader(allWords, keyWords, meaning))
         .findFirst()
         .orElse(null);
   }
 
   private boolean matchesHeader(
-      String joined, String telling, SeatListColumnMapping.@Nullable Column meaning) {
+      String allWords, String keyWords, SeatListColumnMapping.@Nullable Column meaning) {
     SeatListColumnMapping.Column ofSeats =
         switch (this) {
           case SECTION -> SeatListColumnMapping.Column.SECTION;
@@ -197,8 +197,8 @@ public enum ImportColumnKind {
           default -> null;
         };
     // "Member" is a name, and "Member no." is not: here no word of a header may be dropped.
-    String word = this == MEMBER ? joined : telling;
-    if ((this == NAME || this == TYPE) && NUMBERED.matcher(joined).matches()) {
+    String word = this == MEMBER ? allWords : keyWords;
+    if ((this == NAME || this == TYPE) && NUMBERED.matcher(allWords).matches()) {
       return false;
     }
     return words.contains(" " + word + " ") || (ofSeats != null && meaning == ofSeats);

@@ -26,16 +26,16 @@ final class ImportColumns {
 
   /** The mapping that answers describe. */
   static ImportColumns of(SheetRow headers, List<ColumnAnswer> answers) {
-    ImportColumns chosen = new ImportColumns(headers);
+    ImportColumns result = new ImportColumns(headers);
     for (int column = 0; column < answers.size(); column++) {
-      chosen.setKind(column, ImportColumnKind.ofParameter(answers.get(column).meaning()));
+      result.setKind(column, ImportColumnKind.ofParameter(answers.get(column).meaning()));
     }
-    return chosen;
+    return result;
   }
 
   /** Gives a column a meaning; null takes it away. */
   void setKind(int column, @Nullable ImportColumnKind kind) {
-    columns.values().forEach(some -> some.remove(Integer.valueOf(column)));
+    columns.values().forEach(indexes -> indexes.remove(Integer.valueOf(column)));
     columns.values().removeIf(List::isEmpty);
     if (kind != null) {
       ranks.put(
@@ -68,7 +68,7 @@ final class ImportColumns {
 
   @Nullable ImportColumnKind kindOf(int column) {
     return columns.entrySet().stream()
-        .filter(each -> each.getValue().contains(column))
+        .filter(entry -> entry.getValue().contains(column))
         .map(Map.Entry::getKey)
         .findFirst()
         .orElse(null);
@@ -78,8 +78,8 @@ final class ImportColumns {
   List<String> kindNames(int width) {
     List<String> words = new ArrayList<>(Collections.nCopies(width, ""));
     columns.forEach(
-        (kind, its) ->
-            its.stream()
+        (kind, indexes) ->
+            indexes.stream()
                 .filter(column -> column < width)
                 .forEach(column -> words.set(column, kind.parameterName())));
     return words;

@@ -99,10 +99,10 @@ public final class ListCells {
     return cell(row, kind, _ -> true);
   }
 
-  private String cell(SheetRow row, ImportColumnKind kind, IntPredicate ranked) {
+  private String cell(SheetRow row, ImportColumnKind kind, IntPredicate rankFilter) {
     for (int column : columns.indexesOf(kind)) {
       String cell = text(row, column, kind);
-      if (!cell.isEmpty() && ranked.test(columns.rank(column))) {
+      if (!cell.isEmpty() && rankFilter.test(columns.rank(column))) {
         return cell;
       }
     }
@@ -120,8 +120,8 @@ public final class ListCells {
   /** The attendee's name, or else the buyer's. */
   public String personName(SheetRow row) {
     for (int rank = ImportColumnKind.PLAIN - 1; rank <= ImportColumnKind.PLAIN + 1; rank++) {
-      int wanted = rank;
-      String name = personName(kind -> displayText(cell(row, kind, each -> each == wanted)));
+      int wantedRank = rank;
+      String name = personName(kind -> displayText(cell(row, kind, other -> other == wantedRank)));
       if (!name.isEmpty()) {
         return name;
       }
@@ -191,15 +191,15 @@ public final class ListCells {
   public record DoubtfulStatus(String text, boolean isUnknown) {}
 
   public List<DoubtfulStatus> doubtfulStatuses(SheetRow row) {
-    List<DoubtfulStatus> found = new ArrayList<>();
+    List<DoubtfulStatus> statuses = new ArrayList<>();
     for (int column : columns.indexesOf(STATUS)) {
       String text = displayText(text(row, column, STATUS));
       RowStatus status = statusOf(text, column, STATUS);
       if (status == RowStatus.UNPAID || status == RowStatus.UNKNOWN) {
-        found.add(new DoubtfulStatus(text, status == RowStatus.UNKNOWN));
+        statuses.add(new DoubtfulStatus(text, status == RowStatus.UNKNOWN));
       }
     }
-    return found;
+    return statuses;
   }
 
   /** Also 2.0, as some programs write it; -1 for anything else. */
@@ -237,7 +237,7 @@ public final class ListCells {
   public void noteUnreadColumns(ListImportReport report, Set<ImportColumnKind> unused) {
     BitSet unread = new BitSet();
     for (SheetRow row : lines) {
-      IntStream.range(0, row.width()).filter(at -> !row.cell(at).isEmpty()).forEach(unread::set);
+      IntStream.range(0, row.width()).filter(i -> !row.cell(i).isEmpty()).forEach(unread::set);
     }
     columns.kinds().stream()
         .filter(kind -> !unused.contains(kind))

@@ -29,8 +29,8 @@ final class ListColumnCheck {
     this.lines = lines;
     this.form = form;
     this.format = format;
-    int widest = lines.stream().mapToInt(SheetRow::width).max().orElse(0);
-    this.width = Math.min(ColumnAnswer.MAX_COLUMNS, Math.max(headers.width(), widest));
+    int maxWidth = lines.stream().mapToInt(SheetRow::width).max().orElse(0);
+    this.width = Math.min(ColumnAnswer.MAX_COLUMNS, Math.max(headers.width(), maxWidth));
     this.detector = new ColumnDetector(headers, lines, form.supported(), format);
     this.detected = detector.columns.kindNames(Math.max(width, headers.width()));
   }
@@ -45,7 +45,7 @@ final class ListColumnCheck {
     String count = COUNT.parameterName();
     List<Integer> totals =
         IntStream.range(0, answers.size())
-            .filter(at -> detected.get(at).equals(count) && answers.get(at).meaning().equals(count))
+            .filter(i -> detected.get(i).equals(count) && answers.get(i).meaning().equals(count))
             .boxed()
             .toList();
     List<ColumnAnswer> left = new ArrayList<>(answers);
@@ -86,8 +86,8 @@ final class ListColumnCheck {
    */
   boolean findDoubts(ColumnReview review, ColumnHints hints, boolean isNamed) {
     List<Doubt> ambiguities = detector.findAmbiguities(width);
-    List<String> likely = detector.columns.kindNames(width);
-    IntStream.range(0, width).forEach(column -> review.propose(column, likely.get(column)));
+    List<String> guesses = detector.columns.kindNames(width);
+    IntStream.range(0, width).forEach(column -> review.propose(column, guesses.get(column)));
     boolean lacksHeaders = !isNamed || !form.hasEssential(detected);
     if (lacksHeaders) {
       guessEssential(review, hints);

@@ -20,17 +20,17 @@ final class ListHeadings {
     int header = -1;
     int max = 0;
     long widestAbove = 0;
-    for (int at = 0; at < Math.min(MAX_ROWS, sheet.size()); at++) {
-      SheetRow row = sheet.get(at);
-      Set<ImportColumnKind> named = kindsOf(row, form);
+    for (int i = 0; i < Math.min(MAX_ROWS, sheet.size()); i++) {
+      SheetRow row = sheet.get(i);
+      Set<ImportColumnKind> kinds = kindsOf(row, form);
       // Below unknown headers, a guest's row may contain a word such as Member.
       boolean isGuest =
-          named.size() < 3
+          kinds.size() < 3
               && widestAbove >= Math.max(2, row.filledCellCount())
-              && isData(sheet, at);
-      if (named.size() > max && !isGuest && form.needed().stream().anyMatch(named::contains)) {
-        header = at;
-        max = named.size();
+              && isData(sheet, i);
+      if (kinds.size() > max && !isGuest && form.needed().stream().anyMatch(kinds::contains)) {
+        header = i;
+        max = kinds.size();
       }
       widestAbove = Math.max(widestAbove, row.filledCellCount());
     }
@@ -48,7 +48,7 @@ final class ListHeadings {
     int width = sheet.stream().limit(MAX_ROWS).mapToInt(SheetRow::width).max().orElse(0);
     int first =
         IntStream.range(0, Math.min(MAX_ROWS, sheet.size()))
-            .filter(at -> width < 3 || sheet.get(at).filledCellCount() > 1)
+            .filter(i -> width < 3 || sheet.get(i).filledCellCount() > 1)
             .findFirst()
             .orElse(0);
     return isData(sheet, first) ? -1 : first;
@@ -57,7 +57,7 @@ final class ListHeadings {
   /** Whether a row has an address, a number or a date, or shares a value with the next rows. */
   private static boolean isData(List<SheetRow> sheet, int at) {
     SheetRow row = sheet.get(at);
-    List<SheetRow> below =
+    List<SheetRow> rowsBelow =
         sheet.stream()
             .skip(at + 1L)
             .limit(MAX_ROWS)
@@ -67,9 +67,9 @@ final class ListHeadings {
             .filter(column -> !row.cell(column).isEmpty())
             .anyMatch(
                 column ->
-                    below.stream()
+                    rowsBelow.stream()
                         .anyMatch(other -> areAlike(row.cell(column), other.cell(column))))
-        || (below.isEmpty() && row.cells().stream().anyMatch(ListHeadings::hasDigitOrAt))
+        || (rowsBelow.isEmpty() && row.cells().stream().anyMatch(ListHeadings::hasDigitOrAt))
         || row.cells().stream().anyMatch(cell -> ValueShape.of(cell) == ValueShape.CONTACT);
   }
 

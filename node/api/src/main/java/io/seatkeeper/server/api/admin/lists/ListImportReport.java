@@ -97,18 +97,18 @@ public final class ListImportReport {
       String option,
       Collection<String> names,
       List<SheetRow> lines) {
-    List<String> offered = names.stream().limit(MAX_FAULTS * 5L).toList();
+    List<String> choices = names.stream().limit(MAX_FAULTS * 5L).toList();
     return rejection(
         "",
         ImportError.Code.UNCLEAR,
         "Specify which %s to import, as in %s=%s. The list has %d."
-            .formatted(option, option, ExampleCollector.truncate(offered.getFirst()), names.size()),
+            .formatted(option, option, ExampleCollector.truncate(choices.getFirst()), names.size()),
         new SeatListImportQuestion(
             code,
             option,
-            offered.getFirst(),
+            choices.getFirst(),
             List.of(),
-            offered.stream().map(name -> new SeatListImportQuestion.Choice(name, "")).toList(),
+            choices.stream().map(name -> new SeatListImportQuestion.Choice(name, "")).toList(),
             SeatListSampler.sample(lines, 0, SeatListColumnMapping.fromOption(List.of()))));
   }
 }

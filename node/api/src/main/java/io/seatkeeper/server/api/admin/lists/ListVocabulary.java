@@ -105,7 +105,7 @@ final class ListVocabulary implements ColumnVocabulary {
   private static boolean isHeadedAsEnded(ColumnProfile column) {
     List<String> words = ColumnHeaderNormalizer.wordsOf(column.heading());
     return IntStream.range(0, words.size())
-        .anyMatch(at -> RowStatus.hasEnded(String.join("", words.subList(at, words.size()))));
+        .anyMatch(i -> RowStatus.hasEnded(String.join("", words.subList(i, words.size()))));
   }
 
   /**

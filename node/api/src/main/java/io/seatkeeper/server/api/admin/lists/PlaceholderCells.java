@@ -29,13 +29,13 @@ final class PlaceholderCells {
 
   PlaceholderCells(List<SheetRow> lines, ImportColumns columns, ColumnHints hints) {
     this.hints = hints;
-    Set<List<Object>> seen = new HashSet<>();
+    Set<List<Object>> seenCells = new HashSet<>();
     for (SheetRow row : lines) {
       for (int column = 0; column < row.cells().size(); column++) {
         String cell = row.cell(column);
         if (CellWords.isPlaceholder(cell)
             && !spellings.contains(cell)
-            && cannotBeMeant(row, column, columns, !seen.add(List.of(column, cell)))) {
+            && cannotBeMeant(row, column, columns, !seenCells.add(List.of(column, cell)))) {
           spellings.add(cell);
         }
       }

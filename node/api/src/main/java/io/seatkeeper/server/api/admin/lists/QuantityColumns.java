@@ -47,7 +47,7 @@ public record QuantityColumns(ListCells list, boolean isConfirmed) {
   public long sum(SheetRow row) {
     return filledColumns(row).stream()
         .mapToLong(column -> ListCells.parseWhole(list.text(row, column, COUNT)))
-        .reduce((one, other) -> Math.min(one, other) < 0 ? -1 : one + other)
+        .reduce((first, other) -> Math.min(first, other) < 0 ? -1 : first + other)
         .orElse(-1);
   }
 

@@ -50,7 +50,7 @@ record StatusKeywords(ExportFormat format, boolean ofCodes) {
     return (last > 0 && RowStatus.of(text.substring(0, last)) == RowStatus.ENDED)
         || (!CellWords.isYes(text)
             && text.codePoints()
-                .anyMatch(each -> Character.getType(each) == Character.OTHER_SYMBOL));
+                .anyMatch(codePoint -> Character.getType(codePoint) == Character.OTHER_SYMBOL));
   }
 
   private static RowStatus readCancelled(String text) {

@@ -20,10 +20,10 @@ public record UnpaidRule(String given, String layout, ColumnAnswer remembered) {
   public static final String BOOK = "book";
   public static final String SKIP = "skip";
 
-  public static UnpaidRule of(String given, String layoutOfList, AnswerMemory memory) {
+  public static UnpaidRule of(String choice, String layoutOfList, AnswerMemory memory) {
     String layout = layoutOfList.isEmpty() ? "" : layoutOfList + "-" + OPTION;
     return new UnpaidRule(
-        given,
+        choice,
         layout,
         memory.recall(layout).stream()
             .map(entry -> ColumnAnswer.parse(entry.answer()))
@@ -42,11 +42,11 @@ public record UnpaidRule(String given, String layout, ColumnAnswer remembered) {
     if (given.isEmpty() || layout.isEmpty() || statuses.isEmpty()) {
       return List.of();
     }
-    String answer =
+    String entry =
         ColumnAnswer.ofValues(ColumnVocabulary.STATUS, statuses, given.equals(BOOK))
             .withDefaults(remembered.values())
             .formatHashed();
     return List.of(
-        new RememberedAnswers(layout, List.of(new RememberedAnswers.Entry(0, answer, "", ""))));
+        new RememberedAnswers(layout, List.of(new RememberedAnswers.Entry(0, entry, "", ""))));
   }
 }

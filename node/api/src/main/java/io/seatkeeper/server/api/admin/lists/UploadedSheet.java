@@ -43,13 +43,13 @@ public final class UploadedSheet {
     }
     NamedSheet sheet = selectSheet(file, SeatListQuery.queryOrEmpty(exchange, SHEET), form, report);
     int header = ListHeadings.findNamed(sheet.lines(), form);
-    NamedSheet read =
+    NamedSheet namedSheet =
         header >= 0 && asks
             ? sheet.withHiddenRowsInColumn(
                 row -> row.cells().equals(sheet.lines().get(header).cells()))
             : sheet;
-    read.reportHiddenRows(report::addNote);
-    return read.lines();
+    namedSheet.reportHiddenRows(report::addNote);
+    return namedSheet.lines();
   }
 
   private static TableFile readFile(Exchange exchange) {
@@ -87,31 +87,31 @@ public final class UploadedSheet {
   }
 
   private static NamedSheet selectSheet(
-      TableFile file, String wanted, ListForm form, ListImportReport report) {
-    List<NamedSheet> headed =
+      TableFile file, String sheetName, ListForm form, ListImportReport report) {
+    List<NamedSheet> headedSheets =
         file.sheets().stream()
             .filter(sheet -> ListHeadings.findNamed(sheet.lines(), form) >= 0)
             .toList();
-    List<NamedSheet> likely = headed.isEmpty() ? file.sheets() : headed;
-    if (likely.isEmpty() || likely.getFirst().lines().isEmpty()) {
+    List<NamedSheet> candidates = headedSheets.isEmpty() ? file.sheets() : headedSheets;
+    if (candidates.isEmpty() || candidates.getFirst().lines().isEmpty()) {
       throw ListImportReport.rejection(
           "", ImportError.Code.MISSING_FIELD, "The list is empty.", null);
     }
-    List<NamedSheet> meant =
-        wanted.isEmpty() || !file.isBook()
-            ? likely
-            : file.sheets().stream().filter(sheet -> sheet.name().equals(wanted)).toList();
-    if (meant.size() != 1) {
+    List<NamedSheet> matches =
+        sheetName.isEmpty() || !file.isBook()
+            ? candidates
+            : file.sheets().stream().filter(sheet -> sheet.name().equals(sheetName)).toList();
+    if (matches.size() != 1) {
       throw ListImportReport.choiceRequired(
           SeatListImportQuestion.Code.SHEET,
           SHEET,
-          likely.stream().map(NamedSheet::name).toList(),
-          likely.getFirst().lines());
+          candidates.stream().map(NamedSheet::name).toList(),
+          candidates.getFirst().lines());
     }
     if (file.sheets().size() > 1) {
       report.addNote(
-          "Only the sheet " + ExampleCollector.truncate(meant.getFirst().name()) + " was read.");
+          "Only the sheet " + ExampleCollector.truncate(matches.getFirst().name()) + " was read.");
     }
-    return meant.getFirst();
+    return matches.getFirst();
   }
 }

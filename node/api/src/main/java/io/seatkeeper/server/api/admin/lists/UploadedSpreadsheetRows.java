@@ -70,16 +70,16 @@ public final class UploadedSpreadsheetRows {
     context.onRows.accept(sheet.size());
     asking = SeatListQuery.parseAsking(exchange);
     asks = asking.asks();
-    List<ColumnAnswer> given =
+    List<ColumnAnswer> choices =
         SeatListQuery.parseColumns(exchange, form.meanings(), ImportColumnKind::canHaveYesOrNo);
     boolean ofCodes = form.supported().contains(ImportColumnKind.CODE);
-    int named = ListHeadings.findNamed(sheet, form);
+    int headingRow = ListHeadings.findNamed(sheet, form);
     hasColumns =
-        named >= 0
-            || !given.isEmpty()
+        headingRow >= 0
+            || !choices.isEmpty()
             || !ofCodes
             || sheet.stream().anyMatch(row -> row.filledCellCount() > 1);
-    int header = named >= 0 || !hasColumns ? named : ListHeadings.guess(sheet);
+    int header = headingRow >= 0 || !hasColumns ? headingRow : ListHeadings.guess(sheet);
     headers = header < 0 ? new SheetRow(0, List.of()) : sheet.get(header);
     format = ExportFormat.of(headers);
     List<SheetRow> lines =
@@ -90,7 +90,7 @@ public final class UploadedSpreadsheetRows {
                 .filter(
                     row -> !row.cells().equals(headers.cells()) && !row.cell(0).startsWith(FENCE))
                 .toList());
-    if (named < 0 && header >= 0) {
+    if (headingRow < 0 && header >= 0) {
       report.addNote("Line " + headers.number() + " was read as the headings.");
     }
     AnswerMemory memory = asking.usesEarlierAnswers() ? context.memory : AnswerMemory.EMPTY;
@@ -98,15 +98,15 @@ public final class UploadedSpreadsheetRows {
     ListColumnCheck check = new ListColumnCheck(headers, lines, form, format);
     unpaid = UnpaidRule.of(context.unpaid == null ? "" : context.unpaid, check.layoutKey(), memory);
     review = check.review(new ListVocabulary(form, context.hints, statuses, unpaid));
-    boolean isBlocked = hasColumns && check.findDoubts(review, context.hints, named >= 0);
-    review.applyAnswers(given, memory);
-    isAnswered = !given.isEmpty();
+    boolean isBlocked = hasColumns && check.findDoubts(review, context.hints, headingRow >= 0);
+    review.applyAnswers(choices, memory);
+    isAnswered = !choices.isEmpty();
     boolean isConfirmed = asks || isAnswered;
     reading = check.withoutRepeatedQuantities(isConfirmed ? review.answers() : check.detected());
     if (asks
         ? !review.doubts().isEmpty()
             && !(context.unpaid != null && hasOnlyUnclearStatuses(statuses))
-        : isBlocked && given.isEmpty()) {
+        : isBlocked && choices.isEmpty()) {
       throw columnsRequired(sheet.get(Math.max(0, header)));
     }
     cells = new ListCells(headers, lines, reading, statuses, context.hints);

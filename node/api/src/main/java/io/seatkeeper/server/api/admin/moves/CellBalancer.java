@@ -139,7 +139,7 @@ public final class CellBalancer implements CellOperations.Moves {
    */
   private List<String> groupsIn(OptionalInt cell) {
     return node.shard().read(ShardView::placements).stream()
-        .filter(placed -> Cell.ofPlacement(placed).equals(cell))
+        .filter(placement -> Cell.ofPlacement(placement).equals(cell))
         .map(ShardPlacementView::group)
         .toList();
   }
@@ -174,23 +174,23 @@ public final class CellBalancer implements CellOperations.Moves {
     if (retiring) {
       adoptUnusedGroups();
     }
-    Set<String> balanced = documents.read(BALANCED).keySet();
+    Set<String> balancedCells = documents.read(BALANCED).keySet();
     List<Cell> candidates =
         neighbours().stream()
             .filter(cell ->
                 retiring
                     || (cell.number() > cells.directory().self()
-                        && !balanced.contains(Integer.toString(cell.number()))))
+                        && !balancedCells.contains(Integer.toString(cell.number()))))
             .toList();
     if (candidates.isEmpty() || !isStable()) {
       return;
     }
     // A cell whose nodes are still joining would lose the events with one machine.
-    int needed = Math.min(ClusterConfig.VOTERS, cells.directory().own().addresses().size());
+    int minVoters = Math.min(ClusterConfig.VOTERS, cells.directory().own().addresses().size());
     Map.Entry<Cell, Capacity> to =
         capacity.onReachable(candidates, new Empty()).entrySet().stream()
-            .filter(each -> each.getValue().voters >= needed)
-            .min(Comparator.comparingInt(each -> each.getValue().events))
+            .filter(entry -> entry.getValue().voters >= minVoters)
+            .min(Comparator.comparingInt(entry -> entry.getValue().events))
             .orElse(null);
     if (to == null) {
       return;

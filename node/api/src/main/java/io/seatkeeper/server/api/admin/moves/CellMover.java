@@ -107,15 +107,15 @@ public final class CellMover {
             .findFirst()
             .orElseThrow(() ->
                 new PeerRefusedException("There is no cell " + cellName + ". See 'admin cells'."));
-    ShardPlacementView placed = log.placement(group);
-    if (placed == null && cells.directory().isPrimary()) {
+    ShardPlacementView placement = log.placement(group);
+    if (placement == null && cells.directory().isPrimary()) {
       throw new PeerRefusedException(
           "There is no group "
               + group
               + ". A group is the part of an event's key before the dot; see 'admin groups'.");
     }
     int self = cells.directory().self();
-    int home = placed == null ? Cell.PRIMARY : Cell.ofPlacement(placed).orElse(self);
+    int home = placement == null ? Cell.PRIMARY : Cell.ofPlacement(placement).orElse(self);
     try {
       if (home != self) {
         return cells.numbered(home).name();
@@ -212,7 +212,7 @@ public final class CellMover {
           .forEach(move -> groups.add(move.group()));
       log.catalogue()
           .read(view -> view.indexes().movingPlacements())
-          .forEach(placed -> groups.add(placed.group()));
+          .forEach(placement -> groups.add(placement.group()));
       for (String group : groups) {
         trySettle(group);
       }

@@ -129,9 +129,9 @@ final class GroupCopy {
                           Optional.ofNullable(view.event(event.number()))
                               .map(EventView::version)
                               .orElse(0L));
-      long sent = Objects.requireNonNullElse(sentVersions.put(event.number(), version), 0L);
-      for (int chunk = ImportedHistory.chunkOf(sent + 1);
-          sent < version && chunk <= ImportedHistory.chunkOf(version);
+      long sentVersion = Objects.requireNonNullElse(sentVersions.put(event.number(), version), 0L);
+      for (int chunk = ImportedHistory.chunkOf(sentVersion + 1);
+          sentVersion < version && chunk <= ImportedHistory.chunkOf(version);
           chunk++) {
         send(group, ImportedHistory.export(new EventAuditLog(shards), event, chunk));
       }

@@ -30,21 +30,21 @@ import org.jspecify.annotations.Nullable;
 record GroupDocuments(DataKinds kinds, CellMoves moves) implements CommandDispatcher.BeforeCommand {
   /** Includes archived documents, except those of kinds that the filter rejects. */
   List<StoredDocument> list(
-      Shard shard, String group, List<Integer> events, Predicate<DocumentKind<?>> wanted) {
-    List<StoredDocument> found = new ArrayList<>();
-    for (DocumentKind<?> kind : kinds.filter(wanted)) {
+      Shard shard, String group, List<Integer> events, Predicate<DocumentKind<?>> filter) {
+    List<StoredDocument> result = new ArrayList<>();
+    for (DocumentKind<?> kind : kinds.filter(filter)) {
       switch (kind.owner()) {
-        case DocumentOwner.EventKey _ -> found.addAll(named(shard, kind.prefix() + group));
+        case DocumentOwner.EventKey _ -> result.addAll(named(shard, kind.prefix() + group));
         case DocumentOwner.EventNumber _ ->
-            events.forEach(event -> found.addAll(named(shard, kind.prefix() + event)));
+            events.forEach(event -> result.addAll(named(shard, kind.prefix() + event)));
         case DocumentOwner.Group owner ->
             DocumentMirror.listResident(shard, kind.prefix()).stream()
                 .filter(document -> group.equals(owner.groupOf().apply(document)))
-                .forEach(found::add);
+                .forEach(result::add);
         case DocumentOwner.Chart _, DocumentOwner.Workspace _, DocumentOwner.Cluster _ -> {}
       }
     }
-    return found;
+    return result;
   }
 
   private static List<StoredDocument> named(Shard shard, String name) {

@@ -27,27 +27,27 @@ record GroupEraser(
   private static final int BATCH = 1000;
 
   /** Routes the group's requests to its new home, and removes it from its shard. */
-  CellMove removeFromShard(CellMove departed) throws InterruptedException {
-    String group = departed.group();
+  CellMove removeFromShard(CellMove move) throws InterruptedException {
+    String group = move.group();
     log.send(
         log.catalogue(),
-        new Command.UpdatePlacement(group, Cell.placementName(departed.peer()), departed.epoch()));
-    hideRecords(departed);
+        new Command.UpdatePlacement(group, Cell.placementName(move.peer()), move.epoch()));
+    hideRecords(move);
     log.catchUp();
-    CellMove next = departed.in(Phase.ERASING);
+    CellMove next = move.in(Phase.ERASING);
     for (Shard shard : log.shards().eventShards()) {
-      MovingGroup leaving = log.readGroup(shard, group);
-      if (!leaving.events().isEmpty()
+      MovingGroup movingGroup = log.readGroup(shard, group);
+      if (!movingGroup.events().isEmpty()
           || shard.read(view -> view.group(group).state()) == GroupState.FROZEN) {
         // A restored cell may have a copy that is not frozen.
         log.send(
             shard,
-            new Command.FreezeGroup(group, departed.epoch(), Cell.placementName(departed.peer())));
+            new Command.FreezeGroup(group, move.epoch(), Cell.placementName(move.peer())));
         List<StoredDocument> left =
             participants.stream()
-                .flatMap(participant -> participant.documentsLeftBehind(leaving, departed).stream())
+                .flatMap(participant -> participant.documentsLeftBehind(movingGroup, move).stream())
                 .toList();
-        log.requireCurrent(departed);
+        log.requireCurrent(move);
         for (StoredDocument document : left) {
           log.send(
               log.catalogue(),
@@ -57,11 +57,11 @@ record GroupEraser(
                   PaperCommand.ANY_REVISION,
                   document.bytes()));
         }
-        log.send(shard, new Command.ForgetGroup(group, departed.epoch()));
+        log.send(shard, new Command.ForgetGroup(group, move.epoch()));
       }
-      next = next.withEvents(leaving.numbers());
+      next = next.withEvents(movingGroup.numbers());
     }
-    return log.advance(departed, next);
+    return log.advance(move, next);
   }
 
   private void hideRecords(CellMove move) throws InterruptedException {
@@ -77,7 +77,7 @@ record GroupEraser(
   /** Each write names the revision that it removes, so none can hit the group after its return. */
   void eraseData(CellMove move) throws InterruptedException {
     hideRecords(move);
-    Fence gone = new Fence(State.GONE, move.epoch(), 0);
+    Fence fence = new Fence(State.GONE, move.epoch(), 0);
     List<PersonalDataRecord> records = fences.recordsOf(move.group());
     log.requireCurrent(move);
     for (List<PersonalDataChange> batch :
@@ -88,7 +88,7 @@ record GroupEraser(
                         record.workspace(), record.kind(), record.key(), record.revision()))
             .gather(Gatherers.windowFixed(BATCH))
             .toList()) {
-      if (!fences.replace(move.group(), Optional::isPresent, gone, batch)) {
+      if (!fences.replace(move.group(), Optional::isPresent, fence, batch)) {
         throw MoveLog.superseded();
       }
     }

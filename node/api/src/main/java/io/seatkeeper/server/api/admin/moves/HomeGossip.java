@@ -71,15 +71,15 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
             ASK_EXPECTED,
             CellNumber.class,
             Homes.class,
-            asking -> homes(home -> home.cell == asking.cell));
+            request -> homes(home -> home.cell == request.cell));
   }
 
-  private Homes homes(Predicate<Home> wanted) throws InterruptedException {
+  private Homes homes(Predicate<Home> filter) throws InterruptedException {
     log.catchUp();
     return new Homes(
         log.catalogue().read(ShardView::placements).stream()
             .map(this::toHome)
-            .filter(wanted)
+            .filter(filter)
             .toList());
   }
 
@@ -99,11 +99,11 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
       return;
     }
     long position = log.catalogue().read(ShardView::position);
-    List<Cell> behind =
+    List<Cell> laggingCells =
         cells.directory().without(cells.directory().own()).active().stream()
             .filter(cell -> completeAt.getOrDefault(cell.cluster(), -1L) != position)
             .toList();
-    if (behind.isEmpty()) {
+    if (laggingCells.isEmpty()) {
       return;
     }
     cells.moves().refresh();
@@ -112,7 +112,7 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
             .flatMap(move -> Stream.ofNullable(log.placement(move.group())))
             .map(this::toHome)
             .toList();
-    for (Cell cell : behind) {
+    for (Cell cell : laggingCells) {
       Set<Home> known = told.computeIfAbsent(cell.cluster(), _ -> ConcurrentHashMap.newKeySet());
       List<Home> news = homes.stream().filter(home -> !known.contains(home)).limit(BATCH).toList();
       if (news.isEmpty()) {
@@ -141,7 +141,7 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
   }
 
   /** Asks each cell until it has responded once. */
-  private void askOthers(Predicate<Home> wanted) throws InterruptedException {
+  private void askOthers(Predicate<Home> filter) throws InterruptedException {
     for (Map.Entry<Cell, Homes> response :
         ask.onReachable(
                 cells.directory().others().stream()
@@ -149,7 +149,7 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
                     .toList(),
                 new Empty())
             .entrySet()) {
-      var _ = learn(new Homes(response.getValue().all.stream().filter(wanted).toList()));
+      var _ = learn(new Homes(response.getValue().all.stream().filter(filter).toList()));
       asked.add(response.getKey().cluster());
     }
   }
@@ -187,8 +187,8 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
   private Homes learn(Homes homes) throws InterruptedException {
     List<Home> learnt = new ArrayList<>();
     for (Home home : homes.all) {
-      ShardPlacementView placed = log.placement(home.group);
-      if ((placed != null && placed.epoch() >= home.epoch) || adopt(home)) {
+      ShardPlacementView placement = log.placement(home.group);
+      if ((placement != null && placement.epoch() >= home.epoch) || adopt(home)) {
         learnt.add(home);
       }
     }

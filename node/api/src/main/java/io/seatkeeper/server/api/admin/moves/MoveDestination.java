@@ -86,9 +86,9 @@ final class MoveDestination {
     }
     replicator.catchUp();
     CellMove before = log.latest(group);
-    ShardPlacementView placed = log.placement(group);
+    ShardPlacementView placement = log.placement(group);
     if ((before != null && before.epoch() >= request.id().epoch())
-        || (placed != null && Cell.ofPlacement(placed).isEmpty())) {
+        || (placement != null && Cell.ofPlacement(placement).isEmpty())) {
       throw MovingGroup.rejection("The destination has the group, or knows a later move of it.");
     }
     if (before != null && before.phase() == Phase.DEPARTED) {
@@ -101,7 +101,7 @@ final class MoveDestination {
     Shard shard =
         Collections.min(
             AddedShards.acceptingEvents(log.shards()),
-            Comparator.comparingInt(each -> each.read(ShardView::eventCount)));
+            Comparator.comparingInt(candidate -> candidate.read(ShardView::eventCount)));
     CellMove move =
         CellMove.after(
             before, group, request.id().epoch(), Phase.INCOMING, request.source(), shard.name());
@@ -175,22 +175,22 @@ final class MoveDestination {
     return new Empty();
   }
 
-  private void provision(Shard shard, Chart wanted) throws InterruptedException {
+  private void provision(Shard shard, Chart request) throws InterruptedException {
     ChartView chart =
         log.catalogue()
-            .read(view -> view.chart(wanted.workspace(), wanted.key(), wanted.version()));
+            .read(view -> view.chart(request.workspace(), request.key(), request.version()));
     if (chart == null) {
-      throw Problem.of(Rejection.CHART_UNKNOWN, wanted.key()).toException();
+      throw Problem.of(Rejection.CHART_UNKNOWN, request.key()).toException();
     }
     ShardProvisioner provisioner = new ShardProvisioner(log);
-    provisioner.copyWorkspace(log.catalogue(), shard, wanted.workspace());
+    provisioner.copyWorkspace(log.catalogue(), shard, request.workspace());
     provisioner.copyChart(shard, chart);
   }
 
   private PaperCommand toCommand(Item item) {
-    StoredDocument stored =
+    StoredDocument document =
         log.catalogue().read(view -> view.document(item.workspace(), item.name()));
-    long revision = stored == null ? 0 : stored.revision();
+    long revision = document == null ? 0 : document.revision();
     Bytes content = item.bytes();
     return content.length() == 0
         ? new RemovePaper(item.workspace(), item.name(), revision)
@@ -241,14 +241,14 @@ final class MoveDestination {
           throw e;
         }
       }
-      PlacementGroupView there = shard.read(view -> view.group(id.group()));
-      if (there.state() == GroupState.ACTIVE && there.epoch() == id.epoch()) {
+      PlacementGroupView groupView = shard.read(view -> view.group(id.group()));
+      if (groupView.state() == GroupState.ACTIVE && groupView.epoch() == id.epoch()) {
         arrive(move);
       } else {
         log.advance(move, move.in(Phase.ERASING));
       }
     }
-    ShardPlacementView placed = log.placement(id.group());
-    return new Verdict(placed != null && placed.epoch() >= id.epoch());
+    ShardPlacementView placement = log.placement(id.group());
+    return new Verdict(placement != null && placement.epoch() >= id.epoch());
   }
 }

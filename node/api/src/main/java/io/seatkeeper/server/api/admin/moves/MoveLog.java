@@ -64,11 +64,11 @@ record MoveLog(ShardRouter shards, CellMoves moves) implements IdempotentCommand
         .orElseThrow();
   }
 
-  void requireVersion(int needed) {
-    if (version() < needed) {
+  void requireVersion(int minVersion) {
+    if (version() < minVersion) {
       throw MovingGroup.rejection(
           "The cell %s needs feature version %d. Upgrade it first."
-              .formatted(shards.cells().own().name(), needed));
+              .formatted(shards.cells().own().name(), minVersion));
     }
   }
 
@@ -122,15 +122,15 @@ record MoveLog(ShardRouter shards, CellMoves moves) implements IdempotentCommand
     }
   }
 
-  private static Reply await(Shard shard, CompletableFuture<Reply> pending)
+  private static Reply await(Shard shard, CompletableFuture<Reply> future)
       throws InterruptedException {
     try {
-      Reply reply = pending.get();
+      Reply reply = future.get();
       shard.await(reply.token(), CATCH_UP).get();
       // A document that is already gone needs no removal.
-      if (reply.outcome() instanceof Refused refused
-          && refused.rejection() != Rejection.PAPER_UNKNOWN) {
-        throw Problem.of(refused).toException();
+      if (reply.outcome() instanceof Refused outcome
+          && outcome.rejection() != Rejection.PAPER_UNKNOWN) {
+        throw Problem.of(outcome).toException();
       }
       return reply;
     } catch (ExecutionException e) {

@@ -101,8 +101,8 @@ record MoveSource(
 
     log.send(shard, new Command.FreezeGroup(group, id.epoch(), to.placementName()));
     long frozenNanos = time.nanos();
-    MovingGroup frozen = readGroup(shard, group);
-    move = log.advance(move, move.in(Phase.FROZEN).withEvents(frozen.numbers()));
+    MovingGroup frozenGroup = readGroup(shard, group);
+    move = log.advance(move, move.in(Phase.FROZEN).withEvents(frozenGroup.numbers()));
     if (!fences.replace(
         group,
         fence -> fence.map(Fence::epoch).orElse(0L) < id.epoch(),
@@ -110,7 +110,7 @@ record MoveSource(
         List.of())) {
       throw MoveLog.superseded();
     }
-    var _ = copy.sendChanges(frozen, feedCursor.get());
+    var _ = copy.sendChanges(frozenGroup, feedCursor.get());
     commit(move, to);
     LOG.info(
         "Group {} moved to the cell {}; it was frozen for {} ms",
@@ -138,11 +138,11 @@ record MoveSource(
       throw MoveLog.superseded();
     }
     List<Bytes> chunks = export.chunks();
-    CellMove committing = frozen.in(Phase.COMMITTING);
+    CellMove committingMove = frozen.in(Phase.COMMITTING);
     for (int number = 0; number < chunks.size(); number++) {
       requireShortPause(frozen.group());
       if (number == chunks.size() - 1) {
-        log.advance(frozen, committing);
+        log.advance(frozen, committingMove);
       }
       var _ =
           destination.chunk.on(
@@ -154,7 +154,7 @@ record MoveSource(
                   chunks.size(),
                   Binary.of(chunks.get(number).toArray())));
     }
-    log.advance(committing, committing.in(Phase.DEPARTED));
+    log.advance(committingMove, committingMove.in(Phase.DEPARTED));
   }
 
   /**

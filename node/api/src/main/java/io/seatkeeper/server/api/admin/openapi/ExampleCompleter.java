@@ -27,7 +27,7 @@ final class ExampleCompleter {
     objectsIn(document, "paths").stream()
         .flatMap(path -> objects(path).stream())
         .flatMap(operation -> objectsIn(operation, "responses").stream())
-        .flatMap(answer -> objectsIn(answer, "content").stream())
+        .flatMap(response -> objectsIn(response, "content").stream())
         .forEach(media -> completer.complete(media.getValue("example"), media.getValue("schema")));
   }
 
@@ -43,13 +43,13 @@ final class ExampleCompleter {
         .toList();
   }
 
-  private void complete(@Nullable Object example, @Nullable Object described) {
-    if (!(described instanceof JsonObject schema)) {
+  private void complete(@Nullable Object example, @Nullable Object description) {
+    if (!(description instanceof JsonObject schema)) {
       return;
     }
-    String named = schema.getString("$ref", "");
-    if (named.startsWith(SCHEMA)) {
-      complete(example, schemas.getValue(named.substring(SCHEMA.length())));
+    String reference = schema.getString("$ref", "");
+    if (reference.startsWith(SCHEMA)) {
+      complete(example, schemas.getValue(reference.substring(SCHEMA.length())));
     } else if (example instanceof JsonArray items) {
       items.forEach(item -> complete(item, schema.getValue("items")));
     } else if (example instanceof JsonObject fields) {
@@ -59,13 +59,13 @@ final class ExampleCompleter {
 
   private void completeFields(JsonObject example, JsonObject schema) {
     JsonObject properties = schema.getJsonObject("properties", new JsonObject());
-    JsonArray required = schema.getJsonArray("required", new JsonArray());
+    JsonArray requiredFields = schema.getJsonArray("required", new JsonArray());
     for (String name : properties.fieldNames()) {
       JsonObject property = properties.getJsonObject(name);
       Object unset = UNSET.get(String.valueOf(property.getValue("type")));
       if (example.containsKey(name)) {
         complete(example.getValue(name), property);
-      } else if (unset != null && required.contains(name)) {
+      } else if (unset != null && requiredFields.contains(name)) {
         example.put(name, unset);
       }
     }

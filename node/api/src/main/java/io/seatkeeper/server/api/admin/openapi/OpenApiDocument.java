@@ -32,17 +32,17 @@ public final class OpenApiDocument {
    */
   public static JsonObject generate(List<Route> routes) {
     JsonObject document = readFile("openapi.json");
-    Map<String, Route> undescribed = new TreeMap<>();
+    Map<String, Route> undescribedRoutes = new TreeMap<>();
     routes.stream()
         .filter(route -> !SeatsioWire.isSeatsioPath(route.template()))
-        .forEach(route -> undescribed.put(route.name(), route));
+        .forEach(route -> undescribedRoutes.put(route.name(), route));
     OperationGenerator generator = new OperationGenerator(readFile("openapi/parameters.json"));
     JsonObject paths = document.getJsonObject("paths");
-    for (Object each : document.getJsonArray("tags")) {
-      String tag = ((JsonObject) each).getString("name");
+    for (Object item : document.getJsonArray("tags")) {
+      String tag = ((JsonObject) item).getString("name");
       String file = "openapi/" + tag.toLowerCase(Locale.ROOT).replace(' ', '-') + ".json";
       for (Map.Entry<String, Object> texts : readFile(file)) {
-        Route route = undescribed.remove(texts.getKey());
+        Route route = undescribedRoutes.remove(texts.getKey());
         if (route == null) {
           throw new IllegalStateException(
               file + ": " + texts.getKey() + " is no route, or is described twice");
@@ -55,8 +55,8 @@ public final class OpenApiDocument {
                 .put(route.method().name().toLowerCase(Locale.ROOT), operation));
       }
     }
-    if (!undescribed.isEmpty()) {
-      throw new IllegalStateException("add to a file in openapi/: " + undescribed.keySet());
+    if (!undescribedRoutes.isEmpty()) {
+      throw new IllegalStateException("add to a file in openapi/: " + undescribedRoutes.keySet());
     }
     addSchemas(
         document.getJsonObject("components").getJsonObject("schemas"), generator.usedTypes());

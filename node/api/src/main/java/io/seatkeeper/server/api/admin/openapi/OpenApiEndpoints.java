@@ -32,7 +32,7 @@ public final class OpenApiEndpoints {
             .withHeader("content-security-policy", POLICY);
     ApiResponse script =
         ApiResponse.of(200, "text/javascript; charset=utf-8", ClasspathFile.read("docs.js"));
-    Stream<Route> own =
+    Stream<Route> ownRoutes =
         Stream.of(
             Route.get("/openapi.json", NODE, OPEN)
                 .returning(200, Content.ANY_JSON)
@@ -43,7 +43,7 @@ public final class OpenApiEndpoints {
             Route.get("/docs.js", NODE, OPEN)
                 .returning(200, Content.text("text/javascript"))
                 .handleOnLoop(exchange -> exchange.respond(script)));
-    return Stream.concat(others.stream(), own).toList();
+    return Stream.concat(others.stream(), ownRoutes).toList();
   }
 
   /** Generated on first use, so that a start need not wait for it. */

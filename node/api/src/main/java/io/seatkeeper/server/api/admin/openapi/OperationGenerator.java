@@ -98,17 +98,17 @@ final class OperationGenerator {
   }
 
   private List<JsonObject> parameters(Route route, JsonObject texts) {
-    JsonObject own = texts.getJsonObject("parameters", JsonObject.of());
+    JsonObject ownTexts = texts.getJsonObject("parameters", JsonObject.of());
     Map<String, JsonObject> all = new LinkedHashMap<>();
     PATH_PARAMETER
         .matcher(route.template())
         .results()
-        .map(found -> new RouteParameter(found.group(1), "path", true, "string"))
-        .forEach(each -> all.put(each.name(), parameter(each, own)));
+        .map(match -> new RouteParameter(match.group(1), "path", true, "string"))
+        .forEach(parameter -> all.put(parameter.name(), parameter(parameter, ownTexts)));
     if (route.has(RouteTrait.KEYED)) {
       all.put("Idempotency-Key", reference("parameters/IdempotencyKey"));
     }
-    route.parameters().forEach(each -> all.put(each.name(), parameter(each, own)));
+    route.parameters().forEach(each -> all.put(each.name(), parameter(each, ownTexts)));
     if (route.has(RouteTrait.CAUSAL)) {
       all.put("Seatkeeper-Token", reference("parameters/CausalToken"));
       all.put(Route.CONSISTENCY, reference("parameters/Consistency"));
@@ -121,10 +121,10 @@ final class OperationGenerator {
         : signature.stream().map(name -> Objects.requireNonNull(all.get(name.toString()))).toList();
   }
 
-  private JsonObject parameter(RouteParameter declared, JsonObject own) {
+  private JsonObject parameter(RouteParameter declared, JsonObject ownTexts) {
     JsonObject texts =
         expand(
-            own.getValue(
+            ownTexts.getValue(
                 declared.name(),
                 commonParameters.getValue(declared.location() + " " + declared.name())));
     if (texts.containsKey("$ref")) {
@@ -141,8 +141,8 @@ final class OperationGenerator {
 
   private JsonObject responses(Route route, JsonObject texts) {
     JsonObject responses = new JsonObject();
-    for (Map.Entry<Integer, Content> declared : route.responses().entrySet()) {
-      String status = declared.getKey().toString();
+    for (Map.Entry<Integer, Content> entry : route.responses().entrySet()) {
+      String status = entry.getKey().toString();
       JsonObject response = JsonObject.of("description", "Success.");
       if (route.has(RouteTrait.RETURNS_TOKEN)) {
         JsonObject header = JsonObject.of("description", TOKEN, "schema", Map.of("type", "string"));
@@ -151,8 +151,8 @@ final class OperationGenerator {
       response.mergeIn(expand(texts.getValue(status)), true);
       Object example =
           responses.isEmpty() ? texts.getValue("response") : response.remove("example");
-      if (!declared.getValue().equals(Content.NONE)) {
-        response.put("content", content(declared.getValue(), example));
+      if (!entry.getValue().equals(Content.NONE)) {
+        response.put("content", content(entry.getValue(), example));
       }
       responses.put(status, response);
     }

@@ -21,12 +21,12 @@ record SharedExamples(JsonObject byName) {
       object.forEach(field -> expandIn(field.getValue()));
       if (object.getValue(REFERENCE) instanceof String name) {
         object.remove(REFERENCE);
-        JsonObject expanded =
+        JsonObject example =
             Objects.requireNonNull(byName.getJsonObject(name), name).copy().mergeIn(object);
         object.fieldNames().stream()
             .filter(field -> object.getValue(field) == null)
-            .forEach(expanded::remove);
-        object.clear().mergeIn(expanded);
+            .forEach(example::remove);
+        object.clear().mergeIn(example);
       }
     }
   }

@@ -69,8 +69,8 @@ public final class OverviewFeature extends ApiFeature {
     for (Route route : routes) {
       if (route.name().equals(name)
           && !route.access().needsKey()
-          && route.endpoint() instanceof Endpoint.Offloaded offloaded) {
-        return offloaded.body();
+          && route.endpoint() instanceof Endpoint.Offloaded endpoint) {
+        return endpoint.body();
       }
     }
     throw new IllegalStateException(name + " is not a public route with a blocking handler");
@@ -83,9 +83,9 @@ public final class OverviewFeature extends ApiFeature {
       json.appendBuffer(field.getValue().respond(exchange).body());
     }
     byte[] body = json.appendString("}").getBytes();
-    String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
+    String acceptEncoding = exchange.header(HttpHeaders.ACCEPT_ENCODING);
     // A phone waits for this before it shows the first button.
-    return Gzip.isAccepted(accepted)
+    return Gzip.isAccepted(acceptEncoding)
         ? ApiResponse.json(200, Gzip.compress(body)).withHeader("content-encoding", "gzip")
         : ApiResponse.json(200, body);
   }

@@ -38,19 +38,19 @@ public final class AreaForecast {
   void release(String reference, int keep) {
     int left = event.bookedBy(object, reference) - keep;
     for (Map.Entry<String, Integer> allotment : free.entrySet()) {
-      int released =
+      int count =
           Math.clamp(left, 0, event.bookedInAllotment(object, allotment.getKey(), reference));
-      allotment.setValue(allotment.getValue() + released);
-      left -= released;
+      allotment.setValue(allotment.getValue() + count);
+      left -= count;
     }
   }
 
   void book(int quantity, List<RestoredAllocation> allocations) {
     int left = Math.max(0, quantity);
     for (RestoredAllocation allocation : allocations) {
-      int booked = Math.min(left, roomFor(allocation));
-      free.computeIfPresent(allocation.channel(), (_, places) -> places - booked);
-      left -= booked;
+      int count = Math.min(left, roomFor(allocation));
+      free.computeIfPresent(allocation.channel(), (_, places) -> places - count);
+      left -= count;
     }
     free.merge(GENERAL, -left, Integer::sum);
   }

@@ -40,18 +40,18 @@ final class BatchPlanner {
 
   /**
    * @param apply false to discard
-   * @param pending all of one placement group
+   * @param pendingSales all of one placement group
    */
   BatchPlanner(
       Shard shard,
-      List<LaterSale> pending,
+      List<LaterSale> pendingSales,
       boolean apply,
       PendingResales resales,
       Predicate<LaterSale> isDecided) {
     this.apply = apply;
     this.resales = resales;
     this.isDecided = isDecided;
-    for (LaterSale sale : pending) {
+    for (LaterSale sale : pendingSales) {
       for (LaterPlace place : sale.places()) {
         if (shard.read(
             view ->
@@ -87,23 +87,23 @@ final class BatchPlanner {
         }
       }
     }
-    Set<String> included = batch.stream().map(LaterSale::reference).collect(Collectors.toSet());
+    Set<String> references = batch.stream().map(LaterSale::reference).collect(Collectors.toSet());
     List<Command> commands = new ArrayList<>();
     List<Command> unblocking = new ArrayList<>();
     for (PlaceKey area : WithheldSeats.areasOf(view, batch)) {
       AreaForecast forecast = resales.forecast(view, area, batch, apply);
-      LaterSale lacking =
+      LaterSale shortSale =
           withhold(
               view,
               forecast,
               shortages.getOrDefault(area, new ArrayDeque<>()),
-              included,
+              references,
               bookings,
               allocations);
-      if (lacking == null) {
+      if (shortSale == null) {
         unblocking.addAll(WithheldSeats.replaceBlock(view, area, ""));
       } else {
-        commands.addAll(WithheldSeats.replaceBlock(view, area, lacking.blockReason()));
+        commands.addAll(WithheldSeats.replaceBlock(view, area, shortSale.blockReason()));
       }
     }
     commands.add(new RestoreBookings(batch.getFirst().event(), orders, bookings, allocations));
@@ -119,33 +119,33 @@ final class BatchPlanner {
   private @Nullable LaterSale withhold(
       ShardView view,
       AreaForecast forecast,
-      Deque<Shortage> waiting,
+      Deque<Shortage> queue,
       Set<String> batch,
       List<RestoredBooking> bookings,
       List<RestoredAllocation> allocations) {
-    LaterSale lacking = null;
-    for (Iterator<Shortage> all = waiting.iterator(); all.hasNext(); ) {
+    LaterSale shortSale = null;
+    for (Iterator<Shortage> iterator = queue.iterator(); iterator.hasNext(); ) {
       boolean full =
           forecast.freeQuantity() <= 0 || bookings.size() + allocations.size() >= MAX_WITHHELD;
-      if (full && lacking != null) {
+      if (full && shortSale != null) {
         break;
       }
-      Shortage each = all.next();
-      int missing = WithheldSeats.shortfall(view, each.sale, each.place);
-      if (missing <= 0 || isDecided.test(each.sale)) {
-        all.remove();
+      Shortage each = iterator.next();
+      int shortfall = WithheldSeats.shortfall(view, each.sale, each.place);
+      if (shortfall <= 0 || isDecided.test(each.sale)) {
+        iterator.remove();
       } else if (!batch.contains(each.sale.reference())) {
         List<RestoredAllocation> channels =
             WithheldSeats.allocations(view, each.sale, each.place, each.sale.withheldReference());
-        int more = full ? 0 : Math.min(missing, forecast.withholdableQuantity(channels));
-        if (more > 0) {
-          bookings.add(WithheldSeats.withheldBooking(view, each.sale, each.place, more));
+        int quantity = full ? 0 : Math.min(shortfall, forecast.withholdableQuantity(channels));
+        if (quantity > 0) {
+          bookings.add(WithheldSeats.withheldBooking(view, each.sale, each.place, quantity));
           allocations.addAll(channels);
-          forecast.book(more, channels);
+          forecast.book(quantity, channels);
         }
-        lacking = lacking == null && more < missing ? each.sale : lacking;
+        shortSale = shortSale == null && quantity < shortfall ? each.sale : shortSale;
       }
     }
-    return lacking;
+    return shortSale;
   }
 }

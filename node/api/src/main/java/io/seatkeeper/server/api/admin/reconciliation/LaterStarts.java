@@ -28,11 +28,11 @@ public record LaterStarts(DocumentStore<LaterEventChanges> undecided, RunSchedul
    * Returns why a date cannot take its later start; empty if it can. It may join a date whose own
    * pending change will separate them, because that change then cannot be discarded.
    *
-   * @param applied whether the same decision applies the later date of the event with a key
+   * @param isApplied whether the same decision applies the later date of the event with a key
    */
-  public String findApplyConflict(String workspace, String key, Predicate<String> applied) {
-    LaterEventChanges stored = undecided.getResident(workspace, key);
-    if (!isLeaving(workspace, key) || stored.mayEndEvent() || isCancelled(workspace, key)) {
+  public String findApplyConflict(String workspace, String key, Predicate<String> isApplied) {
+    LaterEventChanges changes = undecided.getResident(workspace, key);
+    if (!isLeaving(workspace, key) || changes.mayEndEvent() || isCancelled(workspace, key)) {
       return "";
     }
     Map<Instant, List<String>> dates = runs.datesByStart(workspace, key);
@@ -41,7 +41,7 @@ public record LaterStarts(DocumentStore<LaterEventChanges> undecided, RunSchedul
         return SAME_TIME.formatted(other)
             + "Discard this change, or end the quarantine and move or cancel that date first.";
       }
-      if (!applied.test(other) && !waitsFor(workspace, other, key, dates, new HashSet<>())) {
+      if (!isApplied.test(other) && !waitsFor(workspace, other, key, dates, new HashSet<>())) {
         return SAME_TIME.formatted(other) + "Apply its later date first, or discard this change.";
       }
     }
@@ -50,10 +50,10 @@ public record LaterStarts(DocumentStore<LaterEventChanges> undecided, RunSchedul
 
   /** Returns why a date cannot stay at its start without a change; empty if it can. */
   public String findDiscardConflict(String workspace, String key, EventChange change) {
-    LaterEventChanges stored = undecided.getResident(workspace, key);
+    LaterEventChanges changes = undecided.getResident(workspace, key);
     Instant starts = currentStart(workspace, key);
-    boolean isRestored = Objects.equals(starts, startOf(stored.restored()));
-    boolean isLater = Objects.equals(starts, startOf(stored.later()));
+    boolean isRestored = Objects.equals(starts, startOf(changes.restored()));
+    boolean isLater = Objects.equals(starts, startOf(changes.later()));
     // Any other start was set after the restore, and has been checked then.
     if (starts == null
         || !(isRestored || isLater)
@@ -63,8 +63,8 @@ public record LaterStarts(DocumentStore<LaterEventChanges> undecided, RunSchedul
     }
     return runs.datesByStart(workspace, key).getOrDefault(starts, List.of()).stream()
         .filter(other -> !other.equals(key))
-        .filter(other -> !(isRestored && stored.restoredSameTimeAs().contains(other)))
-        .filter(other -> !(isLater && stored.sameTimeAs().contains(other)))
+        .filter(other -> !(isRestored && changes.restoredSameTimeAs().contains(other)))
+        .filter(other -> !(isLater && changes.sameTimeAs().contains(other)))
         .findFirst()
         .map(
             other ->
@@ -90,12 +90,12 @@ public record LaterStarts(DocumentStore<LaterEventChanges> undecided, RunSchedul
 
   /** The dates that have a date's later start, and did not share it at the end of the backup. */
   private List<String> obstaclesOf(String workspace, String key, Map<Instant, List<String>> dates) {
-    LaterEventChanges stored = undecided.getResident(workspace, key);
-    Instant wanted = startOf(stored.later());
-    return wanted == null
+    LaterEventChanges changes = undecided.getResident(workspace, key);
+    Instant newStart = startOf(changes.later());
+    return newStart == null
         ? List.of()
-        : dates.getOrDefault(wanted, List.of()).stream()
-            .filter(other -> !stored.sameTimeAs().contains(other))
+        : dates.getOrDefault(newStart, List.of()).stream()
+            .filter(other -> !changes.sameTimeAs().contains(other))
             .toList();
   }
 
@@ -104,9 +104,9 @@ public record LaterStarts(DocumentStore<LaterEventChanges> undecided, RunSchedul
   }
 
   private boolean isLeaving(String workspace, String key) {
-    LaterEventChanges stored = undecided.getResident(workspace, key);
-    return stored.changes().contains(EventChange.DATE)
-        && !Objects.equals(startOf(stored.later()), currentStart(workspace, key));
+    LaterEventChanges changes = undecided.getResident(workspace, key);
+    return changes.changes().contains(EventChange.DATE)
+        && !Objects.equals(startOf(changes.later()), currentStart(workspace, key));
   }
 
   private @Nullable Instant currentStart(String workspace, String key) {

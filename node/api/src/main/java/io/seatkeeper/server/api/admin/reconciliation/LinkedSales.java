@@ -26,15 +26,15 @@ final class LinkedSales {
       linksBySale.put(sale.key(), own);
       own.forEach(link -> salesByLink.computeIfAbsent(link, _ -> new ArrayList<>()).add(sale));
     }
-    Set<String> seen = new HashSet<>();
+    Set<String> seenKeys = new HashSet<>();
     List<List<LaterSale>> components = new ArrayList<>();
     for (LaterSale first : sales) {
-      if (seen.add(first.key())) {
+      if (seenKeys.add(first.key())) {
         List<LaterSale> component = new ArrayList<>(List.of(first));
-        for (int at = 0; at < component.size(); at++) {
-          for (L link : Objects.requireNonNull(linksBySale.get(component.get(at).key()))) {
+        for (int i = 0; i < component.size(); i++) {
+          for (L link : Objects.requireNonNull(linksBySale.get(component.get(i).key()))) {
             Objects.requireNonNullElse(salesByLink.remove(link), List.<LaterSale>of()).stream()
-                .filter(sale -> seen.add(sale.key()))
+                .filter(sale -> seenKeys.add(sale.key()))
                 .forEach(component::add);
           }
         }

@@ -44,13 +44,13 @@ final class PendingResales {
   /** The sales that give up places of a standing area, or may end an offer there. */
   private final Map<PlaceKey, Deque<LaterSale>> makingRoom = new HashMap<>();
 
-  PendingResales(Shard shard, List<LaterSale> pending, Predicate<LaterSale> isDecided) {
+  PendingResales(Shard shard, List<LaterSale> pendingSales, Predicate<LaterSale> isDecided) {
     this.isDecided = isDecided;
-    for (LaterSale sale : pending) {
+    for (LaterSale sale : pendingSales) {
       sales.put(sale.reference(), sale);
-      LaterOrder later = sale.order();
-      if (later != null) {
-        laterOffers.put(sale.reference(), offersOf(OrderCodec.decode(later.bytes())));
+      LaterOrder laterOrder = sale.order();
+      if (laterOrder != null) {
+        laterOffers.put(sale.reference(), offersOf(OrderCodec.decode(laterOrder.bytes())));
       }
       for (LaterPlace place : sale.places()) {
         if (shard.read(view -> makesRoom(view, sale, place))) {
@@ -96,7 +96,7 @@ final class PendingResales {
 
   /** An undecided sale without which a batch would resell a ticket. */
   Optional<String> findMissingSale(ShardView shard, List<LaterSale> batch) {
-    Set<String> included = batch.stream().map(LaterSale::reference).collect(Collectors.toSet());
+    Set<String> references = batch.stream().map(LaterSale::reference).collect(Collectors.toSet());
     Stream<String> freeing =
         WithheldSeats.areasOf(shard, batch).stream()
             .filter(area -> forecast(shard, area, batch, true).resells())
@@ -104,7 +104,7 @@ final class PendingResales {
             .map(LaterSale::reference);
     return Stream.concat(
             batch.stream().flatMap(sale -> prerequisites(shard, sale).stream()), freeing)
-        .filter(order -> !included.contains(order))
+        .filter(order -> !references.contains(order))
         .findFirst();
   }
 
@@ -114,13 +114,13 @@ final class PendingResales {
    * its capacity is still pending.
    */
   Optional<String> findTooSmallArea(
-      ShardView shard, List<LaterSale> batch, Map<String, LaterEventChanges> undecided) {
+      ShardView shard, List<LaterSale> batch, Map<String, LaterEventChanges> pendingChanges) {
     for (PlaceKey area : WithheldSeats.areasOf(shard, batch)) {
       AreaForecast forecast = forecast(shard, area, batch, true);
       EventView event = Objects.requireNonNull(shard.event(area.event()));
       VenueObject object = event.venue().object(area.object());
       boolean awaitsRaise =
-          undecided.getOrDefault(event.key(), LaterEventChanges.KIND.absent()).raises(object);
+          pendingChanges.getOrDefault(event.key(), LaterEventChanges.KIND.absent()).raises(object);
       if (forecast.resells() && (forecast.hasRoomInChannels() || awaitsRaise)) {
         return Optional.of(object.label());
       }
@@ -158,26 +158,26 @@ final class PendingResales {
   /** The offered tickets that need an unbooked place once a batch is applied. */
   private int countOffers(EventView event, PlaceKey area, List<LaterSale> batch) {
     int object = area.object();
-    Map<String, Integer> booked = new HashMap<>();
+    Map<String, Integer> bookings = new HashMap<>();
     List<TicketChange> offers = new ArrayList<>();
     forEachPlace(
         batch,
         area,
         (sale, place) -> {
-          booked.put(sale.reference(), place.after());
+          bookings.put(sale.reference(), place.after());
           laterOffers(sale, place).forEach(offers::add);
         });
     currentOffers(event, object)
-        .filter(offer -> !booked.containsKey(offer.order()))
+        .filter(offer -> !bookings.containsKey(offer.order()))
         .forEach(offer -> offers.add(offer.ticket()));
     int count = 0;
     for (TicketChange offer : offers) {
       // A claimed ticket shares a place that its buyer has booked.
       String buyer = offer.buyerOrder();
-      int unshared =
-          buyer.isEmpty() ? 0 : booked.getOrDefault(buyer, event.bookedBy(object, buyer));
-      booked.put(buyer, unshared - 1);
-      count += unshared > 0 ? 0 : 1;
+      int unsharedCount =
+          buyer.isEmpty() ? 0 : bookings.getOrDefault(buyer, event.bookedBy(object, buyer));
+      bookings.put(buyer, unsharedCount - 1);
+      count += unsharedCount > 0 ? 0 : 1;
     }
     return count;
   }

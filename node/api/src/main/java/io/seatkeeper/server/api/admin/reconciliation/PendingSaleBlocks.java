@@ -42,17 +42,17 @@ public final class PendingSaleBlocks implements UndeleteListener {
     if (restores.latest() != null) {
       ShardReads.catchUp(List.of(catalogue), CATCH_UP);
     }
-    List<LaterSale> pending =
+    List<LaterSale> pendingSales =
         restores
             .laterSales()
             .listPending(event.workspace())
             .filter(sale -> sale.group().equals(event.group()))
             .toList();
-    Set<String> valid = reasonsOf(pending);
-    Predicate<String> stale =
-        reason -> WithheldSeats.isReplaceable(reason) && !valid.contains(reason);
+    Set<String> validReasons = reasonsOf(pendingSales);
+    Predicate<String> isStale =
+        reason -> WithheldSeats.isReplaceable(reason) && !validReasons.contains(reason);
     for (UpdateObjects command :
-        event.shard().read(view -> reassign(view, event.number(), pending, stale))) {
+        event.shard().read(view -> reassign(view, event.number(), pendingSales, isStale))) {
       var _ = dispatcher.submit(event, Request.unkeyed(command));
     }
   }
@@ -61,11 +61,11 @@ public final class PendingSaleBlocks implements UndeleteListener {
    * Passes each block of a decided sale to a pending one that lacks places there, or ends it. What
    * staff have unblocked stays so.
    *
-   * @param pending all of the event's placement group
+   * @param pendingSales all of the event's placement group
    */
   static List<UpdateObjects> handOver(
-      ShardView shard, int event, List<LaterSale> decided, List<LaterSale> pending) {
-    return reassign(shard, event, pending, reasonsOf(decided)::contains);
+      ShardView shard, int event, List<LaterSale> decidedSales, List<LaterSale> pendingSales) {
+    return reassign(shard, event, pendingSales, reasonsOf(decidedSales)::contains);
   }
 
   private static Set<String> reasonsOf(List<LaterSale> sales) {
@@ -73,18 +73,18 @@ public final class PendingSaleBlocks implements UndeleteListener {
   }
 
   private static List<UpdateObjects> reassign(
-      ShardView shard, int number, List<LaterSale> pending, Predicate<String> stale) {
+      ShardView shard, int number, List<LaterSale> pendingSales, Predicate<String> isStale) {
     EventView event = shard.event(number);
     if (event == null || event.deleted()) {
       return List.of();
     }
-    Map<Integer, String> needed = neededBlocks(shard, number, pending);
+    Map<Integer, String> blocks = neededBlocks(shard, number, pendingSales);
     List<ObjectUpdate> updates = new ArrayList<>();
     for (int object = 0; object < event.venue().objectCount(); object++) {
       String current = event.blockReason(object);
-      String reason = needed.getOrDefault(object, "");
+      String reason = blocks.getOrDefault(object, "");
       if (!reason.equals(current)
-          && stale.test(current)
+          && isStale.test(current)
           && !event.venue().object(object).isRemoved()) {
         updates.add(WithheldSeats.blockUpdate(object, reason));
       }
@@ -94,9 +94,9 @@ public final class PendingSaleBlocks implements UndeleteListener {
 
   /** By object, the block reason of the first sale that lacks places there. */
   private static Map<Integer, String> neededBlocks(
-      ShardView shard, int event, List<LaterSale> pending) {
+      ShardView shard, int event, List<LaterSale> pendingSales) {
     Map<Integer, String> reasons = new HashMap<>();
-    for (LaterSale sale : pending) {
+    for (LaterSale sale : pendingSales) {
       for (LaterPlace place : sale.places()) {
         if (place.event() == event && WithheldSeats.shortfall(shard, sale, place) > 0) {
           reasons.putIfAbsent(place.object(), sale.blockReason());

@@ -51,23 +51,23 @@ public final class Reconciliation {
 
   /**
    * @param apply false to discard
-   * @param pending all of the group, chosen or not
+   * @param pendingSales all of the group, chosen or not
    * @param undecided the pending changes of events, by key
    */
   public Reconciliation(
       ShardRouter shardRouter,
       CommandDispatcher dispatcher,
       boolean apply,
-      List<LaterSale> pending,
+      List<LaterSale> pendingSales,
       Map<String, LaterEventChanges> undecided) {
     this.undecided = undecided;
     this.dispatcher = dispatcher;
     this.apply = apply;
-    this.group = pending;
-    this.shard = findShard(shardRouter, pending);
+    this.group = pendingSales;
+    this.shard = findShard(shardRouter, pendingSales);
     // A discard resells nothing.
-    this.resales = new PendingResales(shard, apply ? pending : List.of(), this::isDecided);
-    this.planner = new BatchPlanner(shard, pending, apply, resales, this::isDecided);
+    this.resales = new PendingResales(shard, apply ? pendingSales : List.of(), this::isDecided);
+    this.planner = new BatchPlanner(shard, pendingSales, apply, resales, this::isDecided);
   }
 
   private static Shard findShard(ShardRouter shards, List<LaterSale> sales) {
@@ -83,9 +83,9 @@ public final class Reconciliation {
   }
 
   /** Decides the sales, and returns the reasons for those that stay pending, by their keys. */
-  public Map<String, String> applyOrDiscard(List<LaterSale> chosen) throws InterruptedException {
+  public Map<String, String> applyOrDiscard(List<LaterSale> sales) throws InterruptedException {
     List<LaterSale> left = new ArrayList<>();
-    for (LaterSale sale : chosen) {
+    for (LaterSale sale : sales) {
       String conflict = apply ? shard.read(view -> findConflict(view, sale)) : "";
       if (!conflict.isEmpty()) {
         conflicts.put(sale.key(), conflict);
@@ -120,7 +120,7 @@ public final class Reconciliation {
    * have decided a sale while this one kept places for it, or its first event may be gone.
    */
   public void releaseLeftovers(Set<String> pendingKeys) throws InterruptedException {
-    List<LaterSale> pending =
+    List<LaterSale> pendingSales =
         group.stream().filter(sale -> pendingKeys.contains(sale.key())).toList();
     List<LaterSale> settled =
         group.stream().filter(sale -> !pendingKeys.contains(sale.key())).toList();
@@ -140,7 +140,7 @@ public final class Reconciliation {
       var _ =
           submit(
               settled.getFirst().series(),
-              shard.read(view -> PendingSaleBlocks.handOver(view, event, settled, pending)));
+              shard.read(view -> PendingSaleBlocks.handOver(view, event, settled, pendingSales)));
     }
   }
 
@@ -196,23 +196,23 @@ public final class Reconciliation {
               .filter(place -> place.after() < place.before())
               .map(PlaceKey::of)
               .collect(Collectors.toSet());
-      Set<String> included = swaps.stream().map(LaterSale::reference).collect(Collectors.toSet());
+      Set<String> references = swaps.stream().map(LaterSale::reference).collect(Collectors.toSet());
       pruned =
           swaps.removeIf(
               sale ->
                   !unavailablePlaces(sale).stream().map(PlaceKey::of).allMatch(released::contains)
-                      || !included.containsAll(prerequisites(sale)));
+                      || !references.containsAll(prerequisites(sale)));
     }
     return swaps;
   }
 
   private void submitOrSplit(List<LaterSale> batch) throws InterruptedException {
-    Refused refused = submitBatch(batch);
-    if (refused != null && batch.size() > 1) {
+    Refused rejection = submitBatch(batch);
+    if (rejection != null && batch.size() > 1) {
       submitOrSplit(batch.subList(0, batch.size() / 2));
       submitOrSplit(batch.subList(batch.size() / 2, batch.size()));
-    } else if (refused != null) {
-      conflicts.put(batch.getFirst().key(), describe(batch.getFirst(), refused));
+    } else if (rejection != null) {
+      conflicts.put(batch.getFirst().key(), describe(batch.getFirst(), rejection));
     }
   }
 
@@ -225,15 +225,15 @@ public final class Reconciliation {
   private void submitSwaps(List<LaterSale> left, boolean byArea) throws InterruptedException {
     for (List<LaterSale> swaps :
         LinkedSales.partition(findSeatSwaps(left), sale -> links(sale, byArea))) {
-      Refused refused = swaps.size() > 1 ? submitBatch(swaps) : null;
-      if (refused == null) {
+      Refused outcome = swaps.size() > 1 ? submitBatch(swaps) : null;
+      if (outcome == null) {
         continue;
       }
       for (LaterSale sale : swaps) {
-        if (refused.rejection() != Rejection.ORDER_CORRECTED) {
-          conflicts.put(sale.key(), describe(sale, refused));
-        } else if (sale.reference().equals(refused.subject())) {
-          conflicts.put(sale.key(), describe(sale, refused));
+        if (outcome.rejection() != Rejection.ORDER_CORRECTED) {
+          conflicts.put(sale.key(), describe(sale, outcome));
+        } else if (sale.reference().equals(outcome.subject())) {
+          conflicts.put(sale.key(), describe(sale, outcome));
           left.remove(sale);
         }
       }
@@ -250,20 +250,20 @@ public final class Reconciliation {
     return links;
   }
 
-  private String describe(LaterSale sale, Refused refused) {
-    return switch (refused.rejection()) {
+  private String describe(LaterSale sale, Refused outcome) {
+    return switch (outcome.rejection()) {
       case ORDER_CORRECTED -> "The order has been changed since the restore.";
       case RETURN_PENDING ->
           "A resale links it to order "
-              + refused.subject()
+              + outcome.subject()
               + ". Apply both together, or discard one.";
       case AREA_FULL ->
-          refused.subject()
-              + (awaitsRaise(sale, refused.subject())
+          outcome.subject()
+              + (awaitsRaise(sale, outcome.subject())
                   ? " has too few places for it. Decide on the event's later capacity first."
                   : " has too few places for it. Free some, reduce a channel's allocation or raise"
                       + " the capacity.");
-      default -> Problem.of(refused).detail();
+      default -> Problem.of(outcome).detail();
     };
   }
 
@@ -319,8 +319,8 @@ public final class Reconciliation {
     for (Command command : commands) {
       Request request = Request.unkeyed(command).withCaller(LaterSale.BY_RESTORE + series);
       if (allowRejection(() -> dispatcher.submit(shard, request)).outcome()
-          instanceof Refused refused) {
-        return refused;
+          instanceof Refused rejection) {
+        return rejection;
       }
     }
     return null;

@@ -60,9 +60,9 @@ public final class WithheldSeats {
    * Its earlier ones are missing only if it was changed since the restore, and are not kept for it.
    */
   static int shortfall(ShardView shard, LaterSale sale, LaterPlace place) {
-    int gained = eventOf(shard, place) == null ? 0 : place.after() - place.before();
+    int gain = eventOf(shard, place) == null ? 0 : place.after() - place.before();
     return Math.min(
-        gained - bookedQuantity(shard, place, sale.withheldReference()),
+        gain - bookedQuantity(shard, place, sale.withheldReference()),
         missingQuantity(shard, sale, place));
   }
 
@@ -157,23 +157,23 @@ public final class WithheldSeats {
   static List<UpdateObjects> updateCommands(int event, List<ObjectUpdate> updates) {
     return updates.stream()
         .gather(Gatherers.windowFixed(Limits.OBJECTS_PER_COMMAND))
-        .map(some -> new UpdateObjects(event, some))
+        .map(batch -> new UpdateObjects(event, batch))
         .toList();
   }
 
   /** Withholds more standing places for a sale. */
   public static RestoreBookings withhold(
-      ShardView shard, LaterSale sale, LaterPlace place, int more) {
+      ShardView shard, LaterSale sale, LaterPlace place, int quantity) {
     return new RestoreBookings(
         place.event(),
         List.of(),
-        List.of(withheldBooking(shard, sale, place, more)),
+        List.of(withheldBooking(shard, sale, place, quantity)),
         allocations(shard, sale, place, sale.withheldReference()));
   }
 
   static RestoredBooking withheldBooking(
-      ShardView shard, LaterSale sale, LaterPlace place, int more) {
-    int quantity = bookedQuantity(shard, place, sale.withheldReference()) + more;
+      ShardView shard, LaterSale sale, LaterPlace place, int extraQuantity) {
+    int quantity = bookedQuantity(shard, place, sale.withheldReference()) + extraQuantity;
     return new RestoredBooking(place.event(), place.object(), sale.withheldReference(), quantity);
   }
 
@@ -193,15 +193,15 @@ public final class WithheldSeats {
         .channels()
         .forEach(
             (channel, quantity) -> {
-              int booked =
+              int bookedCount =
                   Stream.of(sale.reference(), reference)
                       .distinct()
-                      .mapToInt(each -> event.bookedInAllotment(place.object(), channel, each))
+                      .mapToInt(owner -> event.bookedInAllotment(place.object(), channel, owner))
                       .sum();
-              if (quantity > booked) {
+              if (quantity > bookedCount) {
                 allocations.add(
                     new RestoredAllocation(
-                        place.event(), place.object(), reference, channel, quantity - booked));
+                        place.event(), place.object(), reference, channel, quantity - bookedCount));
               }
             });
     return allocations;

@@ -38,22 +38,22 @@ final class BackupEvents {
   }
 
   BackupEvents(BackupContents contents) {
-    for (DeletedEvent purged : contents.purged()) {
-      ShardView alone = SeatEngine.fromSnapshot(purged.partSnapshot(0)).view();
-      EventView event = Objects.requireNonNull(alone.event(purged.number()));
-      events.put(purged.number(), new LocatedEvent(event, alone, "", purged::orders));
+    for (DeletedEvent purgedEvent : contents.purged()) {
+      ShardView view = SeatEngine.fromSnapshot(purgedEvent.partSnapshot(0)).view();
+      EventView event = Objects.requireNonNull(view.event(purgedEvent.number()));
+      events.put(purgedEvent.number(), new LocatedEvent(event, view, "", purgedEvent::orders));
     }
     contents.logs().forEach(this::addShard);
   }
 
   private void addShard(String log, ShardView shard) {
-    for (List<EventView> some : List.of(shard.events(), shard.deletedEvents())) {
-      for (EventView event : some) {
+    for (List<EventView> views : List.of(shard.events(), shard.deletedEvents())) {
+      for (EventView event : views) {
         // During a move two shards have it.
         events.merge(
             event.event(),
             new LocatedEvent(event, shard, log, () -> shard.orders(event.event())),
-            (one, other) -> one.event.version() > other.event.version() ? one : other);
+            (first, other) -> first.event.version() > other.event.version() ? first : other);
       }
     }
   }

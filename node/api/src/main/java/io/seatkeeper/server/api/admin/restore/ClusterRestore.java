@@ -171,17 +171,17 @@ public final class ClusterRestore {
       cluster.apply(log, new StartReceiptSeries(series));
     }
     erasures.repeat(cluster);
-    LaterHistory later =
+    LaterHistory history =
         continuous == null
             ? new LaterHistory(cluster.catalogue(), cluster.contents.wallMillis())
             : carryOver(cluster, continuous, series);
     verify(cluster, logs);
-    long known = later.knownUntilMillis;
-    long point = continuous == null ? known : continuous.wallMillis();
+    long knownUntil = history.knownUntilMillis;
+    long point = continuous == null ? knownUntil : continuous.wallMillis();
     RestoreRecord record =
-        new RestoreRecord(series, point, known, Math.max(known, time.millis()), true);
+        new RestoreRecord(series, point, knownUntil, Math.max(knownUntil, time.millis()), true);
     List<WorkspaceView> workspaces = cluster.catalogue().workspaces();
-    Revocations revocations = new Revocations(cluster, later.catalogue);
+    Revocations revocations = new Revocations(cluster, history.catalogue);
     revocations.endSessions(time.millis());
     if (continuous != null && !workspaces.isEmpty()) {
       revocations.revokeStaffAccess(point);
@@ -191,7 +191,7 @@ public final class ClusterRestore {
       throw new LossException(cluster.losses);
     }
     if (!workspaces.isEmpty()) {
-      new RestoredKeys(cluster, sealingKeys, time).renew(dataDirectory, known);
+      new RestoredKeys(cluster, sealingKeys, time).renew(dataDirectory, knownUntil);
       cluster.apply(
           DataDirectory.MAIN,
           record.storeCommand(ApiKeyCache.primaryWorkspace(workspaces).workspace()));
@@ -205,7 +205,7 @@ public final class ClusterRestore {
         shards.stream()
             .mapToLong(shard -> shard.orderCount() + shard.archiveTotals().orders())
             .sum(),
-        workspaces.stream().flatMap(each -> sales.listPending(each.workspace())).count(),
+        workspaces.stream().flatMap(workspace -> sales.listPending(workspace.workspace())).count(),
         LaterEventChanges.countIn(cluster.catalogue()),
         List.copyOf(cluster.notices),
         List.copyOf(cluster.losses),
@@ -252,28 +252,28 @@ public final class ClusterRestore {
 
   private void reconcile(OfflineCluster cluster, long pointMillis, BackupContents end, int series)
       throws IOException {
-    BackupEvents restored = new BackupEvents(cluster.contents);
+    BackupEvents restoredEvents = new BackupEvents(cluster.contents);
     BackupEvents later = new BackupEvents(end);
     // First, so that an order that was only reissued is no later sale.
-    new Revocations(cluster, end.catalogue()).withdrawOrderLinks(restored, later);
-    List<SaleDifference> differences = SaleDifference.between(restored, later);
+    new Revocations(cluster, end.catalogue()).withdrawOrderLinks(restoredEvents, later);
+    List<SaleDifference> differences = SaleDifference.between(restoredEvents, later);
     new Revocations(cluster, end.catalogue()).reapply(sealingKeys);
     LaterAnnouncements announcements = new LaterAnnouncements(cluster, end.catalogue());
-    LaterSalePlan.closeOpenOrders(cluster, restored, later);
-    LaterEvents events = new LaterEvents(cluster, restored, later, end.catalogue());
+    LaterSalePlan.closeOpenOrders(cluster, restoredEvents, later);
+    LaterEvents events = new LaterEvents(cluster, restoredEvents, later, end.catalogue());
     for (SaleDifference difference : differences) {
       for (int event : difference.events()) {
         events.recreateIfMissing(event);
       }
     }
-    new LaterAttempts(cluster, later, events).carryOver(restored);
+    new LaterAttempts(cluster, later, events).carryOver(restoredEvents);
     new LaterFacts(cluster, later, end.catalogue(), events).carryOver(differences);
     events.reportDropped();
     new Revocations(cluster, end.catalogue()).revokeScannerCodes(pointMillis, later);
-    List<LaterWaitingList> waitingLists = LaterWaitingList.closeAll(cluster, restored, later);
+    List<LaterWaitingList> waitingLists = LaterWaitingList.closeAll(cluster, restoredEvents, later);
     new LaterSalePlan(cluster, end, later, events, series).store(differences);
     // A stopped sale makes no offers when its waiting list reopens.
-    announcements.holdForDecision(restored, later);
+    announcements.holdForDecision(restoredEvents, later);
     for (LaterWaitingList list : waitingLists) {
       list.reopen();
     }

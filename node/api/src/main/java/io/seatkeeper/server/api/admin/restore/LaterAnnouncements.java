@@ -42,15 +42,15 @@ import org.jspecify.annotations.Nullable;
  */
 record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
   /** Stores each {@link EventChange} as pending and stops its event's sale, and lists the rest. */
-  void holdForDecision(BackupEvents restored, BackupEvents laterEvents) throws IOException {
+  void holdForDecision(BackupEvents restoredEvents, BackupEvents laterEvents) throws IOException {
     // Going live ends the test events. A restore to before that has nothing else to keep.
     boolean wentLive = later.workspaces().size() > cluster.catalogue().workspaces().size();
-    Map<List<String>, List<EventView>> restoredRuns = runsOf(restored);
+    Map<List<String>, List<EventView>> restoredRuns = runsOf(restoredEvents);
     Map<List<String>, List<EventView>> runs = runsOf(laterEvents);
-    for (LocatedEvent start : restored.all()) {
+    for (LocatedEvent start : restoredEvents.all()) {
       EventView event = start.event();
-      LocatedEvent found = laterEvents.find(event.event());
-      EventView end = found == null || found.log().isEmpty() ? null : found.event();
+      LocatedEvent laterEvent = laterEvents.find(event.event());
+      EventView end = laterEvent == null || laterEvent.log().isEmpty() ? null : laterEvent.event();
       boolean deleted = end == null || end.deleted();
       if (event.deleted() || (deleted && wentLive)) {
         continue;
@@ -152,19 +152,19 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
             LaterEventChanges.KIND.prefix() + event.key(),
             LaterEventChanges.class,
             changes));
-    if (cluster.tryApply(start.log(), new StopSale(event.event())) instanceof Refused refused) {
+    if (cluster.tryApply(start.log(), new StopSale(event.event())) instanceof Refused rejection) {
       cluster.losses.add(
           "The sale of %s could not be stopped: %s"
-              .formatted(event.key(), Problem.of(refused).detail()));
+              .formatted(event.key(), Problem.of(rejection).detail()));
     }
   }
 
   private static String describe(
-      EventChange change, Show restored, Show later, List<LaterCapacity> capacities) {
+      EventChange change, Show restoredShow, Show later, List<LaterCapacity> capacities) {
     return switch (change) {
       case DATE, VENUE ->
           "got another %s after the restore point (%s), and is back to what it was (%s)"
-              .formatted(change.apiName(), change.describe(later), change.describe(restored));
+              .formatted(change.apiName(), change.describe(later), change.describe(restoredShow));
       case CAPACITY ->
           "got another capacity after the restore point (%s), and is back to what it was"
               .formatted(LaterCapacity.describe(capacities));
@@ -193,22 +193,22 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
     if (end == null || event.chartVersion() == end.chartVersion()) {
       return List.of();
     }
-    List<LaterCapacity> changed = new ArrayList<>();
+    List<LaterCapacity> changes = new ArrayList<>();
     Venue venue = event.venue();
     for (int area = 0; area < venue.areaCount(); area++) {
       VenueObject before = venue.object(venue.objectOfArea(area));
       int after = CapacityOverrides.capacityOf(end.venue(), before.label());
       if (!before.isRemoved() && after > 0 && after != before.capacity()) {
-        changed.add(new LaterCapacity(before.label(), before.capacity(), after));
+        changes.add(new LaterCapacity(before.label(), before.capacity(), after));
       }
     }
-    return changed;
+    return changes;
   }
 
   /** The other dates of an event's run that start with it and are not cancelled. */
   private static List<String> findSameTimeDates(
-      ShardView catalogue, EventView event, Show shown, List<EventView> run) {
-    Instant starts = ShowTimeParser.of(shown).starts();
+      ShardView catalogue, EventView event, Show laterShow, List<EventView> run) {
+    Instant starts = ShowTimeParser.of(laterShow).starts();
     return run.stream()
         .filter(other -> starts != null && other.event() != event.event())
         .filter(other -> read(catalogue, EventCancellationStore.KIND, other) == null)
@@ -233,10 +233,10 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
   }
 
   private void noteSentMessages(EventView event) {
-    List<String> known =
+    List<String> knownMessages =
         messagesIn(cluster.catalogue(), event).map(EventMessages.Message::id).toList();
     messagesIn(later, event)
-        .filter(message -> !known.contains(message.id()))
+        .filter(message -> !knownMessages.contains(message.id()))
         .forEach(
             message ->
                 addNotice(
@@ -246,13 +246,13 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
   }
 
   private static Stream<EventMessages.Message> messagesIn(ShardView catalogue, EventView event) {
-    EventMessages.Stored stored =
+    EventMessages.Stored messages =
         DocumentStore.read(
             catalogue,
             event.workspace(),
             EventMessages.MESSAGES.prefix() + event.key(),
             EventMessages.Stored.class);
-    return stored == null ? Stream.empty() : stored.messages().stream();
+    return messages == null ? Stream.empty() : messages.messages().stream();
   }
 
   /** An intruder may have written these texts, and they go to a terminal. */

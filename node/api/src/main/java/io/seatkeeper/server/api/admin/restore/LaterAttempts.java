@@ -18,22 +18,22 @@ import java.util.List;
  * such a payment does not lapse, so it needs an order that cancels or refunds it.
  */
 record LaterAttempts(OfflineCluster cluster, BackupEvents later, LaterEvents events) {
-  void carryOver(BackupEvents restored) throws IOException {
-    List<OrderView> attempted =
+  void carryOver(BackupEvents restoredEvents) throws IOException {
+    List<OrderView> orders =
         later.all().stream()
-            .filter(end -> hasChanged(restored, end))
+            .filter(end -> hasChanged(restoredEvents, end))
             .flatMap(end -> end.orders().get().stream())
             .filter(order -> !order.annotations().attempt().isNone())
             .distinct()
             .toList();
-    for (OrderView order : attempted) {
+    for (OrderView order : orders) {
       for (int event : order.events()) {
         events.recreateIfMissing(event);
       }
     }
-    BackupEvents recreated = new BackupEvents(cluster.contents);
-    for (OrderView order : attempted) {
-      if (!carryOver(recreated, events.renumberEvents(order))) {
+    BackupEvents recreatedEvents = new BackupEvents(cluster.contents);
+    for (OrderView order : orders) {
+      if (!carryOver(recreatedEvents, events.renumberEvents(order))) {
         cluster.losses.add(
             "The checkout %s could not be restored. Cancel or refund its payment %s at the provider."
                 .formatted(order.reference(), order.annotations().attempt().payment()));
@@ -42,13 +42,13 @@ record LaterAttempts(OfflineCluster cluster, BackupEvents later, LaterEvents eve
   }
 
   /** Returns false if no order will know of the attempt. */
-  private boolean carryOver(BackupEvents restored, OrderView after) throws IOException {
-    boolean known = SaleDifference.findOrder(restored, after) != null;
+  private boolean carryOver(BackupEvents restoredEvents, OrderView after) throws IOException {
+    boolean known = SaleDifference.findOrder(restoredEvents, after) != null;
     if (!known && !SaleDifference.isUnfinishedCheckout(after)) {
       // It is a later sale.
       return true;
     }
-    LocatedEvent home = SaleDifference.firstEvent(restored, after);
+    LocatedEvent home = SaleDifference.firstEvent(restoredEvents, after);
     if (home == null) {
       return false;
     }
@@ -65,16 +65,16 @@ record LaterAttempts(OfflineCluster cluster, BackupEvents later, LaterEvents eve
 
   /** Its hold token is gone, so it cannot stay open. */
   private static Command restoreAsEnded(int event, OrderView order) {
-    OrderView ended =
+    OrderView endedOrder =
         order.state() == OrderState.OPEN
             ? order.withState(OrderState.EXPIRED, order.changedWallMillis())
             : order;
     return new RestoreBookings(
-        event, List.of(new RestoredOrder(OrderCodec.encode(ended), 0)), List.of());
+        event, List.of(new RestoredOrder(OrderCodec.encode(endedOrder), 0)), List.of());
   }
 
-  private static boolean hasChanged(BackupEvents restored, LocatedEvent end) {
-    LocatedEvent start = restored.find(end.event().event());
+  private static boolean hasChanged(BackupEvents restoredEvents, LocatedEvent end) {
+    LocatedEvent start = restoredEvents.find(end.event().event());
     return start == null || !start.isSameAs(end);
   }
 }

@@ -44,14 +44,14 @@ public final class LaterErasures {
 
   /** Takes the erasures of another backup into account. */
   void add(PersonalDataView other) {
-    List<PersonalDataRecord> all = other.all();
-    List<PersonalDataRecord> traces = all.stream().filter(Erasure.KIND::matches).toList();
+    List<PersonalDataRecord> records = other.all();
+    List<PersonalDataRecord> traces = records.stream().filter(Erasure.KIND::matches).toList();
     if (!traces.isEmpty()) {
       sources.add(
           new Source(
               traces,
-              byName(all.stream().filter(KeptInvoice.KIND::matches).toList()),
-              all.stream()
+              byName(records.stream().filter(KeptInvoice.KIND::matches).toList()),
+              records.stream()
                   .filter(PersonalDataStore.ORDER::matches)
                   .map(PersonalDataRecord::name)
                   .collect(Collectors.toSet())));
@@ -73,16 +73,16 @@ public final class LaterErasures {
     // Otherwise the first entry after the start would expire old buyers without a review.
     cluster.apply(
         NodeIdentity.PEOPLE, new SwitchBehaviour(VersionedFeature.RETENTION_REVIEW.sinceVersion()));
-    int erased = 0;
+    int erasedCount = 0;
     // A group's home comes first, because only its backup has the invoices.
     for (boolean copies : List.of(false, true)) {
       for (Source source : sources) {
-        erased += repeat(cluster, source, copies);
+        erasedCount += repeat(cluster, source, copies);
       }
     }
-    if (erased > 0) {
+    if (erasedCount > 0) {
       cluster.notices.add(
-          "Records that were erased after the backup, and are erased again: " + erased + ".");
+          "Records that were erased after the backup, and are erased again: " + erasedCount + ".");
     }
   }
 
@@ -100,15 +100,15 @@ public final class LaterErasures {
       cluster.notices.add(AWAITS_CELL);
     }
     Set<Name> named = traces.stream().map(LaterErasures::erasedName).collect(Collectors.toSet());
-    List<Name> erased =
+    List<Name> erasedNames =
         ErasedRecords.among(restored.values(), named).stream()
             .map(PersonalDataRecord::name)
             .sorted()
             .toList();
-    if (erased.isEmpty() && Collections.disjoint(source.buyers, restored.keySet())) {
+    if (erasedNames.isEmpty() && Collections.disjoint(source.buyers, restored.keySet())) {
       return 0;
     }
-    for (Name name : erased) {
+    for (Name name : erasedNames) {
       cluster.apply(
           NodeIdentity.PEOPLE,
           PersonalDataChange.erase(
@@ -134,7 +134,7 @@ public final class LaterErasures {
         copy(cluster, invoice);
       }
     }
-    return erased.size();
+    return erasedNames.size();
   }
 
   /**
@@ -142,10 +142,10 @@ public final class LaterErasures {
    * copy, so the running cell repeats such an erasure, and makes the invoice from the order.
    */
   private static boolean concernsAnInvoice(
-      PersonalDataRecord trace, Map<Name, PersonalDataRecord> restored) {
+      PersonalDataRecord trace, Map<Name, PersonalDataRecord> restoredRecords) {
     Erasure erasure = Erasure.KIND.parse(trace);
     return (erasure.invoiceKept() || erasure.kind().equals(KeptInvoice.KIND.name()))
-        && restored.containsKey(
+        && restoredRecords.containsKey(
             new Name(trace.workspace(), ReceiptRecipientStore.KIND.name(), erasure.key()));
   }
 

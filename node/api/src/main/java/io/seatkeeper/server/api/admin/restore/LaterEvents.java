@@ -161,9 +161,9 @@ final class LaterEvents {
   private String placeGroup(LocatedEvent end) throws IOException {
     Set<String> logs = cluster.contents.logs().keySet();
 
-    ShardPlacementView placed = cluster.catalogue().placement(end.event().group());
-    if (placed != null) {
-      return placed.shard();
+    ShardPlacementView placement = cluster.catalogue().placement(end.event().group());
+    if (placement != null) {
+      return placement.shard();
     }
     String log = logs.contains(end.log()) ? end.log() : Collections.max(logs);
     cluster.apply(DataDirectory.MAIN, new PlaceGroup(end.event().group(), log));

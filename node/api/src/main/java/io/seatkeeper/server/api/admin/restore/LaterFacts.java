@@ -93,7 +93,7 @@ record LaterFacts(
     }
     receipts
         .workspacesWithDeferredReceipts()
-        .forEach(each -> lastOfWorkspace.merge(each, later.wallMillis(), Math::max));
+        .forEach(workspace -> lastOfWorkspace.merge(workspace, later.wallMillis(), Math::max));
     for (Map.Entry<String, Long> last : lastOfWorkspace.entrySet()) {
       cluster.storeDocument(receipts.sellerDocument(last.getKey(), last.getValue()));
     }

@@ -31,8 +31,8 @@ record LaterMoves(OfflineCluster cluster, ShardView later) {
         ClusterDocuments.oldestFirst(later, CellMove.KIND.prefix()).reversed()) {
       CellMove end = CellMove.parse(document);
       CellMove restored = CellMove.readFrom(cluster.catalogue(), end.group());
-      ShardPlacementView placed = later.placement(end.group());
-      if (end.equals(restored) || placed == null) {
+      ShardPlacementView placement = later.placement(end.group());
+      if (end.equals(restored) || placement == null) {
         continue;
       }
       if (end.phase() == CellMove.Phase.COMMITTING) {
@@ -44,8 +44,8 @@ record LaterMoves(OfflineCluster cluster, ShardView later) {
       }
       if (end.phase() == CellMove.Phase.DEPARTED) {
         evict(end, Cell.placementName(end.peer()), end.epoch());
-      } else if (Cell.ofPlacement(placed).isPresent()) {
-        evict(end, placed.shard(), placed.epoch());
+      } else if (Cell.ofPlacement(placement).isPresent()) {
+        evict(end, placement.shard(), placement.epoch());
       } else if (end.origin().revision() != (restored == null ? 0 : restored.origin().revision())) {
         throw new ArrivedLaterException(end.group(), document.storedWallMillis());
       }

@@ -43,8 +43,8 @@ final class LaterReturns {
     if (before == null || after == null) {
       return;
     }
-    TicketHistory later = after.annotations().tickets();
-    later
+    TicketHistory laterHistory = after.annotations().tickets();
+    laterHistory
         .changesOf(TicketAction.RESELL)
         .forEach(ticket -> resold.add(new Ticket(after.reference(), ticket)));
     for (TicketChange ticket : before.annotations().tickets().offeredTickets()) {
@@ -52,7 +52,7 @@ final class LaterReturns {
       if (home != null
           && home.event().venue().areaOf(ticket.object()) >= 0
           && !resold.contains(new Ticket(after.reference(), ticket))
-          && later.offerOf(ticket.event(), ticket.object(), ticket.ordinal()) == null) {
+          && laterHistory.offerOf(ticket.event(), ticket.object(), ticket.ordinal()) == null) {
         var _ =
             cluster.tryApply(
                 home.log(),
@@ -75,11 +75,11 @@ final class LaterReturns {
     if (event == null || !WithheldSeats.isArea(shard, place)) {
       return WithheldSeats.freeQuantity(shard, place);
     }
-    long kept =
+    long keptCount =
         event.returnOffers(place.object(), false).stream()
             .dropWhile(offer -> resold.contains(new Ticket(offer.order(), offer.ticket())))
             .count();
-    return new AreaForecast(event, place.object(), (int) kept)
+    return new AreaForecast(event, place.object(), (int) keptCount)
         .withholdableQuantity(
             WithheldSeats.allocations(shard, sale, place, sale.withheldReference()));
   }

@@ -54,7 +54,7 @@ final class LaterSalePlan {
   LaterSalePlan(
       OfflineCluster cluster,
       BackupContents end,
-      BackupEvents later,
+      BackupEvents laterEvents,
       LaterEvents events,
       int series) {
     this.cluster = cluster;
@@ -64,7 +64,7 @@ final class LaterSalePlan {
     this.series = series;
     this.abandoned = new LaterSales(end.catalogue()::documents);
     for (AuditRecord record : end.changes()) {
-      LocatedEvent event = later.find(record.change().event());
+      LocatedEvent event = laterEvents.find(record.change().event());
       String reference =
           switch (record.change()) {
             case OrderChanged order -> order.order();
@@ -104,8 +104,8 @@ final class LaterSalePlan {
   }
 
   void store(List<SaleDifference> differences) throws IOException {
-    for (WorkspaceView each : cluster.catalogue().workspaces()) {
-      String workspace = each.workspace();
+    for (WorkspaceView workspaceView : cluster.catalogue().workspaces()) {
+      String workspace = workspaceView.workspace();
       store(
           workspace,
           differences.stream()
@@ -130,11 +130,11 @@ final class LaterSalePlan {
     for (LaterSale sale : sales) {
       withholdPlaces(sale);
     }
-    for (int at = 0; at < sales.size(); at++) {
+    for (int i = 0; i < sales.size(); i++) {
       // A returned standing place may have been withdrawn or resold above.
-      OrderView before = differences.get(at).before();
+      OrderView before = differences.get(i).before();
       boolean seller = before != null && !before.annotations().tickets().offeredTickets().isEmpty();
-      LaterSale sale = seller ? saleOf(differences.get(at)) : sales.get(at);
+      LaterSale sale = seller ? saleOf(differences.get(i)) : sales.get(i);
       Objects.requireNonNull(documents.get(LaterSales.documentOf(sale.reference()))).add(sale);
     }
     for (Map.Entry<String, List<LaterSale>> document : documents.entrySet()) {
@@ -147,18 +147,18 @@ final class LaterSalePlan {
   /** A sale replaces the one that an earlier restore has left pending for the same order. */
   private List<LaterSale> retainEarlierSales(
       String workspace, String document, Set<String> replaced) throws IOException {
-    List<LaterSale> kept = new ArrayList<>();
-    for (LaterSale earlier :
+    List<LaterSale> keptSales = new ArrayList<>();
+    for (LaterSale earlierSale :
         new LaterSales(cluster.catalogue()::documents).read(workspace, document).sales()) {
-      LocatedEvent home = restored.find(earlier.event());
-      if (!earlier.pending() || !replaced.contains(earlier.key())) {
-        kept.add(earlier);
+      LocatedEvent home = restored.find(earlierSale.event());
+      if (!earlierSale.pending() || !replaced.contains(earlierSale.key())) {
+        keptSales.add(earlierSale);
       } else if (home != null) {
-        applyBookings(home, WithheldSeats.release(home.shard(), earlier));
-        applyCommands(home, WithheldSeats.unblock(home.shard(), List.of(earlier)));
+        applyBookings(home, WithheldSeats.release(home.shard(), earlierSale));
+        applyCommands(home, WithheldSeats.unblock(home.shard(), List.of(earlierSale)));
       }
     }
-    return kept;
+    return keptSales;
   }
 
   private LaterSale saleOf(SaleDifference difference) {
@@ -209,13 +209,13 @@ final class LaterSalePlan {
     }
     ShardView shard = home.shard();
     for (LaterPlace place : sale.places()) {
-      int missing = WithheldSeats.missingQuantity(shard, sale, place);
-      if (missing > returns.withholdableQuantity(shard, sale, place)) {
+      int shortfall = WithheldSeats.missingQuantity(shard, sale, place);
+      if (shortfall > returns.withholdableQuantity(shard, sale, place)) {
         releaseHolds(home, place);
       }
-      int more = Math.min(missing, returns.withholdableQuantity(shard, sale, place));
-      if (more > 0 && WithheldSeats.isArea(shard, place)) {
-        applyCommands(home, List.of(WithheldSeats.withhold(shard, sale, place, more)));
+      int quantity = Math.min(shortfall, returns.withholdableQuantity(shard, sale, place));
+      if (quantity > 0 && WithheldSeats.isArea(shard, place)) {
+        applyCommands(home, List.of(WithheldSeats.withhold(shard, sale, place, quantity)));
       }
     }
     applyCommands(home, WithheldSeats.block(shard, sale));
@@ -249,10 +249,10 @@ final class LaterSalePlan {
   private void applyCommands(LocatedEvent home, List<? extends Command> commands)
       throws IOException {
     for (Command command : commands) {
-      if (cluster.tryApply(home.log(), command) instanceof Refused refused) {
+      if (cluster.tryApply(home.log(), command) instanceof Refused rejection) {
         cluster.losses.add(
             "Seats of %s could not be withheld: %s"
-                .formatted(home.event().key(), Problem.of(refused).detail()));
+                .formatted(home.event().key(), Problem.of(rejection).detail()));
       }
     }
   }

@@ -88,15 +88,15 @@ public final class LaterSalesReport {
   }
 
   /** The latest Stripe keys that were entered in the box office, of the live workspace if any. */
-  public @Nullable StripeKeys stripeKeys(SealingKeys sealing) {
+  public @Nullable StripeKeys stripeKeys(SealingKeys sealingKeys) {
     List<WorkspaceView> workspaces = end.catalogue().workspaces();
     if (workspaces.isEmpty()) {
       return null;
     }
     String workspace = ApiKeyCache.primaryWorkspace(workspaces).workspace();
-    StripeKeys latest = RestoredConnections.stripeKeys(end.catalogue(), workspace, sealing);
+    StripeKeys latest = RestoredConnections.stripeKeys(end.catalogue(), workspace, sealingKeys);
     return latest == null
-        ? RestoredConnections.stripeKeys(start.catalogue(), workspace, sealing)
+        ? RestoredConnections.stripeKeys(start.catalogue(), workspace, sealingKeys)
         : latest;
   }
 

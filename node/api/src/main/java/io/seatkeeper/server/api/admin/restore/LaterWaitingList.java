@@ -47,9 +47,9 @@ final class LaterWaitingList {
 
   /** Closes every list that is open or paused. Each must be {@linkplain #reopen reopened}. */
   static List<LaterWaitingList> closeAll(
-      OfflineCluster cluster, BackupEvents restored, BackupEvents later) throws IOException {
+      OfflineCluster cluster, BackupEvents restoredEvents, BackupEvents later) throws IOException {
     List<LaterWaitingList> lists = new ArrayList<>();
-    for (LocatedEvent start : restored.all()) {
+    for (LocatedEvent start : restoredEvents.all()) {
       EventView event = start.event();
       if (!event.archived()
           && !event.deleted()
@@ -72,8 +72,8 @@ final class LaterWaitingList {
   private void collectHeldObjects(long token) {
     TokenView holds = cluster.shard(log).token(token);
     for (Selection selection : holds == null ? List.<Selection>of() : holds.selections()) {
-      for (int at = 0; selection.event() == number && at < selection.size(); at++) {
-        held.add(selection.object(at));
+      for (int i = 0; selection.event() == number && i < selection.size(); i++) {
+        held.add(selection.object(i));
       }
     }
   }
@@ -87,9 +87,9 @@ final class LaterWaitingList {
         held.stream().filter(object -> event().blockReason(object).isEmpty()).toList();
     setBlockReason(places, BLOCK_REASON);
     tryApply(new SetWaitingList(number, Mode.PAUSED));
-    for (WaitingListEntry later :
+    for (WaitingListEntry laterEntry :
         laterEntries.stream().sorted(WaitingListEntry::compareTurns).toList()) {
-      carryOverEntry(later);
+      carryOverEntry(laterEntry);
     }
     setBlockReason(places, "");
     tryApply(new SetWaitingList(number, mode));
@@ -100,9 +100,9 @@ final class LaterWaitingList {
    * undoes.
    */
   private void carryOverEntry(WaitingListEntry later) throws IOException {
-    WaitingListEntry restored = event().waitingList().entry(later.id());
-    boolean joinedLater = restored == null || restored.sequence() != later.sequence();
-    if (restored != null
+    WaitingListEntry restoredEntry = event().waitingList().entry(later.id());
+    boolean joinedLater = restoredEntry == null || restoredEntry.sequence() != later.sequence();
+    if (restoredEntry != null
         && (joinedLater || !(later.status().isActive() || later.status() == Status.EXPIRED))) {
       tryApply(new LeaveWaitingList(number, later.id()));
     }

@@ -59,25 +59,25 @@ final class OfflineCluster {
    * @throws IOException if it is rejected
    */
   void apply(String log, Command command) throws IOException {
-    if (tryApply(log, command) instanceof Refused refused) {
+    if (tryApply(log, command) instanceof Refused rejection) {
       throw new IOException(
-          command.getClass().getSimpleName() + " was refused: " + Problem.of(refused).detail());
+          command.getClass().getSimpleName() + " was refused: " + Problem.of(rejection).detail());
     }
   }
 
   /** Stores or removes a document. A rejection by a full catalogue is a loss. */
   void storeDocument(PaperCommand command) throws IOException {
-    if (tryApply(DataDirectory.MAIN, command) instanceof Refused refused) {
+    if (tryApply(DataDirectory.MAIN, command) instanceof Refused rejection) {
       losses.add(
           "The document %s could not be stored: %s"
-              .formatted(command.name(), Problem.of(refused).detail()));
+              .formatted(command.name(), Problem.of(rejection).detail()));
     }
   }
 
   /** Stores a document of the abandoned history under a name, unless it is there already. */
   void copyDocument(StoredDocument document, String name) throws IOException {
-    StoredDocument there = catalogue().document(document.workspace(), name);
-    if (there == null || !there.bytes().equals(document.bytes())) {
+    StoredDocument current = catalogue().document(document.workspace(), name);
+    if (current == null || !current.bytes().equals(document.bytes())) {
       storeDocument(
           new StorePaper(document.workspace(), name, PaperCommand.ANY_REVISION, document.bytes()));
     }

@@ -40,17 +40,17 @@ public record OtherBackups(Path restored, @Nullable Keys keys) {
   /**
    * Reads their erasures. One that cannot be read is reported, and does not stop the restore.
    *
-   * @param configured the node's continuous backup; null for none
+   * @param settings the node's continuous backup; null for none
    */
-  public LaterErasures readErasures(@Nullable BackupSettings configured, BackupCondition condition)
+  public LaterErasures readErasures(@Nullable BackupSettings settings, BackupCondition condition)
       throws InterruptedException {
     LaterErasures erasures = new LaterErasures();
-    Path own = restored.toAbsolutePath().normalize();
-    Set<Path> places = new LinkedHashSet<>(List.of(own));
-    if (configured != null) {
-      places.add(configured.folder().toAbsolutePath().normalize());
+    Path ownPath = restored.toAbsolutePath().normalize();
+    Set<Path> places = new LinkedHashSet<>(List.of(ownPath));
+    if (settings != null) {
+      places.add(settings.folder().toAbsolutePath().normalize());
     }
-    Path parent = Objects.requireNonNullElse(own.getParent(), own);
+    Path parent = Objects.requireNonNullElse(ownPath.getParent(), ownPath);
     try {
       DurableFiles.list(parent).stream()
           .filter(place -> Files.isDirectory(place) && Files.isReadable(place))
@@ -63,7 +63,7 @@ public record OtherBackups(Path restored, @Nullable Keys keys) {
     for (Path place : places) {
       try {
         backups.addAll(RestorePoint.clusterFolders(place));
-        if (!place.equals(own) && mayBeLaterFullBackup(place, condition)) {
+        if (!place.equals(ownPath) && mayBeLaterFullBackup(place, condition)) {
           backups.add(place);
         }
       } catch (IOException e) {
@@ -105,20 +105,20 @@ public record OtherBackups(Path restored, @Nullable Keys keys) {
     if (keys == null || (decryption == null && keys.signatures.isEmpty())) {
       return readPlain(backup, onUnreadable);
     }
-    Path plain = Files.createTempDirectory(keys.scratch, "backup");
+    Path plainFolder = Files.createTempDirectory(keys.scratch, "backup");
     try {
       BackupCopier.Report report =
-          new BackupCopier(decryption, keys.signatures).copyPersonalData(backup, plain);
+          new BackupCopier(decryption, keys.signatures).copyPersonalData(backup, plainFolder);
       report.rejected().forEach(onUnreadable);
       // What was rejected is damage in the copy too. And the operator cannot find the copy.
       String original = String.valueOf(backup.getParent());
       return readPlain(
-          plain,
+          plainFolder,
           report.rejected().isEmpty()
-              ? reason -> onUnreadable.accept(reason.replace(plain.toString(), original))
+              ? reason -> onUnreadable.accept(reason.replace(plainFolder.toString(), original))
               : _ -> {});
     } finally {
-      DurableFiles.deleteTree(plain);
+      DurableFiles.deleteTree(plainFolder);
     }
   }
 

@@ -72,17 +72,17 @@ record PendingEventChanges(
   /** A workspace's pending changes, by event. */
   List<PendingEventChange> list(String workspace) {
     List<PendingEventChange> items = new ArrayList<>();
-    for (Versioned<LaterEventChanges> stored : store.list(workspace).values()) {
-      LaterEventChanges undecided = stored.record();
-      for (EventChange change : undecided.changes()) {
+    for (Versioned<LaterEventChanges> document : store.list(workspace).values()) {
+      LaterEventChanges changes = document.record();
+      for (EventChange change : changes.changes()) {
         boolean ofDetails = change == EventChange.DATE || change == EventChange.VENUE;
         items.add(
             new PendingEventChange(
-                stored.name(),
+                document.name(),
                 change.apiName(),
-                ofDetails ? undecided.restored() : null,
-                ofDetails ? undecided.later() : null,
-                change == EventChange.CAPACITY ? undecided.capacities() : null));
+                ofDetails ? changes.restored() : null,
+                ofDetails ? changes.later() : null,
+                change == EventChange.CAPACITY ? changes.capacities() : null));
       }
     }
     return items;
@@ -98,11 +98,11 @@ record PendingEventChanges(
    * Raises capacities ahead of the later sales that need the places. The changes stay pending until
    * {@link #applyOrDiscard}, which also reduces capacities and reports conflicts.
    */
-  void raiseCapacities(String workspace, BiPredicate<String, EventChange> chosen)
+  void raiseCapacities(String workspace, BiPredicate<String, EventChange> filter)
       throws InterruptedException {
     for (Versioned<LaterEventChanges> stored : store.list(workspace).values()) {
       if (stored.record().changes().contains(EventChange.CAPACITY)
-          && chosen.test(stored.name(), EventChange.CAPACITY)) {
+          && filter.test(stored.name(), EventChange.CAPACITY)) {
         EventMetadata event = events.findOrNull(WorkspaceScope.of(workspace), stored.name());
         if (event != null) {
           var _ = changeCapacities(event, stored.record(), area -> area.later() > area.restored());
@@ -112,42 +112,42 @@ record PendingEventChanges(
   }
 
   /**
-   * @param chosen takes an event's key and one of its changes
+   * @param filter takes an event's key and one of its changes
    */
-  Result applyOrDiscard(String workspace, boolean apply, BiPredicate<String, EventChange> chosen)
+  Result applyOrDiscard(String workspace, boolean apply, BiPredicate<String, EventChange> filter)
       throws InterruptedException {
-    Result first = decideAll(workspace, apply, chosen);
+    Result first = decideAll(workspace, apply, filter);
     if (!apply || first.decided == 0 || first.conflicts.isEmpty()) {
       return first;
     }
     // A cancellation or deletion may have freed the time that another date needs.
-    Result second = decideAll(workspace, true, chosen);
+    Result second = decideAll(workspace, true, filter);
     return new Result(first.decided + second.decided, second.conflicts);
   }
 
-  private Result decideAll(String workspace, boolean apply, BiPredicate<String, EventChange> chosen)
+  private Result decideAll(String workspace, boolean apply, BiPredicate<String, EventChange> filter)
       throws InterruptedException {
-    int decided = 0;
+    int count = 0;
     List<EventChangeConflict> conflicts = new ArrayList<>();
-    for (Versioned<LaterEventChanges> stored : store.list(workspace).values()) {
-      String key = stored.name();
-      if (stored.record().pending().isEmpty()) {
+    for (Versioned<LaterEventChanges> document : store.list(workspace).values()) {
+      String key = document.name();
+      if (document.record().pending().isEmpty()) {
         // An earlier request failed after it had recorded the last decision.
-        finish(workspace, key, stored.record());
+        finish(workspace, key, document.record());
       }
-      for (EventChange change : stored.record().changes()) {
-        if (chosen.test(key, change)) {
+      for (EventChange change : document.record().changes()) {
+        if (filter.test(key, change)) {
           String conflict =
-              decide(workspace, key, change, apply, date -> chosen.test(date, EventChange.DATE));
+              decide(workspace, key, change, apply, date -> filter.test(date, EventChange.DATE));
           if (conflict.isEmpty()) {
-            decided++;
+            count++;
           } else {
             conflicts.add(new EventChangeConflict(key, change.apiName(), conflict));
           }
         }
       }
     }
-    return new Result(decided, conflicts);
+    return new Result(count, conflicts);
   }
 
   /** Returns why the change stays pending; empty if it does not. */
@@ -164,17 +164,17 @@ record PendingEventChanges(
       store.delete(workspace, key);
       return "";
     }
-    LaterEventChanges undecided = store.get(workspace, key).record();
+    LaterEventChanges changes = store.get(workspace, key).record();
     String conflict =
-        apply ? apply(event, change, undecided, chosenDates) : discard(event, change, undecided);
+        apply ? apply(event, change, changes, chosenDates) : discard(event, change, changes);
     if (!conflict.isEmpty()) {
       return conflict;
     }
     if (change != EventChange.CAPACITY
         && !(apply && change == EventChange.DELETION)
-        && !undecided.without(change).leavesEventInDoubt()) {
+        && !changes.without(change).leavesEventInDoubt()) {
       // Recording this decision releases the announcements that are still queued.
-      retractAnnouncements(event, undecided);
+      retractAnnouncements(event, changes);
     }
     LaterEventChanges left = store.update(workspace, key, each -> each.without(change)).record();
     if (apply && change == EventChange.DELETION) {
@@ -183,37 +183,37 @@ record PendingEventChanges(
       }
       deletedDocuments.releaseKey(event);
     } else if (left.pending().isEmpty()) {
-      finish(workspace, key, undecided);
+      finish(workspace, key, changes);
     }
     return "";
   }
 
-  private String discard(EventMetadata event, EventChange change, LaterEventChanges undecided)
+  private String discard(EventMetadata event, EventChange change, LaterEventChanges changes)
       throws InterruptedException {
     return switch (change) {
       case DATE, CANCELLATION, DELETION ->
           starts.findDiscardConflict(event.workspace(), event.key(), change);
-      case CAPACITY -> restoreCapacities(event, undecided);
+      case CAPACITY -> restoreCapacities(event, changes);
       case VENUE -> "";
     };
   }
 
-  private void retractAnnouncements(EventMetadata event, LaterEventChanges decided)
+  private void retractAnnouncements(EventMetadata event, LaterEventChanges changes)
       throws InterruptedException {
     Show current = eventDetails.get(event.workspace(), event.key()).record();
     if (cancellations.find(event.workspace(), event.key()) == null
         && Stream.of(EventChange.values())
-            .anyMatch(each -> each.separates(current, decided.later()))) {
-      abandonedMails.retractChange(event, decided, current, notifications);
+            .anyMatch(change -> change.separates(current, changes.later()))) {
+      abandonedMails.retractChange(event, changes, current, notifications);
     }
   }
 
   /** The document is removed last, so that the next request resumes the sale after a failure. */
-  private void finish(String workspace, String key, LaterEventChanges decided)
+  private void finish(String workspace, String key, LaterEventChanges changes)
       throws InterruptedException {
     EventMetadata event = events.findOrNull(WorkspaceScope.of(workspace), key);
     if (event != null) {
-      resume(event, decided);
+      resume(event, changes);
     }
     store.delete(workspace, key);
   }
@@ -221,38 +221,38 @@ record PendingEventChanges(
   private String apply(
       EventMetadata event,
       EventChange change,
-      LaterEventChanges undecided,
+      LaterEventChanges changes,
       Predicate<String> chosenDates)
       throws InterruptedException {
     try {
       return switch (change) {
-        case DATE, VENUE -> changeDetails(event, change, undecided, chosenDates);
-        case CAPACITY -> changeCapacities(event, undecided, _ -> true);
+        case DATE, VENUE -> changeDetails(event, change, changes, chosenDates);
+        case CAPACITY -> changeCapacities(event, changes, _ -> true);
         case CANCELLATION -> {
           var _ =
               cancellations.cancel(
-                  event.workspace(), event.key(), Objects.requireNonNull(undecided.cancellation()));
+                  event.workspace(), event.key(), Objects.requireNonNull(changes.cancellation()));
           yield "";
         }
         case DELETION -> delete(event);
       };
-    } catch (ProblemException rejected) {
-      if (rejected.problem().status() >= 500) {
-        throw rejected;
+    } catch (ProblemException e) {
+      if (e.problem().status() >= 500) {
+        throw e;
       }
-      return rejected.problem().detail();
+      return e.problem().detail();
     }
   }
 
   private String changeDetails(
       EventMetadata event,
       EventChange change,
-      LaterEventChanges undecided,
+      LaterEventChanges changes,
       Predicate<String> chosenDates)
       throws InterruptedException {
     Show current = eventDetails.get(event.workspace(), event.key()).record();
-    if (change.separates(current, undecided.restored())) {
-      return change.separates(current, undecided.later())
+    if (change.separates(current, changes.restored())) {
+      return change.separates(current, changes.later())
           ? "The event's %s has been changed since the restore.".formatted(change.apiName())
           : "";
     }
@@ -263,9 +263,9 @@ record PendingEventChanges(
     if (!conflict.isEmpty()) {
       return conflict;
     }
-    Show later = undecided.later();
+    Show laterShow = changes.later();
     // Whoever made the change has already notified buyers or declined.
-    if (change == EventChange.DATE && later.startsAt() == null && current.startsAt() != null) {
+    if (change == EventChange.DATE && laterShow.startsAt() == null && current.startsAt() != null) {
       // Withdrawn with the start, the other times come back with the next one.
       var _ =
           rescheduler.change(
@@ -276,37 +276,37 @@ record PendingEventChanges(
               new Rescheduling(List.of(), false, true));
     }
     Rescheduling asAnnounced = new Rescheduling(KEPT_TIMES, false, true);
-    var _ = rescheduler.change(event, show -> change.applyTo(show, later), asAnnounced);
+    var _ = rescheduler.change(event, show -> change.applyTo(show, laterShow), asAnnounced);
     return "";
   }
 
   private String changeCapacities(
-      EventMetadata event, LaterEventChanges undecided, Predicate<LaterCapacity> included)
+      EventMetadata event, LaterEventChanges changes, Predicate<LaterCapacity> filter)
       throws InterruptedException {
-    Venue venue = event.read((_, seen) -> seen.venue());
-    Map<String, Integer> wanted = new HashMap<>();
-    for (LaterCapacity area : undecided.capacities()) {
+    Venue venue = event.read((_, view) -> view.venue());
+    Map<String, Integer> capacities = new HashMap<>();
+    for (LaterCapacity area : changes.capacities()) {
       int current = CapacityOverrides.capacityOf(venue, area.label());
       if (current != area.restored() && current != area.later()) {
         return "The capacity of %s has been changed since the restore.".formatted(area.label());
       }
-      if (current != area.later() && included.test(area)) {
-        wanted.put(area.label(), area.later());
+      if (current != area.later() && filter.test(area)) {
+        capacities.put(area.label(), area.later());
       }
     }
-    return setCapacities(event, wanted, "discard");
+    return setCapacities(event, capacities, "discard");
   }
 
   /** Takes back a raise that preceded a failed apply. Any other new capacity is the organiser's. */
-  private String restoreCapacities(EventMetadata event, LaterEventChanges undecided)
+  private String restoreCapacities(EventMetadata event, LaterEventChanges changes)
       throws InterruptedException {
-    Venue venue = event.read((_, seen) -> seen.venue());
-    Map<String, Integer> wanted =
-        undecided.capacities().stream()
+    Venue venue = event.read((_, view) -> view.venue());
+    Map<String, Integer> capacities =
+        changes.capacities().stream()
             .filter(area -> area.later() > area.restored())
             .filter(area -> CapacityOverrides.capacityOf(venue, area.label()) == area.later())
             .collect(Collectors.toMap(LaterCapacity::label, LaterCapacity::restored));
-    return setCapacities(event, wanted, "apply");
+    return setCapacities(event, capacities, "apply");
   }
 
   /**
@@ -319,16 +319,16 @@ record PendingEventChanges(
         var _ = charts.setCapacities(event, wanted);
       }
       return "";
-    } catch (ProblemException rejected) {
+    } catch (ProblemException e) {
       // Only the primary cell numbers chart versions. Its absence must not hold up other decisions.
-      return rejected.problem().is(Rejection.PLACES_IN_USE)
+      return e.problem().is(Rejection.PLACES_IN_USE)
           ? "%s would have fewer places than are sold, held or allocated to channels. Free some, reduce an allocation, or %s this change."
               .formatted(
                   String.join(
                       ", ",
-                      Objects.requireNonNullElse(rejected.problem().objects(), wanted.keySet())),
+                      Objects.requireNonNullElse(e.problem().objects(), wanted.keySet())),
                   alternative)
-          : rejected.problem().detail();
+          : e.problem().detail();
     }
   }
 
@@ -345,16 +345,16 @@ record PendingEventChanges(
     return "";
   }
 
-  private void resume(EventMetadata event, LaterEventChanges decided) throws InterruptedException {
+  private void resume(EventMetadata event, LaterEventChanges changes) throws InterruptedException {
     if (cancellations.find(event.workspace(), event.key()) != null) {
       trySubmit(event, new SetSaleState(event.number(), SaleState.CLOSED));
       return;
     }
-    String before = decided.saleState();
+    String before = changes.saleState();
     if (before == null) {
       return;
     }
-    EventSale sale = event.read((_, seen) -> seen.sale());
+    EventSale sale = event.read((_, view) -> view.sale());
     if (!sale.stopped()) {
       return;
     }

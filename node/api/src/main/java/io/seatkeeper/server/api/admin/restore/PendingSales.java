@@ -118,7 +118,7 @@ final class PendingSales {
         Objects.requireNonNullElse(request.changes(), List.<String>of()).stream()
             .map(PendingSales::parseChange)
             .collect(Collectors.toSet());
-    Predicate<LaterSale> wanted =
+    Predicate<LaterSale> filter =
         sale ->
             (event == null || event.equals(sale.eventKey()))
                 && (all || references.contains(sale.reference()));
@@ -127,42 +127,42 @@ final class PendingSales {
     if (apply) {
       eventChanges.raiseCapacities(workspace, wantedChange);
     }
-    Map<String, LaterEventChanges> undecided = eventChanges.byEvent(workspace);
-    List<LaterSale> decided = new ArrayList<>();
+    Map<String, LaterEventChanges> pendingChanges = eventChanges.byEvent(workspace);
+    List<LaterSale> decidedSales = new ArrayList<>();
     List<SaleConflict> conflicts = new ArrayList<>();
     List<Reconciliation> reconciliations = new ArrayList<>();
     for (List<LaterSale> group :
         store.listPending(workspace).collect(Collectors.groupingBy(LaterSale::group)).values()) {
-      List<LaterSale> chosen = group.stream().filter(wanted).toList();
-      if (chosen.isEmpty()) {
+      List<LaterSale> chosenSales = group.stream().filter(filter).toList();
+      if (chosenSales.isEmpty()) {
         continue;
       }
       Reconciliation reconciliation =
-          new Reconciliation(shards, dispatcher, apply, group, undecided);
+          new Reconciliation(shards, dispatcher, apply, group, pendingChanges);
       reconciliations.add(reconciliation);
-      Map<String, String> reasons = reconciliation.applyOrDiscard(chosen);
-      for (LaterSale sale : chosen) {
+      Map<String, String> reasons = reconciliation.applyOrDiscard(chosenSales);
+      for (LaterSale sale : chosenSales) {
         String reason = reasons.get(sale.key());
         if (reason == null) {
-          decided.add(sale);
+          decidedSales.add(sale);
         } else if (conflicts.size() < MAX_CONFLICTS) {
           conflicts.add(new SaleConflict(sale.eventKey(), sale.reference(), reason));
         }
       }
     }
-    recordDecisions(workspace, decided, apply);
-    Set<String> pending =
+    recordDecisions(workspace, decidedSales, apply);
+    Set<String> pendingKeys =
         store.listPending(workspace).map(LaterSale::key).collect(Collectors.toSet());
     for (Reconciliation reconciliation : reconciliations) {
-      reconciliation.releaseLeftovers(pending);
+      reconciliation.releaseLeftovers(pendingKeys);
     }
-    PendingEventChanges.Result changed =
+    PendingEventChanges.Result changeResult =
         eventChanges.applyOrDiscard(workspace, apply, wantedChange);
     return new ReconciliationResult(
-        decided.size() + changed.decided(),
-        (long) pending.size() + eventChanges.list(workspace).size(),
+        decidedSales.size() + changeResult.decided(),
+        (long) pendingKeys.size() + eventChanges.list(workspace).size(),
         conflicts,
-        changed.conflicts().isEmpty() ? null : changed.conflicts());
+        changeResult.conflicts().isEmpty() ? null : changeResult.conflicts());
   }
 
   private static EventChange parseChange(String name) {
@@ -175,20 +175,20 @@ final class PendingSales {
   }
 
   /** Returns the references both as typed and normalised. */
-  private static Set<String> referenceSpellings(List<String> typed) {
-    Set<String> references = new HashSet<>(typed);
-    typed.forEach(each -> references.add(OrderKeys.normaliseReference(each)));
+  private static Set<String> referenceSpellings(List<String> inputs) {
+    Set<String> references = new HashSet<>(inputs);
+    inputs.forEach(input -> references.add(OrderKeys.normaliseReference(input)));
     return references;
   }
 
-  private void recordDecisions(String workspace, List<LaterSale> decided, boolean apply)
+  private void recordDecisions(String workspace, List<LaterSale> decidedSales, boolean apply)
       throws InterruptedException {
     for (Map.Entry<String, List<LaterSale>> document :
-        decided.stream()
+        decidedSales.stream()
             .collect(Collectors.groupingBy(sale -> LaterSales.documentOf(sale.reference())))
             .entrySet()) {
-      List<LaterSale> discarded = apply ? List.of() : document.getValue();
-      for (LaterSale sale : discarded) {
+      List<LaterSale> discardedSales = apply ? List.of() : document.getValue();
+      for (LaterSale sale : discardedSales) {
         LaterOrder order = sale.order();
         if (order != null) {
           EventMetadata event = events.findOrNull(WorkspaceScope.of(workspace), sale.eventKey());
@@ -200,37 +200,37 @@ final class PendingSales {
         transfers.withdraw(workspace, sale.group(), sale.reference());
       }
       rewriteDocument(workspace, document.getKey(), document.getValue(), apply);
-      for (LaterSale sale : discarded) {
+      for (LaterSale sale : discardedSales) {
         notifyBuyer(workspace, sale);
       }
     }
   }
 
   private void rewriteDocument(
-      String workspace, String document, List<LaterSale> decided, boolean apply)
+      String workspace, String document, List<LaterSale> decidedSales, boolean apply)
       throws InterruptedException {
-    Set<String> keys = decided.stream().map(LaterSale::key).collect(Collectors.toSet());
+    Set<String> keys = decidedSales.stream().map(LaterSale::key).collect(Collectors.toSet());
     while (true) {
-      LaterSales.VersionedSales stored = store.read(workspace, document);
+      LaterSales.VersionedSales current = store.read(workspace, document);
       List<LaterSale> kept = new ArrayList<>();
-      for (LaterSale sale : stored.sales()) {
+      for (LaterSale sale : current.sales()) {
         if (!sale.pending() || !keys.contains(sale.key())) {
           kept.add(sale);
         } else if (apply && sale.order() != null) {
           kept.add(sale.asApplied());
         }
       }
-      if (kept.equals(stored.sales())) {
+      if (kept.equals(current.sales())) {
         return;
       }
       Request request =
-          Request.unkeyed(LaterSales.storeCommand(workspace, document, stored.revision(), kept));
+          Request.unkeyed(LaterSales.storeCommand(workspace, document, current.revision(), kept));
       if (!(allowRejection(() -> dispatcher.submit(shards.catalogue(), request)).outcome()
-          instanceof Refused refused)) {
+          instanceof Refused outcome)) {
         return;
       }
-      if (refused.rejection() != Rejection.PAPER_CHANGED) {
-        throw Problem.of(refused).toException();
+      if (outcome.rejection() != Rejection.PAPER_CHANGED) {
+        throw Problem.of(outcome).toException();
       }
     }
   }

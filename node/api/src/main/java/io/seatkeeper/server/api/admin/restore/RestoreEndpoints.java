@@ -128,8 +128,8 @@ final class RestoreEndpoints {
   }
 
   private static PendingSale toPendingSale(LaterSale sale) {
-    LaterOrder later = sale.order();
-    OrderView order = later == null ? null : OrderCodec.decode(later.bytes());
+    LaterOrder laterOrder = sale.order();
+    OrderView order = laterOrder == null ? null : OrderCodec.decode(laterOrder.bytes());
     return new PendingSale(
         sale.eventKey(),
         sale.reference(),

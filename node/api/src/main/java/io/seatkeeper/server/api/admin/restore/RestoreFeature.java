@@ -31,17 +31,17 @@ public final class RestoreFeature extends ApiFeature {
       EventsFeature events,
       Restores restores,
       AbandonedMails abandonedMails) {
-    DocumentStore<LaterEventChanges> undecided = context.stores().of(LaterEventChanges.KIND);
-    context.dispatcher().addListener(new StoppedSaleGuard(undecided));
+    DocumentStore<LaterEventChanges> changeStore = context.stores().of(LaterEventChanges.KIND);
+    context.dispatcher().addListener(new StoppedSaleGuard(changeStore));
     PendingEventChanges eventChanges =
         new PendingEventChanges(
-            undecided,
+            changeStore,
             context.events(),
             context.dispatcher(),
             restores.laterSales(),
             details.store(),
             rescheduling.rescheduler(),
-            new LaterStarts(undecided, details.runs()),
+            new LaterStarts(changeStore, details.runs()),
             charts.chartUpdater(),
             details.cancellations(),
             events.deleter(),

@@ -84,8 +84,8 @@ final class RestoredAttemptSweep {
     retryAt = now.plus(RETRY_DELAY);
     for (PaymentProvider provider : providers.all()) {
       if (now.isBefore(to.plus(REPEATED_FOR)) && !swept.contains(provider)) {
-        for (ListedAttempt listed : provider.listAttempts(from, to)) {
-          resume(provider, listed);
+        for (ListedAttempt attempt : provider.listAttempts(from, to)) {
+          resume(provider, attempt);
         }
         swept.add(provider);
       }
@@ -97,13 +97,13 @@ final class RestoredAttemptSweep {
     if (paymentOrders.isInAnotherCell(name)) {
       return;
     }
-    OrderContext ordered = paymentOrders.findLatest(name);
-    if (ordered == null) {
+    OrderContext context = paymentOrders.findLatest(name);
+    if (context == null) {
       if (returnsToOurPage(listed)) {
         provider.giveUp(listed.charge());
       }
-    } else if (!wasPaidBy(ordered.order(), listed.attempt())
-        && ordered.order().idempotencyId().equals(listed.charge().idempotencyId())) {
+    } else if (!wasPaidBy(context.order(), listed.attempt())
+        && context.order().idempotencyId().equals(listed.charge().idempotencyId())) {
       PaymentAttempt attempt = listed.attempt();
       paymentOrders.submit(
           name,
@@ -118,11 +118,11 @@ final class RestoredAttemptSweep {
   }
 
   /** The event may be lost too, so every workspace's key is tried. */
-  private boolean returnsToOurPage(ListedAttempt listed) {
-    OrderName name = listed.charge().name();
+  private boolean returnsToOurPage(ListedAttempt attempt) {
+    OrderName name = attempt.charge().name();
     String group = EventDirectory.groupOf(name.event());
     return catalogue.read(ShardView::workspaces).stream()
-        .map(each -> orders.keysOf(each.workspace()))
-        .anyMatch(keys -> keys.isReturnUrl(group, name.reference(), listed.returnUrl()));
+        .map(workspace -> orders.keysOf(workspace.workspace()))
+        .anyMatch(keys -> keys.isReturnUrl(group, name.reference(), attempt.returnUrl()));
   }
 }

@@ -41,17 +41,17 @@ import java.util.UUID;
  * @param later the catalogue at the end of the backup
  */
 record Revocations(OfflineCluster cluster, ShardView later) {
-  void reapply(SealingKeys sealing) throws IOException {
+  void reapply(SealingKeys sealingKeys) throws IOException {
     for (WorkspaceView end : later.workspaces()) {
-      WorkspaceView restored = Workspaces.findOrNull(cluster.catalogue(), end.workspace());
-      if (restored == null) {
+      WorkspaceView restoredWorkspace = Workspaces.findOrNull(cluster.catalogue(), end.workspace());
+      if (restoredWorkspace == null) {
         cluster.losses.add(
             ("The workspace %s was created after the restore point, as going live does. Its events,"
                     + " sales and keys cannot be restored to an earlier time.")
                 .formatted(end.workspace()));
       } else {
-        revokeKeys(restored, end);
-        revokeIntegrationSecrets(end.workspace(), sealing);
+        revokeKeys(restoredWorkspace, end);
+        revokeIntegrationSecrets(end.workspace(), sealingKeys);
       }
     }
   }
@@ -99,8 +99,8 @@ record Revocations(OfflineCluster cluster, ShardView later) {
 
   /** Ends all scanner codes if the cluster could not tell the later ones from the others. */
   void revokeScannerCodes(long pointMillis, BackupEvents laterEvents) throws IOException {
-    for (WorkspaceView each : cluster.catalogue().workspaces()) {
-      String workspace = each.workspace();
+    for (WorkspaceView workspaceView : cluster.catalogue().workspaces()) {
+      String workspace = workspaceView.workspace();
       if (!ScannerKeys.mayMissLaterTokens(later, workspace, pointMillis)) {
         continue;
       }
@@ -118,11 +118,11 @@ record Revocations(OfflineCluster cluster, ShardView later) {
   void endSessions(long nowMillis) throws IOException {
     for (WorkspaceView workspace : cluster.catalogue().workspaces()) {
       String name = workspace.workspace();
-      Bytes ended =
+      Bytes revocations =
           RevokedSessions.of(cluster.catalogue().document(name, RevokedSessions.DOCUMENT))
               .withAllBefore(nowMillis);
       cluster.storeDocument(
-          new StorePaper(name, RevokedSessions.DOCUMENT, PaperCommand.ANY_REVISION, ended));
+          new StorePaper(name, RevokedSessions.DOCUMENT, PaperCommand.ANY_REVISION, revocations));
     }
   }
 
@@ -149,10 +149,10 @@ record Revocations(OfflineCluster cluster, ShardView later) {
   }
 
   private void revokeKeys(WorkspaceView restored, WorkspaceView end) throws IOException {
-    List<WorkspaceKey> revoked = keysNotIn(restored.keys(), end.keys());
+    List<WorkspaceKey> revokedKeys = keysNotIn(restored.keys(), end.keys());
     boolean lockedOut =
-        keysNotIn(restored.keys(), revoked).stream().noneMatch(WorkspaceKey::isOwnerKey);
-    for (WorkspaceKey key : revoked) {
+        keysNotIn(restored.keys(), revokedKeys).stream().noneMatch(WorkspaceKey::isOwnerKey);
+    for (WorkspaceKey key : revokedKeys) {
       RevokeKey revoke = new RevokeKey(restored.workspace(), key.name());
       if (cluster.tryApply(DataDirectory.MAIN, revoke) instanceof Refused) {
         // A workspace must have an owner's key, so it gets one that nobody has.
@@ -181,15 +181,15 @@ record Revocations(OfflineCluster cluster, ShardView later) {
   }
 
   private void revokeIntegrationSecrets(String workspace, SealingKeys sealing) throws IOException {
-    for (Map.Entry<String, String> withdrawn :
+    for (Map.Entry<String, String> entry :
         RestoredConnections.withdrawnSecrets(cluster.catalogue(), later, workspace, sealing)
             .entrySet()) {
       cluster.storeDocument(
-          new RemovePaper(workspace, withdrawn.getKey(), PaperCommand.ANY_REVISION));
+          new RemovePaper(workspace, entry.getKey(), PaperCommand.ANY_REVISION));
       cluster.notices.add(
           ("The secret for the %s was removed or replaced after the restore point. Set up the %1$s"
                   + " in the box office again.")
-              .formatted(withdrawn.getValue()));
+              .formatted(entry.getValue()));
     }
     for (StorePaper update :
         new RestoredWebhooks(cluster.catalogue(), later)

@@ -39,18 +39,18 @@ record SaleDifference(
     List<LaterPlace> places) {
 
   /** All differences, by event and reference. Abandoned checkouts are not among them. */
-  static List<SaleDifference> between(BackupEvents restored, BackupEvents later) {
+  static List<SaleDifference> between(BackupEvents restoredEvents, BackupEvents laterEvents) {
     Map<String, SaleDifference> found = new LinkedHashMap<>();
-    for (LocatedEvent end : later.all()) {
-      LocatedEvent start = restored.find(end.event().event());
+    for (LocatedEvent end : laterEvents.all()) {
+      LocatedEvent start = restoredEvents.find(end.event().event());
       if (start == null || !start.isSameAs(end)) {
-        end.orders().get().forEach(order -> addOrder(found, restored, later, order));
+        end.orders().get().forEach(order -> addOrder(found, restoredEvents, laterEvents, order));
         addBookings(found, start, end);
       }
     }
     return found.values().stream()
         .sorted(
-            Comparator.comparing((SaleDifference each) -> each.event.key())
+            Comparator.comparing((SaleDifference difference) -> difference.event.key())
                 .thenComparing(SaleDifference::reference))
         .toList();
   }
@@ -76,11 +76,11 @@ record SaleDifference(
   }
 
   private static void addOrder(
-      Map<String, SaleDifference> found,
-      BackupEvents restored,
-      BackupEvents later,
+      Map<String, SaleDifference> differences,
+      BackupEvents restoredEvents,
+      BackupEvents laterEvents,
       OrderView after) {
-    OrderView before = findOrder(restored, after);
+    OrderView before = findOrder(restoredEvents, after);
     // A move between shards shifts the deadline.
     if (isUnfinishedCheckout(after)
         || (before != null && before.withDeadline(0).equals(after.withDeadline(0)))) {
@@ -89,7 +89,7 @@ record SaleDifference(
     Set<LaterPlace> places = new LinkedHashSet<>();
     for (OrderView state : before == null ? List.of(after) : List.of(before, after)) {
       for (OrderLine line : state.lines()) {
-        LocatedEvent event = later.find(line.event());
+        LocatedEvent event = laterEvents.find(line.event());
         if (event != null) {
           places.add(
               new LaterPlace(
@@ -102,11 +102,11 @@ record SaleDifference(
         }
       }
     }
-    EventView event = Objects.requireNonNull(firstEvent(later, after)).event();
-    found.merge(
+    EventView event = Objects.requireNonNull(firstEvent(laterEvents, after)).event();
+    differences.merge(
         key(event, after.reference()),
         new SaleDifference(event, after.reference(), before, after, List.copyOf(places)),
-        (one, other) -> one.changedMillis() > other.changedMillis() ? one : other);
+        (first, other) -> first.changedMillis() > other.changedMillis() ? first : other);
   }
 
   private static int bookedQuantity(@Nullable OrderView order, OrderLine line) {
@@ -117,7 +117,7 @@ record SaleDifference(
   }
 
   private static void addBookings(
-      Map<String, SaleDifference> found, @Nullable LocatedEvent start, LocatedEvent end) {
+      Map<String, SaleDifference> differences, @Nullable LocatedEvent start, LocatedEvent end) {
     EventView event = end.event();
     Set<String> orders = new HashSet<>();
     end.orders().get().forEach(order -> orders.add(order.reference()));
@@ -128,11 +128,11 @@ record SaleDifference(
       Set<String> references = new TreeSet<>(before.keySet());
       references.addAll(after.keySet());
       for (String reference : references) {
-        int had = before.getOrDefault(reference, 0);
+        int oldQuantity = before.getOrDefault(reference, 0);
         int has = after.getOrDefault(reference, 0);
-        if (had != has && !orders.contains(reference) && !LaterSale.isWithheld(reference)) {
+        if (oldQuantity != has && !orders.contains(reference) && !LaterSale.isWithheld(reference)) {
           String label = event.venue().object(object).label();
-          found
+          differences
               .computeIfAbsent(
                   key(event, reference) + "/booking",
                   _ -> new SaleDifference(event, reference, null, null, new ArrayList<>()))
@@ -142,7 +142,7 @@ record SaleDifference(
                       event.event(),
                       object,
                       label,
-                      had,
+                      oldQuantity,
                       has,
                       quantityByChannel(event, object, reference)));
         }
@@ -166,9 +166,9 @@ record SaleDifference(
       EventView event, int object, String reference) {
     Map<String, Integer> quantities = new TreeMap<>();
     for (AllotmentView allotment : event.allotments(object)) {
-      int booked = event.bookedInAllotment(object, allotment.channel(), reference);
-      if (booked > 0 && !allotment.channel().isEmpty()) {
-        quantities.put(allotment.channel(), booked);
+      int quantity = event.bookedInAllotment(object, allotment.channel(), reference);
+      if (quantity > 0 && !allotment.channel().isEmpty()) {
+        quantities.put(allotment.channel(), quantity);
       }
     }
     return quantities;

@@ -34,13 +34,13 @@ record DateSettings(
     ShowTimeParser times = ShowTimeParser.of(show);
     Instant starts = ShowTimeParser.of(other.show).starts();
     // Without both starts, there is nothing to measure the other times from.
-    Show adapted =
+    Show adaptedShow =
         starts == null || times.starts() == null
             ? merge(show, other.show, Set.of(RunSetting.TIMES))
             : times.shiftToStart(show, starts);
     return new DateSettings(
         name,
-        adapted,
+        adaptedShow,
         starts == null ? prices : times.shiftTiers(prices, starts),
         hiddenTypes,
         taxes,
@@ -57,14 +57,14 @@ record DateSettings(
   }
 
   /** Replaces some settings in an event's details, but never the start or its time zone. */
-  static Show merge(Show own, Show other, Set<RunSetting> taken) {
-    Function<RunSetting, Show> from = setting -> taken.contains(setting) ? other : own;
+  static Show merge(Show base, Show other, Set<RunSetting> takenSettings) {
+    Function<RunSetting, Show> from = setting -> takenSettings.contains(setting) ? other : base;
     return new Show(
         from.apply(RunSetting.SUBTITLE).subtitle(),
-        own.startsAt(),
+        base.startsAt(),
         from.apply(RunSetting.TIMES).endsAt(),
         from.apply(RunSetting.TIMES).doorsAt(),
-        own.timeZone(),
+        base.timeZone(),
         from.apply(RunSetting.VENUE).place(),
         from.apply(RunSetting.DESCRIPTION).text(),
         from.apply(RunSetting.ORGANISER).organiser(),

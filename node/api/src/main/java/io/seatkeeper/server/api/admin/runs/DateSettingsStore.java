@@ -61,9 +61,9 @@ final class DateSettingsStore {
   DateSettings read(EventMetadata event) {
     String workspace = event.workspace();
     return new DateSettings(
-        event.read((_, seen) -> seen.name()),
+        event.read((_, view) -> view.name()),
         details.get(workspace, event.key()).record(),
-        event.read((_, seen) -> seen.prices()),
+        event.read((_, view) -> view.prices()),
         codes.get(event).hidden(),
         taxes.currentTaxes(event),
         paymentMethods.get(workspace, event.key()).record(),
@@ -73,40 +73,40 @@ final class DateSettingsStore {
   /**
    * Gives a date some settings of another. It writes only what differs, so it is safe to repeat.
    *
-   * @param changed receives each setting once it is stored
+   * @param changes receives each setting once it is stored
    */
   void apply(
       DateSettings source,
       EventMetadata event,
       Set<RunSetting> settings,
       Rescheduling options,
-      Set<RunSetting> changed)
+      Set<RunSetting> changes)
       throws InterruptedException {
     DateSettings current = read(event);
-    DateSettings wanted = source.adaptedTo(current);
-    Set<RunSetting> differing = wanted.differencesFrom(current);
-    differing.retainAll(settings);
-    if (wanted.taxes() == null) {
+    DateSettings target = source.adaptedTo(current);
+    Set<RunSetting> differences = target.differencesFrom(current);
+    differences.retainAll(settings);
+    if (target.taxes() == null) {
       // Taxes cannot be removed.
-      differing.remove(RunSetting.TAXES);
+      differences.remove(RunSetting.TAXES);
     }
     // Prices are validated as they are written, which is first. So an invalid date stays as it is.
-    if (differing.contains(RunSetting.CHECKOUT)) {
-      var _ = checkout.validateSettings(event, wanted.checkout());
+    if (differences.contains(RunSetting.CHECKOUT)) {
+      var _ = checkout.validateSettings(event, target.checkout());
     }
-    if (differing.contains(RunSetting.TIMES)) {
-      requireSalesEndInFuture(current.show(), wanted.show());
-      Show merged = DateSettings.merge(current.show(), wanted.show(), Set.of(RunSetting.TIMES));
-      var _ = rescheduler.validate(event, current.show(), merged, options);
+    if (differences.contains(RunSetting.TIMES)) {
+      requireSalesEndInFuture(current.show(), target.show());
+      Show mergedShow = DateSettings.merge(current.show(), target.show(), Set.of(RunSetting.TIMES));
+      var _ = rescheduler.validate(event, current.show(), mergedShow, options);
     }
-    for (RunSetting setting : differing) {
-      write(event, wanted, setting, options);
-      changed.add(setting);
+    for (RunSetting setting : differences) {
+      write(event, target, setting, options);
+      changes.add(setting);
     }
   }
 
-  private void requireSalesEndInFuture(Show current, Show wanted) {
-    Instant saleEnds = ShowTimeParser.of(wanted).saleEnds();
+  private void requireSalesEndInFuture(Show current, Show show) {
+    Instant saleEnds = ShowTimeParser.of(show).saleEnds();
     if (saleEnds != null
         && saleEnds.isBefore(time.instant())
         && !saleEnds.equals(ShowTimeParser.of(current).saleEnds())) {
@@ -118,24 +118,24 @@ final class DateSettingsStore {
   }
 
   private void write(
-      EventMetadata event, DateSettings wanted, RunSetting setting, Rescheduling options)
+      EventMetadata event, DateSettings target, RunSetting setting, Rescheduling options)
       throws InterruptedException {
     String workspace = event.workspace();
     switch (setting) {
-      case PRICES -> prices.setPrices(event, wanted.prices(), wanted.hiddenTypes());
-      case TAXES -> taxes.setTaxes(event, Objects.requireNonNull(wanted.taxes()));
+      case PRICES -> prices.setPrices(event, target.prices(), target.hiddenTypes());
+      case TAXES -> taxes.setTaxes(event, Objects.requireNonNull(target.taxes()));
       case PAYMENT_METHODS ->
-          paymentMethods.update(workspace, event.key(), _ -> wanted.paymentMethods());
-      case CHECKOUT -> checkoutSettings.update(workspace, event.key(), _ -> wanted.checkout());
+          paymentMethods.update(workspace, event.key(), _ -> target.paymentMethods());
+      case CHECKOUT -> checkoutSettings.update(workspace, event.key(), _ -> target.checkout());
       case NAME ->
           dispatcher.submit(
               event,
-              found ->
+              metadata ->
                   Request.unkeyed(
-                      new UpdateEvent(found.number(), wanted.name(), SettingsChange.NONE)));
+                      new UpdateEvent(metadata.number(), target.name(), SettingsChange.NONE)));
       case SUBTITLE, DESCRIPTION, POSTER, VENUE, TIMES, ORGANISER, AGE_LIMIT, ACCESS, LISTING ->
           rescheduler.change(
-              event, stored -> DateSettings.merge(stored, wanted.show(), Set.of(setting)), options);
+              event, show -> DateSettings.merge(show, target.show(), Set.of(setting)), options);
     }
   }
 }

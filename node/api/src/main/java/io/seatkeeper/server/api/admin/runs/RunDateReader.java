@@ -144,23 +144,23 @@ final class RunDateReader {
   }
 
   private static Figures count(EventMetadata event, Header header) {
-    Prices prices = event.read((_, seen) -> seen.prices());
-    Map<String, Long> captured = new TreeMap<>();
+    Prices prices = event.read((_, view) -> view.prices());
+    Map<String, Long> totals = new TreeMap<>();
     if (!prices.isFree()) {
-      captured.put(prices.currency(), 0L);
+      totals.put(prices.currency(), 0L);
     }
     if (header.payments != 0) {
       EventRevenue.sumByCurrency(event.shard(), event.number())
-          .forEach((currency, revenue) -> captured.put(currency, revenue.captured()));
+          .forEach((currency, revenue) -> totals.put(currency, revenue.captured()));
     }
-    List<PaidAmount> paid = captured.entrySet().stream().map(PaidAmount::of).toList();
-    return event.read((_, seen) ->
+    List<PaidAmount> amounts = totals.entrySet().stream().map(PaidAmount::of).toList();
+    return event.read((_, view) ->
         new Figures(
             header,
-            seen.venue().seatCount(),
-            seen.counts(),
-            PublicSaleInventory.of(seen).free(),
-            paid,
+            view.venue().seatCount(),
+            view.counts(),
+            PublicSaleInventory.of(view).free(),
+            amounts,
             PriceRange.of(prices)));
   }
 }

@@ -55,7 +55,7 @@ final class RunEndpoints {
   /** Changes one date, and returns whether anything differed. */
   @FunctionalInterface
   private interface DateChange {
-    boolean apply(EventMetadata date, Set<RunSetting> changed) throws InterruptedException;
+    boolean apply(EventMetadata date, Set<RunSetting> changes) throws InterruptedException;
   }
 
   RunEndpoints(
@@ -92,15 +92,15 @@ final class RunEndpoints {
   private ApiResponse read(Exchange exchange) {
     EventMetadata event = events.find(exchange);
     DateSettings source = store.read(event);
-    List<RunDate> compared =
+    List<RunDate> runDates =
         dates.read(
             event.workspace(),
             runs.keysOfRun(event.workspace(), event.key()),
             date -> {
-              DateSettings own = store.read(date);
-              return RunSetting.apiNames(source.adaptedTo(own).differencesFrom(own));
+              DateSettings settings = store.read(date);
+              return RunSetting.apiNames(source.adaptedTo(settings).differencesFrom(settings));
             });
-    return ApiResponse.json(200, new RunDates(RunKeys.of(event.key()), compared));
+    return ApiResponse.json(200, new RunDates(RunKeys.of(event.key()), runDates));
   }
 
   private ApiResponse change(Exchange exchange) throws InterruptedException {
@@ -119,9 +119,9 @@ final class RunEndpoints {
     return changeDates(
         event,
         keys,
-        (date, changed) -> {
-          store.apply(source, date, settings, options, changed);
-          return !changed.isEmpty();
+        (date, changes) -> {
+          store.apply(source, date, settings, options, changes);
+          return !changes.isEmpty();
         });
   }
 
@@ -133,7 +133,7 @@ final class RunEndpoints {
         event,
         targets(event, body.dates()),
         (date, _) -> {
-          boolean isDraft = date.read((_, seen) -> seen.sale().equals(EventSale.DRAFT));
+          boolean isDraft = date.read((_, view) -> view.sale().equals(EventSale.DRAFT));
           if (isDraft) {
             dispatcher.submit(
                 date,
@@ -153,27 +153,27 @@ final class RunEndpoints {
   }
 
   /** A named date need not exist: one that was just deleted must not hold up the others. */
-  private Set<String> targets(EventMetadata event, @Nullable List<String> named) {
-    if (named == null) {
+  private Set<String> targets(EventMetadata event, @Nullable List<String> keys) {
+    if (keys == null) {
       return runs.keysOfRun(event.workspace(), event.key());
     }
-    for (int at = 0; at < named.size(); at++) {
-      String key = named.get(at);
+    for (int i = 0; i < keys.size(); i++) {
+      String key = keys.get(i);
       if (!Limits.EVENT_KEY.matcher(key).matches()
           || !RunKeys.of(key).equals(RunKeys.of(event.key()))) {
         throw Problems.invalidValue(
-            "/dates/" + at,
+            "/dates/" + i,
             "This is not a date of the event's run. Use a key from GET /v1/events/"
                 + event.key()
                 + "/run.");
       }
     }
-    return new TreeSet<>(named);
+    return new TreeSet<>(keys);
   }
 
   private DateOutcome changeDate(WorkspaceScope scope, String key, DateChange change)
       throws InterruptedException {
-    Set<RunSetting> changed = EnumSet.noneOf(RunSetting.class);
+    Set<RunSetting> changes = EnumSet.noneOf(RunSetting.class);
     try {
       EventMetadata date = events.find(scope, key);
       DateResult outcome =
@@ -182,10 +182,10 @@ final class RunEndpoints {
             case CANCELLED -> DateResult.CANCELLED;
             case null -> {
               ShardReads.catchUp(List.of(date.shard()), CATCH_UP);
-              yield change.apply(date, changed) ? DateResult.CHANGED : DateResult.UNCHANGED;
+              yield change.apply(date, changes) ? DateResult.CHANGED : DateResult.UNCHANGED;
             }
           };
-      return new DateOutcome(key, outcome, RunSetting.apiNames(changed), null, null, null);
+      return new DateOutcome(key, outcome, RunSetting.apiNames(changes), null, null, null);
     } catch (ProblemException e) {
       Problem problem = e.problem();
       // A temporary failure must not be cached as the response, or a retry could not finish.
@@ -195,7 +195,7 @@ final class RunEndpoints {
       return new DateOutcome(
           key,
           DateResult.REJECTED,
-          RunSetting.apiNames(changed),
+          RunSetting.apiNames(changes),
           problem.code(),
           problem.detail(),
           problem.objects());

@@ -88,12 +88,12 @@ final class RunListEndpoint {
     RunDate next =
         dates.stream().filter(date -> date.locked() == null).findFirst().orElse(dates.getLast());
     long seats = 0;
-    long booked = 0;
-    Map<String, Long> paid = new TreeMap<>();
+    long bookedCount = 0;
+    Map<String, Long> totals = new TreeMap<>();
     for (RunDate date : dates) {
       seats += date.locked() == DateLock.CANCELLED ? date.booked() : date.seats();
-      booked += date.booked();
-      date.paid().forEach(each -> paid.merge(each.currency(), each.amount(), Long::sum));
+      bookedCount += date.booked();
+      date.paid().forEach(amount -> totals.merge(amount.currency(), amount.amount(), Long::sum));
     }
     return Optional.of(
         new Run(
@@ -102,8 +102,8 @@ final class RunListEndpoint {
             next.name(),
             eventDetails.get(workspace, next.key()).record().picture(),
             seats,
-            booked,
-            paid.entrySet().stream().map(PaidAmount::of).toList(),
+            bookedCount,
+            totals.entrySet().stream().map(PaidAmount::of).toList(),
             dates,
             position.toCursor()));
   }
@@ -114,9 +114,9 @@ final class RunListEndpoint {
     MergedPage<String, Run> page =
         MergedPage.of(
             pages.stream()
-                .flatMap(each -> each.items().stream())
+                .flatMap(part -> part.items().stream())
                 .collect(Collectors.toMap(Run::cursor, run -> run, (first, _) -> first)),
-            pages.stream().flatMap(each -> Stream.ofNullable(each.next())).toList(),
+            pages.stream().flatMap(part -> Stream.ofNullable(part.next())).toList(),
             isPast(exchange) ? Position.BY_DATE.reversed() : Position.BY_DATE,
             parseLimit(exchange));
     return ApiResponse.json(200, new Runs(page.items(), page.next(), responses.unreachableCells()));

@@ -38,31 +38,31 @@ record SeatsioBestAvailable(
           "categories");
     }
     int number = request.number("number", 0);
-    int accessible = request.number("accessibleSeats", 0);
+    int accessibleCount = request.number("accessibleSeats", 0);
     if (number < 1) {
       throw SeatsioRequest.rejection("Set number to the number of places wanted.");
     }
-    if (accessible < 0 || accessible > number) {
+    if (accessibleCount < 0 || accessibleCount > number) {
       throw SeatsioRequest.rejection("accessibleSeats must be from 0 to number.");
     }
-    if (accessible != 0 && accessible != number) {
+    if (accessibleCount != 0 && accessibleCount != number) {
       throw SeatsioRequest.rejection(
           "Seatkeeper cannot mix accessible and other seats in one best available request. Send a"
               + " separate request for each.");
     }
-    List<String> named = request.texts("categories");
+    List<String> categoryNames = request.texts("categories");
     List<String> keys =
         venue.categories().stream()
             .filter(
                 category ->
-                    named.stream()
+                    categoryNames.stream()
                         .anyMatch(
                             name ->
                                 name.equalsIgnoreCase(category.key())
                                     || name.equalsIgnoreCase(category.label())))
             .map(Category::key)
             .toList();
-    if (number > Limits.BEST_AVAILABLE_COUNT || (keys.isEmpty() && !named.isEmpty())) {
+    if (number > Limits.BEST_AVAILABLE_COUNT || (keys.isEmpty() && !categoryNames.isEmpty())) {
       throw Problem.of(Rejection.NO_BEST_AVAILABLE, "").toException();
     }
     List<JsonObject> extraData =
@@ -72,21 +72,21 @@ record SeatsioBestAvailable(
         keys,
         request.texts("sections"),
         request.text("zone"),
-        accessible != 0,
+        accessibleCount != 0,
         request.texts("ticketTypes"),
         extraData);
   }
 
   /** The places that were found, one for each person. */
-  List<Target> toTargets(EventMetadata metadata, Selection found, SeatsioStatusChange change) {
+  List<Target> toTargets(EventMetadata metadata, Selection selection, SeatsioStatusChange change) {
     List<Target> targets = new ArrayList<>();
-    for (int position = 0; position < found.size(); position++) {
-      for (int person = 0; person < found.quantity(position); person++) {
+    for (int position = 0; position < selection.size(); position++) {
+      for (int person = 0; person < selection.quantity(position); person++) {
         int at = targets.size();
         targets.add(
             new Target(
                 metadata,
-                found.object(position),
+                selection.object(position),
                 1,
                 0,
                 at < ticketTypes.size() ? ticketTypes.get(at) : "",

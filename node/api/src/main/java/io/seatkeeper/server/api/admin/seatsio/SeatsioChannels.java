@@ -75,8 +75,8 @@ final class SeatsioChannels {
   }
 
   private static List<SeatsioRequest> parseOneOrMany(Object body) {
-    return (body instanceof JsonArray many ? many.stream() : Stream.of(body))
-        .map(each -> SeatsioRequest.of("Each channel", each))
+    return (body instanceof JsonArray array ? array.stream() : Stream.of(body))
+        .map(item -> SeatsioRequest.of("Each channel", item))
         .toList();
   }
 
@@ -120,7 +120,7 @@ final class SeatsioChannels {
     return updates ? update("replace", request) : replace(request.objects("channels"));
   }
 
-  static Edit replace(List<SeatsioRequest> wanted) {
+  static Edit replace(List<SeatsioRequest> requests) {
     return (config, inventory) -> {
       Set<String> assigned = inventory.channels();
       for (int object = 0; object < inventory.venue.objectCount(); object++) {
@@ -128,17 +128,17 @@ final class SeatsioChannels {
           inventory.removeFromChannel(object, key);
         }
       }
-      return add(wanted).apply(config.withChannels(List.of()), inventory);
+      return add(requests).apply(config.withChannels(List.of()), inventory);
     };
   }
 
-  private static Edit add(List<SeatsioRequest> wanted) {
+  private static Edit add(List<SeatsioRequest> requests) {
     return (config, inventory) -> {
       List<NamedChannel> channels = all(config, inventory);
-      if (channels.size() + wanted.size() > MAX_CHANNELS) {
+      if (channels.size() + requests.size() > MAX_CHANNELS) {
         throw SeatsioRequest.rejection("An event can have at most " + MAX_CHANNELS + " channels.");
       }
-      for (SeatsioRequest request : wanted) {
+      for (SeatsioRequest request : requests) {
         String key = request.text("key");
         if (!KEY.matcher(key).matches()
             || List.of(NO_CHANNEL, SeatsioInventory.NOT_FOR_SALE).contains(key)) {

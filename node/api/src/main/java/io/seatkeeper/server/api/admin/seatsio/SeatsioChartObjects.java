@@ -50,16 +50,16 @@ final class SeatsioChartObjects {
     private final Map<String, DrawnTable> tablesOfChairs = new HashMap<>();
     private final Map<String, Box> boxes = new HashMap<>();
 
-    Details(ChartDetails stored) {
-      tables = stored.tables();
-      for (Storey floor : stored.floors()) {
+    Details(ChartDetails details) {
+      tables = details.tables();
+      for (Storey floor : details.floors()) {
         floor.sections().forEach(section -> sectionFloors.put(section, floor));
         floor.objects().forEach(label -> objectFloors.put(label, floor));
       }
-      stored.marks().forEach((mark, labels) -> marks.put(mark, new HashSet<>(labels)));
+      details.marks().forEach((mark, labels) -> marks.put(mark, new HashSet<>(labels)));
       tables.forEach(
           table -> table.chairs().forEach(chair -> tablesOfChairs.put(chair.label(), table)));
-      stored.boxes().forEach(box -> boxes.put(box.label(), box));
+      details.boxes().forEach(box -> boxes.put(box.label(), box));
     }
   }
 
@@ -71,22 +71,22 @@ final class SeatsioChartObjects {
   }
 
   /** The limits of an area that one party takes; null for other objects. */
-  @Nullable Box occupancyLimits(VenueObject drawn) {
-    return drawn.kind() == ObjectKind.TABLE ? details.boxes.get(drawn.label()) : null;
+  @Nullable Box occupancyLimits(VenueObject venueObject) {
+    return venueObject.kind() == ObjectKind.TABLE ? details.boxes.get(venueObject.label()) : null;
   }
 
-  String objectType(VenueObject drawn) {
-    return drawn.kind() == ObjectKind.AREA || occupancyLimits(drawn) != null
+  String objectType(VenueObject venueObject) {
+    return venueObject.kind() == ObjectKind.AREA || occupancyLimits(venueObject) != null
         ? "generalAdmission"
-        : drawn.kind().name().toLowerCase(Locale.ROOT);
+        : venueObject.kind().name().toLowerCase(Locale.ROOT);
   }
 
-  Category category(VenueObject drawn) {
-    return config.categoryOf(venue, drawn);
+  Category category(VenueObject venueObject) {
+    return config.categoryOf(venue, venueObject);
   }
 
-  Section section(VenueObject drawn) {
-    return venue.sections().get(drawn.section());
+  Section section(VenueObject venueObject) {
+    return venue.sections().get(venueObject.section());
   }
 
   /**
@@ -98,8 +98,8 @@ final class SeatsioChartObjects {
   List<VenueObject> all(String wholeTables) {
     Map<String, DrawnTable> tables = new HashMap<>();
     details.tables.forEach(table -> tables.put(table.label(), table));
-    Set<String> seen = new HashSet<>();
-    List<VenueObject> all = new ArrayList<>();
+    Set<String> seenTables = new HashSet<>();
+    List<VenueObject> objects = new ArrayList<>();
     for (int spot = 0; spot < venue.spotCount(); spot++) {
       VenueObject drawn = venue.objectAtSpot(spot);
       DrawnTable table =
@@ -107,82 +107,82 @@ final class SeatsioChartObjects {
               ? tables.get(drawn.label())
               : details.tablesOfChairs.get(drawn.label());
       if (table == null || wholeTables.equals("chart")) {
-        all.add(drawn);
-      } else if (seen.add(table.label())) {
+        objects.add(drawn);
+      } else if (seenTables.add(table.label())) {
         if (!wholeTables.equals("true")) {
           table
               .chairs()
               .forEach(
                   chair ->
-                      all.add(
+                      objects.add(
                           tableOrChair(
                               drawn, chair.label(), chair.category(), ObjectKind.SEAT, 1)));
         }
         if (!wholeTables.equals("false")) {
-          all.add(
+          objects.add(
               tableOrChair(
                   drawn, table.label(), table.category(), ObjectKind.TABLE, table.chairs().size()));
         }
       }
     }
-    return all;
+    return objects;
   }
 
   /** A table or a chair. If it is not sold itself, it takes the position of the object that is. */
   private VenueObject tableOrChair(
-      VenueObject sold, String label, String category, ObjectKind kind, int capacity) {
+      VenueObject soldObject, String label, String category, ObjectKind kind, int capacity) {
     int object = venue.indexOf(label);
-    int own = venue.categoryIndexOf(category);
+    int categoryIndex = venue.categoryIndexOf(category);
     return object >= 0
         ? venue.object(object)
         : new VenueObject(
             label,
             kind,
-            own < 0 ? sold.category() : own,
-            sold.section(),
-            sold.x(),
-            sold.y(),
-            sold.distance(),
+            categoryIndex < 0 ? soldObject.category() : categoryIndex,
+            soldObject.section(),
+            soldObject.x(),
+            soldObject.y(),
+            soldObject.distance(),
             false,
             capacity);
   }
 
-  JsonObject toJson(VenueObject drawn) {
-    int object = venue.indexOf(drawn.label());
-    Category category = category(drawn);
-    Section section = section(drawn);
+  JsonObject toJson(VenueObject venueObject) {
+    int object = venue.indexOf(venueObject.label());
+    Category category = category(venueObject);
+    Section section = section(venueObject);
     JsonObject info =
-        labelsAndIds(drawn, object, section)
-            .put("label", drawn.label())
-            .put("objectType", objectType(drawn))
+        labelsAndIds(venueObject, object, section)
+            .put("label", venueObject.label())
+            .put("objectType", objectType(venueObject))
             .put("categoryKey", category.key())
             .put("categoryLabel", category.label())
-            .put("distanceToFocalPoint", drawn.distance() / 10.0);
+            .put("distanceToFocalPoint", venueObject.distance() / 10.0);
     SeatsioRequest.putIfPresent(info, "section", section.label());
     SeatsioRequest.putIfPresent(info, "entrance", section.entrance());
     SeatsioRequest.putIfPresent(info, "zone", section.zone());
     Storey floor =
         details.objectFloors.getOrDefault(
-            drawn.label(), details.sectionFloors.get(section.label()));
+            venueObject.label(), details.sectionFloors.get(section.label()));
     if (floor != null) {
       info.put("floor", JsonObject.of("name", floor.name(), "displayName", floor.displayName()));
     }
-    Box box = occupancyLimits(drawn);
+    Box box = occupancyLimits(venueObject);
     if (box != null) {
-      return addAreaFields(info, drawn, true, box.minOccupancy())
+      return addAreaFields(info, venueObject, true, box.minOccupancy())
           .put("maxOccupancy", box.maxOccupancy());
     }
-    return switch (drawn.kind()) {
-      case SEAT -> addSeatFields(info, drawn, object);
-      case AREA -> addAreaFields(info, drawn, false, 1);
-      case TABLE -> info.put("numSeats", drawn.capacity()).put("bookAsAWhole", object >= 0);
+    return switch (venueObject.kind()) {
+      case SEAT -> addSeatFields(info, venueObject, object);
+      case AREA -> addAreaFields(info, venueObject, false, 1);
+      case TABLE -> info.put("numSeats", venueObject.capacity()).put("bookAsAWhole", object >= 0);
       case BOOTH -> info;
     };
   }
 
   private static JsonObject addAreaFields(
-      JsonObject info, VenueObject drawn, boolean variable, int minOccupancy) {
-    return info.put("capacity", drawn.capacity())
+      JsonObject info, VenueObject venueObject, boolean variable, int minOccupancy) {
+    return info.put("capacity", venueObject.capacity())
         .put("bookAsAWhole", variable)
         .put("variableOccupancy", variable)
         .put("minOccupancy", minOccupancy);
@@ -192,7 +192,7 @@ final class SeatsioChartObjects {
    * @param object -1 for a table or a chair that is not for sale
    */
   private JsonObject labelsAndIds(VenueObject drawn, int object, Section section) {
-    String own =
+    String ownLabel =
         stripPrefix(
             SeatLabelRowSplitter.displayedLabel(drawn),
             SeatLabelRowSplitter.displayedLabel(section));
@@ -205,7 +205,7 @@ final class SeatsioChartObjects {
             : table == null ? "" : stripPrefix(table.label(), section.label());
     JsonObject labels =
         JsonObject.of(
-            "own", JsonObject.of("label", stripPrefix(own, row), "type", objectType(drawn)));
+            "own", JsonObject.of("label", stripPrefix(ownLabel, row), "type", objectType(drawn)));
     int dash =
         row.isEmpty() ? -1 : ownId.startsWith(row + "-") ? row.length() : ownId.lastIndexOf('-');
     JsonObject ids = JsonObject.of("own", ownId.substring(dash + 1));

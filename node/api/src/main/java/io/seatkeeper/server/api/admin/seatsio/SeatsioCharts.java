@@ -142,7 +142,7 @@ final class SeatsioCharts {
 
   private ApiResponse list(Exchange exchange) throws InterruptedException {
     String workspace = exchange.credential().workspace();
-    List<EventSummary> all = eventList.all(workspace);
+    List<EventSummary> events = eventList.all(workspace);
     String filter =
         String.join("", SeatsioRequest.queryValues(exchange, "filter")).toLowerCase(Locale.ROOT);
     // No chart has a tag here.
@@ -162,7 +162,7 @@ final class SeatsioCharts {
           for (ChartView chart : page) {
             items.add(
                 addExpandedFields(
-                    toJson(exchange, chart, all),
+                    toJson(exchange, chart, events),
                     chart,
                     SeatsioRequest.queryValues(exchange, "expand")));
           }
@@ -172,9 +172,9 @@ final class SeatsioCharts {
 
   /** A chart that an earlier release stored has no id: a constant one follows from its key. */
   private long id(ChartView chart) {
-    long stored = chartDetails.get(chart.workspace(), chart.chart()).record().id();
-    if (stored != 0) {
-      return stored;
+    long storedId = chartDetails.get(chart.workspace(), chart.chart()).record().id();
+    if (storedId != 0) {
+      return storedId;
     }
     byte[] hash = WorkspaceKeys.sha256().digest(chart.chart().getBytes(UTF_8));
     return (Integer.toUnsignedLong(ByteBuffer.wrap(hash).getInt()) >>> 1) | 1;
@@ -218,10 +218,10 @@ final class SeatsioCharts {
     return document;
   }
 
-  private JsonObject toJson(Exchange exchange, ChartView chart, List<EventSummary> all)
+  private JsonObject toJson(Exchange exchange, ChartView chart, List<EventSummary> events)
       throws InterruptedException {
-    List<EventSummary> its =
-        all.stream().filter(event -> event.chart().equals(chart.chart())).toList();
+    List<EventSummary> chartEvents =
+        events.stream().filter(event -> event.chart().equals(chart.chart())).toList();
     JsonObject document =
         JsonObject.of(
             "id",
@@ -231,7 +231,7 @@ final class SeatsioCharts {
             "name",
             chart.summary().name(),
             "status",
-            its.isEmpty() ? "NOT_USED" : "PUBLISHED",
+            chartEvents.isEmpty() ? "NOT_USED" : "PUBLISHED",
             "tags",
             JsonArray.of(),
             "archived",
@@ -240,7 +240,7 @@ final class SeatsioCharts {
       document.put(
           "events",
           eventList.toJson(
-              its.stream()
+              chartEvents.stream()
                   .limit(SeatsioPagination.queryNumber(exchange, "eventsLimit", Long.MAX_VALUE))
                   .toList()));
     }
@@ -284,7 +284,7 @@ final class SeatsioCharts {
     if (divided) {
       propagation.awaitPropagationSince(Map.of());
     }
-    int published = find(exchange).version();
+    int version = find(exchange).version();
     for (EventSummary event : eventList.all(chart.workspace())) {
       // Archived events are over, and keep the chart that they were sold with.
       if (event.chart().equals(chart.chart()) && !event.archived()) {
@@ -293,7 +293,7 @@ final class SeatsioCharts {
         Update request =
             new Update(
                 event,
-                published,
+                version,
                 List.of(key.identityHigh(), key.identityLow(), key.digestHigh(), key.digestLow()),
                 CurrentApiKey.name());
         // The event may have changed its cell since it was listed.

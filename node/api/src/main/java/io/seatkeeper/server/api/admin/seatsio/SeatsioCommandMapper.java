@@ -158,10 +158,10 @@ final class SeatsioCommandMapper {
    */
   private static Map<String, Integer> releasesByOrder(
       Target target, SeatsioObjectState area, String order, List<ObjectStatusStep> before) {
-    Map<String, Integer> booked = new LinkedHashMap<>(Map.of(order, 0));
+    Map<String, Integer> bookings = new LinkedHashMap<>(Map.of(order, 0));
     area.shares().stream()
         .filter(share -> target.change().allowsChannel(share.channel()))
-        .forEach(share -> booked.merge(share.order(), share.quantity(), Integer::sum));
+        .forEach(share -> bookings.merge(share.order(), share.quantity(), Integer::sum));
     before.stream()
         .filter(
             step ->
@@ -169,14 +169,14 @@ final class SeatsioCommandMapper {
                     && step.object() == target.object()
                     && step.isRelease()
                     && step.token() == 0)
-        .forEach(step -> booked.merge(step.order(), -step.quantity(), Integer::sum));
+        .forEach(step -> bookings.merge(step.order(), -step.quantity(), Integer::sum));
     Map<String, Integer> owners = new LinkedHashMap<>();
     int left = target.quantity();
-    for (Map.Entry<String, Integer> owner : booked.entrySet()) {
-      int taken = Math.min(left, owner.getValue());
-      if (taken > 0) {
-        owners.put(owner.getKey(), taken);
-        left -= taken;
+    for (Map.Entry<String, Integer> owner : bookings.entrySet()) {
+      int count = Math.min(left, owner.getValue());
+      if (count > 0) {
+        owners.put(owner.getKey(), count);
+        left -= count;
       }
     }
     if (left > 0
@@ -227,17 +227,17 @@ final class SeatsioCommandMapper {
     Map<Integer, Map<Integer, Integer>> wanted = new LinkedHashMap<>();
     List<NoteUpdate> notes = new ArrayList<>();
     for (Target target : targets) {
-      SeatsioStatusChange its = target.change();
-      if (!its.isHold()
-          || its.tokenNumber() != change.tokenNumber()
-          || !its.access().equals(change.access())) {
+      SeatsioStatusChange targetChange = target.change();
+      if (!targetChange.isHold()
+          || targetChange.tokenNumber() != change.tokenNumber()
+          || !targetChange.access().equals(change.access())) {
         throw SeatsioRequest.rejection(
             "A batch that holds objects must contain only holds, with one token and the same"
                 + " channels. Send the rest in another request.");
       }
       SeatsioObjectState now = SeatsioObjectState.of(target.event(), target.object());
       if (!repeated) {
-        its.requirePreviousStatus(target.isArea() ? "free" : now.status(), target.label());
+        targetChange.requirePreviousStatus(target.isArea() ? "free" : now.status(), target.label());
       }
       notes.add(heldNote(target, now));
       if (now.token() != change.tokenNumber()) {
@@ -283,15 +283,15 @@ final class SeatsioCommandMapper {
                 .put(
                     note.object, new ObjectUpdate(note.object, null, null, null, null, note.text)));
     int part = FIRST_NOTE_PART;
-    for (Map.Entry<EventMetadata, Map<Integer, ObjectUpdate>> each : updates.entrySet()) {
-      for (List<ObjectUpdate> some :
-          each.getValue().values().stream()
+    for (Map.Entry<EventMetadata, Map<Integer, ObjectUpdate>> entry : updates.entrySet()) {
+      for (List<ObjectUpdate> batch :
+          entry.getValue().values().stream()
               .gather(Gatherers.windowFixed(Limits.OBJECTS_PER_COMMAND))
               .toList()) {
         submit(
-            each.getKey(),
-            exchange.keys().requestKey(each.getKey().group(), null, part++),
-            at -> new UpdateObjects(at.number(), some));
+            entry.getKey(),
+            exchange.keys().requestKey(entry.getKey().group(), null, part++),
+            at -> new UpdateObjects(at.number(), batch));
       }
     }
   }
@@ -301,14 +301,14 @@ final class SeatsioCommandMapper {
       throws InterruptedException {
     try {
       storeNotes(exchange, notes);
-    } catch (ProblemException refused) {
-      throw refused.problem().status() == 503
+    } catch (ProblemException e) {
+      throw e.problem().status() == 503
           ? Problem.of(
                   ProblemCode.OUTCOME_UNKNOWN,
                   "The objects are held, but their extra data may not have been saved. Read them"
                       + " again.")
               .toException()
-          : refused;
+          : e;
     }
   }
 
@@ -319,7 +319,7 @@ final class SeatsioCommandMapper {
       Exchange exchange,
       EventMetadata event,
       SeatsioStatusChange change,
-      SeatsioBestAvailable available)
+      SeatsioBestAvailable bestAvailable)
       throws InterruptedException {
     change.requirePreviousStatus("free", "the best available objects");
     RequestKey key = exchange.keys().requestKey(event.group(), null, 1);
@@ -328,8 +328,8 @@ final class SeatsioCommandMapper {
             ? Objects.requireNonNull(change.token())
             : tokenLeaseConverter.reissue(
                 exchange.credential().tokens(), key.identityLow() | 1, BRIDGE_MILLIS, "");
-    Selection found = holdBestAvailable(exchange, event, token, change, available);
-    List<Target> targets = available.toTargets(event, found, change.withHoldToken(token));
+    Selection found = holdBestAvailable(exchange, event, token, change, bestAvailable);
+    List<Target> targets = bestAvailable.toTargets(event, found, change.withHoldToken(token));
     try {
       if (change.isHold()) {
         storeNotesAfterHold(
@@ -341,8 +341,8 @@ final class SeatsioCommandMapper {
         changeStatus(exchange, targets);
       }
       return targets;
-    } catch (ProblemException refused) {
-      if (refused.problem().status() < 500) {
+    } catch (ProblemException e) {
+      if (e.problem().status() < 500) {
         // A rejection means that nothing is held any more.
         var _ =
             allowRejection(
@@ -353,7 +353,7 @@ final class SeatsioCommandMapper {
                             Request.unkeyed(
                                 new ReleaseObjects(token.lease().token(), "", List.of(found)))));
       }
-      throw refused;
+      throw e;
     }
   }
 
@@ -386,9 +386,9 @@ final class SeatsioCommandMapper {
                         true,
                         change.channelAccessFor(List.of(event))));
         return ((ObjectsHeld) reply.outcome()).selections().getFirst();
-      } catch (ProblemException refused) {
-        if (!refused.problem().is(Rejection.NO_BEST_AVAILABLE)) {
-          throw refused;
+      } catch (ProblemException e) {
+        if (!e.problem().is(Rejection.NO_BEST_AVAILABLE)) {
+          throw e;
         }
       }
     }

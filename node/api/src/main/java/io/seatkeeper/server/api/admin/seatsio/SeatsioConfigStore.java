@@ -77,24 +77,24 @@ public final class SeatsioConfigStore {
     lock.lockInterruptibly();
     boolean begun = false;
     try {
-      DocumentStore.Versioned<SeatsioEventConfig> kept =
+      DocumentStore.Versioned<SeatsioEventConfig> document =
           documents.get(event.workspace(), event.key());
       SeatsioInventory inventory = SeatsioInventory.of(event);
-      SeatsioEventConfig next = edit.apply(kept.record(), inventory);
-      for (List<ObjectUpdate> some :
+      SeatsioEventConfig next = edit.apply(document.record(), inventory);
+      for (List<ObjectUpdate> batch :
           inventory.pendingUpdates().stream()
               .gather(Gatherers.windowFixed(Limits.OBJECTS_PER_COMMAND))
               .toList()) {
-        dispatcher.submit(event, Request.unkeyed(new UpdateObjects(event.number(), some)));
+        dispatcher.submit(event, Request.unkeyed(new UpdateObjects(event.number(), batch)));
         begun = true;
       }
-      if (!next.equals(kept.record())) {
-        documents.store(event.workspace(), event.key(), kept.revision(), next);
+      if (!next.equals(document.record())) {
+        documents.store(event.workspace(), event.key(), document.revision(), next);
       }
       return next;
-    } catch (ProblemException refused) {
+    } catch (ProblemException e) {
       // Their clients retry after an overload, and would add an area's places twice.
-      throw begun ? appliedInPart() : refused;
+      throw begun ? appliedInPart() : e;
     } finally {
       lock.unlock();
     }

@@ -67,29 +67,29 @@ record SeatsioEventConfig(
   }
 
   Category categoryOf(Venue venue, VenueObject object) {
-    Category drawn = venue.categories().get(object.category());
+    Category chartCategory = venue.categories().get(object.category());
     String key = objectCategories.get(object.label());
     return key == null
-        ? drawn
+        ? chartCategory
         : allCategories(venue).stream()
-            .filter(each -> each.key().equals(key))
+            .filter(category -> category.key().equals(key))
             .findFirst()
-            .orElse(drawn);
+            .orElse(chartCategory);
   }
 
   /** Replaces the categories and the objects' categories that a request has; null removes them. */
   SeatsioEventConfig withCategories(SeatsioRequest request, Venue venue) {
-    List<OwnCategory> own =
+    List<OwnCategory> ownCategories =
         !request.json().containsKey("categories")
             ? categories
             : request.objects("categories").stream()
                 .map(
-                    each ->
+                    item ->
                         new OwnCategory(
-                            each.text("key"),
-                            each.text("label"),
-                            each.text("color"),
-                            each.flag("accessible")))
+                            item.text("key"),
+                            item.text("label"),
+                            item.text("color"),
+                            item.flag("accessible")))
                 .toList();
     Map<String, String> byLabel =
         new LinkedHashMap<>(
@@ -101,7 +101,7 @@ record SeatsioEventConfig(
         byLabel.put(label, SeatsioRequest.text("Each of objectCategories", given.getValue(label)));
       }
     }
-    SeatsioEventConfig next = new SeatsioEventConfig(channels, forSale, own, byLabel);
+    SeatsioEventConfig next = new SeatsioEventConfig(channels, forSale, ownCategories, byLabel);
     next.checkCategories(venue);
     return next;
   }

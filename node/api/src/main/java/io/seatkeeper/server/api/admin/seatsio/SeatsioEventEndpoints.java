@@ -130,25 +130,25 @@ final class SeatsioEventEndpoints {
 
   private ApiResponse createSeveral(Exchange exchange) throws IOException, InterruptedException {
     SeatsioRequest request = SeatsioRequest.of(exchange);
-    List<SeatsioRequest> wanted = request.objects("events");
-    if (wanted.isEmpty() || wanted.size() > MAX_AT_ONCE) {
+    List<SeatsioRequest> requests = request.objects("events");
+    if (requests.isEmpty() || requests.size() > MAX_AT_ONCE) {
       throw SeatsioRequest.rejection("Provide 1 to " + MAX_AT_ONCE + " events.");
     }
     return SeatsioRequest.jsonResponse(
-        JsonObject.of("events", create(exchange, request.text("chartKey"), wanted)));
+        JsonObject.of("events", create(exchange, request.text("chartKey"), requests)));
   }
 
   /** Validates all events first, so that a foreseeable error creates none of them. */
-  private JsonArray create(Exchange exchange, String chart, List<SeatsioRequest> wanted)
+  private JsonArray create(Exchange exchange, String chart, List<SeatsioRequest> requests)
       throws InterruptedException {
     String workspace = exchange.credential().workspace();
     events.catchUpAll();
-    ChartView drawn = shards.catalogue().read(view -> view.chart(workspace, chart));
-    if (drawn == null) {
+    ChartView chartView = shards.catalogue().read(view -> view.chart(workspace, chart));
+    if (chartView == null) {
       throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
     }
     List<Outer> outers = new ArrayList<>();
-    for (SeatsioRequest request : wanted) {
+    for (SeatsioRequest request : requests) {
       RequestKey key = exchange.keys().requestKey(workspace, null, outers.size());
       String given = request.text("eventKey");
       Outer outer =
@@ -173,7 +173,7 @@ final class SeatsioEventEndpoints {
         SeatsioConfigStore.validateEdit(
             configEdit(request),
             SeatsioEventConfig.NONE,
-            new SeatsioInventory(drawn.venue(), null));
+            new SeatsioInventory(chartView.venue(), null));
       }
       outers.add(outer);
     }
@@ -182,19 +182,19 @@ final class SeatsioEventEndpoints {
     if (!remote.isEmpty()) {
       throw Problem.of(Rejection.EVENT_EXISTS, remote.keySet().iterator().next()).toException();
     }
-    JsonArray made = new JsonArray();
+    JsonArray responses = new JsonArray();
     for (Outer outer : outers) {
-      SeatsioRequest request = wanted.get(made.size());
+      SeatsioRequest request = requests.get(responses.size());
       String name = request.text("name");
-      RequestKey key = exchange.keys().requestKey(workspace, null, made.size());
+      RequestKey key = exchange.keys().requestKey(workspace, null, responses.size());
       EventMetadata event =
           dispatcher.retryWhileMoving(() -> create(workspace, chart, outer, name, key));
       if (hasConfigFields(request)) {
         var _ = configs.edit(event, configEdit(request));
       }
-      made.add(events.toJson(event));
+      responses.add(events.toJson(event));
     }
-    return made;
+    return responses;
   }
 
   private EventMetadata create(

@@ -58,11 +58,11 @@ final class SeatsioEventList {
   /** The events of a workspace, by descending number. */
   List<EventSummary> all(String workspace) throws InterruptedException {
     // A moving event is on two shards for a moment.
-    SortedMap<Integer, EventSummary> all = new TreeMap<>(Comparator.reverseOrder());
+    SortedMap<Integer, EventSummary> summaries = new TreeMap<>(Comparator.reverseOrder());
     for (Summaries cell : list.onAll(new Query(workspace))) {
-      cell.events.forEach(event -> all.put(event.number, event));
+      cell.events.forEach(event -> summaries.put(event.number, event));
     }
-    return List.copyOf(all.values());
+    return List.copyOf(summaries.values());
   }
 
   private Summaries listLocal(Query query) {
@@ -91,28 +91,28 @@ final class SeatsioEventList {
   }
 
   /** The events in the Seats.io format, in the same order. */
-  List<JsonObject> toJson(List<EventSummary> wanted) throws InterruptedException {
+  List<JsonObject> toJson(List<EventSummary> summaries) throws InterruptedException {
     if (!cells.directory().isDivided()) {
-      return describeLocal(wanted);
+      return describeLocal(summaries);
     }
     Map<EventSummary, JsonObject> described = new HashMap<>();
     for (List<EventSummary> ofCell :
-        wanted.stream().collect(Collectors.groupingBy(EventSummary::cell)).values()) {
+        summaries.stream().collect(Collectors.groupingBy(EventSummary::cell)).values()) {
       Cell cell = cells.numbered(ofCell.getFirst().cell);
       for (List<EventSummary> batch :
           ofCell.stream().gather(Gatherers.windowFixed(EVENTS_PER_CALL)).toList()) {
         JsonArray items =
             new JsonArray(Buffer.buffer(describe.on(cell, new Summaries(batch)).toBytes()));
-        for (int at = 0; at < batch.size(); at++) {
-          described.put(batch.get(at), items.getJsonObject(at));
+        for (int i = 0; i < batch.size(); i++) {
+          described.put(batch.get(i), items.getJsonObject(i));
         }
       }
     }
-    return wanted.stream().map(event -> Objects.requireNonNull(described.get(event))).toList();
+    return summaries.stream().map(event -> Objects.requireNonNull(described.get(event))).toList();
   }
 
-  private List<JsonObject> describeLocal(List<EventSummary> wanted) {
-    return wanted.stream()
+  private List<JsonObject> describeLocal(List<EventSummary> summaries) {
+    return summaries.stream()
         .map(event -> events.toJson(events.findByNativeKey(event.workspace, event.key)))
         .toList();
   }

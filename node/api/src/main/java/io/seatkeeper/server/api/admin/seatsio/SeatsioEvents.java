@@ -119,15 +119,15 @@ public final class SeatsioEvents {
     if (PLAIN.matcher(outer).matches()) {
       return workspace + "." + outer;
     }
-    String plain =
+    String slug =
         outer.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
     String hash =
         HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(outer.getBytes(UTF_8)), 0, 6);
     return workspace
         + "."
-        + (plain.isEmpty()
+        + (slug.isEmpty()
             ? ""
-            : plain.substring(0, Math.min(plain.length(), KEPT_CHARACTERS)) + "-")
+            : slug.substring(0, Math.min(slug.length(), KEPT_CHARACTERS)) + "-")
         + hash;
   }
 
@@ -143,15 +143,15 @@ public final class SeatsioEvents {
    */
   EventMetadata find(Exchange exchange, String outer) {
     String workspace = exchange.credential().workspace();
-    EventMetadata found = findOrNull(workspace, outer);
-    if (found == null) {
+    EventMetadata event = findOrNull(workspace, outer);
+    if (event == null) {
       catchUpAll();
-      found = findOrNull(workspace, outer);
+      event = findOrNull(workspace, outer);
     }
-    if (found == null) {
+    if (event == null) {
       throw homes.notFound(workspace, outer);
     }
-    return found;
+    return event;
   }
 
   /** Finds the path's event, and catches up with its shard's leader. */
@@ -175,14 +175,14 @@ public final class SeatsioEvents {
   }
 
   SeatsioChartObjects.Details chartDetails(String workspace, String chart) {
-    DocumentStore.Versioned<ChartDetails> kept = details.get(workspace, chart);
+    DocumentStore.Versioned<ChartDetails> document = details.get(workspace, chart);
     return detailsCache.compute(
             workspace + "/" + chart,
-            (_, known) ->
-                known != null && known.revision == kept.revision()
-                    ? known
+            (_, cacheEntry) ->
+                cacheEntry != null && cacheEntry.revision == document.revision()
+                    ? cacheEntry
                     : new CachedDetails(
-                        kept.revision(), new SeatsioChartObjects.Details(kept.record())))
+                        document.revision(), new SeatsioChartObjects.Details(document.record())))
         .details;
   }
 
@@ -219,8 +219,8 @@ public final class SeatsioEvents {
   }
 
   /** An event from the native API has no stored attributes. */
-  private static Outer orDefault(Outer stored, EventMetadata metadata) {
-    return stored.key.isEmpty() ? new Outer(metadata.key(), "", false, null) : stored;
+  private static Outer orDefault(Outer attributes, EventMetadata metadata) {
+    return attributes.key.isEmpty() ? new Outer(metadata.key(), "", false, null) : attributes;
   }
 
   void updateAttributes(EventMetadata metadata, UnaryOperator<Outer> change)
@@ -229,7 +229,7 @@ public final class SeatsioEvents {
         documents.update(
             metadata.workspace(),
             metadata.key(),
-            stored -> change.apply(orDefault(stored, metadata)));
+            current -> change.apply(orDefault(current, metadata)));
   }
 
   void storeAttributes(String workspace, String inner, Outer outer) throws InterruptedException {
@@ -237,13 +237,13 @@ public final class SeatsioEvents {
   }
 
   static <T> T readState(EventMetadata metadata, BiFunction<ShardView, EventView, T> reader) {
-    Optional<T> read =
+    Optional<T> result =
         metadata
             .shard()
             .read(view ->
                 Optional.ofNullable(view.event(metadata.number()))
-                    .map(seen -> reader.apply(view, seen)));
-    return read.orElseThrow(
+                    .map(event -> reader.apply(view, event)));
+    return result.orElseThrow(
         () -> Problem.of(Rejection.GROUP_MOVED, metadata.group()).toException());
   }
 
@@ -253,12 +253,12 @@ public final class SeatsioEvents {
     JsonObject document =
         readState(
             metadata,
-            (_, seen) ->
+            (_, event) ->
                 JsonObject.of(
                     "name",
-                    seen.name(),
+                    event.name(),
                     "createdOn",
-                    Instant.ofEpochMilli(seen.createdWallMillis()).toString()));
+                    Instant.ofEpochMilli(event.createdWallMillis()).toString()));
     SeatsioRequest.putIfPresent(document, "date", outer.date);
     SeatsioRequest.putIfPresent(document, "updatedOn", outer.updatedOn);
     if (outer.unnamed && outer.key.equals(document.getString("name"))) {

@@ -181,11 +181,11 @@ final class SeatsioForSale {
     return new Validated(edit, configs.revisionOf(event));
   }
 
-  private Binary applyForRemote(Validated validated) throws InterruptedException {
-    RemoteEdit edit = validated.edit;
+  private Binary applyForRemote(Validated request) throws InterruptedException {
+    RemoteEdit edit = request.edit;
     events.catchUpAll();
     EventMetadata event = events.findByNativeKey(edit.workspace, edit.event);
-    if (configs.revisionOf(event) != validated.revision) {
+    if (configs.revisionOf(event) != request.revision) {
       throw SeatsioConfigStore.appliedInPart();
     }
     return CurrentApiKey.callOnBehalfOf(
@@ -232,11 +232,11 @@ final class SeatsioForSale {
   }
 
   /**
-   * @param wanted null to put everything on sale
+   * @param forSale null to put everything on sale
    */
-  static Edit replaceConfig(@Nullable ForSale wanted) {
+  static Edit replaceConfig(@Nullable ForSale forSale) {
     return (config, inventory) -> {
-      Rule rule = new Rule(config.withForSale(wanted), inventory);
+      Rule rule = new Rule(config.withForSale(forSale), inventory);
       for (int spot = 0; spot < inventory.venue.spotCount(); spot++) {
         rule.applyTo(inventory.venue.objectAt(spot));
       }
@@ -256,14 +256,14 @@ final class SeatsioForSale {
       ForSale before = Objects.requireNonNullElse(config.forSale(), ForSale.EVERYTHING);
       Set<String> objects = new LinkedHashSet<>(before.objects());
       Map<String, Integer> places = new LinkedHashMap<>(before.areaPlaces());
-      Map<Integer, Boolean> wanted = new HashMap<>();
-      Set<Integer> named = new HashSet<>();
+      Map<Integer, Boolean> edits = new HashMap<>();
+      Set<Integer> namedObjects = new HashSet<>();
       for (boolean forSale : List.of(true, false)) {
         for (SeatsioRequest item : request.objects(forSale ? "forSale" : "notForSale")) {
           String label = item.text("object");
           int object = SeatsioInventory.indexOf(inventory.venue, label);
           boolean lists = forSale == before.forSale();
-          named.add(object);
+          namedObjects.add(object);
           if (inventory.isArea(object) && item.has("quantity")) {
             int capacity = inventory.venue.object(object).capacity();
             int listed = objects.remove(label) ? capacity : places.getOrDefault(label, 0);
@@ -273,7 +273,7 @@ final class SeatsioForSale {
           } else {
             var _ = lists ? objects.add(label) : objects.remove(label);
             places.remove(label);
-            wanted.put(object, forSale);
+            edits.put(object, forSale);
           }
         }
       }
@@ -282,9 +282,9 @@ final class SeatsioForSale {
               config.withForSale(
                   new ForSale(before.forSale(), List.copyOf(objects), places, before.categories())),
               inventory);
-      for (int object : named) {
+      for (int object : namedObjects) {
         boolean forSale = rule.applyTo(object);
-        if (wanted.getOrDefault(object, forSale) != forSale) {
+        if (edits.getOrDefault(object, forSale) != forSale) {
           throw SeatsioRequest.rejection(
               "The configuration lists the section or category of "
                   + inventory.venue.object(object).label()
@@ -314,17 +314,17 @@ final class SeatsioForSale {
     /** Returns whether any of the object is for sale. */
     boolean applyTo(int object) {
       Venue venue = inventory.venue;
-      VenueObject drawn = venue.object(object);
-      Category category = config.categoryOf(venue, drawn);
-      String section = venue.sections().get(drawn.section()).label();
+      VenueObject venueObject = venue.object(object);
+      Category category = config.categoryOf(venue, venueObject);
+      String section = venue.sections().get(venueObject.section()).label();
       boolean whole =
-          labels.contains(drawn.label())
+          labels.contains(venueObject.label())
               || (!section.isEmpty() && labels.contains(section))
               || categories.contains(category.key())
               || categories.contains(category.label());
-      int all = drawn.capacity();
-      int some = Math.min(all, listed.areaPlaces().getOrDefault(drawn.label(), 0));
-      int count = whole || (some > 0 && !inventory.isArea(object)) ? all : some;
+      int all = venueObject.capacity();
+      int listedCount = Math.min(all, listed.areaPlaces().getOrDefault(venueObject.label(), 0));
+      int count = whole || (listedCount > 0 && !inventory.isArea(object)) ? all : listedCount;
       int closed = listed.forSale() ? all - count : count;
       inventory.setForSale(object, closed < all);
       if (inventory.isArea(object)) {

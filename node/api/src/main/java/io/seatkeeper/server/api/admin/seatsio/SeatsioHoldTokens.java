@@ -108,8 +108,8 @@ final class SeatsioHoldTokens {
    * it can be written again from the token's number.
    */
   static HoldToken registeredToken(HoldTokenSigner signer, long number, String buyer) {
-    long usual = Duration.ofMinutes(DEFAULT_MINUTES).toMillis();
-    return signer.reissue(number, -usual, usual, buyer);
+    long defaultMillis = Duration.ofMinutes(DEFAULT_MINUTES).toMillis();
+    return signer.reissue(number, -defaultMillis, defaultMillis, buyer);
   }
 
   private ApiResponse create(Exchange exchange) throws IOException, InterruptedException {
@@ -131,17 +131,17 @@ final class SeatsioHoldTokens {
   /** The shard of the workspace's Seats.io events. Others learn a token from it. */
   private Shard homeShard(HoldToken token) {
     String group = token.lease().workspace();
-    List<Shard> all = shards.eventShards();
-    return all.size() == 1
-        ? all.getFirst()
-        : all.stream()
+    List<Shard> eventShards = shards.eventShards();
+    return eventShards.size() == 1
+        ? eventShards.getFirst()
+        : eventShards.stream()
             .filter(shard ->
                 shard.read(view ->
                     view.group(group).state() == GroupState.ACTIVE
                         && view.events(group).stream()
                             .anyMatch(event -> event.group().equals(group))))
             .findFirst()
-            .orElse(all.getFirst());
+            .orElse(eventShards.getFirst());
   }
 
   private void setDeadline(Shard shard, HoldToken token, long millis) throws InterruptedException {
@@ -235,13 +235,13 @@ final class SeatsioHoldTokens {
     List<Lifetime> states = lifetimesInCells(token);
     // Rejects an expired token.
     var _ = remainingMillis(token, states);
-    long wanted = parseLifetimeMillis(request, 0);
-    long end = wallMillis() + wanted;
+    long lifetimeMillis = parseLifetimeMillis(request, 0);
+    long end = wallMillis() + lifetimeMillis;
     var _ =
         changeExpiry.onAll(
             new Expiry(
                 signed(token),
-                wanted,
+                lifetimeMillis,
                 states.stream().anyMatch(Lifetime::holding),
                 CurrentApiKey.name()));
     return tokenResponse(exchange, token.text(), Math.max(0, end - wallMillis()));

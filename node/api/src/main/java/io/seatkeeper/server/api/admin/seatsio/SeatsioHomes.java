@@ -118,12 +118,12 @@ final class SeatsioHomes {
         new HomeCalls(cells, homes),
         exchange -> {
           String workspace = exchange.credential().workspace();
-          List<String> named = parse(exchange, keys);
-          List<Match> matches = List.copyOf(find(workspace, named).values());
+          List<String> eventKeys = parse(exchange, keys);
+          List<Match> matches = List.copyOf(find(workspace, eventKeys).values());
           if (matches.isEmpty()) {
             // The event may have been deleted. Its group has the response for a retry.
-            return !named.isEmpty() && homes.hasHome(named.getFirst())
-                ? named.getFirst()
+            return !eventKeys.isEmpty() && homes.hasHome(eventKeys.getFirst())
+                ? eventKeys.getFirst()
                 : workspace;
           }
           for (Match match : matches) {
@@ -140,7 +140,7 @@ final class SeatsioHomes {
     return exchange -> {
       String workspace = exchange.credential().workspace();
       String chart =
-          parse(exchange, each -> List.of(SeatsioRequest.of(each).text("chartKey"))).getFirst();
+          parse(exchange, item -> List.of(SeatsioRequest.of(item).text("chartKey"))).getFirst();
       if (chart.length() > MAX_KEY_CHARACTERS) {
         throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
       }

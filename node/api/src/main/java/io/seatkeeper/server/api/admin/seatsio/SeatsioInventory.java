@@ -60,8 +60,8 @@ final class SeatsioInventory {
       Map<String, Integer> places = new LinkedHashMap<>();
       if (event != null) {
         event.allotments(object).stream()
-            .filter(each -> !each.channel().isEmpty())
-            .forEach(each -> places.put(each.channel(), each.capacity()));
+            .filter(allotment -> !allotment.channel().isEmpty())
+            .forEach(allotment -> places.put(allotment.channel(), allotment.capacity()));
       }
       before.allotments.put(object, places);
     }
@@ -69,7 +69,7 @@ final class SeatsioInventory {
   }
 
   static SeatsioInventory of(EventMetadata event) {
-    return SeatsioEvents.readState(event, (_, seen) -> new SeatsioInventory(seen.venue(), seen));
+    return SeatsioEvents.readState(event, (_, view) -> new SeatsioInventory(view.venue(), view));
   }
 
   static int indexOf(Venue venue, String label) {
@@ -139,15 +139,15 @@ final class SeatsioInventory {
 
   /** The places in each channel, by the labels of their areas. */
   Map<String, Map<String, Integer>> placesByChannel() {
-    Map<String, Map<String, Integer>> all = new LinkedHashMap<>();
+    Map<String, Map<String, Integer>> result = new LinkedHashMap<>();
     after.allotments.forEach(
         (area, places) ->
             places.forEach(
                 (channel, count) ->
-                    all.computeIfAbsent(channel, _ -> new LinkedHashMap<>())
+                    result.computeIfAbsent(channel, _ -> new LinkedHashMap<>())
                         .put(venue.object(area).label(), count)));
-    all.remove(NOT_FOR_SALE);
-    return all;
+    result.remove(NOT_FOR_SALE);
+    return result;
   }
 
   /** The channels that have anything. */
@@ -184,15 +184,15 @@ final class SeatsioInventory {
   }
 
   private List<ChannelCapacity> channelCapacities(int area) {
-    VenueObject drawn = venue.object(area);
+    VenueObject venueObject = venue.object(area);
     if (after.allotmentsOf(area).values().stream().mapToLong(Integer::longValue).sum()
-        > drawn.capacity()) {
+        > venueObject.capacity()) {
       throw SeatsioRequest.rejection(
           "The area %s has only %d places for its channels and those not for sale."
-              .formatted(drawn.label(), drawn.capacity()));
+              .formatted(venueObject.label(), venueObject.capacity()));
     }
     return after.allotmentsOf(area).entrySet().stream()
-        .map(each -> new ChannelCapacity(each.getKey(), each.getValue()))
+        .map(entry -> new ChannelCapacity(entry.getKey(), entry.getValue()))
         .toList();
   }
 }

@@ -50,9 +50,9 @@ final class SeatsioObjectMapper {
 
   /** An object's places as a summary counts them: those of an area by channel and status. */
   Stream<Item> toSummaryItems(SeatsioObjectState state) {
-    Item whole = toReportItem(state);
+    Item item = toReportItem(state);
     return venue.areaOf(state.object()) < 0
-        ? Stream.of(whole)
+        ? Stream.of(item)
         : state.allotments().stream()
             .flatMap(
                 part -> {
@@ -61,17 +61,17 @@ final class SeatsioObjectMapper {
                           Map.entry("free", freePlaces(part)),
                           Map.entry("booked", part.booked()),
                           Map.entry(HELD, part.held()))
-                      .filter(each -> each.getValue() > 0)
+                      .filter(entry -> entry.getValue() > 0)
                       .map(
-                          each ->
+                          entry ->
                               new Item(
-                                  whole.drawn(),
-                                  each.getKey(),
+                                  item.drawn(),
+                                  entry.getKey(),
                                   closed ? "" : part.channel(),
                                   state.forSale() && !closed,
-                                  whole.order(),
-                                  each.getValue(),
-                                  whole.info()));
+                                  item.order(),
+                                  entry.getValue(),
+                                  item.info()));
                 });
   }
 
@@ -97,34 +97,34 @@ final class SeatsioObjectMapper {
 
   /** Empty for none. References that the node generated are hidden from the shop. */
   String orderId(SeatsioObjectState state) {
-    String noted = state.note(venue).orderId();
-    return !noted.isEmpty() || SeatsioCommandMapper.isGeneratedReference(state.order())
-        ? noted
+    String notedId = state.note(venue).orderId();
+    return !notedId.isEmpty() || SeatsioCommandMapper.isGeneratedReference(state.order())
+        ? notedId
         : state.order();
   }
 
   JsonObject toJson(SeatsioObjectState state) {
-    VenueObject drawn = venue.object(state.object());
+    VenueObject venueObject = venue.object(state.object());
     SeatsioObjectNote note = state.note(venue);
-    Item whole = toReportItem(state);
+    Item item = toReportItem(state);
     JsonObject info =
         chart
-            .toJson(drawn)
-            .put("status", whole.status())
+            .toJson(venueObject)
+            .put("status", item.status())
             .put("forSale", state.forSale())
-            .put("isAvailable", whole.isAvailable())
-            .put("availabilityReason", whole.availabilityReason())
+            .put("isAvailable", item.isAvailable())
+            .put("availabilityReason", item.availabilityReason())
             .put("seasonStatusOverriddenQuantity", 0)
             .put("seasonStatusOverriddenQuantities", new JsonObject());
-    SeatsioRequest.putIfPresent(info, "orderId", whole.order());
+    SeatsioRequest.putIfPresent(info, "orderId", item.order());
     SeatsioRequest.putIfPresent(info, "ticketType", note.ticketType());
     SeatsioRequest.putIfPresent(info, "extraData", note.extraData());
     SeatsioRequest.putIfPresent(info, "channel", state.channel());
     if (state.token() != 0) {
       info.put("holdToken", holdTokenText(state.holders().getFirst(), note));
     }
-    if (chart.occupancyLimits(drawn) != null) {
-      int party = note.quantity() > 0 ? note.quantity() : drawn.capacity();
+    if (chart.occupancyLimits(venueObject) != null) {
+      int party = note.quantity() > 0 ? note.quantity() : venueObject.capacity();
       boolean free = state.status().equals("free");
       boolean held = state.token() != 0;
       JsonObject holds = new JsonObject();
@@ -136,10 +136,10 @@ final class SeatsioObjectMapper {
           info.put("holds", holds),
           free || held ? 0 : party,
           held ? party : 0,
-          free ? drawn.capacity() : 0,
-          free && !state.forSale() ? drawn.capacity() : 0);
+          free ? venueObject.capacity() : 0,
+          free && !state.forSale() ? venueObject.capacity() : 0);
     }
-    return drawn.kind() == ObjectKind.AREA ? addAreaFields(info, state) : info;
+    return venueObject.kind() == ObjectKind.AREA ? addAreaFields(info, state) : info;
   }
 
   private JsonObject addAreaFields(JsonObject info, SeatsioObjectState state) {
@@ -154,22 +154,22 @@ final class SeatsioObjectMapper {
                     Integer::sum));
     JsonObject holds = new JsonObject();
     held.forEach((token, people) -> holds.put(token, JsonObject.of(NO_TICKET_TYPE, people)));
-    int closed =
+    int closedCount =
         state.allotments().stream()
             .filter(
                 part -> !state.forSale() || part.channel().equals(SeatsioInventory.NOT_FOR_SALE))
             .mapToInt(SeatsioObjectMapper::freePlaces)
             .sum();
-    return addCounters(info, state.booked(), state.held(), freePlaces(state), closed)
+    return addCounters(info, state.booked(), state.held(), freePlaces(state), closedCount)
         .put("holds", holds);
   }
 
   private static JsonObject addCounters(
-      JsonObject info, int booked, int held, int free, int closed) {
-    return info.put("numBooked", booked)
-        .put("numHeld", held)
-        .put("numFree", free - closed)
-        .put("numNotForSale", closed);
+      JsonObject info, int bookedCount, int heldCount, int freeCount, int closedCount) {
+    return info.put("numBooked", bookedCount)
+        .put("numHeld", heldCount)
+        .put("numFree", freeCount - closedCount)
+        .put("numNotForSale", closedCount);
   }
 
   /**

@@ -39,7 +39,7 @@ record SeatsioObjectNote(
   /**
    * Parses an object's extra data. Returns {@link #NONE} unless it is a note for the given state.
    */
-  static SeatsioObjectNote parse(String text, String about) {
+  static SeatsioObjectNote parse(String text, String stateKey) {
     if (!text.startsWith("{\"" + MARK + "\":")) {
       return NONE;
     }
@@ -47,11 +47,11 @@ record SeatsioObjectNote(
       JsonObject json = new JsonObject(text);
       List<Long> lease =
           json.getJsonArray("lease", JsonArray.of()).stream()
-              .map(each -> ((Number) each).longValue())
+              .map(value -> ((Number) value).longValue())
               .toList();
-      return about.equals(json.getString(MARK))
+      return stateKey.equals(json.getString(MARK))
           ? new SeatsioObjectNote(
-              about,
+              stateKey,
               json.getString("orderId", ""),
               json.getString("ticketType", ""),
               json.getJsonObject("extraData"),

@@ -63,12 +63,12 @@ record SeatsioObjectState(
   }
 
   static SeatsioObjectState of(EventMetadata event, int object) {
-    return SeatsioEvents.readState(event, (view, seen) -> of(view, seen, object));
+    return SeatsioEvents.readState(event, (view, eventView) -> of(view, eventView, object));
   }
 
   private static Holder holder(ShardView view, long token, int quantity) {
-    TokenView known = view.token(token);
-    return new Holder(token, known == null ? "" : known.buyer(), quantity);
+    TokenView tokenView = view.token(token);
+    return new Holder(token, tokenView == null ? "" : tokenView.buyer(), quantity);
   }
 
   String stateKey(Venue venue) {
@@ -77,9 +77,9 @@ record SeatsioObjectState(
 
   /** A hold by the map, or a search for the best seats, leaves a free seat's extra data on it. */
   SeatsioObjectNote note(Venue venue) {
-    SeatsioObjectNote own = SeatsioObjectNote.parse(extraData, stateKey(venue));
-    return token == 0 || !own.equals(SeatsioObjectNote.NONE)
-        ? own
+    SeatsioObjectNote note = SeatsioObjectNote.parse(extraData, stateKey(venue));
+    return token == 0 || !note.equals(SeatsioObjectNote.NONE)
+        ? note
         : SeatsioObjectNote.NONE.withStateAndData(
             stateKey(venue), SeatsioObjectNote.parse(extraData, "free").extraData());
   }

@@ -39,35 +39,35 @@ final class SeatsioPagination {
 
   /** A page of items sorted by descending id. The cursor need not be one of them. */
   static <T> ApiResponse pageById(
-      Exchange exchange, List<T> all, ToLongFunction<T> id, PageMapper<T> mapper)
+      Exchange exchange, List<T> items, ToLongFunction<T> id, PageMapper<T> mapper)
       throws InterruptedException {
     Cursor cursor = Cursor.of(exchange);
     long from =
         cursor.after < 0
             ? 0
-            : all.stream().filter(item -> id.applyAsLong(item) >= cursor.after).count();
-    long to = all.stream().filter(item -> id.applyAsLong(item) > cursor.before).count();
-    Page<T> page = pageOfRange(cursor, all, (int) from, (int) to);
+            : items.stream().filter(item -> id.applyAsLong(item) >= cursor.after).count();
+    long to = items.stream().filter(item -> id.applyAsLong(item) > cursor.before).count();
+    Page<T> page = pageOfRange(cursor, items, (int) from, (int) to);
     return toResponse(page, id, mapper.toJson(page.items));
   }
 
   /** A page of items in any order. The cursor names an item's position. */
   static <T> ApiResponse pageByPosition(
-      Exchange exchange, List<T> all, ToLongFunction<T> id, Function<T, JsonObject> toJson) {
+      Exchange exchange, List<T> items, ToLongFunction<T> id, Function<T, JsonObject> toJson) {
     Cursor cursor = Cursor.of(exchange);
     long anchor = Math.max(cursor.after, cursor.before);
-    int at = all.stream().map(id::applyAsLong).toList().indexOf(anchor);
+    int at = items.stream().map(id::applyAsLong).toList().indexOf(anchor);
     if (anchor >= 0 && at < 0) {
       throw SeatsioRequest.rejection("No item has the id " + anchor + ".");
     }
-    Page<T> page = pageOfRange(cursor, all, at + 1, cursor.before < 0 ? all.size() : at);
+    Page<T> page = pageOfRange(cursor, items, at + 1, cursor.before < 0 ? items.size() : at);
     return toResponse(page, id, page.items.stream().map(toJson).toList());
   }
 
-  private static <T> Page<T> pageOfRange(Cursor cursor, List<T> all, int from, int to) {
+  private static <T> Page<T> pageOfRange(Cursor cursor, List<T> items, int from, int to) {
     int first = cursor.before < 0 ? from : Math.max(0, to - cursor.limit);
     int end = Math.min(to, first + cursor.limit);
-    return new Page<>(all.subList(first, end), first > 0, end < all.size());
+    return new Page<>(items.subList(first, end), first > 0, end < items.size());
   }
 
   static <T> ApiResponse pageResponse(
@@ -81,9 +81,9 @@ final class SeatsioPagination {
   }
 
   private static <T> ApiResponse toResponse(
-      Page<T> range, ToLongFunction<T> id, List<JsonObject> converted) {
+      Page<T> range, ToLongFunction<T> id, List<JsonObject> jsonItems) {
     List<T> items = range.items;
-    JsonObject page = JsonObject.of("items", new JsonArray(converted));
+    JsonObject page = JsonObject.of("items", new JsonArray(jsonItems));
     if (!items.isEmpty() && range.hasNext) {
       page.put("next_page_starts_after", Long.toString(id.applyAsLong(items.getLast())));
     }
@@ -93,11 +93,11 @@ final class SeatsioPagination {
     return SeatsioRequest.jsonResponse(page);
   }
 
-  static long queryNumber(Exchange exchange, String name, long otherwise) {
-    List<String> given = SeatsioRequest.queryValues(exchange, name);
-    if (!given.isEmpty() && !given.getFirst().matches("[0-9]{1,18}")) {
+  static long queryNumber(Exchange exchange, String name, long fallback) {
+    List<String> values = SeatsioRequest.queryValues(exchange, name);
+    if (!values.isEmpty() && !values.getFirst().matches("[0-9]{1,18}")) {
       throw SeatsioRequest.rejection("The parameter " + name + " must be a number.");
     }
-    return given.isEmpty() ? otherwise : Long.parseLong(given.getFirst());
+    return values.isEmpty() ? fallback : Long.parseLong(values.getFirst());
   }
 }

@@ -130,14 +130,14 @@ final class SeatsioReport {
   }
 
   private static Dimension dimensionWithDefault(
-      Function<Item, String> group, String none, Stream<String> named) {
+      Function<Item, String> group, String defaultName, Stream<String> names) {
     return new Dimension(
-        group.andThen(name -> name.isEmpty() ? none : name),
-        Stream.concat(named.filter(name -> !name.isEmpty()), Stream.of(none)).toList());
+        group.andThen(name -> name.isEmpty() ? defaultName : name),
+        Stream.concat(names.filter(name -> !name.isEmpty()), Stream.of(defaultName)).toList());
   }
 
-  private Map<String, List<Item>> groupBy(List<Item> items, String by) {
-    Dimension dimension = Objects.requireNonNull(dimensions.get(by));
+  private Map<String, List<Item>> groupBy(List<Item> items, String dimensionName) {
+    Dimension dimension = Objects.requireNonNull(dimensions.get(dimensionName));
     Map<String, List<Item>> groups = new LinkedHashMap<>();
     dimension.always.forEach(name -> groups.put(name, new ArrayList<>()));
     items.forEach(
@@ -147,11 +147,11 @@ final class SeatsioReport {
   }
 
   /**
-   * @param only the one group that is wanted; null for all
+   * @param onlyGroup the one group that is wanted; null for all
    */
-  ApiResponse groupedResponse(List<Item> items, @Nullable String only) {
+  ApiResponse groupedResponse(List<Item> items, @Nullable String onlyGroup) {
     Map<String, List<Item>> groups = groupBy(items, type);
-    groups.keySet().removeIf(name -> only != null && !only.equals(name));
+    groups.keySet().removeIf(name -> onlyGroup != null && !onlyGroup.equals(name));
     Buffer json = Buffer.buffer("{");
     groups.forEach(
         (name, its) ->
@@ -169,8 +169,8 @@ final class SeatsioReport {
   /** Writes object by object: all of them at once as trees would take ten times the memory. */
   private static void appendJsonArray(Buffer json, List<Item> items) {
     json.appendString("[");
-    for (int at = 0; at < items.size(); at++) {
-      json.appendString(at == 0 ? "" : ",").appendBuffer(items.get(at).info.get().toBuffer());
+    for (int i = 0; i < items.size(); i++) {
+      json.appendString(i == 0 ? "" : ",").appendBuffer(items.get(i).info.get().toBuffer());
     }
     json.appendString("]");
   }
@@ -192,16 +192,16 @@ final class SeatsioReport {
   /**
    * A group leaves out the dimensions that it is grouped by; a category's key and label are one.
    */
-  private JsonObject summaries(List<Item> items, String by, boolean deep) {
-    JsonObject all = new JsonObject();
-    groupBy(items, by)
+  private JsonObject summaries(List<Item> items, String dimensionName, boolean deep) {
+    JsonObject result = new JsonObject();
+    groupBy(items, dimensionName)
         .forEach(
             (name, its) -> {
               JsonObject summary = JsonObject.of("count", its.stream().mapToInt(Item::count).sum());
               dimensions.forEach(
                   (other, dimension) -> {
                     if (hasSummary(other)
-                        && !isSameDimension(other, by)
+                        && !isSameDimension(other, dimensionName)
                         && !isSameDimension(other, type)) {
                       summary.put(
                           other,
@@ -215,12 +215,12 @@ final class SeatsioReport {
                                           Collectors.summingInt(Item::count))));
                     }
                   });
-              all.put(name, summary);
+              result.put(name, summary);
             });
-    return all;
+    return result;
   }
 
-  private static boolean isSameDimension(String one, String other) {
-    return one.equals(other) || (BY_CATEGORY.contains(one) && BY_CATEGORY.contains(other));
+  private static boolean isSameDimension(String first, String other) {
+    return first.equals(other) || (BY_CATEGORY.contains(first) && BY_CATEGORY.contains(other));
   }
 }

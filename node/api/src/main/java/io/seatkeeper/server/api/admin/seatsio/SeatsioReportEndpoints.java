@@ -108,9 +108,9 @@ final class SeatsioReportEndpoints {
     Venue venue = event.venue();
     return SeatsioEvents.readState(
         event,
-        (view, seen) ->
+        (view, eventView) ->
             IntStream.range(0, venue.spotCount())
-                .mapToObj(spot -> SeatsioObjectState.of(view, seen, venue.objectAt(spot)))
+                .mapToObj(spot -> SeatsioObjectState.of(view, eventView, venue.objectAt(spot)))
                 .toList())
         .stream();
   }
@@ -124,24 +124,24 @@ final class SeatsioReportEndpoints {
     if (!List.of("", "chart", "true", "false").contains(wholeTables)) {
       throw SeatsioRequest.rejection("bookWholeTables must be chart, true or false.");
     }
-    ChartView found = charts.find(exchange);
+    ChartView chartView = charts.find(exchange);
     SeatsioChartObjects chart =
         new SeatsioChartObjects(
-            found.venue(),
-            events.chartDetails(found.workspace(), found.chart()),
+            chartView.venue(),
+            events.chartDetails(chartView.workspace(), chartView.chart()),
             SeatsioEventConfig.NONE);
     List<Item> lots =
         chart.all(wholeTables).stream()
             .map(
-                drawn ->
+                object ->
                     new Item(
-                        drawn,
+                        object,
                         "",
                         "",
                         true,
                         "",
-                        drawn.kind() == ObjectKind.AREA ? drawn.capacity() : 1,
-                        () -> chart.toJson(drawn)))
+                        object.kind() == ObjectKind.AREA ? object.capacity() : 1,
+                        () -> chart.toJson(object)))
             .toList();
     SeatsioReport report = new SeatsioReport(chart, null, exchange.param("type"));
     return summary ? report.summaryResponse(lots, false) : report.groupedResponse(lots, null);

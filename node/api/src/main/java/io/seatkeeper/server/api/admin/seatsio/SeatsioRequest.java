@@ -42,7 +42,7 @@ record SeatsioRequest(JsonObject json) {
   static Route route(
       HttpMethod method, String path, CellRouting cells, Endpoint.Blocking endpoint) {
     String template = SeatsioWire.PREFIX + path;
-    Endpoint checked =
+    Endpoint guardedEndpoint =
         Endpoint.blocking(exchange -> {
           requireOwnWorkspace(exchange);
           return endpoint.respond(exchange);
@@ -53,15 +53,15 @@ record SeatsioRequest(JsonObject json) {
             ? Route.get(template, scope, RouteAccess.SECRET)
             : Route.keyed(method, template, scope, RouteAccess.SECRET)
                 .accepting(Content.ANY_JSON, RequestBody.DEFAULT_MAX_BYTES);
-    return route.routedTo(cells).handleOnLoop(checked);
+    return route.routedTo(cells).handleOnLoop(guardedEndpoint);
   }
 
   /** A key works in its own workspace only, and event keys recur in others. */
   static void requireOwnWorkspace(Exchange exchange) {
-    String own = exchange.credential().workspace();
-    for (String named : exchange.request().headers().getAll("X-Workspace-Key")) {
-      if (!named.isEmpty() && !named.equals(own)) {
-        throw Problem.of(Rejection.WORKSPACE_UNKNOWN, named).toException();
+    String ownWorkspace = exchange.credential().workspace();
+    for (String header : exchange.request().headers().getAll("X-Workspace-Key")) {
+      if (!header.isEmpty() && !header.equals(ownWorkspace)) {
+        throw Problem.of(Rejection.WORKSPACE_UNKNOWN, header).toException();
       }
     }
   }
@@ -84,8 +84,8 @@ record SeatsioRequest(JsonObject json) {
     }
   }
 
-  static SeatsioRequest of(String what, @Nullable Object value) {
-    return new SeatsioRequest(requireType(JsonObject.class, "an object", what, value));
+  static SeatsioRequest of(String subject, @Nullable Object value) {
+    return new SeatsioRequest(requireType(JsonObject.class, "an object", subject, value));
   }
 
   /** All values of a query parameter. */
@@ -120,9 +120,9 @@ record SeatsioRequest(JsonObject json) {
   }
 
   private static <T> T requireType(
-      Class<T> type, String kind, String what, @Nullable Object value) {
+      Class<T> type, String kind, String subject, @Nullable Object value) {
     if (!type.isInstance(value)) {
-      throw rejection(what + " must be " + kind + ".");
+      throw rejection(subject + " must be " + kind + ".");
     }
     return type.cast(value);
   }
@@ -142,16 +142,16 @@ record SeatsioRequest(JsonObject json) {
   }
 
   /** Shops give numbers for order ids and category keys, too. */
-  static String text(String what, @Nullable Object value) {
+  static String text(String subject, @Nullable Object value) {
     return value instanceof Number number
         ? number.toString()
-        : requireType(String.class, "a string", what, value);
+        : requireType(String.class, "a string", subject, value);
   }
 
-  int number(String name, int otherwise) {
+  int number(String name, int fallback) {
     return has(name)
         ? requireType(Integer.class, "a whole number", name, json.getValue(name))
-        : otherwise;
+        : fallback;
   }
 
   boolean flag(String name) {
@@ -180,12 +180,12 @@ record SeatsioRequest(JsonObject json) {
 
   /** Numbers of places by the labels of their areas; empty when it is not there. */
   Map<String, Integer> quantities(String name) {
-    SeatsioRequest given =
+    SeatsioRequest values =
         new SeatsioRequest(Objects.requireNonNullElseGet(object(name), JsonObject::new));
     Map<String, Integer> quantities = new LinkedHashMap<>();
-    for (String label : given.json.fieldNames()) {
-      quantities.put(label, given.number(label, 0));
-      if (given.number(label, 0) < 0) {
+    for (String label : values.json.fieldNames()) {
+      quantities.put(label, values.number(label, 0));
+      if (values.number(label, 0) < 0) {
         throw rejection("The numbers in " + name + " must not be negative.");
       }
     }
@@ -193,7 +193,7 @@ record SeatsioRequest(JsonObject json) {
   }
 
   /** Rejects unsupported fields that would change the request's meaning if they were ignored. */
-  void rejectUnsupported(String instead, String... names) {
+  void rejectUnsupported(String advice, String... names) {
     for (String name : names) {
       Object value = json.getValue(name);
       boolean empty =
@@ -202,7 +202,7 @@ record SeatsioRequest(JsonObject json) {
               || new JsonObject().equals(value)
               || Boolean.FALSE.equals(value);
       if (!empty) {
-        throw rejection("Seatkeeper does not support " + name + " here. " + instead);
+        throw rejection("Seatkeeper does not support " + name + " here. " + advice);
       }
     }
   }

@@ -149,7 +149,7 @@ record SeatsioStatusChange(
             .noneMatch(
                 event ->
                     SeatsioEvents.readState(
-                        event, (_, seen) -> seen.hasChannel(SeatsioInventory.NOT_FOR_SALE)))) {
+                        event, (_, view) -> view.hasChannel(SeatsioInventory.NOT_FOR_SALE)))) {
       return access;
     }
     return new ChannelAccess(
@@ -176,14 +176,14 @@ record SeatsioStatusChange(
         "Send it to the route of one event, without objects.", "bestAvailable");
     List<Target> targets = new ArrayList<>();
     for (Object item : request.items("objects")) {
-      SeatsioRequest named =
+      SeatsioRequest itemRequest =
           item instanceof String label
               ? new SeatsioRequest(JsonObject.of("objectId", label))
               : SeatsioRequest.of("Each of objects", item);
-      int object = SeatsioInventory.indexOf(event.venue(), named.text("objectId"));
-      int quantity = named.number("quantity", 1);
+      int object = SeatsioInventory.indexOf(event.venue(), itemRequest.text("objectId"));
+      int quantity = itemRequest.number("quantity", 1);
       if (quantity < 1 || quantity > event.venue().object(object).capacity()) {
-        throw Problem.of(Rejection.QUANTITY_INVALID, named.text("objectId")).toException();
+        throw Problem.of(Rejection.QUANTITY_INVALID, itemRequest.text("objectId")).toException();
       }
       Box box = chart.occupancyLimits(event.venue().object(object));
       if (box != null && !status.equals("free") && quantity < box.minOccupancy()) {
@@ -197,8 +197,8 @@ record SeatsioStatusChange(
               object,
               box == null ? quantity : 1,
               box == null || status.equals("free") ? 0 : quantity,
-              named.text("ticketType"),
-              named.object("extraData"),
+              itemRequest.text("ticketType"),
+              itemRequest.object("extraData"),
               this));
     }
     return targets;

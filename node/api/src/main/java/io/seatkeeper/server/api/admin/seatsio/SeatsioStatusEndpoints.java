@@ -141,10 +141,10 @@ final class SeatsioStatusEndpoints {
   }
 
   private static ApiResponse changeResponse(
-      Exchange exchange, boolean repeated, Supplier<JsonObject> expanded) {
+      Exchange exchange, boolean repeated, Supplier<JsonObject> expansion) {
     ApiResponse response =
         SeatsioRequest.queryValues(exchange, "expand").contains("objects")
-            ? SeatsioRequest.jsonResponse(expanded.get())
+            ? SeatsioRequest.jsonResponse(expansion.get())
             : ApiResponse.empty(204);
     return exchange.header("idempotency-key") == null
         ? response
@@ -166,7 +166,7 @@ final class SeatsioStatusEndpoints {
             metadata,
             change,
             SeatsioBestAvailable.of(new SeatsioRequest(best), events.chartObjects(metadata)));
-    JsonObject found =
+    JsonObject response =
         JsonObject.of(
             "objects",
             targets.stream().map(Target::label).toList(),
@@ -174,8 +174,8 @@ final class SeatsioStatusEndpoints {
             objectInfos(exchange, targets));
     return SeatsioRequest.jsonResponse(
         targets.getFirst().isArea()
-            ? found
-            : found.put("nextToEachOther", SeatsioBestAvailable.areNeighbours(targets)));
+            ? response
+            : response.put("nextToEachOther", SeatsioBestAvailable.areNeighbours(targets)));
   }
 
   /** The objects as they are now, by their labels; of several events, as the last one has them. */

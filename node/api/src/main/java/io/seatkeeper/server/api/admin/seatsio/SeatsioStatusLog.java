@@ -84,41 +84,41 @@ final class SeatsioStatusLog {
             }));
   }
 
-  private ApiResponse readPage(Exchange exchange, EventMetadata event, About about) {
+  private ApiResponse readPage(Exchange exchange, EventMetadata event, About subject) {
     String filter = SeatsioRequest.queryValue(exchange, "filter").toLowerCase(Locale.ROOT);
     Comparator<Entry> order =
         parseSort(SeatsioRequest.queryValue(exchange, "sort").toLowerCase(Locale.ROOT));
     SeatsioObjectMapper mapper = events.objectMapper(exchange, event, null);
-    Function<Entry, JsonObject> shown = entry -> toJson(event, mapper, entry);
+    Function<Entry, JsonObject> renderer = entry -> toJson(event, mapper, entry);
     if (order != null) {
-      List<Entry> all =
-          readEntries(event, about, filter, Direction.NEWEST_FIRST, 0, MAX_SORTED + 1);
-      if (all.size() > MAX_SORTED) {
+      List<Entry> entries =
+          readEntries(event, subject, filter, Direction.NEWEST_FIRST, 0, MAX_SORTED + 1);
+      if (entries.size() > MAX_SORTED) {
         throw SeatsioRequest.rejection(
             "More than "
                 + MAX_SORTED
                 + " status changes cannot be sorted. Add a filter, or omit sort.");
       }
       return SeatsioPagination.pageByPosition(
-          exchange, all.stream().sorted(order).toList(), Entry::id, shown);
+          exchange, entries.stream().sorted(order).toList(), Entry::id, renderer);
     }
     SeatsioPagination.Cursor cursor = SeatsioPagination.Cursor.of(exchange);
     boolean backwards = cursor.before() >= 0;
-    List<Entry> found =
+    List<Entry> matches =
         cursor.after() == 0
             ? List.of()
             : readEntries(
                 event,
-                about,
+                subject,
                 filter,
                 backwards ? Direction.OLDEST_FIRST : Direction.NEWEST_FIRST,
                 Math.max(0, backwards ? cursor.before() : cursor.after()),
                 cursor.limit() + 1);
-    boolean more = found.size() > cursor.limit();
-    List<Entry> items = found.subList(0, Math.min(found.size(), cursor.limit()));
+    boolean more = matches.size() > cursor.limit();
+    List<Entry> items = matches.subList(0, Math.min(matches.size(), cursor.limit()));
     return backwards
-        ? SeatsioPagination.pageResponse(items.reversed(), more, true, Entry::id, shown)
-        : SeatsioPagination.pageResponse(items, cursor.after() > 0, more, Entry::id, shown);
+        ? SeatsioPagination.pageResponse(items.reversed(), more, true, Entry::id, renderer)
+        : SeatsioPagination.pageResponse(items, cursor.after() > 0, more, Entry::id, renderer);
   }
 
   /** Null for the log's own order, the newest first. */
@@ -128,7 +128,7 @@ final class SeatsioStatusLog {
         parts.length == 2
             ? parts[1]
             : parts[0].equals("objectlabel") || parts[0].equals("status") ? "asc" : "desc";
-    Comparator<Entry> ascending =
+    Comparator<Entry> comparator =
         switch (List.of("asc", "desc").contains(direction) ? parts[0] : "?") {
           case "", "date" -> Comparator.comparingLong(Entry::id);
           case "objectlabel" -> Comparator.comparing(entry -> entry.drawn.label());
@@ -138,14 +138,14 @@ final class SeatsioStatusLog {
                   "sort must be date, objectLabel or status, with :asc or :desc.");
         };
     if (direction.equals("asc")) {
-      return ascending;
+      return comparator;
     }
-    return parts[0].isEmpty() || parts[0].equals("date") ? null : ascending.reversed();
+    return parts[0].isEmpty() || parts[0].equals("date") ? null : comparator.reversed();
   }
 
   /** Reads one entry more than wanted, because an entry may be merged with its neighbour. */
   private List<Entry> readEntries(
-      EventMetadata event, About about, String filter, Direction direction, long from, int wanted) {
+      EventMetadata event, About about, String filter, Direction direction, long from, int limit) {
     List<Entry> entries = new ArrayList<>();
     AuditQuery query =
         new AuditQuery(
@@ -154,8 +154,8 @@ final class SeatsioStatusLog {
             from,
             0,
             about,
-            Math.clamp(wanted + 2L, 500, AuditQuery.MAX_LIMIT));
-    while (entries.size() <= wanted) {
+            Math.clamp(limit + 2L, 500, AuditQuery.MAX_LIMIT));
+    while (entries.size() <= limit) {
       AuditPage page = auditLog.read(query);
       for (AuditRecord record : page.records()) {
         if (record.change() instanceof ObjectChanged change && change.reason() != Reason.UPDATED) {
@@ -175,7 +175,7 @@ final class SeatsioStatusLog {
       }
       query = query.nextPage(page);
     }
-    return entries.subList(0, Math.min(entries.size(), wanted));
+    return entries.subList(0, Math.min(entries.size(), limit));
   }
 
   private static void addOrMerge(List<Entry> entries, Entry entry) {

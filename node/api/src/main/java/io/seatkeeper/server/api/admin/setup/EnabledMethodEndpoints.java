@@ -90,15 +90,15 @@ final class EnabledMethodEndpoints {
 
   private ApiResponse choose(Exchange exchange) throws InterruptedException {
     List<String> names = exchange.body(PaymentMethodChoice.class).methods();
-    List<PaymentMethod> wanted =
+    List<PaymentMethod> methods =
         IntStream.range(0, names.size()).mapToObj(index -> parse(names.get(index), index)).toList();
     Check check = check(exchange.credential().mode());
-    DocumentStore.UpdateResult<EnabledMethods> stored =
+    DocumentStore.UpdateResult<EnabledMethods> result =
         store.update(
             exchange.credential().workspace(),
             EnabledMethods.NAME,
-            before -> apply(before, wanted, check));
-    return CommandDispatcher.withCausalToken(toResponse(stored.record(), check), stored.reply());
+            before -> apply(before, methods, check));
+    return CommandDispatcher.withCausalToken(toResponse(result.record(), check), result.reply());
   }
 
   private static PaymentMethod parse(String name, int index) {
@@ -118,18 +118,18 @@ final class EnabledMethodEndpoints {
 
   /** Only added methods must pass the check, so that disabling always works. */
   private static EnabledMethods apply(
-      EnabledMethods before, List<PaymentMethod> wanted, Check check) {
-    for (PaymentMethod method : wanted) {
+      EnabledMethods before, List<PaymentMethod> methods, Check check) {
+    for (PaymentMethod method : methods) {
       if (!before.methods().contains(method.apiName())) {
-        requireAvailable(method, wanted.indexOf(method), check);
+        requireAvailable(method, methods.indexOf(method), check);
       }
     }
-    EnabledMethods chosen =
+    EnabledMethods enabledMethods =
         before.withMethods(
-            wanted.stream().distinct().sorted().map(PaymentMethod::apiName).toList());
+            methods.stream().distinct().sorted().map(PaymentMethod::apiName).toList());
     return check.account == null || check.capabilities == null
-        ? chosen
-        : chosen.checkedWith(check.account, check.capabilities);
+        ? enabledMethods
+        : enabledMethods.checkedWith(check.account, check.capabilities);
   }
 
   private static void requireAvailable(PaymentMethod method, int index, Check check) {
@@ -164,13 +164,13 @@ final class EnabledMethodEndpoints {
     }
   }
 
-  private ApiResponse toResponse(EnabledMethods chosen, Check check) {
+  private ApiResponse toResponse(EnabledMethods enabledMethods, Check check) {
     return ApiResponse.json(
         200,
         new PaymentMethodSettings(
             check.account != null,
             Stream.of(PaymentMethod.values())
-                .map(method -> toSetting(method, chosen, check))
+                .map(method -> toSetting(method, enabledMethods, check))
                 .toList(),
             check.failure == null ? null : check.failure.getMessage(),
             walletDomain(check)));

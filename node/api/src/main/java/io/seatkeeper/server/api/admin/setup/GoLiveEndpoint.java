@@ -95,7 +95,7 @@ public final class GoLiveEndpoint {
   /** Takes something to the live workspace that cannot be copied as it is. */
   @FunctionalInterface
   public interface CarryOver {
-    void copyToLive(String test, String live) throws InterruptedException;
+    void copyToLive(String test, String liveWorkspace) throws InterruptedException;
   }
 
   GoLiveEndpoint(
@@ -128,15 +128,15 @@ public final class GoLiveEndpoint {
 
   /** Whether a test workspace has gone live. Not for event loops. */
   public static boolean isDone(Shard catalogue, String test) {
-    Progress done =
+    Progress state =
         catalogue.read(
             view -> DocumentStore.read(view, test, PROGRESS.prefix() + NAME, Progress.class));
-    return done != null && !done.asked().isEmpty();
+    return state != null && !state.asked().isEmpty();
   }
 
   boolean isUnderWay(String test) {
-    Versioned<Progress> kept = progress.get(test, NAME);
-    return kept.revision() != 0 && kept.record().asked().isEmpty();
+    Versioned<Progress> document = progress.get(test, NAME);
+    return document.revision() != 0 && document.record().asked().isEmpty();
   }
 
   private ApiResponse goLive(Exchange exchange) throws InterruptedException {
@@ -147,7 +147,7 @@ public final class GoLiveEndpoint {
               + " true.");
     }
     RequestKey request = exchange.keys().privateRequestKey();
-    String asked = request.identityHigh() + "/" + request.identityLow();
+    String requestId = request.identityHigh() + "/" + request.identityLow();
     permit.acquire();
     try {
       steps.catchUp();
@@ -160,25 +160,25 @@ public final class GoLiveEndpoint {
               Mode.LIVE,
               WorkspaceKeys.formatKey(Mode.LIVE, true, random.apply("secret")),
               WorkspaceKeys.formatKey(Mode.LIVE, false, random.apply("public")));
-      migrateWorkspace(test, live, asked);
+      migrateWorkspace(test, live, requestId);
       keys.refresh();
-      RealWorkspace answer =
+      RealWorkspace response =
           new RealWorkspace(
               live.workspace(), live.secretKey(), live.publicKey(), OnGoLive.skippedCategories());
       return CommandDispatcher.withCausalToken(
-              ApiResponse.json(201, answer), catalogue.status().token())
+              ApiResponse.json(201, response), catalogue.status().token())
           .withHeader("cache-control", "no-store");
     } finally {
       permit.release();
     }
   }
 
-  private void migrateWorkspace(String test, WorkspaceKeys live, String asked)
+  private void migrateWorkspace(String test, WorkspaceKeys liveKeys, String requestId)
       throws InterruptedException {
     boolean liveExists =
         catalogue.read(ShardView::workspaces).stream().anyMatch(each -> each.mode() == Mode.LIVE);
-    Progress done = progress.get(test, NAME).record();
-    if (done.asked().equals(asked) && hasKeys(live)) {
+    Progress state = progress.get(test, NAME).record();
+    if (state.asked().equals(requestId) && hasKeys(liveKeys)) {
       return;
     }
     if (liveExists && !isUnderWay(test)) {
@@ -188,23 +188,23 @@ public final class GoLiveEndpoint {
                   + " seatkeeper admin keys on a node's machine.")
           .toException();
     }
-    if (!done.copied()) {
+    if (!state.copied()) {
       // Changes nothing while a cell is missing.
       var _ = steps.eventNumbers(test);
       storeProgress(test, Progress.NONE);
     }
-    ensureLiveWorkspace(live, liveExists);
-    if (!done.copied()) {
-      copyData(test, live.workspace());
-      done = storeProgress(test, new Progress("", true, steps.eventNumbers(test)));
+    ensureLiveWorkspace(liveKeys, liveExists);
+    if (!state.copied()) {
+      copyData(test, liveKeys.workspace());
+      state = storeProgress(test, new Progress("", true, steps.eventNumbers(test)));
     }
     steps.propagate();
-    while (!done.left().isEmpty()) {
-      steps.moveEvent(test, done.left().getFirst(), live.workspace());
-      done =
-          storeProgress(test, new Progress("", true, done.left().subList(1, done.left().size())));
+    while (!state.left().isEmpty()) {
+      steps.moveEvent(test, state.left().getFirst(), liveKeys.workspace());
+      state =
+          storeProgress(test, new Progress("", true, state.left().subList(1, state.left().size())));
     }
-    storeProgress(test, new Progress(asked, true, List.of()));
+    storeProgress(test, new Progress(requestId, true, List.of()));
   }
 
   private Progress storeProgress(String test, Progress now) throws InterruptedException {
@@ -212,13 +212,13 @@ public final class GoLiveEndpoint {
     return now;
   }
 
-  private WorkspaceView find(WorkspaceKeys live) {
-    return catalogue.read(view -> Workspaces.find(view, live.workspace()));
+  private WorkspaceView find(WorkspaceKeys liveKeys) {
+    return catalogue.read(view -> Workspaces.find(view, liveKeys.workspace()));
   }
 
-  private boolean hasKeys(WorkspaceKeys live) {
-    String hash = WorkspaceKeys.hash(live.publicKey());
-    WorkspaceView workspace = find(live);
+  private boolean hasKeys(WorkspaceKeys liveKeys) {
+    String hash = WorkspaceKeys.hash(liveKeys.publicKey());
+    WorkspaceView workspace = find(liveKeys);
     return workspace.publicKeyHash().equals(hash)
         || workspace.keys().stream().anyMatch(key -> key.hash().equals(hash));
   }
@@ -229,30 +229,30 @@ public final class GoLiveEndpoint {
     if (!exists) {
       submit(catalogue, create);
     }
-    List<WorkspaceKey> wanted = new ArrayList<>(find(live).keys());
-    wanted.removeIf(key ->
+    List<WorkspaceKey> keys = new ArrayList<>(find(live).keys());
+    keys.removeIf(key ->
         key.name().equals("secret")
             || key.name().equals("public")
             || KeyReplacementSteps.isStandIn(key));
-    wanted.add(new WorkspaceKey("secret", true, create.secretKeyHash(), 0));
-    wanted.add(new WorkspaceKey("public", false, create.publicKeyHash(), 0));
-    for (Command step = KeyReplacementSteps.nextStep(find(live), wanted);
+    keys.add(new WorkspaceKey("secret", true, create.secretKeyHash(), 0));
+    keys.add(new WorkspaceKey("public", false, create.publicKeyHash(), 0));
+    for (Command step = KeyReplacementSteps.nextStep(find(live), keys);
         step != null;
-        step = KeyReplacementSteps.nextStep(find(live), wanted)) {
+        step = KeyReplacementSteps.nextStep(find(live), keys)) {
       submit(catalogue, step);
     }
-    NewWorkspace.storeKeys(keyring, live, time.millis(), each -> submit(catalogue, each));
+    NewWorkspace.storeKeys(keyring, live, time.millis(), command -> submit(catalogue, command));
   }
 
-  private void copyData(String test, String live) throws InterruptedException {
+  private void copyData(String test, String liveWorkspace) throws InterruptedException {
     ShardProvisioner provisioner = new ShardProvisioner(this::submit);
     for (ChartView newest : catalogue.read(view -> view.charts(test))) {
       for (ChartView version : catalogue.read(view -> view.chartVersions(test, newest.chart()))) {
-        provisioner.copyChart(catalogue, live, version);
+        provisioner.copyChart(catalogue, liveWorkspace, version);
       }
     }
-    steps.copyData(test, live);
-    webhooks.copyToLive(test, live);
+    steps.copyData(test, liveWorkspace);
+    webhooks.copyToLive(test, liveWorkspace);
   }
 
   private Reply submit(Shard shard, Command command) throws InterruptedException {

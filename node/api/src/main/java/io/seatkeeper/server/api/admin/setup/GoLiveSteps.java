@@ -113,21 +113,21 @@ final class GoLiveSteps {
   }
 
   /** Copies documents and personal records. */
-  void copyData(String test, String live) throws InterruptedException {
+  void copyData(String test, String liveWorkspace) throws InterruptedException {
     propagate();
     boolean complete = false;
     while (!complete) {
       complete =
-          dispatcher.retryWhileMoving(() -> copy.onAll(new Copy(test, live))).stream()
+          dispatcher.retryWhileMoving(() -> copy.onAll(new Copy(test, liveWorkspace))).stream()
               .allMatch(Copied::complete);
     }
   }
 
   /** Asks every cell, because the event may have changed its cell since it was listed. */
-  void moveEvent(String test, int event, String live) throws InterruptedException {
+  void moveEvent(String test, int event, String liveWorkspace) throws InterruptedException {
     var _ =
         dispatcher.retryWhileMoving(
-            () -> move.onAll(new Move(test, event, live, CurrentApiKey.name())));
+            () -> move.onAll(new Move(test, event, liveWorkspace, CurrentApiKey.name())));
   }
 
   /** Synchronised, because a call that has timed out may still be running. */
@@ -167,8 +167,8 @@ final class GoLiveSteps {
 
   private boolean copyIfDifferent(StoredDocument document, String live)
       throws InterruptedException {
-    StoredDocument existing = catalogue.read(view -> view.document(live, document.name()));
-    if (existing != null && existing.bytes().equals(document.bytes())) {
+    StoredDocument current = catalogue.read(view -> view.document(live, document.name()));
+    if (current != null && current.bytes().equals(document.bytes())) {
       return false;
     }
     dispatcher.submit(
@@ -183,9 +183,9 @@ final class GoLiveSteps {
         .anyMatch(kind -> kind.matches(record) && kind.location() == Location.GLOBAL);
   }
 
-  private void requireWorkspace(String live) {
+  private void requireWorkspace(String liveWorkspace) {
     mover.catchUp();
-    if (catalogue.read(view -> Workspaces.findOrNull(view, live) == null)) {
+    if (catalogue.read(view -> Workspaces.findOrNull(view, liveWorkspace) == null)) {
       throw Problem.of(
               ProblemCode.NOT_CAUGHT_UP,
               "A cell has not copied the live workspace yet. Retry shortly.")

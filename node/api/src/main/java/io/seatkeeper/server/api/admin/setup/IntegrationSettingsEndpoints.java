@@ -91,7 +91,7 @@ final class IntegrationSettingsEndpoints {
         Route.delete(PATH + "/mail", CLUSTER, SECRET)
             .routedTo(PRIMARY)
             .returning(200, Connections.class)
-            .handle(each -> storeMailAccount(each, MailAccount.NONE)),
+            .handle(exchange -> storeMailAccount(exchange, MailAccount.NONE)),
         Route.put(PATH + "/cards", WORKSPACE, SECRET)
             .routedTo(PRIMARY)
             .accepting(CardKeys.class)
@@ -100,7 +100,7 @@ final class IntegrationSettingsEndpoints {
         Route.delete(PATH + "/cards", WORKSPACE, SECRET)
             .routedTo(PRIMARY)
             .returning(200, Connections.class)
-            .handle(each -> storeCardKeys(each, CardKeys.NONE)),
+            .handle(exchange -> storeCardKeys(exchange, CardKeys.NONE)),
         Route.put(PATH + "/address", CLUSTER, SECRET)
             .routedTo(PRIMARY)
             .accepting(WebAddress.class)
@@ -109,21 +109,21 @@ final class IntegrationSettingsEndpoints {
   }
 
   private ApiResponse setMail(Exchange exchange) throws InterruptedException {
-    MailAccount typed = exchange.body(MailAccount.class);
+    MailAccount body = exchange.body(MailAccount.class);
     require(
-        HOST.matcher(typed.host()).matches(),
+        HOST.matcher(body.host()).matches(),
         "/host",
         "Enter only the server's host name, such as smtp.example.org.");
     String address = "Enter a single email address, such as tickets@example.org.";
-    require(typed.from().matches(MailSettings.ADDRESS), "/from", address);
-    String replyTo = IntegrationSettingsStore.orEmpty(typed.replyTo());
+    require(body.from().matches(MailSettings.ADDRESS), "/from", address);
+    String replyTo = IntegrationSettingsStore.orEmpty(body.replyTo());
     require(replyTo.isEmpty() || replyTo.matches(MailSettings.ADDRESS), "/replyTo", address);
     require(
-        IntegrationSettingsStore.orEmpty(typed.fromName()).matches(MailSettings.NAME),
+        IntegrationSettingsStore.orEmpty(body.fromName()).matches(MailSettings.NAME),
         "/fromName",
         "Enter the name on one line, without < > ( ) @ or quotes.");
     MailAccount account =
-        typed.password() == null ? typed.withPassword(storedPasswordFor(typed)) : store.seal(typed);
+        body.password() == null ? body.withPassword(storedPasswordFor(body)) : store.seal(body);
     require(
         IntegrationSettingsStore.orEmpty(account.user()).isEmpty()
             == IntegrationSettingsStore.orEmpty(account.password()).isEmpty(),
@@ -144,13 +144,13 @@ final class IntegrationSettingsEndpoints {
   }
 
   /** Reuses the stored password only for the same server, user and encryption. */
-  private @Nullable String storedPasswordFor(MailAccount wanted) {
+  private @Nullable String storedPasswordFor(MailAccount account) {
     MailAccount kept = store.readClusterSetting(store.mail, IntegrationSettingsStore.MAIL).record();
     boolean same =
-        kept.host().equals(wanted.host())
-            && kept.port() == wanted.port()
-            && kept.security().equals(wanted.security())
-            && Objects.equals(kept.user(), wanted.user())
+        kept.host().equals(account.host())
+            && kept.port() == account.port()
+            && kept.security().equals(account.security())
+            && Objects.equals(kept.user(), account.user())
             && store.opens(IntegrationSettingsStore.orEmpty(kept.password()));
     return same ? kept.password() : null;
   }
@@ -162,10 +162,10 @@ final class IntegrationSettingsEndpoints {
   }
 
   private ApiResponse setCards(Exchange exchange) throws InterruptedException {
-    CardKeys typed = exchange.body(CardKeys.class);
+    CardKeys body = exchange.body(CardKeys.class);
     StripeKeys keys;
     try {
-      keys = IntegrationSettingsStore.stripeKeys(typed);
+      keys = IntegrationSettingsStore.stripeKeys(body);
     } catch (IllegalArgumentException e) {
       throw Problems.invalidValue("/secret", String.valueOf(e.getMessage()));
     }
@@ -176,7 +176,7 @@ final class IntegrationSettingsEndpoints {
             ? "These are live keys, but this workspace is in test mode. Add them after you go live."
             : "These are sandbox keys, which cannot take real payments. A live workspace needs live"
                 + " keys.");
-    return storeCardKeys(exchange, store.seal(exchange.credential().workspace(), typed));
+    return storeCardKeys(exchange, store.seal(exchange.credential().workspace(), body));
   }
 
   private ApiResponse storeCardKeys(Exchange exchange, CardKeys keys) throws InterruptedException {
@@ -186,11 +186,11 @@ final class IntegrationSettingsEndpoints {
   }
 
   private ApiResponse setAddress(Exchange exchange) throws InterruptedException {
-    WebAddress typed = exchange.body(WebAddress.class);
+    WebAddress newAddress = exchange.body(WebAddress.class);
     AcmeSettings acme = certificates.settings();
-    String text = typed.address().strip();
+    String text = newAddress.address().strip();
     String address =
-        typed.wantsCertificate()
+        newAddress.wantsCertificate()
             ? AcmeSettings.parseHostName(text)
             : UrlInput.parseOrigin(text.contains("://") ? text : "https://" + text);
     require(
@@ -198,13 +198,13 @@ final class IntegrationSettingsEndpoints {
         "/address",
         "Enter only the site's host name, such as tickets.example.org.");
     // Sending the configured name retries the certificate request.
-    boolean again = typed.wantsCertificate() && acme.name().equals(address);
+    boolean again = newAddress.wantsCertificate() && acme.name().equals(address);
     requireNotInConfigFile(!again && !acme.name().isEmpty(), "https");
-    requireNotInConfigFile(typed.wantsCertificate() && !acme.allowed(), "https' or 'http.tls");
-    requireNotInConfigFile(!typed.wantsCertificate() && mailServer.isFixed(), "mail.pages");
+    requireNotInConfigFile(newAddress.wantsCertificate() && !acme.allowed(), "https' or 'http.tls");
+    requireNotInConfigFile(!newAddress.wantsCertificate() && mailServer.isFixed(), "mail.pages");
     String site = Objects.requireNonNull(address);
     require(
-        mailServer.mayLinkTo(typed.wantsCertificate() ? acme.origin(site) : site),
+        mailServer.mayLinkTo(newAddress.wantsCertificate() ? acme.origin(site) : site),
         "/address",
         "Buyers cannot open this address, because it leads to their own device. Enter the site's"
             + " public host name, such as tickets.example.org.");
@@ -212,7 +212,7 @@ final class IntegrationSettingsEndpoints {
         exchange,
         store.address,
         IntegrationSettingsStore.ADDRESS,
-        new WebAddress(site, typed.certificate()));
+        new WebAddress(site, newAddress.certificate()));
   }
 
   /** This node applies the setting before it responds; the others do within a second. */
@@ -261,11 +261,11 @@ final class IntegrationSettingsEndpoints {
   private MailState mailState(String workspace) {
     boolean allowed = mailServer.isAllowedFor(workspace);
     MailSettings now = allowed ? mailServer.settings() : null;
-    MailAccount lost = allowed ? store.accountWithLostPassword() : null;
+    MailAccount lostAccount = allowed ? store.accountWithLostPassword() : null;
     return new MailState(
         settingSource(mailServer.isFixed(), now != null),
         now == null
-            ? lost
+            ? lostAccount
             : new MailAccount(
                 now.host(),
                 now.port(),

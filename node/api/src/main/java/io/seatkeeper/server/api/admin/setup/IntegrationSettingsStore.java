@@ -117,9 +117,9 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
    */
   private boolean maySendMail(String workspace) {
     return workspaces().stream()
-        .filter(each -> each.mode() == Mode.LIVE)
+        .filter(other -> other.mode() == Mode.LIVE)
         .findFirst()
-        .map(live -> live.workspace().equals(workspace))
+        .map(other -> other.workspace().equals(workspace))
         .orElse(true);
   }
 
@@ -132,7 +132,7 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
     return workspaces().stream()
         .sorted(Comparator.comparing(workspace -> workspace.mode() != Mode.LIVE))
         .map(workspace -> documents.get(workspace.workspace(), name))
-        .filter(kept -> kept.revision() != 0)
+        .filter(document -> document.revision() != 0)
         .findFirst()
         .orElseGet(() -> documents.get("", name));
   }
@@ -149,17 +149,17 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
             : toMailSettings(account.withPassword(password), pages),
         pages);
     for (Mode mode : Mode.values()) {
-      CardKeys stored =
+      CardKeys storedKeys =
           workspaces().stream()
               .filter(workspace -> workspace.mode() == mode)
               .findFirst()
               .map(workspace -> cards.get(workspace.workspace(), CARDS).record())
               .orElse(CardKeys.NONE);
-      CardKeys keys = open(stored, keyring.sealingKeys());
+      CardKeys keys = open(storedKeys, keyring.sealingKeys());
       paymentSettings
           .providers()
           .choice(mode)
-          .setKeyLost(!stored.secret().isEmpty() && keys.equals(CardKeys.NONE));
+          .setKeyLost(!storedKeys.secret().isEmpty() && keys.equals(CardKeys.NONE));
       if (!keys.equals(activeCardKeys.getOrDefault(mode, CardKeys.NONE))
           && !paymentSettings.providers().isFixed(mode)) {
         applyCardKeys(mode, keys);
@@ -168,12 +168,12 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
   }
 
   /** Returns the keys in plain text; none if their sealing key is missing. */
-  static CardKeys open(CardKeys stored, SealingKeys sealing) {
-    String secret = sealing.open(stored.secret());
-    String webhook = sealing.open(orEmpty(stored.webhook()));
+  static CardKeys open(CardKeys storedKeys, SealingKeys sealingKeys) {
+    String secret = sealingKeys.open(storedKeys.secret());
+    String webhook = sealingKeys.open(orEmpty(storedKeys.webhook()));
     return secret == null || secret.isEmpty() || webhook == null
         ? CardKeys.NONE
-        : new CardKeys(secret, stored.publishable(), webhook, stored.rateLimit());
+        : new CardKeys(secret, storedKeys.publishable(), webhook, storedKeys.rateLimit());
   }
 
   /** Returns the keys with a function applied to their secrets. */
@@ -192,24 +192,24 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
   }
 
   /** Returns an account as it must be stored. */
-  MailAccount seal(MailAccount typed) {
+  MailAccount seal(MailAccount account) {
     String previous = orEmpty(readClusterSetting(mail, MAIL).record().password());
-    return mapSecrets(typed, password -> keyring.sealInPlaceOf(previous, password));
+    return mapSecrets(account, password -> keyring.sealInPlaceOf(previous, password));
   }
 
   /** Returns a workspace's keys as they must be stored. */
-  CardKeys seal(String workspace, CardKeys typed) {
+  CardKeys seal(String workspace, CardKeys keys) {
     CardKeys previous = cards.get(workspace, CARDS).record();
-    String webhook = typed.webhook();
-    boolean sameAccount = previous.publishable().strip().equals(typed.publishable().strip());
+    String webhook = keys.webhook();
+    boolean sameAccount = previous.publishable().strip().equals(keys.publishable().strip());
     boolean keepsWebhook = sameAccount && keyring.open(orEmpty(previous.webhook())) != null;
     return new CardKeys(
-        keyring.sealInPlaceOf(previous.secret(), typed.secret().strip()),
-        typed.publishable(),
+        keyring.sealInPlaceOf(previous.secret(), keys.secret().strip()),
+        keys.publishable(),
         webhook == null
             ? (keepsWebhook ? previous.webhook() : null)
             : keyring.sealInPlaceOf(orEmpty(previous.webhook()), webhook.strip()),
-        typed.rateLimit() == null && sameAccount ? previous.rateLimit() : typed.rateLimit());
+        keys.rateLimit() == null && sameAccount ? previous.rateLimit() : keys.rateLimit());
   }
 
   /** The stored mail account without its password, if that is lost; otherwise null. */
@@ -219,18 +219,18 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
   }
 
   /** Whether this node can use a stored secret. */
-  boolean opens(String stored) {
-    return keyring.open(stored) != null;
+  boolean opens(String secret) {
+    return keyring.open(secret) != null;
   }
 
   /** Seals what was stored under an earlier feature version. */
   void resealAll() throws InterruptedException {
     if (primaryCell && catalogue.isLedHere()) {
-      for (WorkspaceView each : workspaces()) {
-        String workspace = each.workspace();
-        mail.replace(workspace, MAIL, stored -> mapSecrets(stored, keyring::reseal));
-        cards.replace(workspace, CARDS, stored -> mapSecrets(stored, keyring::reseal));
-        certificate.replace(workspace, CERTIFICATE, stored -> stored.mapKeys(keyring::reseal));
+      for (WorkspaceView workspaceView : workspaces()) {
+        String workspace = workspaceView.workspace();
+        mail.replace(workspace, MAIL, record -> mapSecrets(record, keyring::reseal));
+        cards.replace(workspace, CARDS, record -> mapSecrets(record, keyring::reseal));
+        certificate.replace(workspace, CERTIFICATE, record -> record.mapKeys(keyring::reseal));
       }
     }
   }
@@ -290,18 +290,18 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
     if (!name.isEmpty()) {
       return fileSettings.acme().origin(name);
     }
-    WebAddress stored = readClusterSetting(address, ADDRESS).record();
-    return stored.wantsCertificate() ? "https://" + stored.address() : stored.address();
+    WebAddress webAddress = readClusterSetting(address, ADDRESS).record();
+    return webAddress.wantsCertificate() ? "https://" + webAddress.address() : webAddress.address();
   }
 
   @Override
   public CertificateRenewer.CertificateRequest certificateRequest() {
     AcmeSettings acme = fileSettings.acme();
-    Versioned<WebAddress> kept = readClusterSetting(address, ADDRESS);
+    Versioned<WebAddress> document = readClusterSetting(address, ADDRESS);
     String owners =
-        acme.allowed() && kept.record().wantsCertificate() ? kept.record().address() : "";
+        acme.allowed() && document.record().wantsCertificate() ? document.record().address() : "";
     return new CertificateRenewer.CertificateRequest(
-        acme.name().isEmpty() ? owners : acme.name(), kept.revision());
+        acme.name().isEmpty() ? owners : acme.name(), document.revision());
   }
 
   @Override
@@ -311,12 +311,12 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
   }
 
   @Override
-  public void saveCertificate(StoredCertificate kept) throws InterruptedException {
+  public void saveCertificate(StoredCertificate record) throws InterruptedException {
     certificate.store(
         ApiKeyCache.primaryWorkspace(workspaces()).workspace(),
         CERTIFICATE,
         PaperCommand.ANY_REVISION,
-        kept.mapKeys(keyring::seal));
+        record.mapKeys(keyring::seal));
   }
 
   @Override

@@ -64,20 +64,20 @@ final class MailAndStripeProbe {
             .routedTo(PRIMARY)
             .accepting(TestMail.class)
             .returning(200, Tried.class)
-            .handle(each -> toResponse(sendTestMail(each))),
+            .handle(exchange -> toResponse(sendTestMail(exchange))),
         Route.postUnkeyed(path + "/cards/tests", WORKSPACE, SECRET)
             .routedTo(PRIMARY)
             .accepting(TestPayment.class)
             .returning(200, Tried.class)
-            .handle(each -> toResponse(makeTestPayment(each))));
+            .handle(exchange -> toResponse(makeTestPayment(exchange))));
   }
 
-  private static ApiResponse toResponse(Tried tried) {
-    return ApiResponse.json(200, tried);
+  private static ApiResponse toResponse(Tried result) {
+    return ApiResponse.json(200, result);
   }
 
   private Tried sendTestMail(Exchange exchange) throws InterruptedException {
-    TestMail wanted = exchange.body(TestMail.class);
+    TestMail request = exchange.body(TestMail.class);
     MailSettings settings = mailServer.settings();
     if (settings == null) {
       throw Problem.of(
@@ -86,14 +86,14 @@ final class MailAndStripeProbe {
     }
     mailServer.requireLinkable(settings.pages());
     EmailTexts emailTexts =
-        new EmailTexts(texts, IntegrationSettingsStore.orEmpty(wanted.language()));
+        new EmailTexts(texts, IntegrationSettingsStore.orEmpty(request.language()));
     EmailBody body =
         new EmailBody()
             .withLetterhead(profiles.letterhead(exchange.credential().workspace()))
             .link(emailTexts.testBody(), settings.pages());
     SmtpClient.SendResult response =
         DirectMail.send(
-            settings, wanted.to().strip(), emailTexts.testSubject(), body, emailTexts.language());
+            settings, request.to().strip(), emailTexts.testSubject(), body, emailTexts.language());
     return new Tried(
         switch (response.delivery()) {
           case SENT -> "works";
@@ -105,7 +105,7 @@ final class MailAndStripeProbe {
   }
 
   private Tried makeTestPayment(Exchange exchange) throws InterruptedException {
-    TestPayment wanted = exchange.body(TestPayment.class);
+    TestPayment request = exchange.body(TestPayment.class);
     Mode mode = exchange.credential().mode();
     PaymentProvider provider = paymentSettings.providers().of(mode);
     if (provider == null) {
@@ -113,11 +113,11 @@ final class MailAndStripeProbe {
               ProblemCode.NO_PAYMENT_PROVIDER, "No card keys are configured. Add them first.")
           .toException();
     }
-    if (Currencies.decimals(wanted.currency()) < 0) {
+    if (Currencies.decimals(request.currency()) < 0) {
       throw Problems.invalidValue(
           "/currency", "The currency must be an ISO 4217 code, such as EUR.");
     }
-    Card card = new Card(wanted.card());
+    Card card = new Card(request.card());
     String fault = provider.fault(card);
     if (fault != null) {
       throw Problems.invalidValue("/card", fault);
@@ -125,19 +125,19 @@ final class MailAndStripeProbe {
     // A token works once, so it names its payment, on whichever node the approval comes.
     String id =
         "test-"
-            + WorkspaceKeys.hash(wanted.card() + wanted.currency() + wanted.amount())
+            + WorkspaceKeys.hash(request.card() + request.currency() + request.amount())
                 .substring(0, 24);
     Charge charge =
         new Charge(
             new OrderName("test-payment", id),
             mode,
             id,
-            wanted.currency(),
-            wanted.amount(),
+            request.currency(),
+            request.amount(),
             "",
             PAY_MILLIS);
     try {
-      return authoriseAndVoid(provider, charge, card, wanted.approval());
+      return authoriseAndVoid(provider, charge, card, request.approval());
     } catch (NotDoneException e) {
       return new Tried("refused", String.valueOf(e.getMessage()), null);
     } catch (UnansweredException e) {

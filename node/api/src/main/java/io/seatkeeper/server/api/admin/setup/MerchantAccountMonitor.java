@@ -106,29 +106,29 @@ final class MerchantAccountMonitor {
   /** Returns whether the provider answered. */
   private boolean checkMethods(String workspace, MerchantAccount account)
       throws InterruptedException {
-    Versioned<EnabledMethods> stored = store.get(workspace, EnabledMethods.NAME);
-    if (stored.record().methods().isEmpty()) {
+    Versioned<EnabledMethods> document = store.get(workspace, EnabledMethods.NAME);
+    if (document.record().methods().isEmpty()) {
       return true;
     }
-    EnabledMethods checked;
+    EnabledMethods checkedMethods;
     try {
-      checked = stored.record().checkedWith(account, account.capabilities());
+      checkedMethods = document.record().checkedWith(account, account.capabilities());
     } catch (AccountException e) {
       LOG.warn(
           "Could not check the payment methods of workspace {}. {}", workspace, e.getMessage());
       if (e.isTemporary()) {
         return false;
       }
-      checked = stored.record().allSuspended();
+      checkedMethods = document.record().allSuspended();
     }
-    if (!checked.equals(stored.record())) {
-      store.store(workspace, EnabledMethods.NAME, stored.revision(), checked);
+    if (!checkedMethods.equals(document.record())) {
+      store.store(workspace, EnabledMethods.NAME, document.revision(), checkedMethods);
     }
-    if (!checked.suspended().isEmpty()) {
+    if (!checkedMethods.suspended().isEmpty()) {
       LOG.warn(
           "Workspace {} does not offer {}. See Payment methods in the box office.",
           workspace,
-          checked.suspended());
+          checkedMethods.suspended());
     }
     return true;
   }

@@ -25,20 +25,20 @@ public final class RestoredConnections {
   /** Maps the documents whose secrets were later removed or replaced to their display names. */
   public static Map<String, String> withdrawnSecrets(
       ShardView restored, ShardView later, String workspace, SealingKeys sealing) {
-    Map<String, String> withdrawn = new TreeMap<>();
+    Map<String, String> secrets = new TreeMap<>();
     if (isWithdrawn(mailPassword(restored, workspace), mailPassword(later, workspace), sealing)) {
-      withdrawn.put(MAIL, "mail server");
+      secrets.put(MAIL, "mail server");
     }
     if (isWithdrawn(stripeSecret(restored, workspace), stripeSecret(later, workspace), sealing)) {
-      withdrawn.put(CARDS, "Stripe keys");
+      secrets.put(CARDS, "Stripe keys");
     }
-    return withdrawn;
+    return secrets;
   }
 
   /** The Stripe keys that were entered in the box office; null if none can be opened. */
   public static @Nullable StripeKeys stripeKeys(
-      ShardView catalogue, String workspace, SealingKeys sealing) {
-    CardKeys keys = IntegrationSettingsStore.open(cardKeys(catalogue, workspace), sealing);
+      ShardView catalogue, String workspace, SealingKeys sealingKeys) {
+    CardKeys keys = IntegrationSettingsStore.open(cardKeys(catalogue, workspace), sealingKeys);
     return keys.equals(CardKeys.NONE) ? null : IntegrationSettingsStore.stripeKeys(keys);
   }
 
@@ -48,19 +48,19 @@ public final class RestoredConnections {
   }
 
   /** A secret that was only sealed meanwhile is still the same. */
-  private static boolean isWithdrawn(String before, String later, SealingKeys sealing) {
-    String opened = sealing.open(before);
+  private static boolean isWithdrawn(String before, String after, SealingKeys sealingKeys) {
+    String plaintext = sealingKeys.open(before);
     return !before.isEmpty()
-        && !before.equals(later)
-        && (opened == null || !opened.equals(sealing.open(later)));
+        && !before.equals(after)
+        && (plaintext == null || !plaintext.equals(sealingKeys.open(after)));
   }
 
   /** The stored password of the mail server, which all workspaces share; empty for none. */
   public static String mailPasswordInUse(ShardView catalogue) {
     return catalogue.workspaces().stream()
-        .filter(each -> catalogue.document(each.workspace(), MAIL) != null)
-        .min(Comparator.comparing(each -> each.mode() != Mode.LIVE))
-        .map(each -> mailPassword(catalogue, each.workspace()))
+        .filter(candidate -> catalogue.document(candidate.workspace(), MAIL) != null)
+        .min(Comparator.comparing(workspace -> workspace.mode() != Mode.LIVE))
+        .map(candidate -> mailPassword(catalogue, candidate.workspace()))
         .orElse("");
   }
 

@@ -78,10 +78,10 @@ public final class KeyAudit {
         sealing.conditionOf(RestoredConnections.stripeWebhookSecret(catalogue, workspace)));
     audit.add(Kind.MAIL, "", sealing.conditionOf(RestoredConnections.mailPasswordInUse(catalogue)));
     WebhookStore.storedSecrets(catalogue, workspace)
-        .forEach((name, stored) -> audit.add(Kind.WEBHOOK, name, sealing.conditionOf(stored)));
+        .forEach((name, secret) -> audit.add(Kind.WEBHOOK, name, sealing.conditionOf(secret)));
     StaffStore.storedSecrets(accounts)
         .forEach(
-            (name, stored) -> audit.add(Kind.SECOND_FACTOR, name, sealing.conditionOf(stored)));
+            (name, secret) -> audit.add(Kind.SECOND_FACTOR, name, sealing.conditionOf(secret)));
     return List.copyOf(audit.found);
   }
 

@@ -56,7 +56,7 @@ final class KeyRotation {
   void rotate(String workspace, Scope scope) throws InterruptedException {
     keyring.refresh();
     boolean ends = scope == Scope.ENDING_OLD_KEYS;
-    List<String> earlier =
+    List<String> earlierIds =
         keyring.of(workspace).versions().stream().map(SigningKeys.Version::id).toList();
     StoredSigningKey next =
         keyring.newVersion(
@@ -71,7 +71,7 @@ final class KeyRotation {
     store(workspace, next.activated());
     if (ends) {
       awaitOtherNodes();
-      store(workspace, next.activated().ending(earlier));
+      store(workspace, next.activated().ending(earlierIds));
     }
   }
 

@@ -52,11 +52,11 @@ record SigningKeyEndpoints(
     String workspace = exchange.credential().workspace();
     keyring.refresh();
     if (!keyring.stored().seals()) {
-      String needed = Integer.toString(VersionedFeature.SEALED_SECRETS.sinceVersion());
-      throw Problem.of(Rejection.BEHAVIOUR_TOO_OLD, needed).toException();
+      String minVersion = Integer.toString(VersionedFeature.SEALED_SECRETS.sinceVersion());
+      throw Problem.of(Rejection.BEHAVIOUR_TOO_OLD, minVersion).toException();
     }
     if (!ends
-        && keyring.of(workspace).versions().stream().filter(each -> !each.ended()).count()
+        && keyring.of(workspace).versions().stream().filter(version -> !version.ended()).count()
             >= MAX_ACCEPTED) {
       throw Problems.invalidValue(
           "/endOld",

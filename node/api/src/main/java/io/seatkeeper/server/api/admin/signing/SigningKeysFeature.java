@@ -56,7 +56,7 @@ public final class SigningKeysFeature extends ApiFeature {
         PeriodicTask.runLoggingFailure("signing-keys", upkeep::run);
         if (time.nanos() - beganNanos > STARTUP_WAIT.toNanos()
             || keyring.stored().workspaces().stream()
-                .allMatch(each -> keyring.of(each.view().workspace()).canSign())) {
+                .allMatch(workspace -> keyring.of(workspace.view().workspace()).canSign())) {
           return;
         }
         time.sleep(STARTUP_POLL);

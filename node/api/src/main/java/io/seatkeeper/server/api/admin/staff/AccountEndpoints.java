@@ -77,7 +77,7 @@ final class AccountEndpoints {
     String id = StaffGrants.accountOf(exchange.credential());
     return Optional.ofNullable(id)
         .flatMap(store::byId)
-        .filter(stored -> stored.workspace().equals(exchange.credential().workspace()))
+        .filter(account -> account.workspace().equals(exchange.credential().workspace()))
         .orElseThrow(
             () ->
                 Problem.of(
@@ -93,33 +93,33 @@ final class AccountEndpoints {
 
   private ApiResponse change(Exchange exchange) throws InterruptedException {
     AccountChange body = exchange.body(AccountChange.class);
-    StoredAccount stored =
+    StoredAccount record =
         login.verifyPassword(
             exchange, callerAccount(exchange).login(), body.password(), LoginAttempts.SESSION);
-    StaffAccount account = stored.account();
+    StaffAccount account = record.account();
     SecondFactor factor = account.secondFactor();
     return switch (body.action()) {
       case "change-password" -> {
         String hash =
             login.hashNewPassword(
-                stored, requireField(body.newPassword(), "newPassword"), "/newPassword");
-        ApiResponse response = save(stored, account.withPassword(hash), null);
+                record, requireField(body.newPassword(), "newPassword"), "/newPassword");
+        ApiResponse response = save(record, account.withPassword(hash), null);
         login.resetThrottle(exchange, account);
         yield response;
       }
-      case "begin-totp" -> beginTotp(stored);
+      case "begin-totp" -> beginTotp(record);
       case "enable-totp" ->
           saveWithNewRecoveryCodes(
-              stored,
+              record,
               account
                   .withSecondFactor(confirmTotp(factor, requireField(body.code(), "code")))
                   .withSessionsEnded(sessionId(exchange)));
       case "disable-totp" ->
           save(
-              stored,
+              record,
               account.withSecondFactor(factor.withoutTotp()).withSessionsEnded(sessionId(exchange)),
               null);
-      default -> saveWithNewRecoveryCodes(stored, account);
+      default -> saveWithNewRecoveryCodes(record, account);
     };
   }
 
@@ -129,17 +129,17 @@ final class AccountEndpoints {
     return session == null ? null : session.id();
   }
 
-  private ApiResponse beginTotp(StoredAccount stored) throws InterruptedException {
-    if (stored.account().secondFactor().enabled()) {
+  private ApiResponse beginTotp(StoredAccount record) throws InterruptedException {
+    if (record.account().secondFactor().enabled()) {
       throw Problems.invalidValue(
           "/action", "Two-factor authentication is already on. Turn it off first.");
     }
     StaffAccount account =
-        stored
+        record
             .account()
-            .withSecondFactor(stored.account().secondFactor().withNewSecret(store.keyring));
-    store.save(stored, account);
-    String organiser = profiles.letterhead(stored.workspace()).name();
+            .withSecondFactor(record.account().secondFactor().withNewSecret(store.keyring));
+    store.save(record, account);
+    String organiser = profiles.letterhead(record.workspace()).name();
     String issuer = urlEncode(organiser.isEmpty() ? "Seatkeeper" : organiser.replace(":", ""));
     String secret = Objects.requireNonNull(store.keyring.open(account.secondFactor().secret()));
     TicketQrCode code =
@@ -161,27 +161,27 @@ final class AccountEndpoints {
   }
 
   private SecondFactor confirmTotp(SecondFactor factor, String code) {
-    SecondFactor enabled = factor.afterCode(code, time.millis(), store.keyring.sealingKeys());
-    if (enabled == null) {
+    SecondFactor enabledFactor = factor.afterCode(code, time.millis(), store.keyring.sealingKeys());
+    if (enabledFactor == null) {
       throw Problems.invalidValue(
           "/code",
           "The code is wrong. Check the phone's clock, and enter the code that the app shows"
               + " now.");
     }
-    return enabled;
+    return enabledFactor;
   }
 
-  private ApiResponse saveWithNewRecoveryCodes(StoredAccount stored, StaffAccount account)
+  private ApiResponse saveWithNewRecoveryCodes(StoredAccount record, StaffAccount account)
       throws InterruptedException {
     List<String> codes = SecondFactor.newRecoveryCodes();
     return save(
-        stored, account.withSecondFactor(account.secondFactor().withRecoveryCodes(codes)), codes);
+        record, account.withSecondFactor(account.secondFactor().withRecoveryCodes(codes)), codes);
   }
 
-  private ApiResponse save(StoredAccount stored, StaffAccount account, @Nullable List<String> codes)
+  private ApiResponse save(StoredAccount record, StaffAccount account, @Nullable List<String> codes)
       throws InterruptedException {
-    store.save(stored, account.withChangeTime(time.millis()));
-    emails.notifyOfChange(stored);
+    store.save(record, account.withChangeTime(time.millis()));
+    emails.notifyOfChange(record);
     return changeResponse(StaffMember.of(account, store.keyring), codes, null);
   }
 

@@ -35,13 +35,13 @@ record LoginAttempts(List<String> trusted, List<Failures> failures) {
 
   /** The delay before a source's next attempt; 0 or less for none. */
   long waitMillis(String source, long nowMillis) {
-    Failures own = failuresFrom(source, nowMillis);
+    Failures sourceFailures = failuresFrom(source, nowMillis);
     long until =
-        own.count >= MAX_PER_SOURCE
-            ? own.expiryMillis()
-            : SecondFactor.lockedUntil(own.count, own.lastMillis);
+        sourceFailures.count >= MAX_PER_SOURCE
+            ? sourceFailures.expiryMillis()
+            : SecondFactor.lockedUntil(sourceFailures.count, sourceFailures.lastMillis);
     List<Failures> strangers =
-        unexpiredFailures(nowMillis).filter(each -> !isTrusted(each.source)).toList();
+        unexpiredFailures(nowMillis).filter(entry -> !isTrusted(entry.source)).toList();
     if (!isTrusted(source) && strangers.stream().mapToInt(Failures::count).sum() >= MAX_UNTRUSTED) {
       until = Math.max(until, strangers.getFirst().expiryMillis());
     }
@@ -71,16 +71,16 @@ record LoginAttempts(List<String> trusted, List<Failures> failures) {
 
   private Failures failuresFrom(String source, long nowMillis) {
     return unexpiredFailures(nowMillis)
-        .filter(each -> each.source.equals(source))
+        .filter(entry -> entry.source.equals(source))
         .findFirst()
         .orElse(new Failures(source, 0, 0));
   }
 
   private Stream<Failures> failuresExcept(String source, long nowMillis) {
-    return unexpiredFailures(nowMillis).filter(each -> !each.source.equals(source));
+    return unexpiredFailures(nowMillis).filter(entry -> !entry.source.equals(source));
   }
 
   private Stream<Failures> unexpiredFailures(long nowMillis) {
-    return failures.stream().filter(each -> each.expiryMillis() > nowMillis);
+    return failures.stream().filter(entry -> entry.expiryMillis() > nowMillis);
   }
 }

@@ -65,32 +65,32 @@ final class PasswordEndpoints {
     NewPassword body = exchange.body(NewPassword.class);
     login.requireAttemptsLeft(exchange);
     String token = body.token();
-    StoredAccount stored =
+    StoredAccount record =
         token == null ? redeemRecoveryCode(exchange, body) : authenticateByLink(exchange, token);
-    StaffAccount account = stored.account();
+    StaffAccount account = record.account();
     boolean getsCodes =
         account.keyRole() == KeyRole.OWNER
             && account.secondFactor().recoveryCodes().isEmpty()
             && !account.secondFactor().enabled();
     List<String> codes = getsCodes ? SecondFactor.newRecoveryCodes() : null;
-    StaffAccount changed =
+    StaffAccount newAccount =
         (codes == null
                 ? account
                 : account.withSecondFactor(account.secondFactor().withRecoveryCodes(codes)))
-            .withPassword(login.hashNewPassword(stored, body.password(), "/password"))
+            .withPassword(login.hashNewPassword(record, body.password(), "/password"))
             .withRecovered(token == null && account.secondFactor().enabled())
             .withChangeTime(time.millis());
-    store.save(stored, changed);
-    login.resetThrottle(exchange, changed);
+    store.save(record, newAccount);
+    login.resetThrottle(exchange, newAccount);
     if (account.isActive()) {
-      emails.notifyOfChange(stored);
+      emails.notifyOfChange(record);
     }
-    return AccountEndpoints.changeResponse(StaffMember.of(changed, store.keyring), codes, null);
+    return AccountEndpoints.changeResponse(StaffMember.of(newAccount, store.keyring), codes, null);
   }
 
   private StoredAccount authenticateByLink(Exchange exchange, String token) {
-    StoredAccount stored = store.byLink(token).orElse(null);
-    if (stored == null) {
+    StoredAccount record = store.byLink(token).orElse(null);
+    if (record == null) {
       login.countAttempt(exchange);
       throw Problem.of(
               ProblemCode.LINK_INVALID,
@@ -98,7 +98,7 @@ final class PasswordEndpoints {
           .withPointer("/token")
           .toException();
     }
-    return stored;
+    return record;
   }
 
   /** The account without the code that was used. */
@@ -108,15 +108,15 @@ final class PasswordEndpoints {
     if (mail == null || code == null) {
       throw Problems.missingField("/token", "Provide token, or mail and recoveryCode.");
     }
-    StoredAccount stored = store.byLogin(mail).orElse(null);
+    StoredAccount record = store.byLogin(mail).orElse(null);
     SecondFactor after =
-        stored == null ? null : stored.account().secondFactor().afterRecoveryCode(code);
-    if (stored == null || after == null) {
+        record == null ? null : record.account().secondFactor().afterRecoveryCode(code);
+    if (record == null || after == null) {
       login.countAttempt(exchange);
       throw StaffLogin.loginFailure();
     }
     return new StoredAccount(
-        stored.workspace(), stored.revision(), stored.account().withSecondFactor(after));
+        record.workspace(), record.revision(), record.account().withSecondFactor(after));
   }
 
   /** The response comes before the lookup, so it does not reveal who has an account. */
@@ -138,16 +138,16 @@ final class PasswordEndpoints {
   }
 
   private boolean sendReset(String mail) throws InterruptedException {
-    StoredAccount stored = store.byLogin(mail).orElse(null);
-    StaffAccount.Link last = stored == null ? null : stored.account().link();
-    if (stored == null
-        || !stored.account().isActive()
+    StoredAccount record = store.byLogin(mail).orElse(null);
+    StaffAccount.Link last = record == null ? null : record.account().link();
+    if (record == null
+        || !record.account().isActive()
         || (last != null && time.millis() - last.sentMillis() < RESET_PAUSE_MILLIS)) {
       return false;
     }
     PasswordLink link =
         PasswordLink.validFor(PasswordLink.RESET, time.millis(), PasswordLink.NO_ISSUER);
-    store.save(stored, stored.account().withLink(link.stored()));
-    return emails.send(stored, "reset", link.token());
+    store.save(record, record.account().withLink(link.stored()));
+    return emails.send(record, "reset", link.token());
   }
 }

@@ -30,27 +30,27 @@ final class PasswordPolicy {
    */
   static boolean isGuessable(String password, List<String> names) {
     String text = normalise(password);
-    List<String> known = new ArrayList<>(List.of("seatkeeper"));
+    List<String> knownWords = new ArrayList<>(List.of("seatkeeper"));
     for (String name : names) {
-      known.add(normalise(name));
-      WORD.matcher(normalise(name)).results().forEach(word -> known.add(word.group()));
+      knownWords.add(normalise(name));
+      WORD.matcher(normalise(name)).results().forEach(word -> knownWords.add(word.group()));
     }
-    known.sort(Comparator.comparingInt(String::length).reversed());
+    knownWords.sort(Comparator.comparingInt(String::length).reversed());
     String rest = text;
-    for (String word : known) {
+    for (String word : knownWords) {
       rest = rest.replace(word, "");
     }
-    return estimateGuesses(text, known) < MIN_GUESSES
-        || estimateGuesses(rest.strip(), known) < MIN_GUESSES_WITHOUT_NAMES;
+    return estimateGuesses(text, knownWords) < MIN_GUESSES
+        || estimateGuesses(rest.strip(), knownWords) < MIN_GUESSES_WITHOUT_NAMES;
   }
 
   private static String normalise(String text) {
     return Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
   }
 
-  private static double estimateGuesses(String text, List<String> known) {
+  private static double estimateGuesses(String text, List<String> knownWords) {
     return ESTIMATOR
-        .measure(text.substring(0, Math.min(text.length(), MEASURED_CHARACTERS)), known)
+        .measure(text.substring(0, Math.min(text.length(), MEASURED_CHARACTERS)), knownWords)
         .getGuesses();
   }
 }

@@ -79,7 +79,7 @@ public final class RestoredStaff {
             .map(PersonalDataRecord::workspace)
             .orElse(workspace);
     List<PersonalDataChange> erased = new ArrayList<>();
-    List<PersonalDataChange> stored = new ArrayList<>();
+    List<PersonalDataChange> writes = new ArrayList<>();
     List<Grant> grants = new ArrayList<>();
     Set<String> removed = new TreeSet<>(atPoint.keySet());
     for (PersonalDataRecord record : records) {
@@ -91,7 +91,7 @@ public final class RestoredStaff {
       // Also the failed logins, or an intruder's lock-out of the owner would outlast the restore.
       erased.addAll(StaffStore.erasureChanges(record.workspace(), record.key()));
       if (account != null) {
-        stored.add(
+        writes.add(
             StaffStore.KIND.put(
                 workspace, account.id(), PersonalDataChange.ANY_REVISION, Long.MAX_VALUE, account));
         if (account.isActive()) {
@@ -101,14 +101,14 @@ public final class RestoredStaff {
     }
     removed.forEach(id -> notices.accept("The staff account %s stays removed.".formatted(id)));
     return new Changes(
-        Stream.concat(erased.stream(), stored.stream()).toList(), grantCommands(workspace, grants));
+        Stream.concat(erased.stream(), writes.stream()).toList(), grantCommands(workspace, grants));
   }
 
   private List<PaperCommand> grantCommands(String leading, List<Grant> grants) {
     List<PaperCommand> commands = new ArrayList<>();
-    for (WorkspaceView each : restored.workspaces()) {
-      if (restored.document(each.workspace(), GRANTS) != null) {
-        commands.add(new RemovePaper(each.workspace(), GRANTS, PaperCommand.ANY_REVISION));
+    for (WorkspaceView workspaceView : restored.workspaces()) {
+      if (restored.document(workspaceView.workspace(), GRANTS) != null) {
+        commands.add(new RemovePaper(workspaceView.workspace(), GRANTS, PaperCommand.ANY_REVISION));
       }
     }
     if (!grants.isEmpty()) {
@@ -207,12 +207,12 @@ public final class RestoredStaff {
   }
 
   /** The role that both include; null for door and reader, which have none in common. */
-  private static @Nullable KeyRole lesserRole(@Nullable KeyRole one, Grant grant) {
+  private static @Nullable KeyRole lesserRole(@Nullable KeyRole role, Grant grant) {
     KeyRole other = KeyRole.valueOf(grant.role());
-    if (one == null || roleIncludes(other, one)) {
-      return one;
+    if (role == null || roleIncludes(other, role)) {
+      return role;
     }
-    return roleIncludes(one, other) ? other : null;
+    return roleIncludes(role, other) ? other : null;
   }
 
   private static boolean roleIncludes(KeyRole role, KeyRole other) {

@@ -73,14 +73,14 @@ record SecondFactor(
   }
 
   /** The state after a code from the app; null if it is wrong. A clock may be one step off. */
-  @Nullable SecondFactor afterCode(String typed, long nowMillis, SealingKeys sealing) {
-    String opened = Objects.requireNonNullElse(sealing.open(secret), "");
-    byte[] code = normaliseCode(typed).getBytes(UTF_8);
+  @Nullable SecondFactor afterCode(String input, long nowMillis, SealingKeys sealingKeys) {
+    String plainSecret = Objects.requireNonNullElse(sealingKeys.open(secret), "");
+    byte[] code = normaliseCode(input).getBytes(UTF_8);
     long now = nowMillis / STEP_MILLIS;
     for (long step = Math.max(now - 1, lastStep + 1);
-        step <= now + 1 && !opened.isEmpty();
+        step <= now + 1 && !plainSecret.isEmpty();
         step++) {
-      if (MessageDigest.isEqual(code, codeAt(opened, step).getBytes(UTF_8))) {
+      if (MessageDigest.isEqual(code, codeAt(plainSecret, step).getBytes(UTF_8))) {
         return new SecondFactor(secret, true, step, recoveryCodes, 0, 0);
       }
     }
@@ -99,14 +99,14 @@ record SecondFactor(
   }
 
   /** The state after a recovery code; null if it is wrong or used. */
-  @Nullable SecondFactor afterRecoveryCode(String typed) {
-    String hash = WorkspaceKeys.hash(normaliseCode(typed));
+  @Nullable SecondFactor afterRecoveryCode(String input) {
+    String hash = WorkspaceKeys.hash(normaliseCode(input));
     return recoveryCodes.contains(hash)
         ? new SecondFactor(
             secret,
             enabled,
             lastStep,
-            recoveryCodes.stream().filter(each -> !each.equals(hash)).toList(),
+            recoveryCodes.stream().filter(other -> !other.equals(hash)).toList(),
             0,
             0)
         : null;
@@ -124,8 +124,8 @@ record SecondFactor(
 
   /** The fifth failure in a row locks for a minute; each further one doubles that, up to 64. */
   static long lockedUntil(int failures, long lastMillis) {
-    int beyond = failures - FREE_FAILURES;
-    return beyond < 0 ? 0 : lastMillis + Duration.ofMinutes(1L << Math.min(beyond, 6)).toMillis();
+    int excess = failures - FREE_FAILURES;
+    return excess < 0 ? 0 : lastMillis + Duration.ofMinutes(1L << Math.min(excess, 6)).toMillis();
   }
 
   static List<String> newRecoveryCodes() {
@@ -147,8 +147,8 @@ record SecondFactor(
         lockedUntilMillis);
   }
 
-  private static String normaliseCode(String typed) {
-    return NormalizedText.fold(typed).replace("-", "").replace(" ", "");
+  private static String normaliseCode(String input) {
+    return NormalizedText.fold(input).replace("-", "").replace(" ", "");
   }
 
   @Override

@@ -104,7 +104,7 @@ final class StaffEndpoints {
     var _ = requireStaffWorkspace(exchange);
     List<StaffMember> items =
         store.all().stream()
-            .map(each -> StaffMember.of(each.account(), store.keyring))
+            .map(member -> StaffMember.of(member.account(), store.keyring))
             .sorted(Comparator.comparing(StaffMember::name, String.CASE_INSENSITIVE_ORDER))
             .toList();
     return ApiResponse.json(200, new StaffMembers(items));
@@ -144,26 +144,26 @@ final class StaffEndpoints {
 
   private ApiResponse inviteAgain(Exchange exchange) throws InterruptedException {
     boolean reset = Boolean.TRUE.equals(exchange.body(Reinvitation.class).resetSecondFactor());
-    StoredAccount stored = requireOtherAccount(exchange);
+    StoredAccount record = requireOtherAccount(exchange);
     return issueInvitation(
         exchange,
-        stored,
+        record,
         reset
-            ? stored
+            ? record
                 .account()
                 .withSecondFactor(SecondFactor.NONE)
                 // Otherwise the password alone would open an account that needed two factors.
                 .withPassword("")
                 .withChangeTime(time.millis())
-            : stored.account());
+            : record.account());
   }
 
-  private ApiResponse issueInvitation(Exchange exchange, StoredAccount stored, StaffAccount account)
+  private ApiResponse issueInvitation(Exchange exchange, StoredAccount record, StaffAccount account)
       throws InterruptedException {
     PasswordLink link =
         PasswordLink.validFor(
             PasswordLink.INVITATION, time.millis(), keys.issuerOf(exchange.credential()));
-    store.save(stored, account.withLink(link.stored()));
+    store.save(record, account.withLink(link.stored()));
     String url = StaffEmails.passwordUrl(exchange.buyersOrigin(), link.token());
     TicketQrCode code = TicketQrCode.of(url);
     Invitation invitation =
@@ -172,16 +172,16 @@ final class StaffEndpoints {
             url,
             code.svgPath(),
             code.size(),
-            emails.send(stored, "invited", link.token()));
+            emails.send(record, "invited", link.token()));
     return ApiResponse.json(201, invitation).withHeader("cache-control", "no-store");
   }
 
   private ApiResponse setRole(Exchange exchange) throws InterruptedException {
     StaffRole body = exchange.body(StaffRole.class);
-    StoredAccount stored = requireOtherAccount(exchange);
-    StaffAccount account = stored.account().withRole(KeyRoleNames.parse(body.role()));
+    StoredAccount record = requireOtherAccount(exchange);
+    StaffAccount account = record.account().withRole(KeyRoleNames.parse(body.role()));
     // An invitation has no grant from which a restore could learn its earlier role.
-    store.save(stored, account.isActive() ? account : account.withChangeTime(time.millis()));
+    store.save(record, account.isActive() ? account : account.withChangeTime(time.millis()));
     return ApiResponse.empty(204);
   }
 

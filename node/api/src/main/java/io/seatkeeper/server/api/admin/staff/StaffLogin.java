@@ -61,12 +61,12 @@ public final class StaffLogin {
    */
   public Credential logIn(Exchange exchange, String mail, String password, @Nullable String code)
       throws InterruptedException {
-    StoredAccount stored = verifyPassword(exchange, mail, password, clientNetwork(exchange));
-    StaffAccount account = stored.account();
-    while (stored.account().secondFactor().enabled() && !tryCode(stored, code)) {
+    StoredAccount record = verifyPassword(exchange, mail, password, clientNetwork(exchange));
+    StaffAccount account = record.account();
+    while (record.account().secondFactor().enabled() && !tryCode(record, code)) {
       // Hashing takes long enough for a colleague or a background task to change the account.
-      personalData.catchUp(stored.workspace());
-      stored =
+      personalData.catchUp(record.workspace());
+      record =
           store
               .byId(account.id())
               .filter(now -> now.account().password().equals(account.password()))
@@ -87,19 +87,19 @@ public final class StaffLogin {
    */
   StoredAccount verifyPassword(Exchange exchange, String mail, String password, String source)
       throws InterruptedException {
-    StoredAccount stored = store.byLogin(mail).orElse(null);
+    StoredAccount record = store.byLogin(mail).orElse(null);
     LoginThrottle throttle =
         throttleFor(
-            stored == null
+            record == null
                 ? LoginThrottle.keyOfUnknown(mail, store.workspace())
-                : stored.account().id());
+                : record.account().id());
     requireAttemptsLeft(exchange);
     acquireHashingPermit();
     try {
       requireAttemptsLeft(exchange);
       requireNoWait((int) Math.ceilDiv(Math.max(0, throttle.waitMillis(source)), 1000));
-      if (!StaffSecrets.matches(password, stored == null ? "" : stored.account().password())
-          || stored == null) {
+      if (!StaffSecrets.matches(password, record == null ? "" : record.account().password())
+          || record == null) {
         countAttempt(exchange);
         throttle.recordFailure(source);
         throw loginFailure();
@@ -109,7 +109,7 @@ public final class StaffLogin {
       } catch (ProblemException _) {
         // The owner must get in while the log is full or has no leader.
       }
-      return stored;
+      return record;
     } finally {
       hashing.release();
     }
@@ -130,13 +130,13 @@ public final class StaffLogin {
    * @param field where the request has it
    * @throws io.seatkeeper.server.problem.ProblemException when it is easy to guess
    */
-  String hashNewPassword(StoredAccount stored, String password, String field)
+  String hashNewPassword(StoredAccount record, String password, String field)
       throws InterruptedException {
     List<String> names =
         List.of(
-            stored.account().name(),
-            stored.account().login(),
-            profiles.letterhead(stored.workspace()).name());
+            record.account().name(),
+            record.account().login(),
+            profiles.letterhead(record.workspace()).name());
     acquireHashingPermit();
     try {
       if (PasswordPolicy.isGuessable(password, names)) {
@@ -160,11 +160,11 @@ public final class StaffLogin {
   }
 
   /** Returns false if the account has changed since it was read. */
-  private boolean tryCode(StoredAccount stored, @Nullable String code) throws InterruptedException {
+  private boolean tryCode(StoredAccount record, @Nullable String code) throws InterruptedException {
     return CommandDispatcher.tryRun(
         () -> {
-          requireSecondFactor(stored, code);
-          return stored;
+          requireSecondFactor(record, code);
+          return record;
         },
         Rejection.PAPER_CHANGED);
   }
@@ -172,7 +172,7 @@ public final class StaffLogin {
   /**
    * Stores the result before responding, so that concurrent guesses cannot both count as the first.
    */
-  private void requireSecondFactor(StoredAccount stored, @Nullable String code)
+  private void requireSecondFactor(StoredAccount record, @Nullable String code)
       throws InterruptedException {
     if (code == null || code.isBlank()) {
       throw Problem.of(
@@ -181,9 +181,9 @@ public final class StaffLogin {
           .withPointer("/code")
           .toException();
     }
-    SecondFactor before = stored.account().secondFactor();
+    SecondFactor before = record.account().secondFactor();
     SecondFactor after = before.afterRecoveryCode(code);
-    if (after != null && stored.account().recovered()) {
+    if (after != null && record.account().recovered()) {
       throw Problem.of(
               ProblemCode.AUTHENTICATOR_NEEDED,
               "This password was set with a recovery code, so the code must come from your"
@@ -206,10 +206,10 @@ public final class StaffLogin {
       after = before.afterCode(code, time.millis(), store.keyring.sealingKeys());
     }
     store.save(
-        stored,
+        record,
         after == null
-            ? stored.account().withSecondFactor(before.afterFailure(time.millis()))
-            : stored.account().withSecondFactor(after).withRecovered(false));
+            ? record.account().withSecondFactor(before.afterFailure(time.millis()))
+            : record.account().withSecondFactor(after).withRecovered(false));
     if (after == null) {
       throw loginFailure();
     }

@@ -40,9 +40,9 @@ final class StaffSecrets {
   }
 
   /** Takes as long without a stored hash, so that timing does not reveal who has an account. */
-  static boolean matches(String password, String stored) {
-    Matcher parts = PHC.matcher(stored);
-    String computed =
+  static boolean matches(String password, String storedHash) {
+    Matcher parts = PHC.matcher(storedHash);
+    String actualHash =
         parts.matches()
             ? hash(
                 password,
@@ -50,7 +50,7 @@ final class StaffSecrets {
                 Integer.parseInt(parts.group(2)),
                 Base64.getDecoder().decode(parts.group(3)))
             : hash(password);
-    return MessageDigest.isEqual(computed.getBytes(UTF_8), stored.getBytes(UTF_8));
+    return MessageDigest.isEqual(actualHash.getBytes(UTF_8), storedHash.getBytes(UTF_8));
   }
 
   private static String hash(String password, int memoryKib, int passes, byte[] salt) {

@@ -83,31 +83,31 @@ public final class StaffStore {
   }
 
   Optional<StoredAccount> byId(String id) {
-    return all().stream().filter(each -> each.account.id().equals(id)).findFirst();
+    return all().stream().filter(entry -> entry.account.id().equals(id)).findFirst();
   }
 
   Optional<StoredAccount> byLogin(String mail) {
-    String wanted = canonicalAddress(mail);
+    String address = canonicalAddress(mail);
     return all().stream()
-        .filter(each -> canonicalAddress(each.account.login()).equals(wanted))
+        .filter(entry -> canonicalAddress(entry.account.login()).equals(address))
         .findFirst();
   }
 
   /** The same text for all spellings of an address that find the same account. */
   static String canonicalAddress(String mail) {
-    StringBuilder folded = new StringBuilder();
+    StringBuilder result = new StringBuilder();
     MailAddress.normalise(mail.strip())
         .codePoints()
         .forEach(
-            each -> folded.appendCodePoint(Character.toLowerCase(Character.toUpperCase(each))));
-    return folded.toString();
+            each -> result.appendCodePoint(Character.toLowerCase(Character.toUpperCase(each))));
+    return result.toString();
   }
 
   /** The account whose password a link sets now. */
   Optional<StoredAccount> byLink(String token) {
     String hash = WorkspaceKeys.hash(token);
     keys.refresh();
-    return all().stream().filter(each -> isValidLink(each.account.link(), hash)).findFirst();
+    return all().stream().filter(entry -> isValidLink(entry.account.link(), hash)).findFirst();
   }
 
   private boolean isValidLink(StaffAccount.@Nullable Link link, String tokenHash) {
@@ -127,8 +127,8 @@ public final class StaffStore {
     syncGrants();
   }
 
-  void remove(StoredAccount stored) throws InterruptedException {
-    personalData.apply(erasureChanges(stored.workspace, stored.account.id()));
+  void remove(StoredAccount record) throws InterruptedException {
+    personalData.apply(erasureChanges(record.workspace, record.account.id()));
     syncGrants();
   }
 
@@ -174,10 +174,10 @@ public final class StaffStore {
 
   /** Seals the second factors that were stored under an earlier feature version. */
   private void resealAll() throws InterruptedException {
-    for (StoredAccount stored : all()) {
-      SecondFactor sealed = stored.account.secondFactor().resealed(keyring);
-      if (!sealed.equals(stored.account.secondFactor())) {
-        save(stored, stored.account.withSecondFactor(sealed));
+    for (StoredAccount record : all()) {
+      SecondFactor resealedFactor = record.account.secondFactor().resealed(keyring);
+      if (!resealedFactor.equals(record.account.secondFactor())) {
+        save(record, record.account.withSecondFactor(resealedFactor));
       }
     }
   }
@@ -191,7 +191,7 @@ public final class StaffStore {
             Collectors.toMap(
                 StaffAccount::login,
                 account -> account.secondFactor().secret(),
-                (one, _) -> one,
+                (first, _) -> first,
                 TreeMap::new));
   }
 

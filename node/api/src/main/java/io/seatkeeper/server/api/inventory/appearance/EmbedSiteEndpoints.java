@@ -50,11 +50,11 @@ final class EmbedSiteEndpoints {
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
-    List<String> typed = exchange.body(EmbedSites.class).sites();
+    List<String> inputs = exchange.body(EmbedSites.class).sites();
     EmbedSites sites =
         new EmbedSites(
-            IntStream.range(0, typed.size())
-                .mapToObj(at -> canonical(typed.get(at), "/sites/" + at))
+            IntStream.range(0, inputs.size())
+                .mapToObj(i -> canonical(inputs.get(i), "/sites/" + i))
                 .distinct()
                 .toList());
     Reply reply =
@@ -64,8 +64,8 @@ final class EmbedSiteEndpoints {
     return CommandDispatcher.withCausalToken(ApiResponse.json(200, sites), reply);
   }
 
-  private static String canonical(String typed, String pointer) {
-    return Website.parse(typed)
+  private static String canonical(String input, String pointer) {
+    return Website.parse(input)
         .map(Website::canonical)
         .orElseThrow(
             () ->

@@ -98,10 +98,10 @@ public record CapacityOverrides(List<AreaOverride> areas) {
         IntStream.range(0, venue.runCount())
             .mapToObj(run -> new int[] {venue.runStart(run), venue.runEnd(run)})
             .toList());
-    Venue resized = builder.build();
+    Venue resizedVenue = builder.build();
     return venue.hasInheritedIndexes()
-        ? resized
-        : IndexPreservingVenueRevision.inChartOrder(resized);
+        ? resizedVenue
+        : IndexPreservingVenueRevision.inChartOrder(resizedVenue);
   }
 
   private static VenueObject withCapacity(VenueObject area, int capacity) {

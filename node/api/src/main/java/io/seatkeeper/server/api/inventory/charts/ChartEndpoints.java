@@ -128,9 +128,9 @@ public final class ChartEndpoints {
       Reply reply = submitChunks(exchange, chart, ready.chunks);
       int version = ((ChartStored) reply.outcome()).version();
       answers.remember(exchange.credential().workspace(), ready.answers);
-      Chart stored =
+      Chart response =
           describe(chart, version, ready.summary, ready.notes, ready.prices, ready.openQuestions);
-      return CommandDispatcher.withCausalToken(ApiResponse.json(201, stored), reply);
+      return CommandDispatcher.withCausalToken(ApiResponse.json(201, response), reply);
     }
   }
 
@@ -141,8 +141,8 @@ public final class ChartEndpoints {
    */
   public boolean publishDraft(Exchange exchange, String chart, DraftDrawingStore drawings)
       throws InterruptedException, ExecutionException {
-    StoredDocument saved = drawings.find(exchange.credential().workspace(), chart);
-    if (saved == null) {
+    StoredDocument draft = drawings.find(exchange.credential().workspace(), chart);
+    if (draft == null) {
       return false;
     }
     try (var _ =
@@ -153,7 +153,7 @@ public final class ChartEndpoints {
           ImportLimiter.runOnOwnThread(() -> {
             ImportResult read =
                 DrawingImporter.read(
-                    () -> new GZIPInputStream(new ByteArrayInputStream(saved.bytes().toArray())));
+                    () -> new GZIPInputStream(new ByteArrayInputStream(draft.bytes().toArray())));
             return splitIntoChunks(VenueCodec.encode(ImportProblems.requireImported(read).venue()));
           });
       submitChunks(exchange, chart, pieces);
@@ -175,20 +175,20 @@ public final class ChartEndpoints {
       List<RememberedAnswers> answers) {}
 
   private PreparedChart prepareChart(Exchange exchange, Permit permit) {
-    Success imported = parseUpload(exchange, permit);
+    Success success = parseUpload(exchange, permit);
     exchange.keys().requestKey(NO_GROUP, null);
     return new PreparedChart(
-        splitIntoChunks(VenueCodec.encode(imported.venue())),
-        VenueSummary.of(imported.venue()),
-        imported.notes(),
-        imported.prices().entrySet().stream()
+        splitIntoChunks(VenueCodec.encode(success.venue())),
+        VenueSummary.of(success.venue()),
+        success.notes(),
+        success.prices().entrySet().stream()
             .map(price ->
                 new ChartResponses.ListedPrice(
                     price.getKey(), CellPrice.normaliseAmount(price.getValue()), price.getValue()))
             .toList(),
-        imported.details(),
-        imported.openQuestions(),
-        imported.answers());
+        success.details(),
+        success.openQuestions(),
+        success.answers());
   }
 
   private static List<Bytes> splitIntoChunks(byte[] bytes) {
@@ -313,13 +313,13 @@ public final class ChartEndpoints {
 
   private ApiResponse serveDrawing(Exchange exchange) {
     EventMetadata metadata = events.find(exchange);
-    long wanted = exchange.query("version", 1, Integer.MAX_VALUE, metadata.chartVersion());
+    long version = exchange.query("version", 1, Integer.MAX_VALUE, metadata.chartVersion());
     VenueJsonCache.Document document = cache.get(metadata);
-    String known = exchange.header(HttpHeaders.IF_NONE_MATCH);
-    String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
-    boolean gzip = Gzip.isAccepted(accepted);
+    String ifNoneMatch = exchange.header(HttpHeaders.IF_NONE_MATCH);
+    String acceptEncoding = exchange.header(HttpHeaders.ACCEPT_ENCODING);
+    boolean gzip = Gzip.isAccepted(acceptEncoding);
     ApiResponse response;
-    if (known != null && known.contains(document.tag())) {
+    if (ifNoneMatch != null && ifNoneMatch.contains(document.tag())) {
       response = ApiResponse.empty(304);
     } else {
       response =
@@ -330,7 +330,7 @@ public final class ChartEndpoints {
     return response
         .withHeader("etag", document.tag())
         .withHeader(
-            "cache-control", wanted == metadata.chartVersion() ? "public, max-age=60" : "no-store")
+            "cache-control", version == metadata.chartVersion() ? "public, max-age=60" : "no-store")
         .withHeader("vary", "accept-encoding");
   }
 }

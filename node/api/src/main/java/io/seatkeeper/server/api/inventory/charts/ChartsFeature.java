@@ -32,14 +32,14 @@ public final class ChartsFeature extends ApiFeature {
     addRoutes(charts.routes());
     drawings = new DraftDrawingStore(context.shards(), context.dispatcher());
     addRoutes(new DrawingEndpoints(context.shards(), drawings, importLimiter).routes());
-    DerivedChartStore derived =
+    DerivedChartStore derivedCharts =
         new DerivedChartStore(
             context.shards(), context.dispatcher(), context.setupListener(), context.cells());
     chartUpdater =
         new EventChartUpdater(
             context.shards(),
             context.dispatcher(),
-            derived,
+            derivedCharts,
             context.stores().of(CapacityOverrides.KIND));
     addRoutes(
         new EventChartEndpoints(context.events(), context.dispatcher(), chartUpdater).routes());

@@ -56,11 +56,11 @@ final class DerivedChartStore {
 
   /** Returns a version of a chart, or the latest for 0. */
   ChartView require(String workspace, String chart, int version) {
-    ChartView found = find(workspace, chart, version);
-    if (found == null) {
+    ChartView chartView = find(workspace, chart, version);
+    if (chartView == null) {
       throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
     }
-    return found;
+    return chartView;
   }
 
   void copyTo(Shard shard, ChartView chart) throws InterruptedException {
@@ -69,21 +69,21 @@ final class DerivedChartStore {
 
   /** Stores a venue that any event of the chart may use. */
   ChartView storeShared(ChartView base, Venue venue) throws InterruptedException {
-    ChartView known = findRecent(base, venue);
-    return known != null
-        ? known
+    ChartView recentChart = findRecent(base, venue);
+    return recentChart != null
+        ? recentChart
         : copyToCatalogue(base, store.onPrimary(toRequest(base, venue)).version, venue);
   }
 
   /** Stores a venue that must not become the latest version, which new events get. */
   ChartView storeForEvent(ChartView base, Venue venue) throws InterruptedException {
-    ChartView known = findRecent(base, venue);
-    if (known != null && known.version() >= base.version()) {
-      return known;
+    ChartView recentChart = findRecent(base, venue);
+    if (recentChart != null && recentChart.version() >= base.version()) {
+      return recentChart;
     }
-    InsertedVersion inserted = insert.onPrimary(toRequest(base, venue));
-    copyToCatalogue(base, inserted.version + 1, VenueCodec.decode(inserted.latest.toBytes()));
-    return copyToCatalogue(base, inserted.version, venue);
+    InsertedVersion insertion = insert.onPrimary(toRequest(base, venue));
+    copyToCatalogue(base, insertion.version + 1, VenueCodec.decode(insertion.latest.toBytes()));
+    return copyToCatalogue(base, insertion.version, venue);
   }
 
   private static NewVersion toRequest(ChartView base, Venue venue) {
@@ -97,9 +97,9 @@ final class DerivedChartStore {
   /** The next request must find the version, even if this cell has not copied it yet. */
   private ChartView copyToCatalogue(ChartView base, int version, Venue venue)
       throws InterruptedException {
-    ChartView derived = new ChartView(base.workspace(), base.chart(), version, venue);
-    copyTo(shards.catalogue(), derived);
-    return derived;
+    ChartView derivedChart = new ChartView(base.workspace(), base.chart(), version, venue);
+    copyTo(shards.catalogue(), derivedChart);
+    return derivedChart;
   }
 
   private @Nullable ChartView find(String workspace, String chart, int version) {
@@ -110,11 +110,11 @@ final class DerivedChartStore {
     long hash = VenueCodec.hash(venue);
     int last = require(base.workspace(), base.chart(), 0).version();
     for (int version = last; version > Math.max(0, last - VERSIONS_SEARCHED); version--) {
-      ChartView known = find(base.workspace(), base.chart(), version);
-      if (known != null
-          && known.summary().objects() == venue.objectCount()
-          && VenueCodec.hash(known.venue()) == hash) {
-        return known;
+      ChartView recentChart = find(base.workspace(), base.chart(), version);
+      if (recentChart != null
+          && recentChart.summary().objects() == venue.objectCount()
+          && VenueCodec.hash(recentChart.venue()) == hash) {
+        return recentChart;
       }
     }
     return null;
@@ -138,9 +138,9 @@ final class DerivedChartStore {
       ChartView latest = require(workspace, chart, 0);
       int version = latest.version() + 2;
       copyTo(shards.catalogue(), new ChartView(workspace, chart, version + 1, latest.venue()));
-      ChartView imported = find(workspace, chart, version - 1);
-      if (imported != null) {
-        storeChart(new NewVersion(workspace, chart, encode(imported.venue())));
+      ChartView importedChart = find(workspace, chart, version - 1);
+      if (importedChart != null) {
+        storeChart(new NewVersion(workspace, chart, encode(importedChart.venue())));
         continue;
       }
       copyTo(shards.catalogue(), new ChartView(workspace, chart, version, venue));
@@ -168,8 +168,8 @@ final class DerivedChartStore {
           new StoreChartChunk(
               chart.workspace, chart.chart, upload, chunk, chunks, Bytes.copyOf(piece));
       Reply reply = submit(shards.catalogue(), Request.unkeyed(command));
-      if (reply.outcome() instanceof ChartStored stored) {
-        return new StoredVersion(stored.version());
+      if (reply.outcome() instanceof ChartStored outcome) {
+        return new StoredVersion(outcome.version());
       }
     }
   }

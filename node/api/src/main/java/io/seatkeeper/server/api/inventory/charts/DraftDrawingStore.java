@@ -77,7 +77,7 @@ public final class DraftDrawingStore {
     List<DrawingItem> items = new ArrayList<>();
     for (StoredDocument document : documents) {
       String chart = KIND.stripPrefix(document.name());
-      ChartView sold = catalogue.read(view -> view.chart(workspace, chart));
+      ChartView chartView = catalogue.read(view -> view.chart(workspace, chart));
       Draft draft = drafts.computeIfAbsent(keyOf(document), _ -> parseDraft(document));
       items.add(
           new DrawingItem(
@@ -86,11 +86,11 @@ public final class DraftDrawingStore {
               draft.places(),
               document.revision(),
               Instant.ofEpochMilli(document.storedWallMillis()).toString(),
-              sold == null ? null : sold.version()));
+              chartView == null ? null : chartView.version()));
     }
     Set<DraftKey> there =
         documents.stream().map(DraftDrawingStore::keyOf).collect(Collectors.toUnmodifiableSet());
-    drafts.keySet().removeIf(saved -> saved.workspace.equals(workspace) && !there.contains(saved));
+    drafts.keySet().removeIf(key -> key.workspace.equals(workspace) && !there.contains(key));
     return items;
   }
 
@@ -119,31 +119,31 @@ public final class DraftDrawingStore {
    * Replaces the expected revision of a draft, and returns the new one. A retry with identical
    * bytes succeeds without a change.
    *
-   * @param gzipped the gzipped drawing, already checked by {@link #checkSize}
+   * @param gzipBytes the gzipped drawing, already checked by {@link #checkSize}
    * @throws ProblemException if the draft was changed concurrently
    */
-  long save(String workspace, String chart, long revision, byte[] gzipped)
+  long save(String workspace, String chart, long revision, byte[] gzipBytes)
       throws InterruptedException {
-    Bytes bytes = Bytes.copyOf(gzipped);
+    Bytes bytes = Bytes.copyOf(gzipBytes);
     try {
       Reply reply = submit(new StorePaper(workspace, KIND.prefix() + chart, revision, bytes));
       return ((PaperStored) reply.outcome()).revision();
-    } catch (ProblemException refused) {
-      StoredDocument there = find(workspace, chart);
-      if (refused.problem().is(Rejection.PAPER_CHANGED)
-          && there != null
-          && there.bytes().equals(bytes)) {
-        return there.revision();
+    } catch (ProblemException e) {
+      StoredDocument current = find(workspace, chart);
+      if (e.problem().is(Rejection.PAPER_CHANGED)
+          && current != null
+          && current.bytes().equals(bytes)) {
+        return current.revision();
       }
-      throw refused.problem().is(Rejection.PAPER_CHANGED) ? revisionConflict() : refused;
+      throw e.problem().is(Rejection.PAPER_CHANGED) ? revisionConflict() : e;
     }
   }
 
   void delete(String workspace, String chart, long revision) throws InterruptedException {
     try {
       submit(new RemovePaper(workspace, KIND.prefix() + chart, revision));
-    } catch (ProblemException refused) {
-      throw refused.problem().is(Rejection.PAPER_CHANGED) ? revisionConflict() : refused;
+    } catch (ProblemException e) {
+      throw e.problem().is(Rejection.PAPER_CHANGED) ? revisionConflict() : e;
     }
   }
 

@@ -114,7 +114,7 @@ public final class DrawingEndpoints {
   }
 
   private ChartView requireChart(String workspace, String chart, int version) {
-    ChartView found =
+    ChartView chartView =
         shards
             .catalogue()
             .read(
@@ -122,21 +122,21 @@ public final class DrawingEndpoints {
                     version == 0
                         ? view.chart(workspace, chart)
                         : view.chart(workspace, chart, version));
-    if (found == null) {
+    if (chartView == null) {
       throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
     }
-    return found;
+    return chartView;
   }
 
   private static ApiResponse draftResponse(Exchange exchange, StoredDocument document)
       throws IOException {
-    byte[] packed = document.bytes().toArray();
-    String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
-    if (Gzip.isAccepted(accepted)) {
-      return ApiResponse.json(200, packed).withHeader("content-encoding", "gzip");
+    byte[] gzipBytes = document.bytes().toArray();
+    String acceptEncoding = exchange.header(HttpHeaders.ACCEPT_ENCODING);
+    if (Gzip.isAccepted(acceptEncoding)) {
+      return ApiResponse.json(200, gzipBytes).withHeader("content-encoding", "gzip");
     }
-    try (InputStream plain = new GZIPInputStream(new ByteArrayInputStream(packed))) {
-      return ApiResponse.json(200, plain.readAllBytes());
+    try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(gzipBytes))) {
+      return ApiResponse.json(200, in.readAllBytes());
     }
   }
 
@@ -180,11 +180,11 @@ public final class DrawingEndpoints {
   }
 
   private static long expectedRevision(Exchange exchange) {
-    String seen = exchange.header(HttpHeaders.IF_MATCH);
-    if (ANY.equals(seen)) {
+    String ifMatch = exchange.header(HttpHeaders.IF_MATCH);
+    if (ANY.equals(ifMatch)) {
       return PaperCommand.ANY_REVISION;
     }
-    Matcher matcher = REVISION.matcher(seen == null ? "" : seen);
+    Matcher matcher = REVISION.matcher(ifMatch == null ? "" : ifMatch);
     if (!matcher.matches()) {
       throw Problem.of(
               ProblemCode.REVISION_MISSING,

@@ -113,13 +113,13 @@ public final class EventChartUpdater {
         : IndexPreservingVenueRevision.of(now, next);
   }
 
-  private static void requireWithheldPlacesKept(EventMetadata metadata, Venue now, Venue wanted) {
-    Venue next = inOrderOf(now, wanted);
-    List<String> replaced =
+  private static void requireWithheldPlacesKept(EventMetadata metadata, Venue now, Venue newVenue) {
+    Venue next = inOrderOf(now, newVenue);
+    List<String> replacedPlaces =
         metadata.read((_, event) -> WithheldPlaces.of(event)).replacedBetween(now, next);
-    if (!replaced.isEmpty()) {
+    if (!replacedPlaces.isEmpty()) {
       List<String> labels =
-          Stream.concat(conflictingLabels(metadata, next).stream(), replaced.stream())
+          Stream.concat(conflictingLabels(metadata, next).stream(), replacedPlaces.stream())
               .distinct()
               .toList();
       throw Problem.of(Rejection.PLACES_IN_USE, "")
@@ -135,22 +135,22 @@ public final class EventChartUpdater {
   }
 
   private Reply switchFrom(
-      ChartView current, RequestKey key, EventMetadata metadata, ChartView wanted)
+      ChartView current, RequestKey key, EventMetadata metadata, ChartView chartView)
       throws InterruptedException {
     Venue now = current.venue();
-    Map<String, Integer> capacities = carriedOver(metadata, now, wanted.venue());
-    Venue venue = inOrderOf(now, wanted.venue());
-    ChartView next = wanted;
+    Map<String, Integer> capacities = carriedOver(metadata, now, chartView.venue());
+    Venue venue = inOrderOf(now, chartView.venue());
+    ChartView next = chartView;
     if (!capacities.isEmpty()) {
       next = charts.storeForEvent(current, CapacityOverrides.resize(venue, capacities));
-    } else if (!IndexPreservingVenueRevision.preservesIndexes(now, wanted.venue())) {
+    } else if (!IndexPreservingVenueRevision.preservesIndexes(now, chartView.venue())) {
       next = charts.storeShared(current, venue);
     }
     Reply reply = submit(metadata, next, command -> new Request(command, key));
     if (!overrides.get(metadata.workspace(), metadata.key()).record().areas().isEmpty()) {
       Venue latest = latestVenue(metadata);
       overrides.update(
-          metadata.workspace(), metadata.key(), stored -> stored.withoutEditedIn(latest));
+          metadata.workspace(), metadata.key(), record -> record.withoutEditedIn(latest));
     }
     return reply;
   }
@@ -165,7 +165,7 @@ public final class EventChartUpdater {
     Reply reply = submit(metadata, next, Request::unkeyed);
     Venue latest = latestVenue(metadata);
     overrides.update(
-        metadata.workspace(), metadata.key(), stored -> stored.with(capacities, latest));
+        metadata.workspace(), metadata.key(), current -> current.with(capacities, latest));
     return reply;
   }
 
@@ -192,8 +192,8 @@ public final class EventChartUpdater {
     return overrides.get(metadata.workspace(), metadata.key()).record().carriedOver(now, next);
   }
 
-  private static boolean isSameLayout(Venue one, Venue other) {
-    return VenueCodec.hash(IndexPreservingVenueRevision.inChartOrder(one))
+  private static boolean isSameLayout(Venue first, Venue other) {
+    return VenueCodec.hash(IndexPreservingVenueRevision.inChartOrder(first))
         == VenueCodec.hash(IndexPreservingVenueRevision.inChartOrder(other));
   }
 
@@ -214,13 +214,13 @@ public final class EventChartUpdater {
     try {
       return dispatcher.submit(
           metadata, toRequest.apply(new ChangeChart(metadata.number(), next.version())));
-    } catch (ProblemException refused) {
+    } catch (ProblemException e) {
       // The engine reports only the first few conflicts.
       List<String> labels =
-          refused.problem().is(Rejection.PLACES_IN_USE)
+          e.problem().is(Rejection.PLACES_IN_USE)
               ? conflictingLabels(metadata, next.venue())
               : List.of();
-      throw labels.isEmpty() ? refused : refused.problem().withObjects(labels).toException();
+      throw labels.isEmpty() ? e : e.problem().withObjects(labels).toException();
     }
   }
 

@@ -93,9 +93,9 @@ final class HeapGuard implements CommandDispatcher.BeforeCommand {
     if (limit - Math.min(heap.usedBytes(), heap.liveBytes()) >= bytes) {
       return;
     }
-    long free = freeAfterCollection(limit);
-    if (free < bytes) {
-      throw tooLarge(bytes, free, "Split the file");
+    long freeBytes = freeAfterCollection(limit);
+    if (freeBytes < bytes) {
+      throw tooLarge(bytes, freeBytes, "Split the file");
     }
   }
 
@@ -103,11 +103,11 @@ final class HeapGuard implements CommandDispatcher.BeforeCommand {
   private void requireRoom(long bytes, long bytesPerItem, String items) {
     long limit = heap.maxBytes() / 100 * FULL_PERCENT - reservedBytes;
     // The last measurement misses what was stored since, which only a small import can afford.
-    long taken =
+    long usedBytes =
         bytes < heap.maxBytes() / 100 * SMALL_PERCENT
             ? Math.min(heap.usedBytes(), heap.liveBytes())
             : heap.usedBytes();
-    if (limit - taken >= bytes) {
+    if (limit - usedBytes >= bytes) {
       return;
     }
     long free = freeAfterCollection(limit);
@@ -122,12 +122,12 @@ final class HeapGuard implements CommandDispatcher.BeforeCommand {
     return Math.max(0, limit - Math.min(heap.usedBytes(), heap.liveBytes()));
   }
 
-  private RuntimeException tooLarge(long bytes, long free, String advice) {
+  private RuntimeException tooLarge(long bytes, long freeBytes, String advice) {
     String detail =
         "This import needs up to %d MiB of memory, but the node has only %d MiB left%s. Nothing was imported. %s, or give the node more memory."
             .formatted(
                 Math.ceilDiv(bytes, 1 << 20),
-                free >> 20,
+                freeBytes >> 20,
                 reservedBytes > 0 ? " while other imports run" : "",
                 advice);
     return Problem.of(ProblemCode.MEMORY_LOW, detail)
@@ -145,26 +145,26 @@ final class HeapGuard implements CommandDispatcher.BeforeCommand {
     private long bytes;
 
     /** Reserves memory that is free again after the import. */
-    void resize(long wanted) {
-      resize(wanted, () -> requireFreeBytes(wanted));
+    void resize(long newBytes) {
+      resize(newBytes, () -> requireFreeBytes(newBytes));
     }
 
     /** Reserves memory for items that stay. A rejection says how many of them fit. */
-    void resize(long wanted, long bytesPerItem, String items) {
-      resize(wanted, () -> requireRoom(wanted, bytesPerItem, items));
+    void resize(long newBytes, long bytesPerItem, String items) {
+      resize(newBytes, () -> requireRoom(newBytes, bytesPerItem, items));
     }
 
     void release() {
       resize(0, () -> {});
     }
 
-    private void resize(long wanted, Runnable check) {
+    private void resize(long newBytes, Runnable check) {
       synchronized (HeapGuard.this) {
         reservedBytes -= bytes;
         bytes = 0;
         check.run();
-        bytes = wanted;
-        reservedBytes += wanted;
+        bytes = newBytes;
+        reservedBytes += newBytes;
       }
     }
   }

@@ -55,16 +55,16 @@ public final class ImportAnswerStore {
   public AnswerMemory of(String workspace) {
     return layout ->
         documents.get(workspace, NAME).record().items().stream()
-            .filter(each -> each.layout().equals(layout))
-            .flatMap(each -> each.entries().stream())
+            .filter(item -> item.layout().equals(layout))
+            .flatMap(item -> item.entries().stream())
             .toList();
   }
 
   /** The import has already succeeded, so a rejected write only repeats the questions. */
   public void remember(String workspace, List<RememberedAnswers> answers)
       throws InterruptedException {
-    AnswerMemory known = of(workspace);
-    if (answers.stream().allMatch(each -> known.recall(each.layout()).equals(each.entries()))) {
+    AnswerMemory memory = of(workspace);
+    if (answers.stream().allMatch(item -> memory.recall(item.layout()).equals(item.entries()))) {
       return;
     }
     try {
@@ -75,19 +75,19 @@ public final class ImportAnswerStore {
   }
 
   private static Layouts withRecent(Layouts before, List<RememberedAnswers> answers) {
-    List<RememberedAnswers> all = new ArrayList<>(answers);
+    List<RememberedAnswers> items = new ArrayList<>(answers);
     before.items().stream()
-        .filter(each -> answers.stream().noneMatch(next -> next.layout().equals(each.layout())))
-        .forEach(all::add);
-    all.removeIf(each -> each.entries().isEmpty());
+        .filter(item -> answers.stream().noneMatch(next -> next.layout().equals(item.layout())))
+        .forEach(items::add);
+    items.removeIf(item -> item.entries().isEmpty());
     int kept = 0;
-    for (int bytes = 0; kept < Math.min(all.size(), MAX_LAYOUTS) && bytes < MAX_BYTES; kept++) {
+    for (int bytes = 0; kept < Math.min(items.size(), MAX_LAYOUTS) && bytes < MAX_BYTES; kept++) {
       bytes +=
-          all.get(kept).entries().stream()
+          items.get(kept).entries().stream()
               .mapToInt(
                   entry -> BYTES_PER_ENTRY + entry.answer().length() + entry.warnings().length())
               .sum();
     }
-    return new Layouts(List.copyOf(all.subList(0, kept)));
+    return new Layouts(List.copyOf(items.subList(0, kept)));
   }
 }

@@ -13,15 +13,15 @@ final class ImportPreview {
 
   private ImportPreview() {}
 
-  static byte[] toJson(Success imported) {
-    byte[] drawing = NativeDrawingWriter.write(imported.venue());
+  static byte[] toJson(Success success) {
+    byte[] drawing = NativeDrawingWriter.write(success.venue());
     byte[] rest =
         Json.type(Reading.class)
             .toJsonBytes(
                 new Reading(
-                    imported.notes(),
-                    imported.list(),
-                    OpenQuestion.orAbsent(imported.openQuestions())));
+                    success.notes(),
+                    success.list(),
+                    OpenQuestion.orAbsent(success.openQuestions())));
     ByteArrayOutputStream bytes =
         new ByteArrayOutputStream(PREFIX.length + drawing.length + rest.length);
     bytes.writeBytes(PREFIX);

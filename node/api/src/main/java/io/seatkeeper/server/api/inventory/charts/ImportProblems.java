@@ -16,16 +16,16 @@ final class ImportProblems {
 
   static Success requireImported(ImportResult result) {
     return switch (result) {
-      case Success imported -> imported;
-      case ImportResult.Failure refused ->
-          throw invalidDrawing(refused.faults(), refused.question());
+      case Success success -> success;
+      case ImportResult.Failure failure ->
+          throw invalidDrawing(failure.faults(), failure.question());
     };
   }
 
   /** Returns the error for an invalid drawing, with a clarifying question if there is one. */
   static RuntimeException invalidDrawing(
       List<ImportError> faults, @Nullable SeatListImportQuestion question) {
-    List<DrawingFault> listed =
+    List<DrawingFault> drawingFaults =
         faults.stream()
             .map(
                 fault ->
@@ -36,17 +36,17 @@ final class ImportProblems {
     return switch (first.code()) {
       case BAD_JSON ->
           Problem.of(ProblemCode.JSON_MALFORMED, first.message())
-              .withFaults(listed)
+              .withFaults(drawingFaults)
               .withQuestion(question)
               .toException();
       case TOO_LARGE ->
           Problem.of(ProblemCode.BODY_TOO_LARGE, first.message())
-              .withFaults(listed)
+              .withFaults(drawingFaults)
               .withQuestion(question)
               .toException();
       case UNKNOWN_FORMAT, UNCLEAR ->
           Problem.of(ProblemCode.CHART_FAULTY, first.message())
-              .withFaults(listed)
+              .withFaults(drawingFaults)
               .withQuestion(question)
               .toException();
       default ->
@@ -57,7 +57,7 @@ final class ImportProblems {
                           ? "an error, listed with its location. Correct it"
                           : faults.size() + " errors, each listed with its location. Correct them")
                       + " and send it again.")
-              .withFaults(listed)
+              .withFaults(drawingFaults)
               .withQuestion(question)
               .toException();
     };

@@ -63,10 +63,10 @@ final class VenueJsonCache {
   /** Evicts the least recently used entries, but always keeps one. */
   private void evictExcess() {
     long bytes = entries.values().stream().mapToLong(Document::bytes).sum();
-    Iterator<Document> eldest = entries.values().iterator();
+    Iterator<Document> iterator = entries.values().iterator();
     while (entries.size() > 1 && (entries.size() > MAX_ENTRIES || bytes > maxBytes)) {
-      bytes -= eldest.next().bytes();
-      eldest.remove();
+      bytes -= iterator.next().bytes();
+      iterator.remove();
     }
   }
 
@@ -75,11 +75,11 @@ final class VenueJsonCache {
   }
 
   private static Document serialise(Venue venue, int version) {
-    byte[] plain = VenueJson.write(venue, version);
-    byte[] hash = WorkspaceKeys.sha256().digest(plain);
+    byte[] json = VenueJson.write(venue, version);
+    byte[] hash = WorkspaceKeys.sha256().digest(json);
     return new Document(
-        Buffer.buffer(plain),
-        Buffer.buffer(Gzip.compress(plain)),
+        Buffer.buffer(json),
+        Buffer.buffer(Gzip.compress(json)),
         '"' + HexFormat.of().formatHex(hash, 0, TAG_BYTES) + '"');
   }
 }

@@ -98,8 +98,8 @@ public final class CommandDispatcher {
       Function<Shard, Request> toRequest,
       Function<Reply, ApiResponse> toResponse,
       long sentNanos) {
-    Submission withTargets(List<EventMetadata> relocated) {
-      return new Submission(exchange, relocated, toRequest, toResponse, sentNanos);
+    Submission withTargets(List<EventMetadata> newTargets) {
+      return new Submission(exchange, newTargets, toRequest, toResponse, sentNanos);
     }
 
     boolean mayWait(long nowNanos) {
@@ -156,7 +156,7 @@ public final class CommandDispatcher {
   }
 
   private static boolean isMoving(Reply reply) {
-    return reply.outcome() instanceof Refused refused && isMoving(refused.rejection().number());
+    return reply.outcome() instanceof Refused outcome && isMoving(outcome.rejection().number());
   }
 
   private static boolean isMoving(@Nullable Integer rejection) {
@@ -181,11 +181,11 @@ public final class CommandDispatcher {
     while (true) {
       try {
         return attempt.run();
-      } catch (ProblemException refused) {
-        if (!isMoving(refused.problem().number())
-            || refused instanceof EventDirectory.DepartedException
+      } catch (ProblemException e) {
+        if (!isMoving(e.problem().number())
+            || e instanceof EventDirectory.DepartedException
             || time.nanos() - beganNanos > MOVE_TIMEOUT_NANOS) {
-          throw refused;
+          throw e;
         }
         time.sleep(Duration.ofMillis(RETRY_MILLIS));
       }
@@ -247,8 +247,8 @@ public final class CommandDispatcher {
       Shard shard, List<EventMetadata> targets, Request request, CancellationCheck check)
       throws InterruptedException {
     Reply reply = submitForReply(shard, request, check);
-    if (reply.outcome() instanceof Refused refused) {
-      throw new RejectedException(handleRejection(refused, targets), shard, reply);
+    if (reply.outcome() instanceof Refused rejection) {
+      throw new RejectedException(handleRejection(rejection, targets), shard, reply);
     }
     awaitLocalApply(shard, reply);
     for (BeforeCommand listener : listeners) {
@@ -261,11 +261,11 @@ public final class CommandDispatcher {
   public static Reply allowRejection(Attempt<Reply> submission) throws InterruptedException {
     try {
       return submission.run();
-    } catch (RejectedException rejected) {
-      if (!isMoving(rejected.reply)) {
-        awaitLocalApply(rejected.shard, rejected.reply);
+    } catch (RejectedException e) {
+      if (!isMoving(e.reply)) {
+        awaitLocalApply(e.shard, e.reply);
       }
-      return rejected.reply;
+      return e.reply;
     }
   }
 
@@ -285,18 +285,18 @@ public final class CommandDispatcher {
     Request request = wanted.by().isEmpty() ? wanted.withCaller(CurrentApiKey.name()) : wanted;
     commandVersionGuard.requireSupport(shard, request.command());
     for (BeforeCommand listener : listeners) {
-      Refused refused;
+      Refused rejection;
       try {
-        refused = listener.intercept(shard, request.command());
+        rejection = listener.intercept(shard, request.command());
       } catch (RejectedException ofListener) {
         // It must not pass for the reply to this command.
         throw ofListener.problem().toException();
       }
-      if (refused != null) {
+      if (rejection != null) {
         return new Reply(
             shard.read(ShardView::index),
             shard.logMillis(),
-            refused,
+            rejection,
             false,
             shard.status().token());
       }
@@ -332,8 +332,8 @@ public final class CommandDispatcher {
 
   /** Adds the reply's causal token, and marks a replayed response. */
   public static ApiResponse withCausalToken(ApiResponse response, Reply reply) {
-    ApiResponse stamped = withCausalToken(response, reply.token());
-    return reply.repeated() ? stamped.withHeader(REPEATED_HEADER, "true") : stamped;
+    ApiResponse stampedResponse = withCausalToken(response, reply.token());
+    return reply.repeated() ? stampedResponse.withHeader(REPEATED_HEADER, "true") : stampedResponse;
   }
 
   private void respond(
@@ -344,8 +344,8 @@ public final class CommandDispatcher {
       Function<Reply, ApiResponse> toResponse) {
     if (reply == null) {
       exchange.reject(failure == null ? new IllegalStateException("no reply") : failure);
-    } else if (reply.outcome() instanceof Refused refused) {
-      exchange.reject(handleRejection(refused, targets));
+    } else if (reply.outcome() instanceof Refused rejection) {
+      exchange.reject(handleRejection(rejection, targets));
     } else {
       try {
         exchange.respond(withCausalToken(toResponse.apply(reply), reply));
@@ -355,19 +355,19 @@ public final class CommandDispatcher {
     }
   }
 
-  private Problem handleRejection(Refused refused, List<EventMetadata> targets) {
-    if (isMoving(refused.rejection().number())) {
+  private Problem handleRejection(Refused outcome, List<EventMetadata> targets) {
+    if (isMoving(outcome.rejection().number())) {
       targets.forEach(events::evict);
     }
-    if (refused.rejection() == Rejection.EVENT_UNKNOWN && !targets.isEmpty()) {
+    if (outcome.rejection() == Rejection.EVENT_UNKNOWN && !targets.isEmpty()) {
       targets.forEach(events::evict);
       for (EventMetadata event : targets) {
-        if (refused.subject().equals(Integer.toString(event.number()))) {
+        if (outcome.subject().equals(Integer.toString(event.number()))) {
           return Problems.eventUnknown(event.key());
         }
       }
     }
-    return Problem.of(refused);
+    return Problem.of(outcome);
   }
 
   /** Runs an operation; returns false if it fails with one of the tolerated rejections. */

@@ -12,8 +12,8 @@ public final class CompressedResponse {
   private CompressedResponse() {}
 
   public static ApiResponse of(Exchange exchange, byte[] json) {
-    String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
-    if (json.length < MIN_BYTES || !Gzip.isAccepted(accepted)) {
+    String acceptEncoding = exchange.header(HttpHeaders.ACCEPT_ENCODING);
+    if (json.length < MIN_BYTES || !Gzip.isAccepted(acceptEncoding)) {
       return ApiResponse.json(200, json);
     }
     return ApiResponse.json(200, Gzip.compress(json)).withHeader("content-encoding", "gzip");

@@ -115,7 +115,7 @@ public final class EventArchive {
 
   public Mode workspaceMode(String workspace) {
     return shards.catalogue().read(ShardView::workspaces).stream()
-        .filter(each -> each.workspace().equals(workspace))
+        .filter(other -> other.workspace().equals(workspace))
         .map(WorkspaceView::mode)
         .findFirst()
         .orElse(Mode.LIVE);
@@ -125,7 +125,7 @@ public final class EventArchive {
   public List<PastEvent> listDeleted(String workspace) {
     return collectDeleted(
         name -> name.workspace().equals(workspace),
-        kept -> kept.inWorkspace(workspace),
+        deletedEvents -> deletedEvents.inWorkspace(workspace),
         Comparator.comparingInt(past -> past.name().number()));
   }
 
@@ -135,7 +135,7 @@ public final class EventArchive {
         name ->
             scope.includes(name.workspace())
                 && EventDirectory.matchesName(key, name.key(), name.number()),
-        kept -> kept.findByKey(EventDirectory.keyOf(key)),
+        deletedEvents -> deletedEvents.findByKey(EventDirectory.keyOf(key)),
         Comparator.comparing((PastEvent past) -> past.name().number(), byCreation()).reversed());
   }
 
@@ -150,31 +150,31 @@ public final class EventArchive {
   }
 
   private long createdWallMillis(int event) {
-    Long created = readUnpurged(null, event, EventView::createdWallMillis);
-    return created != null
-        ? created
+    Long createdMillis = readUnpurged(null, event, EventView::createdWallMillis);
+    return createdMillis != null
+        ? createdMillis
         : Objects.requireNonNullElse(readPurged(event, EventView::createdWallMillis), 0L);
   }
 
   private List<PastEvent> collectDeleted(
-      Predicate<Name> wanted,
-      Function<DeletedEvents, List<Name>> purged,
+      Predicate<Name> filter,
+      Function<DeletedEvents, List<Name>> purgedNames,
       Comparator<PastEvent> order) {
-    Map<Integer, PastEvent> found = new HashMap<>();
+    Map<Integer, PastEvent> events = new HashMap<>();
     LatestOrders latest = new LatestOrders(shards);
-    for (PurgedEvents.Stored event : purgedEvents.list(purged)) {
-      if (wanted.test(event.name())) {
-        found.put(event.name().number(), toPastEvent(event, latest));
+    for (PurgedEvents.Stored event : purgedEvents.list(purgedNames)) {
+      if (filter.test(event.name())) {
+        events.put(event.name().number(), toPastEvent(event, latest));
       }
     }
     for (Shard shard : shards.eventShards()) {
       for (Name name : shard.read(EventArchive::softDeletedNames)) {
-        if (wanted.test(name)) {
-          found.put(name.number(), new SoftDeletedEvent(shard, name));
+        if (filter.test(name)) {
+          events.put(name.number(), new SoftDeletedEvent(shard, name));
         }
       }
     }
-    return found.values().stream().sorted(order).toList();
+    return events.values().stream().sorted(order).toList();
   }
 
   private static List<Name> softDeletedNames(ShardView view) {
@@ -192,16 +192,16 @@ public final class EventArchive {
   public <T> T read(String key, Credential credential, Reader<T> reader) {
     try {
       EventMetadata event = events.find(WorkspaceScope.of(credential), key);
-      T read = readUnpurged(event.shard(), event.number(), reader);
-      if (read == null) {
+      T result = readUnpurged(event.shard(), event.number(), reader);
+      if (result == null) {
         throw Problems.eventUnknown(key).toException();
       }
-      return read;
+      return result;
     } catch (ProblemException e) {
       for (PastEvent past : findDeleted(WorkspaceScope.of(credential), key)) {
-        T read = past.read(reader);
-        if (read != null) {
-          return read;
+        T result = past.read(reader);
+        if (result != null) {
+          return result;
         }
       }
       throw e;
@@ -211,14 +211,14 @@ public final class EventArchive {
   /**
    * Reads an event that is not purged; null if there is none.
    *
-   * @param likely the shard to try first, because each read waits for that shard's apply thread
+   * @param likelyShard the shard to try first, because each read waits for that shard's apply thread
    */
   public <T> @Nullable T readUnpurged(
-      @Nullable Shard likely, int event, Function<EventView, T> wanted) {
-    Reader<T> reader = (seen, _) -> wanted.apply(seen);
-    T read = likely == null ? null : readUnpurged(likely, event, reader);
-    return read != null
-        ? read
+      @Nullable Shard likelyShard, int event, Function<EventView, T> query) {
+    Reader<T> reader = (view, _) -> query.apply(view);
+    T result = likelyShard == null ? null : readUnpurged(likelyShard, event, reader);
+    return result != null
+        ? result
         : shards
             .shardsToSearch(event)
             .flatMap(shard -> Stream.ofNullable(readUnpurged(shard, event, reader)))
@@ -235,9 +235,9 @@ public final class EventArchive {
   }
 
   /** Reads a purged event; null if nothing was retained of it. */
-  public <T> @Nullable T readPurged(int event, Function<EventView, T> wanted) {
+  public <T> @Nullable T readPurged(int event, Function<EventView, T> query) {
     PastEvent past = purgedEvent(event);
-    return past == null ? null : past.read((seen, _) -> wanted.apply(seen));
+    return past == null ? null : past.read((view, _) -> query.apply(view));
   }
 
   /** The purged event that had a number; null when nothing was kept of it. */
@@ -247,7 +247,7 @@ public final class EventArchive {
 
   /** The same for a request that reads the orders of many events. */
   public @Nullable PastEvent purgedEvent(int event, LatestOrders latest) {
-    return purgedEvents.find(event).map(stored -> toPastEvent(stored, latest)).orElse(null);
+    return purgedEvents.find(event).map(record -> toPastEvent(record, latest)).orElse(null);
   }
 
   private static PastEvent toPastEvent(PurgedEvents.Stored event, LatestOrders latest) {

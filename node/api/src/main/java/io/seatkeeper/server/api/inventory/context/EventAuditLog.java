@@ -23,25 +23,25 @@ public record EventAuditLog(ShardRouter shards) {
     boolean oldestFirst = query.direction() == Direction.OLDEST_FIRST;
     Comparator<Long> order = oldestFirst ? Comparator.naturalOrder() : Comparator.reverseOrder();
     // An event that has returned from another cell has some versions twice.
-    SortedMap<Long, AuditRecord> all = new TreeMap<>(order);
+    SortedMap<Long, AuditRecord> result = new TreeMap<>(order);
     List<AuditPage> pages =
         new ArrayList<>(List.of(new ImportedHistory(shards.catalogue()).read(query)));
     shards.eventShards().forEach(shard -> pages.add(shard.audit().read(query)));
     // Up to here every part was read; 0 while all were read to their ends.
-    long read = 0;
+    long readUntil = 0;
     for (AuditPage page : pages) {
       page.records().stream()
           .filter(record -> !isDeparture(record))
-          .forEach(record -> all.putIfAbsent(record.change().eventVersion(), record));
-      if (page.next() != 0 && (read == 0 || order.compare(page.next(), read) < 0)) {
-        read = page.next();
+          .forEach(record -> result.putIfAbsent(record.change().eventVersion(), record));
+      if (page.next() != 0 && (readUntil == 0 || order.compare(page.next(), readUntil) < 0)) {
+        readUntil = page.next();
       }
     }
 
     List<AuditRecord> records = new ArrayList<>();
-    for (AuditRecord record : all.values()) {
+    for (AuditRecord record : result.values()) {
       long version = record.change().eventVersion();
-      if (read != 0 && order.compare(version, read) > 0) {
+      if (readUntil != 0 && order.compare(version, readUntil) > 0) {
         break;
       }
       if (records.size() == query.limit()) {
@@ -49,7 +49,7 @@ public record EventAuditLog(ShardRouter shards) {
       }
       records.add(record);
     }
-    return new AuditPage(records, read);
+    return new AuditPage(records, readUntil);
   }
 
   /** The arrival on the other shard has the same version, and already records the move. */

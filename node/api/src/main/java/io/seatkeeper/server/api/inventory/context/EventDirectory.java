@@ -58,31 +58,31 @@ public final class EventDirectory implements AutoCloseable {
 
   /** Finds an event without blocking: a cache miss is loaded on another thread. */
   public CompletionStage<Optional<EventMetadata>> findAsync(WorkspaceScope scope, String key) {
-    EventMetadata found = cache.getIfPresent(key);
-    CompletionStage<Optional<EventMetadata>> read =
-        found != null
-            ? CompletableFuture.completedStage(Optional.of(found))
+    EventMetadata metadata = cache.getIfPresent(key);
+    CompletionStage<Optional<EventMetadata>> lookup =
+        metadata != null
+            ? CompletableFuture.completedStage(Optional.of(metadata))
             : CompletableFuture.supplyAsync(
                 () -> Optional.ofNullable(cache.tryLoad(key)), Thread::startVirtualThread);
-    return read.thenApply(event -> event.filter(each -> scope.includes(each.workspace())));
+    return lookup.thenApply(event -> event.filter(each -> scope.includes(each.workspace())));
   }
 
   /** The number of an event, 0 when none with that key is known here. Does not block. */
   public int numberOf(WorkspaceScope scope, String key) {
-    EventMetadata found = findCached(scope, key);
-    return found == null ? 0 : found.number();
+    EventMetadata event = findCached(scope, key);
+    return event == null ? 0 : event.number();
   }
 
   /** Returns the event if it is cached. Does not block. */
   public @Nullable EventMetadata findCached(WorkspaceScope scope, String key) {
-    EventMetadata found = cache.getIfPresent(key);
-    return found != null && scope.includes(found.workspace()) ? found : null;
+    EventMetadata event = cache.getIfPresent(key);
+    return event != null && scope.includes(event.workspace()) ? event : null;
   }
 
   /** The event, or null when the scope has none; may block. */
   public @Nullable EventMetadata findOrNull(WorkspaceScope scope, String key) {
-    EventMetadata found = cache.tryLoad(key);
-    return found != null && scope.includes(found.workspace()) ? found : null;
+    EventMetadata event = cache.tryLoad(key);
+    return event != null && scope.includes(event.workspace()) ? event : null;
   }
 
   /** Drops archived events from the cache, so that it does not grow with history. */
@@ -144,17 +144,17 @@ public final class EventDirectory implements AutoCloseable {
     if (isInAnotherCell(key)) {
       throw inAnotherCell(groupOf(key));
     }
-    EventMetadata read = readFromOwningShard(key);
-    if (read == null) {
+    EventMetadata metadata = readFromOwningShard(key);
+    if (metadata == null) {
       // Even with nothing to wait for, the group may have arrived since the first read.
       awaitGroupArrival(groupOf(key));
-      read = readFromOwningShard(key);
+      metadata = readFromOwningShard(key);
     }
-    if (read == null) {
+    if (metadata == null) {
       requireCaughtUp(groupOf(key));
       throw Problems.eventUnknown(key).toException();
     }
-    return read;
+    return metadata;
   }
 
   /**
@@ -207,12 +207,12 @@ public final class EventDirectory implements AutoCloseable {
     try {
       return find(scope, name);
     } catch (ProblemException e) {
-      List<EventMetadata> deleted =
+      List<EventMetadata> deletedEvents =
           e.problem().status() == 404 ? findDeleted(scope, name) : List.of();
-      if (deleted.isEmpty()) {
+      if (deletedEvents.isEmpty()) {
         throw e;
       }
-      return deleted.getFirst();
+      return deletedEvents.getFirst();
     }
   }
 
@@ -233,17 +233,17 @@ public final class EventDirectory implements AutoCloseable {
 
   /** Whether an event is soft-deleted. */
   public static boolean isDeleted(EventMetadata event) {
-    return event.readOr(false, (_, seen) -> seen.deleted());
+    return event.readOr(false, (_, view) -> view.deleted());
   }
 
   /** A node lacks events of a shard that is new to it, or had no leader when it started. */
   private void requireCaughtUp(String group) {
-    ShardPlacementView placed = placementOf(group);
-    if (Cell.ofPlacement(placed).isPresent()) {
+    ShardPlacementView placement = placementOf(group);
+    if (Cell.ofPlacement(placement).isPresent()) {
       throw inAnotherCell(group);
     }
-    Shard shard = placed == null ? null : shards.named(placed.shard());
-    if (placed != null && (shard == null || !shard.hasCaughtUp())) {
+    Shard shard = placement == null ? null : shards.named(placement.shard());
+    if (placement != null && (shard == null || !shard.hasCaughtUp())) {
       throw notCaughtUp();
     }
   }
@@ -257,15 +257,15 @@ public final class EventDirectory implements AutoCloseable {
   }
 
   private @Nullable EventMetadata readFromOwningShard(String key) {
-    List<Shard> all = shards.eventShards();
-    Shard shard = all.size() == 1 ? all.getFirst() : shards.shardWithEvent(key);
+    List<Shard> eventShards = shards.eventShards();
+    Shard shard = eventShards.size() == 1 ? eventShards.getFirst() : shards.shardWithEvent(key);
     return shard == null ? null : shard.read(view -> read(shard, view, key));
   }
 
   /** Waits until this node has applied a group's arrival, if it has applied only its departure. */
   private void awaitGroupArrival(String group) {
-    ShardPlacementView placed = placementOf(group);
-    if (placed != null && awaitEpoch(placed.shard(), group, placed.epoch())) {
+    ShardPlacementView placement = placementOf(group);
+    if (placement != null && awaitEpoch(placement.shard(), group, placement.epoch())) {
       return;
     }
     for (Shard shard : shards.eventShards()) {
@@ -299,11 +299,11 @@ public final class EventDirectory implements AutoCloseable {
   public EventMetadata findForChange(WorkspaceScope scope, String key, RequestKey request) {
     try {
       return find(scope, key);
-    } catch (ProblemException refused) {
+    } catch (ProblemException e) {
       return findDeleted(scope, key).stream()
           .filter(event -> event.shard().read(view -> view.outcomeOf(request) != null))
           .findFirst()
-          .orElseThrow(() -> refused);
+          .orElseThrow(() -> e);
     }
   }
 

@@ -69,11 +69,11 @@ public final class EventHomes {
     if (mayBeHere && events.findCached(WorkspaceScope.any(), event) != null) {
       return self;
     }
-    Cached cached = known.get(group);
-    return cached != null
-            && time.nanos() - cached.untilNanos < 0
-            && (mayBeHere || cached.cell != self)
-        ? cached.cell
+    Cached cacheEntry = known.get(group);
+    return cacheEntry != null
+            && time.nanos() - cacheEntry.untilNanos < 0
+            && (mayBeHere || cacheEntry.cell != self)
+        ? cacheEntry.cell
         : null;
   }
 
@@ -101,9 +101,9 @@ public final class EventHomes {
 
   /** Like {@link #findCommon} for one event, without blocking. */
   public CompletionStage<Integer> findAsync(String event) {
-    Integer cached = findCached(event);
-    return cached != null
-        ? CompletableFuture.completedStage(cached)
+    Integer cachedHome = findCached(event);
+    return cachedHome != null
+        ? CompletableFuture.completedStage(cachedHome)
         : CompletableFuture.supplyAsync(
             () -> {
               try {
@@ -121,18 +121,18 @@ public final class EventHomes {
    * @throws io.seatkeeper.server.problem.ProblemException if they are in several
    */
   public int findCommon(List<String> keys) throws InterruptedException {
-    Integer common = null;
+    Integer commonHome = null;
     for (String group : keys.stream().map(EventHomes::groupOf).distinct().toList()) {
       Integer home = find(group);
       if (home == null) {
         break;
       }
-      if (common != null && !common.equals(home)) {
+      if (commonHome != null && !commonHome.equals(home)) {
         throw Cells.inAnotherCell(group);
       }
-      common = home;
+      commonHome = home;
     }
-    return common == null ? cells.directory().self() : common;
+    return commonHome == null ? cells.directory().self() : commonHome;
   }
 
   /** Whether an event's group exists in any cell, even if all its events were deleted. */
@@ -171,8 +171,8 @@ public final class EventHomes {
 
   /** A group's cell according to this node's catalogue. */
   public @Nullable Integer findStored(String group) {
-    ShardPlacementView placed = shards.catalogue().read(view -> view.placement(group));
-    return placed == null ? null : Cell.ofPlacement(placed).orElse(cells.directory().self());
+    ShardPlacementView placement = shards.catalogue().read(view -> view.placement(group));
+    return placement == null ? null : Cell.ofPlacement(placement).orElse(cells.directory().self());
   }
 
   /** Whether another cell answers for an event. The primary cell does for unknown ones. */

@@ -154,12 +154,12 @@ public record EventMetadata(
   }
 
   private RuntimeException unknownLabelsError(List<ObjectRef> refs) {
-    List<String> unknown =
+    List<String> unknownLabels =
         refs.stream()
             .map(ObjectRef::label)
             .filter(label -> labels.indexOf(label) < 0)
             .distinct()
             .toList();
-    return Problems.objectsUnknown(unknown).toException();
+    return Problems.objectsUnknown(unknownLabels).toException();
   }
 }

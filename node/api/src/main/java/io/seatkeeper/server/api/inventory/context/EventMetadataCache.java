@@ -49,20 +49,20 @@ final class EventMetadataCache implements AutoCloseable {
 
   /** May block. A load that overlaps an invalidation may be stale, so it is not cached. */
   EventMetadata getOrLoad(String key) {
-    EventMetadata found = byKey.get(key);
-    if (found != null) {
-      return found;
+    EventMetadata event = byKey.get(key);
+    if (event != null) {
+      return event;
     }
     long before = invalidations.get();
-    EventMetadata loaded = loader.apply(key);
-    storeIfCurrent(loaded, before);
-    return loaded;
+    EventMetadata metadata = loader.apply(key);
+    storeIfCurrent(metadata, before);
+    return metadata;
   }
 
-  private synchronized boolean storeIfCurrent(EventMetadata loaded, long invalidationsBefore) {
+  private synchronized boolean storeIfCurrent(EventMetadata metadata, long invalidationsBefore) {
     boolean current = invalidations.get() == invalidationsBefore;
     if (current) {
-      byKey.put(loaded.key(), loaded);
+      byKey.put(metadata.key(), metadata);
     }
     return current;
   }
@@ -82,13 +82,13 @@ final class EventMetadataCache implements AutoCloseable {
         .forEach(
             (shard, events) ->
                 shard
-                    .read(view -> events.stream().filter(each -> isArchived(view, each)).toList())
+                    .read(view -> events.stream().filter(event -> isArchived(view, event)).toList())
                     .forEach(this::evict));
   }
 
   private static boolean isArchived(ShardView view, EventMetadata event) {
-    EventView seen = view.event(event.number());
-    return seen != null && seen.archived();
+    EventView eventView = view.event(event.number());
+    return eventView != null && eventView.archived();
   }
 
   void reloadAll() {

@@ -39,14 +39,14 @@ public record HoldTokenState(
   /** Returns the token's state on each shard that knows it. */
   public static List<HoldTokenState> readAll(
       ShardRouter shards, long token, @Nullable RequestKey key) {
-    List<HoldTokenState> lives = new ArrayList<>();
+    List<HoldTokenState> states = new ArrayList<>();
     for (Shard shard : shards.eventShards()) {
       HoldTokenState holdTokenState = shard.read(view -> read(shard, view, token, key));
       if (holdTokenState != null) {
-        lives.add(holdTokenState);
+        states.add(holdTokenState);
       }
     }
-    return lives;
+    return states;
   }
 
   private static @Nullable HoldTokenState read(
@@ -55,11 +55,11 @@ public record HoldTokenState(
     if (token == null) {
       return null;
     }
-    List<EventHold> held = new ArrayList<>();
+    List<EventHold> holds = new ArrayList<>();
     for (Selection selection : token.selections()) {
       EventView event = view.event(selection.event());
       if (event != null) {
-        held.add(new EventHold(event.key(), event.venue(), event.settings(), selection));
+        holds.add(new EventHold(event.key(), event.venue(), event.settings(), selection));
       }
     }
     boolean asked = key != null && view.outcomeOf(key) != null;
@@ -69,18 +69,18 @@ public record HoldTokenState(
             .min()
             .orElse(Long.MAX_VALUE);
     return new HoldTokenState(
-        shard, token.deadlineLogMillis(), token.ended(), token.lifecycle(), held, asked, payBy);
+        shard, token.deadlineLogMillis(), token.ended(), token.lifecycle(), holds, asked, payBy);
   }
 
   /** Returns the states that determine the token's limits: those with holds, or else all. */
-  public static List<HoldTokenState> governingStates(List<HoldTokenState> lives) {
-    return governing(lives, state -> !state.held.isEmpty());
+  public static List<HoldTokenState> governingStates(List<HoldTokenState> states) {
+    return governing(states, state -> !state.held.isEmpty());
   }
 
   /** The same, for states that other cells have reported. */
-  public static <T> List<T> governing(List<T> lives, Predicate<T> holds) {
-    List<T> holding = lives.stream().filter(holds).toList();
-    return holding.isEmpty() ? lives : holding;
+  public static <T> List<T> governing(List<T> states, Predicate<T> holds) {
+    List<T> holding = states.stream().filter(holds).toList();
+    return holding.isEmpty() ? states : holding;
   }
 
   /** Returns 0 or less if the token has ended on this shard. */

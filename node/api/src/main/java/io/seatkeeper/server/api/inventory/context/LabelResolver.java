@@ -25,15 +25,15 @@ public final class LabelResolver {
   }
 
   /** Returns the object's index, or -1. The first inexact lookup in a large venue can be slow. */
-  public int indexOf(String typed) {
-    int exact = venue.indexOf(typed);
-    return exact >= 0 ? exact : byFoldedLabel.find(typed);
+  public int indexOf(String input) {
+    int exactMatch = venue.indexOf(input);
+    return exactMatch >= 0 ? exactMatch : byFoldedLabel.find(input);
   }
 
   /** Like {@link #indexOf}, but accepts any separators: "Stalls A1", or spreadsheet cells. */
-  public int indexOfPasted(String pasted) {
-    int found = indexOf(pasted);
-    return found >= 0 ? found : byWords.find(pasted);
+  public int indexOfPasted(String input) {
+    int index = indexOf(input);
+    return index >= 0 ? index : byWords.find(input);
   }
 
   /** Normalises a label to words and numbers separated by single spaces. */
@@ -55,37 +55,37 @@ public final class LabelResolver {
       this.normaliser = normaliser;
     }
 
-    int find(String typed) {
-      String wanted = normaliser.apply(typed);
+    int find(String input) {
+      String key = normaliser.apply(input);
       long[] index = entries();
-      int found = -1;
-      int at = Arrays.binarySearch(index, packEntry(wanted, 0));
+      int match = -1;
+      int at = Arrays.binarySearch(index, packEntry(key, 0));
       for (at = at < 0 ? -at - 1 : at;
-          at < index.length && (int) (index[at] >> Integer.SIZE) == wanted.hashCode();
+          at < index.length && (int) (index[at] >> Integer.SIZE) == key.hashCode();
           at++) {
         int object = (int) index[at];
-        if (normaliser.apply(venue.object(object).label()).equals(wanted)) {
-          if (found >= 0) {
+        if (normaliser.apply(venue.object(object).label()).equals(key)) {
+          if (match >= 0) {
             return -1;
           }
-          found = object;
+          match = object;
         }
       }
-      return found;
+      return match;
     }
 
     private long[] entries() {
-      long[] known = entries;
-      if (known == null) {
-        known = new long[venue.spotCount()];
-        for (int spot = 0; spot < known.length; spot++) {
-          known[spot] =
+      long[] table = entries;
+      if (table == null) {
+        table = new long[venue.spotCount()];
+        for (int spot = 0; spot < table.length; spot++) {
+          table[spot] =
               packEntry(normaliser.apply(venue.objectAtSpot(spot).label()), venue.objectAt(spot));
         }
-        Arrays.sort(known);
-        entries = known;
+        Arrays.sort(table);
+        entries = table;
       }
-      return known;
+      return table;
     }
   }
 

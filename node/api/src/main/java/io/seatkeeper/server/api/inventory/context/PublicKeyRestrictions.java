@@ -123,11 +123,11 @@ public final class PublicKeyRestrictions {
         .toException();
   }
 
-  private static RuntimeException tokenNeeded(String what) {
+  private static RuntimeException tokenNeeded(String action) {
     return Problem.of(
             ProblemCode.HOLD_TOKEN_NEEDED,
             "With a public key you can "
-                + what
+                + action
                 + " only what your hold token holds. Send the token in holdToken.")
         .withPointer("/holdToken")
         .toException();

@@ -43,9 +43,9 @@ public record RequestedObjects(List<EventObjects> selections, boolean multiEvent
       throw Problem.of(Rejection.NOTHING_SELECTED, "").withPointer("/selections").toException();
     }
     int objects = 0;
-    for (EventObjects one : selections) {
-      objects += one.objects().size();
-      if (one.objects().isEmpty()) {
+    for (EventObjects eventObjects : selections) {
+      objects += eventObjects.objects().size();
+      if (eventObjects.objects().isEmpty()) {
         throw Problem.of(Rejection.NOTHING_SELECTED, "").toException();
       }
     }
@@ -69,15 +69,15 @@ public record RequestedObjects(List<EventObjects> selections, boolean multiEvent
 
   /** Resolves the labels to object indexes. */
   public List<Selection> resolveLabels(List<EventMetadata> events) {
-    List<Selection> selected = new ArrayList<>(events.size());
+    List<Selection> result = new ArrayList<>(events.size());
     for (int index = 0; index < events.size(); index++) {
       EventMetadata metadata = events.get(index);
       if (!metadata.group().equals(events.getFirst().group())) {
         throw Problem.of(Rejection.EVENTS_IN_DIFFERENT_GROUPS, metadata.key()).toException();
       }
-      selected.add(metadata.resolveSelection(selections.get(index).objects()));
+      result.add(metadata.resolveSelection(selections.get(index).objects()));
     }
-    return selected;
+    return result;
   }
 
   /** Returns the requested objects for a response. */
@@ -116,12 +116,12 @@ public record RequestedObjects(List<EventObjects> selections, boolean multiEvent
   private static TakenObject describeTaken(
       EventMetadata metadata, int object, int quantity, boolean across) {
     Venue venue = metadata.venueContaining(object);
-    VenueObject drawn = venue.object(object);
+    VenueObject venueObject = venue.object(object);
     return new TakenObject(
         across ? metadata.key() : null,
-        drawn.label(),
+        venueObject.label(),
         quantity,
-        venue.categories().get(drawn.category()).key());
+        venue.categories().get(venueObject.category()).key());
   }
 
   /**

@@ -37,13 +37,13 @@ public record Taken(boolean area, int sold, int ordered, int held) {
       notes.add("It is still not for sale.");
     }
     if (withdrawn || moved) {
-      Taken taken = of(shard, event, object);
-      notes.addAll(taken.warnings(!withdrawn));
-      int offered =
+      Taken occupancy = of(shard, event, object);
+      notes.addAll(occupancy.warnings(!withdrawn));
+      int offeredCount =
           event.returnOffers(object, false).size() + event.returnOffers(object, true).size();
-      if (offered > 0) {
+      if (offeredCount > 0) {
         notes.add(
-            taken.placesPhrase(offered)
+            occupancy.placesPhrase(offeredCount)
                 + " offered for return. A seller's ticket stays valid until it is resold.");
       }
     }
@@ -68,19 +68,19 @@ public record Taken(boolean area, int sold, int ordered, int held) {
     return switch (event.statusCode(object)) {
       case EventView.BOOKED -> new Taken(false, 1, 0, 0);
       case EventView.HELD -> {
-        int ordered = countOrdered(shard, event.event(), object, event.token(object));
-        yield new Taken(false, 0, ordered, 1 - ordered);
+        int orderedCount = countOrdered(shard, event.event(), object, event.token(object));
+        yield new Taken(false, 0, orderedCount, 1 - orderedCount);
       }
       default -> new Taken(false, 0, 0, 0);
     };
   }
 
   private static int countOrdered(ShardView shard, int event, int object, long token) {
-    int ordered = 0;
+    int count = 0;
     for (OrderView order : shard.openOrders(token)) {
-      ordered += order.quantityOf(event, object);
+      count += order.quantityOf(event, object);
     }
-    return ordered;
+    return count;
   }
 
   /**
@@ -113,9 +113,9 @@ public record Taken(boolean area, int sold, int ordered, int held) {
   /** The order that keeps a seat, table or booth for its buyer, open or paid; null for none. */
   public static @Nullable String reservingOrder(
       ShardView shard, int number, EventView event, int object) {
-    String booked = event.order(object);
-    if (!booked.isEmpty()) {
-      return shard.order(number, booked) == null ? null : booked;
+    String reference = event.order(object);
+    if (!reference.isEmpty()) {
+      return shard.order(number, reference) == null ? null : reference;
     }
     return shard.openOrders(event.token(object)).stream()
         .filter(order -> order.quantityOf(number, object) > 0)

@@ -37,13 +37,13 @@ public final class DocumentEndpoint<T extends Record> {
      *
      * @throws io.seatkeeper.server.problem.ProblemException if the input is invalid
      */
-    T validate(EventMetadata metadata, T typed);
+    T validate(EventMetadata metadata, T body);
   }
 
   /** Renders a document as a response. */
   @FunctionalInterface
   public interface View<T> {
-    ApiResponse render(Exchange exchange, EventMetadata metadata, Versioned<T> kept);
+    ApiResponse render(Exchange exchange, EventMetadata metadata, Versioned<T> document);
   }
 
   public DocumentEndpoint(
@@ -80,13 +80,13 @@ public final class DocumentEndpoint<T extends Record> {
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
-    T typed = exchange.body(documents.kind().type());
+    T body = exchange.body(documents.kind().type());
     EventMetadata metadata = events.find(exchange);
-    T record = check.validate(metadata, typed);
+    T record = check.validate(metadata, body);
     Reply reply =
         documents.store(metadata.workspace(), metadata.key(), PaperCommand.ANY_REVISION, record);
-    Versioned<T> kept =
+    Versioned<T> document =
         Versioned.of(metadata, DocumentStore.revisionOf(reply), time.millis(), record);
-    return CommandDispatcher.withCausalToken(view.render(exchange, metadata, kept), reply);
+    return CommandDispatcher.withCausalToken(view.render(exchange, metadata, document), reply);
   }
 }

@@ -125,12 +125,12 @@ public final class DocumentStore<T> {
 
   /** Returns a workspace's documents by name. */
   public Map<String, Versioned<T>> list(String workspace) {
-    Map<String, Versioned<T>> all = new TreeMap<>();
+    Map<String, Versioned<T>> records = new TreeMap<>();
     for (StoredDocument document :
         catalogue.read(view -> view.documents(workspace, kind.prefix()))) {
-      all.put(nameOf(document), read(document));
+      records.put(nameOf(document), read(document));
     }
-    return all;
+    return records;
   }
 
   public List<String> listNames(String workspace, String prefix) {
@@ -170,22 +170,22 @@ public final class DocumentStore<T> {
   /** Ignores fields added by newer builds. An unreadable document yields the kind's default. */
   private Versioned<T> read(StoredDocument document) {
     String place = cacheKey(document);
-    Versioned<T> known = cache.get(place);
-    if (known != null && known.revision == document.revision()) {
-      return known;
+    Versioned<T> cacheEntry = cache.get(place);
+    if (cacheEntry != null && cacheEntry.revision == document.revision()) {
+      return cacheEntry;
     }
-    Versioned<T> read =
+    Versioned<T> result =
         new Versioned<>(
             document.workspace(),
             nameOf(document),
             document.revision(),
             document.storedWallMillis(),
             parse(document));
-    cache.put(place, read);
+    cache.put(place, result);
     if (cache.size() > sweepAbove) {
       sweepCache();
     }
-    return read;
+    return result;
   }
 
   /**
@@ -234,7 +234,7 @@ public final class DocumentStore<T> {
   /** Derives a record from the stored one. It is called again after a concurrent change. */
   @FunctionalInterface
   public interface Edit<T> {
-    T apply(T stored) throws InterruptedException;
+    T apply(T current) throws InterruptedException;
   }
 
   /**
@@ -245,13 +245,13 @@ public final class DocumentStore<T> {
   public UpdateResult<T> update(String workspace, String name, Edit<T> change)
       throws InterruptedException {
     for (int attempt = 1; ; attempt++) {
-      Versioned<T> stored = get(workspace, name);
-      T record = change.apply(stored.record);
+      Versioned<T> current = get(workspace, name);
+      T record = change.apply(current.record);
       try {
-        return new UpdateResult<>(record, store(workspace, name, stored.revision, record));
-      } catch (ProblemException refused) {
-        if (attempt == MAX_TRIES || !refused.problem().is(Rejection.PAPER_CHANGED)) {
-          throw refused;
+        return new UpdateResult<>(record, store(workspace, name, current.revision, record));
+      } catch (ProblemException e) {
+        if (attempt == MAX_TRIES || !e.problem().is(Rejection.PAPER_CHANGED)) {
+          throw e;
         }
       }
     }
@@ -264,10 +264,10 @@ public final class DocumentStore<T> {
    */
   public void replace(String workspace, String name, UnaryOperator<T> change)
       throws InterruptedException {
-    Versioned<T> stored = get(workspace, name);
-    T changed = change.apply(stored.record);
-    if (stored.revision != 0 && !changed.equals(stored.record)) {
-      store(workspace, name, stored.revision, changed);
+    Versioned<T> current = get(workspace, name);
+    T newRecord = change.apply(current.record);
+    if (current.revision != 0 && !newRecord.equals(current.record)) {
+      store(workspace, name, current.revision, newRecord);
     }
   }
 
@@ -304,9 +304,9 @@ public final class DocumentStore<T> {
 
   /** Copies a document, if it exists, to another name. */
   public void copy(String workspace, String from, String to) throws InterruptedException {
-    Versioned<T> stored = get(workspace, from);
-    if (stored.revision != 0) {
-      store(workspace, to, PaperCommand.ANY_REVISION, stored.record);
+    Versioned<T> current = get(workspace, from);
+    if (current.revision != 0) {
+      store(workspace, to, PaperCommand.ANY_REVISION, current.record);
     }
   }
 
@@ -324,11 +324,11 @@ public final class DocumentStore<T> {
    * Grows with each change. Unlike a revision, the time of the change survives a move between
    * cells.
    */
-  public long editionOf(Versioned<T> stored) {
+  public long editionOf(Versioned<T> current) {
     boolean mayMove =
         catalogue.read(
             view -> !ClusterDocuments.oldestFirst(view, CellDirectory.DOCUMENT).isEmpty());
-    return mayMove ? stored.storedWallMillis() : stored.revision();
+    return mayMove ? current.storedWallMillis() : current.revision();
   }
 
   /**
@@ -349,7 +349,7 @@ public final class DocumentStore<T> {
               .toList();
     }
     for (DocumentKey key :
-        keys.stream().filter(each -> kind.matches(each.name())).distinct().toList()) {
+        keys.stream().filter(documentKey -> kind.matches(documentKey.name())).distinct().toList()) {
       StoredDocument document =
           catalogue.read(view -> view.indexes().residentDocument(key.workspace(), key.name()));
       update.accept(

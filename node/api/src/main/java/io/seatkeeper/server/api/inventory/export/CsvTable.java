@@ -32,8 +32,8 @@ public final class CsvTable implements TableExport {
 
   @Override
   public CsvTable headerRow(String... names) {
-    for (String each : names) {
-      cell(each);
+    for (String name : names) {
+      cell(name);
     }
     return endRow();
   }
@@ -41,11 +41,11 @@ public final class CsvTable implements TableExport {
   @Override
   public CsvTable cell(String value) {
     appendSeparator();
-    String plain = FormulaGuard.guard(value);
-    if (!needsQuotes(plain)) {
-      text.append(plain);
+    String safeValue = FormulaGuard.guard(value);
+    if (!needsQuotes(safeValue)) {
+      text.append(safeValue);
     } else {
-      text.append('"').append(plain.replace("\"", "\"\"")).append('"');
+      text.append('"').append(safeValue.replace("\"", "\"\"")).append('"');
     }
     return this;
   }
@@ -89,9 +89,9 @@ public final class CsvTable implements TableExport {
 
   @Override
   public byte[] drainBytes() {
-    byte[] taken = text.toString().getBytes(UTF_8);
+    byte[] result = text.toString().getBytes(UTF_8);
     text.setLength(0);
-    return taken;
+    return result;
   }
 
   @Override

@@ -27,7 +27,7 @@ public record RowBatches<T>(List<String> columns, Iterator<List<T>> batches, Run
    * Reads parts, such as events, one after the other. Each item of a part has any number of rows.
    */
   public static <P, T> RowBatches<T> ofParts(
-      List<String> columns, Iterator<P> parts, Function<P, Iterator<List<T>>> open) {
+      List<String> columns, Iterator<P> parts, Function<P, Iterator<List<T>>> opener) {
     return new RowBatches<>(
         columns,
         new Iterator<List<T>>() {
@@ -41,7 +41,7 @@ public record RowBatches<T>(List<String> columns, Iterator<List<T>> batches, Run
           @Override
           public List<T> next() {
             if (!items.hasNext()) {
-              items = open.apply(parts.next());
+              items = opener.apply(parts.next());
             }
             List<T> rows = new ArrayList<>();
             for (int count = 0; count < BATCH_SIZE && items.hasNext(); count++) {

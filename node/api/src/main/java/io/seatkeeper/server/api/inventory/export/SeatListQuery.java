@@ -62,19 +62,19 @@ public final class SeatListQuery {
   }
 
   public static boolean parseFlag(Exchange exchange, String name, boolean otherwise) {
-    String said = queryOrEmpty(exchange, name);
-    if (!Set.of("", "true", "false").contains(said)) {
+    String value = queryOrEmpty(exchange, name);
+    if (!Set.of("", "true", "false").contains(value)) {
       throw Problems.invalidQuery(name, "Use " + name + "=true or " + name + "=false.");
     }
-    return said.isEmpty() ? otherwise : said.equals("true");
+    return value.isEmpty() ? otherwise : value.equals("true");
   }
 
   private static SeatListImportOptions.@Nullable Order parseOrder(Exchange exchange) {
-    String given = queryOrEmpty(exchange, ORDER);
-    return given.isEmpty()
+    String value = queryOrEmpty(exchange, ORDER);
+    return value.isEmpty()
         ? null
         : Stream.of(SeatListImportOptions.Order.values())
-            .filter(order -> order.optionValue().equalsIgnoreCase(given))
+            .filter(order -> order.optionValue().equalsIgnoreCase(value))
             .findFirst()
             .orElseThrow(
                 () ->
@@ -95,18 +95,18 @@ public final class SeatListQuery {
   }
 
   private static List<ColumnAnswer> parseSeatColumns(Exchange exchange) {
-    List<ColumnAnswer> answers =
+    List<ColumnAnswer> choices =
         parseColumns(
             exchange, SeatListImportOptions.COLUMNS, SeatListColumnMapping::canHaveYesOrNo);
     SeatListColumnMapping columns =
-        SeatListColumnMapping.fromOption(ColumnAnswer.meaningsOf(answers));
+        SeatListColumnMapping.fromOption(ColumnAnswer.meaningsOf(choices));
     for (Column column : columns.mappedColumns()) {
       if (columns.indexesOf(column).size() > 1 && !column.isRepeatable()) {
         throw Problems.invalidQuery(
             COLUMNS, "Only one column can be " + column.optionValue() + ".");
       }
     }
-    return answers;
+    return choices;
   }
 
   /** Returns the stripped value; empty if absent. */

@@ -34,7 +34,7 @@ public final class StreamedRows<T> implements TableRows {
 
   @Override
   public byte[] nextChunk() {
-    for (int written = 0; written < ITEMS_PER_CHUNK && items.hasNext(); written++) {
+    for (int count = 0; count < ITEMS_PER_CHUNK && items.hasNext(); count++) {
       writer.accept(items.next());
     }
     finished = !items.hasNext();

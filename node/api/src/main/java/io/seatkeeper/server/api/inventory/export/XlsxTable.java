@@ -76,8 +76,8 @@ public final class XlsxTable implements TableExport {
 
   /** Adds a row that stands out, for sheets with several tables. Call {@link #headerRow} first. */
   public XlsxTable boldRow(String... texts) {
-    for (String each : texts) {
-      cell(each);
+    for (String value : texts) {
+      cell(value);
     }
     sheet.range(row, 0, row, texts.length - 1).style().bold().set();
     return endRow();
@@ -93,8 +93,8 @@ public final class XlsxTable implements TableExport {
   }
 
   private XlsxTable writeHeader() {
-    for (String each : names) {
-      cell(each);
+    for (String name : names) {
+      cell(name);
     }
     sheet.range(0, 0, 0, names.length - 1).style().bold().set();
     sheet.freezePane(0, 1);
@@ -195,15 +195,15 @@ public final class XlsxTable implements TableExport {
   }
 
   private byte[] drainBuffer() {
-    byte[] taken = bytes.toByteArray();
+    byte[] result = bytes.toByteArray();
     bytes.reset();
-    return taken;
+    return result;
   }
 
   /** Column widths depend only on the cells added before the sheet's first flush. */
   private void writeSheet(SheetWriter step) {
-    for (int each = 0; each < widths.length; each++) {
-      sheet.width(each, widths[each] + 2);
+    for (int i = 0; i < widths.length; i++) {
+      sheet.width(i, widths[i] + 2);
     }
     try {
       step.write(sheet);

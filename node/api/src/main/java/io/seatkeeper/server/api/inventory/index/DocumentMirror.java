@@ -69,7 +69,7 @@ public final class DocumentMirror implements Mirror {
   public String schema() {
     return SCHEMA
         + projections.stream()
-            .map(each -> "-- " + each.prefix() + "\n" + each.schema())
+            .map(projection -> "-- " + projection.prefix() + "\n" + projection.schema())
             .collect(Collectors.joining());
   }
 
@@ -190,8 +190,8 @@ public final class DocumentMirror implements Mirror {
   }
 
   private void update(Sql sql, DocumentKey key, DocumentProjection projection) throws SQLException {
-    DocumentLocation found = catalogue.read(view -> DocumentLocation.of(view, key));
-    StoredDocument document = found.document;
+    DocumentLocation location = catalogue.read(view -> DocumentLocation.of(view, key));
+    StoredDocument document = location.document;
     sql.update(
         "DELETE FROM documents WHERE workspace = ? AND name = ?", key.workspace(), key.name());
     if (document != null) {
@@ -201,7 +201,7 @@ public final class DocumentMirror implements Mirror {
               key.workspace(),
               key.name(),
               document.revision(),
-              found.archive);
+              location.archive);
       String name = key.name().substring(projection.prefix().length());
       projection.writer().insert(sql, id, name, document);
     }

@@ -83,6 +83,6 @@ public final class OrderIndex {
             shard ->
                 Stream.ofNullable(shard.read(view -> view.indexes().order(key)))
                     .map(order -> new LocatedOrder(shard, order)))
-        .max(Comparator.comparingLong(each -> each.order.changedWallMillis()));
+        .max(Comparator.comparingLong(candidate -> candidate.order.changedWallMillis()));
   }
 }

@@ -89,14 +89,14 @@ final class OrderMirror implements Mirror {
   @Override
   public void catchUp(Sql sql) throws SQLException {
     for (Shard shard : shards.eventShards()) {
-      ChangeSet seen = shard.read(view -> ChangeSet.of(view.indexes(), cursors.get(shard)));
-      List<OrderKey> keys = seen.changes.keys();
+      ChangeSet changes = shard.read(view -> ChangeSet.of(view.indexes(), cursors.get(shard)));
+      List<OrderKey> keys = changes.changes.keys();
       if (keys == null) {
-        reconcile(sql, shard, seen.hashes);
+        reconcile(sql, shard, changes.hashes);
       } else {
         Map<String, List<OrderKey>> groups =
             keys.stream().distinct().collect(Collectors.groupingBy(OrderKey::group));
-        for (Map.Entry<String, Long> group : seen.hashes.entrySet()) {
+        for (Map.Entry<String, Long> group : changes.hashes.entrySet()) {
           try {
             update(sql, shard, Objects.requireNonNull(groups.get(group.getKey())));
             storeHash(sql, shard, group.getKey(), group.getValue());
@@ -105,7 +105,7 @@ final class OrderMirror implements Mirror {
           }
         }
       }
-      cursors.put(shard, seen.changes.next());
+      cursors.put(shard, changes.changes.next());
     }
     for (ShardGroup group : List.copyOf(unreadable)) {
       rewriteGroup(sql, group.shard, group.group);
@@ -114,9 +114,9 @@ final class OrderMirror implements Mirror {
 
   /** See {@link OrderIndex#queryComplete}. */
   void requireComplete(long fromMillis, long untilMillis) {
-    for (ShardGroup each : unreadable) {
-      String name = ArchiveCommand.nameOfGroup(each.group);
-      if (each.shard.read(view -> view.indexes().archive(name)) instanceof ArchivedGroup archive
+    for (ShardGroup group : unreadable) {
+      String name = ArchiveCommand.nameOfGroup(group.group);
+      if (group.shard.read(view -> view.indexes().archive(name)) instanceof ArchivedGroup archive
           && archive.firstOrderWallMillis() <= untilMillis
           && archive.lastOrderWallMillis() >= fromMillis) {
         throw new ArchiveDamagedException(name);
@@ -141,18 +141,18 @@ final class OrderMirror implements Mirror {
   }
 
   private void reconcile(Sql sql, Shard shard, Map<String, Long> hashes) throws SQLException {
-    Set<String> stale = new TreeSet<>();
+    Set<String> staleKeys = new TreeSet<>();
     sql.scan(
         "SELECT placement_group, hash FROM order_hashes WHERE shard = ?",
         row -> {
           if (!hashes.remove(row.getString(1), row.getLong(2))) {
-            stale.add(row.getString(1));
+            staleKeys.add(row.getString(1));
           }
           return true;
         },
         shard.name());
-    stale.addAll(hashes.keySet());
-    for (String name : stale) {
+    staleKeys.addAll(hashes.keySet());
+    for (String name : staleKeys) {
       rewriteGroup(sql, shard, name);
     }
   }

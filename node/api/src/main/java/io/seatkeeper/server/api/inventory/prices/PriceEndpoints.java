@@ -102,21 +102,21 @@ public final class PriceEndpoints {
             && credential.secret()
             && credential.workspace().equals(metadata.workspace());
     TierAvailability prices = readState(metadata).tiers();
-    EventPromoCodes kept = codes.get(metadata);
+    EventPromoCodes promoCodes = codes.get(metadata);
     return toResponse(
-        shop ? PriceList.forOrganiser(prices, kept, null) : PriceList.of(prices, kept));
+        shop ? PriceList.forOrganiser(prices, promoCodes, null) : PriceList.of(prices, promoCodes));
   }
 
   /** Returns the prices with a promo code applied, unless it is used up. */
   private ApiResponse readWithCode(Exchange exchange) {
-    String typed = exchange.body(TypedCode.class).code();
+    String input = exchange.body(TypedCode.class).code();
     EventMetadata metadata = events.find(exchange);
-    EventPromoCodes.CodeMatch code = validator.requireValid(exchange, metadata, typed);
-    PriceState seen = readState(metadata, code.name());
-    if (code.maxOrders() > 0 && seen.codeUses() >= code.maxOrders()) {
+    EventPromoCodes.CodeMatch code = validator.requireValid(exchange, metadata, input);
+    PriceState state = readState(metadata, code.name());
+    if (code.maxOrders() > 0 && state.codeUses() >= code.maxOrders()) {
       throw Problem.of(Rejection.CODE_USED_UP, code.name()).withPointer("/code").toException();
     }
-    return toResponse(PriceList.withCode(seen.tiers(), codes.get(metadata), code));
+    return toResponse(PriceList.withCode(state.tiers(), codes.get(metadata), code));
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
@@ -124,18 +124,18 @@ public final class PriceEndpoints {
     EventMetadata metadata = events.find(exchange);
     Prices prices = body.toPrices(PromoCodeStore.pricesOf(metadata));
     Reply reply = setPrices(metadata, prices, hiddenTypes(body, codes.get(metadata).hidden()));
-    PriceState seen = readState(events.find(exchange));
+    PriceState state = readState(events.find(exchange));
     return CommandDispatcher.withCausalToken(
         toResponse(
             PriceList.forOrganiser(
-                seen.tiers(),
+                state.tiers(),
                 codes.get(metadata),
-                seen.hasOpenOrders() ? ORDERS_KEEP_PRICES : null)),
+                state.hasOpenOrders() ? ORDERS_KEEP_PRICES : null)),
         reply);
   }
 
   /** Validates and sets the prices, and the ticket types that need a code. */
-  public Reply setPrices(EventMetadata metadata, Prices prices, List<String> hidden)
+  public Reply setPrices(EventMetadata metadata, Prices prices, List<String> hiddenTypes)
       throws InterruptedException {
     PaymentProvider provider = providers.of(metadata.mode());
     if (provider != null) {
@@ -146,9 +146,9 @@ public final class PriceEndpoints {
           .forEach((code, terms) -> requireChargeable(prices, provider, code, terms));
     }
     List<String> before = codes.get(metadata).hidden();
-    return Set.copyOf(before).equals(Set.copyOf(hidden))
+    return Set.copyOf(before).equals(Set.copyOf(hiddenTypes))
         ? dispatcher.retryWhileMoving(() -> set(metadata, prices))
-        : set(metadata, prices, before, hidden);
+        : set(metadata, prices, before, hiddenTypes);
   }
 
   /**
@@ -157,14 +157,14 @@ public final class PriceEndpoints {
    */
   private Reply set(EventMetadata metadata, Prices prices, List<String> before, List<String> hidden)
       throws InterruptedException {
-    Set<String> both = new LinkedHashSet<>(before);
-    both.addAll(hidden);
-    setHiddenTypes(metadata, List.copyOf(both));
+    Set<String> union = new LinkedHashSet<>(before);
+    union.addAll(hidden);
+    setHiddenTypes(metadata, List.copyOf(union));
     try {
       dispatcher.retryWhileMoving(() -> set(metadata, rotatePrices(prices)));
-    } catch (ProblemException refused) {
+    } catch (ProblemException e) {
       setHiddenTypes(metadata, before);
-      throw refused;
+      throw e;
     }
     setHiddenTypes(metadata, hidden);
     return dispatcher.retryWhileMoving(() -> set(metadata, prices));
@@ -175,18 +175,18 @@ public final class PriceEndpoints {
    * even if only the hidden types have changed.
    */
   private static Prices rotatePrices(Prices prices) {
-    List<Prices.Price> rotated = new ArrayList<>(prices.prices());
-    Collections.rotate(rotated, 1);
+    List<Prices.Price> rotatedPrices = new ArrayList<>(prices.prices());
+    Collections.rotate(rotatedPrices, 1);
     return new Prices(
         prices.currency(),
         prices.feePerTicket(),
         prices.feePerOrder(),
         prices.ticketTypes(),
-        rotated);
+        rotatedPrices);
   }
 
-  private Reply set(EventMetadata found, Prices prices) throws InterruptedException {
-    EventMetadata metadata = events.find(WorkspaceScope.of(found), found.key());
+  private Reply set(EventMetadata event, Prices prices) throws InterruptedException {
+    EventMetadata metadata = events.find(WorkspaceScope.of(event), event.key());
     return dispatcher.submit(metadata, Request.unkeyed(new SetPrices(metadata.number(), prices)));
   }
 
@@ -200,7 +200,7 @@ public final class PriceEndpoints {
 
   private void setHiddenTypes(EventMetadata metadata, List<String> types)
       throws InterruptedException {
-    codes.update(metadata.workspace(), metadata.key(), kept -> kept.withHidden(types));
+    codes.update(metadata.workspace(), metadata.key(), current -> current.withHidden(types));
   }
 
   private static void requireChargeable(
@@ -219,8 +219,8 @@ public final class PriceEndpoints {
   /** An order of one ticket must be an amount that the provider can charge. */
   private static void requireChargeable(Prices prices, PaymentProvider provider) {
     for (Prices.Price price : prices.prices()) {
-      long least = price.amount() + prices.feePerTicket() + prices.feePerOrder();
-      String fault = price.amount() == 0 ? null : provider.amountFault(prices.currency(), least);
+      long minTotal = price.amount() + prices.feePerTicket() + prices.feePerOrder();
+      String fault = price.amount() == 0 ? null : provider.amountFault(prices.currency(), minTotal);
       if (fault != null) {
         throw Problems.invalidValue("/prices", fault);
       }
@@ -241,11 +241,11 @@ public final class PriceEndpoints {
 
   private PriceState readState(EventMetadata metadata, String code) {
     return metadata.read(
-        (view, seen) ->
+        (view, event) ->
             new PriceState(
-                TierAvailability.of(seen, Math.max(view.wallMillis(), time.millis())),
+                TierAvailability.of(event, Math.max(view.wallMillis(), time.millis())),
                 view.revenue(metadata.number()).open() > 0,
-                code.isEmpty() ? 0 : seen.codeUses(code)));
+                code.isEmpty() ? 0 : event.codeUses(code)));
   }
 
   private static ApiResponse toResponse(PriceList list) {

@@ -126,8 +126,8 @@ public final class PromoCodeEndpoints {
     CodeTerms terms = exchange.body(CodeTerms.class);
     EventMetadata metadata = findEvent(exchange);
     String text = exchange.param("code").strip();
-    String plain = EventPromoCodes.normalise(text);
-    if (plain.length() < CommonRequests.MIN_CODE || text.length() > CommonRequests.MAX_CODE) {
+    String plainCode = EventPromoCodes.normalise(text);
+    if (plainCode.length() < CommonRequests.MIN_CODE || text.length() > CommonRequests.MAX_CODE) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "A promo code must have "
@@ -139,12 +139,12 @@ public final class PromoCodeEndpoints {
           .toException();
     }
     check.validate(metadata, terms, "");
-    KeptList brought = store.findImportedList(metadata, text);
-    if (brought != null && !brought.ended()) {
+    KeptList importedList = store.findImportedList(metadata, text);
+    if (importedList != null && !importedList.ended()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "The list "
-                  + brought.name()
+                  + importedList.name()
                   + " already contains this code. Change it there, or choose another.")
           .withField("code")
           .toException();
@@ -152,16 +152,16 @@ public final class PromoCodeEndpoints {
     return updateAndRespond(
         exchange,
         metadata,
-        kept -> {
+        current -> {
           // Orders know the code by its first spelling.
           String first =
-              kept.codes().stream()
-                  .filter(code -> code.plain().equals(plain))
+              current.codes().stream()
+                  .filter(code -> code.plain().equals(plainCode))
                   .map(KeptCode::code)
                   .findFirst()
                   .orElse(text);
           requireSameNumbers(first, text);
-          EventPromoCodes codes = kept.with(new KeptCode(first, plain, terms, false));
+          EventPromoCodes codes = current.with(new KeptCode(first, plainCode, terms, false));
           if (codes.codes().size() > MAX_CODES) {
             throw limitExceeded(
                 "An event can have at most "
@@ -193,14 +193,14 @@ public final class PromoCodeEndpoints {
 
   private ApiResponse endCode(Exchange exchange) throws InterruptedException {
     EventMetadata metadata = findEvent(exchange);
-    String plain = EventPromoCodes.normalise(exchange.param("code"));
+    String plainCode = EventPromoCodes.normalise(exchange.param("code"));
     return updateAndRespond(
         exchange,
         metadata,
-        kept -> {
-          for (KeptCode code : kept.codes()) {
-            if (code.plain().equals(plain)) {
-              return kept.with(new KeptCode(code.code(), plain, code.terms(), true));
+        current -> {
+          for (KeptCode code : current.codes()) {
+            if (code.plain().equals(plainCode)) {
+              return current.with(new KeptCode(code.code(), plainCode, code.terms(), true));
             }
           }
           throw Problem.of(
@@ -215,7 +215,7 @@ public final class PromoCodeEndpoints {
   // ---- lists ----
 
   private ApiResponse setList(Exchange exchange) throws InterruptedException {
-    NewCodeList wanted = exchange.body(NewCodeList.class);
+    NewCodeList request = exchange.body(NewCodeList.class);
     EventMetadata metadata = findEvent(exchange);
     String key = exchange.param("list");
     if (!LIST_KEY.matcher(key).matches()) {
@@ -225,10 +225,10 @@ public final class PromoCodeEndpoints {
           .withField("list")
           .toException();
     }
-    check.validate(metadata, wanted.terms(), "/terms");
-    String signing = SignedPromoCodes.newKey(random);
+    check.validate(metadata, request.terms(), "/terms");
+    String signingKey = SignedPromoCodes.newKey(random);
     return updateAndRespond(
-        exchange, metadata, kept -> kept.with(buildList(kept, key, wanted, signing)));
+        exchange, metadata, current -> current.with(buildList(current, key, request, signingKey)));
   }
 
   /** Returns a new list, or the existing one with new terms and the same codes. */
@@ -273,9 +273,9 @@ public final class PromoCodeEndpoints {
     return updateAndRespond(
         exchange,
         metadata,
-        kept -> {
-          KeptList list = PromoCodeExport.requireList(kept, exchange);
-          return kept.with(
+        current -> {
+          KeptList list = PromoCodeExport.requireList(current, exchange);
+          return current.with(
               new KeptList(
                   list.list(),
                   list.name(),
@@ -298,10 +298,10 @@ public final class PromoCodeEndpoints {
 
   private ApiResponse codesResponse(Exchange exchange, EventMetadata metadata) {
     EventPromoCodes kept = store.get(metadata);
-    PromoCodeExport.UsageState seen = PromoCodeExport.readUsage(metadata);
+    PromoCodeExport.UsageState usage = PromoCodeExport.readUsage(metadata);
     Map<String, PromoCodeUsage> ofCodes = new HashMap<>();
     Map<String, List<PromoCodeUsage>> ofLists = new HashMap<>();
-    for (PromoCodeUsage use : seen.used()) {
+    for (PromoCodeUsage use : usage.used()) {
       KeptList list =
           kept.listContaining(SignedPromoCodes.parseNumber(EventPromoCodes.normalise(use.code())));
       list = list == null ? store.findImportedList(metadata, use.code()) : list;
@@ -323,8 +323,8 @@ public final class PromoCodeEndpoints {
             kept.lists().stream()
                 .map(list -> describe(metadata, list, ofLists.getOrDefault(list.list(), List.of())))
                 .toList(),
-            seen.prices().currency(),
-            Currencies.decimals(seen.prices().currency())));
+            usage.prices().currency(),
+            Currencies.decimals(usage.prices().currency())));
   }
 
   private static Code describe(KeptCode code, PromoCodeUsage use, String url) {

@@ -39,7 +39,7 @@ public final class PromoCodeExport {
   record UsageState(Prices prices, List<PromoCodeUsage> used) {}
 
   static UsageState readUsage(EventMetadata metadata) {
-    return metadata.read((_, seen) -> new UsageState(seen.prices(), seen.codesUsed()));
+    return metadata.read((_, event) -> new UsageState(event.prices(), event.codesUsed()));
   }
 
   /** Maps each normalised code to its spelling in orders. */
@@ -52,9 +52,9 @@ public final class PromoCodeExport {
                 (first, _) -> first));
   }
 
-  public static KeptList requireList(EventPromoCodes kept, Exchange exchange) {
+  public static KeptList requireList(EventPromoCodes promoCodes, Exchange exchange) {
     String key = exchange.param("list");
-    KeptList list = kept.findList(key);
+    KeptList list = promoCodes.findList(key);
     if (list == null) {
       throw Problem.of(
               ProblemCode.CODE_UNKNOWN, "The event has no promo code list named " + key + ".")
@@ -65,10 +65,10 @@ public final class PromoCodeExport {
 
   ApiResponse exportList(Exchange exchange, EventMetadata metadata, TableExport table) {
     KeptList list = requireList(store.get(metadata), exchange);
-    UsageState seen = readUsage(metadata);
-    int digits = Currencies.decimals(seen.prices().currency());
+    UsageState usage = readUsage(metadata);
+    int digits = Currencies.decimals(usage.prices().currency());
     Map<String, PromoCodeUsage> uses = new HashMap<>();
-    seen.used().forEach(use -> uses.put(use.code(), use));
+    usage.used().forEach(use -> uses.put(use.code(), use));
     Consumer<String> line =
         code -> {
           PromoCodeUsage use = uses.getOrDefault(code, new PromoCodeUsage(code, 0, 0));
@@ -77,7 +77,7 @@ public final class PromoCodeExport {
               .cell(linkWithCode(exchange, metadata, code))
               .cell(use.orders())
               .amountCell(use.saved(), digits)
-              .cell(seen.prices().currency());
+              .cell(usage.prices().currency());
         };
     if (list.isImported()) {
       writeImported(metadata, list, table, line);
@@ -105,7 +105,7 @@ public final class PromoCodeExport {
       table.cell(names.getOrDefault(code.code(), ""));
       ImportedCodes.OwnLimit limit = code.limit();
       Stream.of(limit.mostOrders(), limit.mostTickets(), limit.from(), limit.until())
-          .forEach(said -> table.cell(Objects.toString(said, "")));
+          .forEach(value -> table.cell(Objects.toString(value, "")));
       table.endRow();
     }
   }

@@ -61,11 +61,11 @@ final class PromoCodeTermsCheck {
   }
 
   private static void requireTypes(Prices prices, List<String> types, String place) {
-    List<String> known = prices.ticketTypes().stream().map(TicketType::key).toList();
-    for (int at = 0; at < types.size(); at++) {
-      if (!known.contains(types.get(at))) {
+    List<String> knownTypes = prices.ticketTypes().stream().map(TicketType::key).toList();
+    for (int i = 0; i < types.size(); i++) {
+      if (!knownTypes.contains(types.get(i))) {
         throw Problems.invalidValue(
-            place + at, "The event has no ticket type " + types.get(at) + ". Set its price first.");
+            place + i, "The event has no ticket type " + types.get(i) + ". Set its price first.");
       }
     }
   }
@@ -86,12 +86,12 @@ final class PromoCodeTermsCheck {
       @Nullable PaymentProvider provider, Prices prices, CodeTerms terms) {
     OrderCode code = PromoCodeValidator.toOrderCode(new CodeMatch("", terms, 0, false));
     for (Price price : prices.prices()) {
-      long reduced = code.discountedPrice(price.amount(), price.ticketType());
-      long least = reduced + prices.feePerTicket() + prices.feePerOrder();
+      long reducedPrice = code.discountedPrice(price.amount(), price.ticketType());
+      long minTotal = reducedPrice + prices.feePerTicket() + prices.feePerOrder();
       String fault =
-          provider == null || reduced == 0 || reduced == price.amount()
+          provider == null || reducedPrice == 0 || reducedPrice == price.amount()
               ? null
-              : provider.amountFault(prices.currency(), least);
+              : provider.amountFault(prices.currency(), minTotal);
       if (fault != null) {
         return fault;
       }

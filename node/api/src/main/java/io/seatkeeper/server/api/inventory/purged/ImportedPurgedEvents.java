@@ -91,10 +91,10 @@ public record ImportedPurgedEvents(Shard catalogue) implements DeletedEvents {
   }
 
   @Override
-  public List<Name> matching(Predicate<Name> wanted) {
+  public List<Name> matching(Predicate<Name> filter) {
     return DocumentMirror.listResident(catalogue, HEADERS.prefix()).stream()
         .map(document -> Header.parse(document).name)
-        .filter(wanted)
+        .filter(filter)
         .sorted(Comparator.comparingInt(Name::number).reversed())
         .toList();
   }

@@ -32,10 +32,10 @@ public final class LatestOrders {
     this.shards = shards;
   }
 
-  public OrderView update(int purged, OrderView order) {
+  public OrderView update(int purgedEvent, OrderView order) {
 
     for (int event : order.events()) {
-      if (event == purged) {
+      if (event == purgedEvent) {
         continue;
       }
 
@@ -61,7 +61,7 @@ public final class LatestOrders {
     readDates.add(event);
   }
 
-  private static OrderView newer(OrderView one, OrderView other) {
-    return other.changedWallMillis() > one.changedWallMillis() ? other : one;
+  private static OrderView newer(OrderView first, OrderView other) {
+    return other.changedWallMillis() > first.changedWallMillis() ? other : first;
   }
 }

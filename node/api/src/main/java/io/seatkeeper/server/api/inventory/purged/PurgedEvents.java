@@ -36,7 +36,7 @@ public record PurgedEvents(ShardRouter shards) {
   /** Also lists them while the group is being erased here. */
   public List<Name> inGroup(String group) {
     return shards.catalogue().read(ShardView::workspaces).stream()
-        .flatMap(each -> listAll(store -> store.inWorkspace(each.workspace())))
+        .flatMap(workspace -> listAll(store -> store.inWorkspace(workspace.workspace())))
         .map(Stored::name)
         .filter(name -> EventOrigin.groupOf(name.key()).equals(group))
         .toList();
@@ -55,11 +55,11 @@ public record PurgedEvents(ShardRouter shards) {
 
   /** An event that has returned to the cell that purged it is stored twice. */
   private Stream<Stored> listAll(Function<DeletedEvents, List<Name>> query) {
-    Set<Integer> seen = new HashSet<>();
+    Set<Integer> seenNumbers = new HashSet<>();
     return Stream.concat(
             shards.eventShards().stream().map(Shard::deletedEvents),
             Stream.of(new ImportedPurgedEvents(shards.catalogue())))
         .flatMap(store -> query.apply(store).stream().map(name -> new Stored(store, name)))
-        .filter(event -> seen.add(event.name.number()));
+        .filter(event -> seenNumbers.add(event.name.number()));
   }
 }

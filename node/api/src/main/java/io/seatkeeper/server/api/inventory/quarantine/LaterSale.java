@@ -65,12 +65,12 @@ public record LaterSale(
   @io.avaje.jsonb.Json
   public record LaterOrder(
       String encoded, long changedMillis, long replacesMillis, long moneyBackBefore) {
-    public static LaterOrder of(OrderView later, @Nullable OrderView restored) {
+    public static LaterOrder of(OrderView laterOrder, @Nullable OrderView restoredOrder) {
       return new LaterOrder(
-          Base64.getEncoder().encodeToString(OrderCodec.encode(later).toArray()),
-          later.changedWallMillis(),
-          restored == null ? 0 : restored.changedWallMillis(),
-          restored == null ? 0 : restored.refundDue() + restored.refunded());
+          Base64.getEncoder().encodeToString(OrderCodec.encode(laterOrder).toArray()),
+          laterOrder.changedWallMillis(),
+          restoredOrder == null ? 0 : restoredOrder.changedWallMillis(),
+          restoredOrder == null ? 0 : restoredOrder.refundDue() + restoredOrder.refunded());
     }
 
     public Bytes bytes() {

@@ -107,8 +107,8 @@ public final class LaterSales implements MoveParticipant {
   }
 
   public VersionedSales read(String workspace, String document) {
-    List<StoredDocument> found = documents.apply(workspace, document);
-    return found.isEmpty() ? new VersionedSales(0, List.of()) : parse(found.getFirst());
+    List<StoredDocument> parts = documents.apply(workspace, document);
+    return parts.isEmpty() ? new VersionedSales(0, List.of()) : parse(parts.getFirst());
   }
 
   /** A workspace's pending sales, in no particular order. */
@@ -132,8 +132,8 @@ public final class LaterSales implements MoveParticipant {
    */
   public boolean isOnHold(OrderView order) {
     LaterSale sale = findPending(order.workspace(), order.group(), order.reference());
-    LaterOrder later = sale == null ? null : sale.order();
-    return later != null && later.replacesMillis() == order.changedWallMillis();
+    LaterOrder laterOrder = sale == null ? null : sale.order();
+    return laterOrder != null && laterOrder.replacesMillis() == order.changedWallMillis();
   }
 
   /**
@@ -149,28 +149,28 @@ public final class LaterSales implements MoveParticipant {
     if (restores.isEmpty()) {
       return records;
     }
-    List<AuditRecord> applied =
+    List<AuditRecord> appliedRecords =
         withMoved(order.workspace(), order.group(), documentOf(order.reference()))
             .filter(sale -> sale.reference().equals(order.reference()))
             .filter(sale -> restores.contains(LaterSale.BY_RESTORE + sale.series()))
             .flatMap(sale -> sale.history().stream())
             .map(step -> step.toRecord(order.reference()))
             .toList();
-    Stream<AuditRecord> own =
+    Stream<AuditRecord> ownRecords =
         records.stream()
             .filter(
                 record ->
                     !record.change().by().startsWith(LaterSale.BY_RESTORE)
-                        && applied.stream().noneMatch(later -> isSameResale(record, later)));
-    return Stream.concat(own, applied.stream())
+                        && appliedRecords.stream().noneMatch(later -> isSameResale(record, later)));
+    return Stream.concat(ownRecords, appliedRecords.stream())
         .sorted(Comparator.comparingLong(AuditRecord::wallMillis))
         .toList();
   }
 
   /** A restore repeats a resale when it withholds the place, and a resale names no actor. */
-  private static boolean isSameResale(AuditRecord own, AuditRecord later) {
-    return own.change() instanceof OrderChanged first
-        && later.change() instanceof OrderChanged second
+  private static boolean isSameResale(AuditRecord ownRecord, AuditRecord laterRecord) {
+    return ownRecord.change() instanceof OrderChanged first
+        && laterRecord.change() instanceof OrderChanged second
         && first.action() == TicketAction.RESELL
         && second.action() == TicketAction.RESELL
         && first.total() == second.total()
@@ -184,16 +184,16 @@ public final class LaterSales implements MoveParticipant {
 
   private VersionedSales parse(StoredDocument document) {
     String name = document.workspace() + "/" + document.name();
-    VersionedSales known = parsed.get(name);
-    if (known != null && known.revision == document.revision()) {
-      return known;
+    VersionedSales cacheEntry = parsed.get(name);
+    if (cacheEntry != null && cacheEntry.revision == document.revision()) {
+      return cacheEntry;
     }
-    VersionedSales read =
+    VersionedSales result =
         new VersionedSales(
             document.revision(),
             READER.fromJson(Gzip.decompress(document.bytes().toArray())).sales);
-    parsed.put(name, read);
-    return read;
+    parsed.put(name, result);
+    return result;
   }
 
   private Stream<LaterSale> withMoved(String workspace, String group, String document) {
@@ -219,17 +219,17 @@ public final class LaterSales implements MoveParticipant {
 
   @Override
   public List<StoredDocument> exportDocuments(MovingGroup group, String workspace) {
-    List<StoredDocument> exported = new ArrayList<>();
+    List<StoredDocument> result = new ArrayList<>();
     for (StoredDocument document : documents.apply(workspace, KIND.prefix())) {
       List<LaterSale> sales = withMoved(workspace, group.name(), document.name()).toList();
       if (!sales.isEmpty()) {
-        exported.add(
+        result.add(
             MoveParticipant.newDocument(
                 workspace,
                 movedName(group.name(), document.name()),
                 Gzip.compress(WRITER.toJsonBytes(new Bucket(sales)))));
       }
     }
-    return exported;
+    return result;
   }
 }

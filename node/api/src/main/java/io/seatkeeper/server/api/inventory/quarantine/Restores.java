@@ -43,8 +43,8 @@ public final class Restores implements PendingDecisions, Timeline {
 
   /** The latest restore; null if there was none. */
   public @Nullable StoredRestore latest() {
-    List<StoredRestore> all = list();
-    return all.isEmpty() ? null : all.getLast();
+    List<StoredRestore> restores = list();
+    return restores.isEmpty() ? null : restores.getLast();
   }
 
   public boolean isQuarantined() {
@@ -96,35 +96,35 @@ public final class Restores implements PendingDecisions, Timeline {
 
   @Override
   public boolean isAbandoned(long wallMillis) {
-    return list().stream().anyMatch(each -> each.restore.isInAbandonedPeriod(wallMillis));
+    return list().stream().anyMatch(entry -> entry.restore.isInAbandonedPeriod(wallMillis));
   }
 
   @Override
   public int seriesAt(long wallMillis) {
     int series = 0;
-    for (StoredRestore each : list()) {
-      series = each.restore.restoredMillis() < wallMillis ? each.restore.series() : series;
+    for (StoredRestore restore : list()) {
+      series = restore.restore.restoredMillis() < wallMillis ? restore.restore.series() : series;
     }
     return series;
   }
 
   private List<StoredRestore> list() {
-    List<StoredRestore> known = settled;
-    return known == null ? catalogue.read(this::read) : known;
+    List<StoredRestore> cachedList = settled;
+    return cachedList == null ? catalogue.read(this::read) : cachedList;
   }
 
   private List<StoredRestore> read(ShardView view) {
-    List<StoredRestore> all =
+    List<StoredRestore> restores =
         view.workspaces().stream()
             .flatMap(each -> view.documents(each.workspace(), RestoreRecord.KIND.prefix()).stream())
             .sorted(Comparator.comparingLong(StoredDocument::revision))
             .map(each ->
                 new StoredRestore(each.workspace(), RECORD.fromJson(each.bytes().toArray())))
             .toList();
-    quarantined = !all.isEmpty() && all.getLast().restore.quarantined();
+    quarantined = !restores.isEmpty() && restores.getLast().restore.quarantined();
     if (!quarantined && !view.workspaces().isEmpty()) {
-      settled = all;
+      settled = restores;
     }
-    return all;
+    return restores;
   }
 }

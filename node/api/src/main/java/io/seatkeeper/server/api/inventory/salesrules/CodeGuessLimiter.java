@@ -55,10 +55,10 @@ public final class CodeGuessLimiter {
    * Counts the same invalid code only once a minute: a page with a code in its URL resends it
    * whenever the map changes.
    */
-  void recordFailure(Exchange exchange, EventMetadata metadata, String typed) {
+  void recordFailure(Exchange exchange, EventMetadata metadata, String input) {
     if (!isShop(exchange, metadata)) {
-      String tried = metadata.key() + ' ' + EventPromoCodes.normalise(typed);
-      byte[] hash = WorkspaceKeys.sha256().digest(tried.getBytes(StandardCharsets.UTF_8));
+      String guess = metadata.key() + ' ' + EventPromoCodes.normalise(input);
+      byte[] hash = WorkspaceKeys.sha256().digest(guess.getBytes(StandardCharsets.UTF_8));
       limiter.recordFailureOnce(clientKey(exchange), ByteBuffer.wrap(hash).getLong(), time.nanos());
     }
   }

@@ -67,26 +67,26 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
   public record CodeMatch(String name, CodeTerms terms, int maxOrders, boolean ended) {}
 
   /** Folds a code and removes spaces and hyphens, which buyers enter inconsistently. */
-  public static String normalise(String typed) {
-    return NormalizedText.fold(typed).replace("-", "").replace(" ", "");
+  public static String normalise(String input) {
+    return NormalizedText.fold(input).replace("-", "").replace(" ", "");
   }
 
-  @Nullable CodeMatch find(String typed) {
-    String plain = normalise(typed);
+  @Nullable CodeMatch find(String input) {
+    String plainCode = normalise(input);
     for (KeptCode code : codes) {
-      if (code.plain().equals(plain)) {
+      if (code.plain().equals(plainCode)) {
         Integer most = code.terms().mostOrders();
         return new CodeMatch(code.code(), code.terms(), most == null ? 0 : most, code.ended());
       }
     }
-    KeptList list = listContaining(SignedPromoCodes.parseNumber(plain));
+    KeptList list = listContaining(SignedPromoCodes.parseNumber(plainCode));
     if (list == null) {
       return null;
     }
-    SignedPromoCodes signed = new SignedPromoCodes(list.key());
-    return signed.isValid(plain)
+    SignedPromoCodes signedCodes = new SignedPromoCodes(list.key());
+    return signedCodes.isValid(plainCode)
         ? new CodeMatch(
-            signed.code(SignedPromoCodes.parseNumber(plain)),
+            signedCodes.code(SignedPromoCodes.parseNumber(plainCode)),
             list.terms(),
             list.maxOrders(),
             list.ended())
@@ -100,14 +100,14 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
 
   /** Returns the terms of the codes and lists that have not ended, by name. */
   public Map<String, CodeTerms> activeTerms(Instant now) {
-    Map<String, CodeTerms> living = new LinkedHashMap<>();
+    Map<String, CodeTerms> terms = new LinkedHashMap<>();
     codes.stream()
         .filter(code -> !code.ended() && !code.terms().isExpired(now))
-        .forEach(code -> living.put(code.code(), code.terms()));
+        .forEach(code -> terms.put(code.code(), code.terms()));
     lists.stream()
         .filter(list -> !list.ended() && !list.terms().isExpired(now))
-        .forEach(list -> living.put(list.name(), list.terms()));
-    return living;
+        .forEach(list -> terms.put(list.name(), list.terms()));
+    return terms;
   }
 
   /** The list with a key; null for none. */
@@ -124,16 +124,16 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
    * Returns the codes for another date of the event. Lists are never copied.
    *
    * @param sameSale whether to copy the individual codes
-   * @param moved shifts a time to the other date
+   * @param shift shifts a time to the other date
    */
-  public EventPromoCodes forCopy(boolean sameSale, UnaryOperator<@Nullable String> moved) {
-    List<KeptCode> moving =
+  public EventPromoCodes forCopy(boolean sameSale, UnaryOperator<@Nullable String> shift) {
+    List<KeptCode> shiftedCodes =
         codes.stream()
             .map(
                 code ->
-                    new KeptCode(code.code, code.plain, code.terms.shiftTimes(moved), code.ended))
+                    new KeptCode(code.code, code.plain, code.terms.shiftTimes(shift), code.ended))
             .toList();
-    return new EventPromoCodes(hidden, sameSale ? moving : List.of(), List.of());
+    return new EventPromoCodes(hidden, sameSale ? shiftedCodes : List.of(), List.of());
   }
 
   public EventPromoCodes withHidden(List<String> types) {
@@ -152,12 +152,12 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
         hidden, codes, upsert(lists, list, other -> other.list().equals(list.list())));
   }
 
-  private static <T> List<T> upsert(List<T> before, T one, Predicate<T> isReplaced) {
-    List<T> all = new ArrayList<>(before);
-    all.replaceAll(other -> isReplaced.test(other) ? one : other);
-    if (!all.contains(one)) {
-      all.add(one);
+  private static <T> List<T> upsert(List<T> before, T element, Predicate<T> isReplaced) {
+    List<T> result = new ArrayList<>(before);
+    result.replaceAll(other -> isReplaced.test(other) ? element : other);
+    if (!result.contains(element)) {
+      result.add(element);
     }
-    return all;
+    return result;
   }
 }

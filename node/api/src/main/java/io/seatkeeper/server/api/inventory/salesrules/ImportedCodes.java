@@ -52,8 +52,8 @@ public record ImportedCodes(List<String> codes, List<OwnLimit> limits, List<Inte
               .orElse(null));
     }
 
-    private static Stream<Instant> parseTimes(@Nullable String one, @Nullable String other) {
-      return Stream.of(one, other).filter(Objects::nonNull).map(Instant::parse);
+    private static Stream<Instant> parseTimes(@Nullable String first, @Nullable String other) {
+      return Stream.of(first, other).filter(Objects::nonNull).map(Instant::parse);
     }
   }
 
@@ -78,9 +78,9 @@ public record ImportedCodes(List<String> codes, List<OwnLimit> limits, List<Inte
     return new OwnCode(codes.get(place), limits.get(limitOf.get(place)));
   }
 
-  public @Nullable OwnCode find(String typed) {
+  public @Nullable OwnCode find(String input) {
     int place =
-        Collections.binarySearch(codes, typed, Comparator.comparing(EventPromoCodes::normalise));
+        Collections.binarySearch(codes, input, Comparator.comparing(EventPromoCodes::normalise));
     return place < 0 ? null : codeAt(place);
   }
 }

@@ -108,23 +108,23 @@ public final class OnlineSaleGate {
   }
 
   private Closure evaluateRule(EventMetadata event) {
-    long seen = changes.getAsLong();
+    long changeCount = changes.getAsLong();
     Instant now = time.instant();
-    Closure closed = rule.apply(event, now);
-    cache.put(event.number(), new CacheEntry(closed, now.toEpochMilli(), seen));
-    return closed;
+    Closure closure = rule.apply(event, now);
+    cache.put(event.number(), new CacheEntry(closure, now.toEpochMilli(), changeCount));
+    return closure;
   }
 
-  private static boolean excludesCaller(Closure closed, Exchange exchange) {
+  private static boolean excludesCaller(Closure closure, Exchange exchange) {
     boolean builtInPage = exchange.credential().name().isEmpty();
-    return closed == Closure.FOR_ALL_BUYERS || (closed != Closure.NO && builtInPage);
+    return closure == Closure.FOR_ALL_BUYERS || (closure != Closure.NO && builtInPage);
   }
 
   /** A retry still gets its first outcome. */
-  private static void rejectIfClosed(SaleRequest request, EventMetadata event, Closure closed) {
-    if (excludesCaller(closed, request.exchange())
+  private static void rejectIfClosed(SaleRequest request, EventMetadata event, Closure closure) {
+    if (excludesCaller(closure, request.exchange())
         && event.shard().read(view -> view.outcomeOf(request.key()) == null)) {
-      if (closed == Closure.UNTIL_PRICED) {
+      if (closure == Closure.UNTIL_PRICED) {
         throw noPricesProblem(event);
       }
       throw Problem.of(

@@ -27,15 +27,15 @@ public record PresaleCode(String hash, LegacyPresaleHash legacy) {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when it cannot be a code
    */
-  public static PresaleCode of(@Nullable String typed, String place) {
-    if (typed == null) {
+  public static PresaleCode of(@Nullable String input, String place) {
+    if (input == null) {
       return NONE;
     }
-    String plain = typed.strip().toUpperCase(Locale.ROOT);
-    String seen = NormalizedText.fold(typed);
+    String plain = input.strip().toUpperCase(Locale.ROOT);
+    String foldedCode = NormalizedText.fold(input);
     if (plain.length() < CommonRequests.MIN_CODE
         || plain.length() > CommonRequests.MAX_CODE
-        || seen.isEmpty()) {
+        || foldedCode.isEmpty()) {
       throw Problems.invalidValue(
           place,
           "A presale code must have "
@@ -44,7 +44,7 @@ public record PresaleCode(String hash, LegacyPresaleHash legacy) {
               + CommonRequests.MAX_CODE
               + " characters, not counting surrounding spaces.");
     }
-    return new PresaleCode(sha256(seen), LegacyPresaleHash.of(typed));
+    return new PresaleCode(sha256(foldedCode), LegacyPresaleHash.of(input));
   }
 
   public boolean isGiven() {

@@ -86,17 +86,17 @@ public final class PriceBodies {
         TierAvailability tiers, EventPromoCodes codes, EventPromoCodes.CodeMatch code) {
       Prices prices = tiers.prices();
       List<String> opened = code.terms().unlockedTypes();
-      Prices shown =
+      Prices visiblePrices =
           PromoCodeStore.withoutTypes(
               prices, codes.hidden().stream().filter(type -> !opened.contains(type)).toList());
       OrderCode reducing = PromoCodeValidator.toOrderCode(code);
-      Prices reduced =
+      Prices reducedPrices =
           new Prices(
-              shown.currency(),
-              shown.feePerTicket(),
-              shown.feePerOrder(),
-              shown.ticketTypes(),
-              shown.prices().stream()
+              visiblePrices.currency(),
+              visiblePrices.feePerTicket(),
+              visiblePrices.feePerOrder(),
+              visiblePrices.ticketTypes(),
+              visiblePrices.prices().stream()
                   .map(price ->
                       new Price(
                           price.category(),
@@ -104,9 +104,9 @@ public final class PriceBodies {
                           reducing.discountedPrice(price.amount(), price.ticketType())))
                   .toList());
       return of(
-          reduced,
+          reducedPrices,
           tiers,
-          describeTypes(reduced, List.of()),
+          describeTypes(reducedPrices, List.of()),
           null,
           codes,
           new TakenCode(
@@ -114,7 +114,7 @@ public final class PriceBodies {
               opened,
               code.maxOrders() == 0 ? null : Integer.valueOf(code.maxOrders()),
               code.terms().mostTickets()),
-          describePrices(shown));
+          describePrices(visiblePrices));
     }
 
     private static PriceList of(
@@ -142,13 +142,13 @@ public final class PriceBodies {
           tiers.changesInMillis());
     }
 
-    private static List<TypeOfTicket> describeTypes(Prices prices, List<String> hidden) {
+    private static List<TypeOfTicket> describeTypes(Prices prices, List<String> hiddenTypes) {
       return prices.ticketTypes().stream()
           .map(type ->
               new TypeOfTicket(
                   type.key(),
                   type.name(),
-                  hidden.contains(type.key()) ? Boolean.TRUE : null,
+                  hiddenTypes.contains(type.key()) ? Boolean.TRUE : null,
                   PriceTier.of(type.tier())))
           .toList();
     }
@@ -203,9 +203,9 @@ public final class PriceBodies {
       }
       List<TicketType> types = new ArrayList<>();
       for (TypeOfTicket type : ticketTypes) {
-        TicketType known = current.ticketType(type.key());
+        TicketType knownType = current.ticketType(type.key());
         PriceTier tier =
-            type.tier() == null && known != null ? PriceTier.of(known.tier()) : type.tier();
+            type.tier() == null && knownType != null ? PriceTier.of(knownType.tier()) : type.tier();
         types.add(
             new TicketType(
                 type.key(),
@@ -255,7 +255,7 @@ public final class PriceBodies {
           Currency.getAvailableCurrencies().stream()
               .map(each ->
                   new CurrencyDigits(each.getCurrencyCode(), each.getDefaultFractionDigits()))
-              .filter(each -> each.currencyDigits() >= 0)
+              .filter(entry -> entry.currencyDigits() >= 0)
               .sorted(Comparator.comparing(CurrencyDigits::currency))
               .toList());
     }

@@ -56,7 +56,7 @@ public final class PromoCodeRequests {
       return until != null && !now.isBefore(Instant.parse(until));
     }
 
-    CodeTerms shiftTimes(UnaryOperator<@Nullable String> moved) {
+    CodeTerms shiftTimes(UnaryOperator<@Nullable String> shift) {
       return new CodeTerms(
           opens,
           percent,
@@ -64,8 +64,8 @@ public final class PromoCodeRequests {
           ticketTypes,
           mostOrders,
           mostTickets,
-          moved.apply(from),
-          moved.apply(until));
+          shift.apply(from),
+          shift.apply(until));
     }
 
     public boolean givesDiscount() {

@@ -59,25 +59,25 @@ public final class PromoCodeStore {
     return documents.get(workspace, event).record();
   }
 
-  @Nullable CodeMatch find(EventMetadata event, String typed) {
-    CodeMatch made = get(event).find(typed);
-    if (made != null) {
-      return made;
+  @Nullable CodeMatch find(EventMetadata event, String input) {
+    CodeMatch match = get(event).find(input);
+    if (match != null) {
+      return match;
     }
-    KeptList list = findImportedList(event, typed);
-    ImportedCodes.OwnCode own = list == null ? null : importedCodes(event, list).find(typed);
-    if (list == null || own == null) {
+    KeptList list = findImportedList(event, input);
+    ImportedCodes.OwnCode ownCode = list == null ? null : importedCodes(event, list).find(input);
+    if (list == null || ownCode == null) {
       return null;
     }
-    CodeTerms terms = own.limit().applyTo(list.terms());
+    CodeTerms terms = ownCode.limit().applyTo(list.terms());
     return new CodeMatch(
-        own.code(), terms, Objects.requireNonNull(terms.mostOrders()), list.ended());
+        ownCode.code(), terms, Objects.requireNonNull(terms.mostOrders()), list.ended());
   }
 
   /** Returns the imported list with a code, preferring an active one; null for none. */
-  public @Nullable KeptList findImportedList(EventMetadata event, String typed) {
+  public @Nullable KeptList findImportedList(EventMetadata event, String input) {
     return get(event).lists().stream()
-        .filter(list -> list.isImported() && importedCodes(event, list).find(typed) != null)
+        .filter(list -> list.isImported() && importedCodes(event, list).find(input) != null)
         .min(Comparator.comparing(KeptList::ended))
         .orElse(null);
   }
@@ -111,7 +111,7 @@ public final class PromoCodeStore {
 
   /** Reads an event's prices from its shard; free if the event does not exist. */
   public static Prices pricesOf(EventMetadata event) {
-    return event.readOr(Prices.FREE, (_, seen) -> seen.prices());
+    return event.readOr(Prices.FREE, (_, view) -> view.prices());
   }
 
   /**

@@ -51,25 +51,25 @@ public final class PromoCodeValidator {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if it is unknown, or not valid now
    */
-  public CodeMatch requireValid(Exchange exchange, EventMetadata event, String typed) {
+  public CodeMatch requireValid(Exchange exchange, EventMetadata event, String input) {
     limiter.checkAllowed(exchange, event, "/code");
-    CodeMatch found = store.find(event, typed);
-    if (found == null) {
-      if (!isPresaleCode(event, typed)) {
-        limiter.recordFailure(exchange, event, typed);
+    CodeMatch match = store.find(event, input);
+    if (match == null) {
+      if (!isPresaleCode(event, input)) {
+        limiter.recordFailure(exchange, event, input);
       }
       throw rejection(
           ProblemCode.CODE_UNKNOWN, "There is no such code for this event. Check the spelling");
     }
-    CodeTerms terms = found.terms();
+    CodeTerms terms = match.terms();
     Instant now = time.instant();
-    if (found.ended() || terms.isExpired(now)) {
+    if (match.ended() || terms.isExpired(now)) {
       throw rejection(ProblemCode.CODE_ENDED, "This code has expired. Order without it");
     }
     if (terms.from() != null && now.isBefore(Instant.parse(terms.from()))) {
       throw rejection(ProblemCode.CODE_NOT_YET, "This code is not valid until " + terms.from());
     }
-    return found;
+    return match;
   }
 
   /**
@@ -78,16 +78,16 @@ public final class PromoCodeValidator {
    * @throws io.seatkeeper.server.problem.ProblemException if it is malformed or rate limited
    */
   public PresaleCode parsePresaleCode(
-      Exchange exchange, List<EventMetadata> targets, @Nullable String typed) {
-    if (typed == null) {
+      Exchange exchange, List<EventMetadata> targets, @Nullable String input) {
+    if (input == null) {
       return PresaleCode.NONE;
     }
     limiter.checkAllowed(exchange, targets.getFirst(), PRESALE_CODE);
-    PresaleCode code = PresaleCode.of(typed, PRESALE_CODE);
+    PresaleCode code = PresaleCode.of(input, PRESALE_CODE);
     // The page tries each code as both presale and promo code, so a match of either is no guess.
     if (targets.stream().noneMatch(event -> isPresaleCode(event, code))
-        && targets.stream().noneMatch(event -> store.find(event, typed) != null)) {
-      limiter.recordFailure(exchange, targets.getFirst(), typed);
+        && targets.stream().noneMatch(event -> store.find(event, input) != null)) {
+      limiter.recordFailure(exchange, targets.getFirst(), input);
     }
     return code;
   }
@@ -107,14 +107,14 @@ public final class PromoCodeValidator {
     return Caller.ORGANISER;
   }
 
-  private static boolean isPresaleCode(EventMetadata event, String typed) {
-    return typed.strip().length() >= CommonRequests.MIN_CODE
-        && isPresaleCode(event, PresaleCode.of(typed, "/code"));
+  private static boolean isPresaleCode(EventMetadata event, String input) {
+    return input.strip().length() >= CommonRequests.MIN_CODE
+        && isPresaleCode(event, PresaleCode.of(input, "/code"));
   }
 
   private static boolean isPresaleCode(EventMetadata event, PresaleCode code) {
     return event.readOr(
-        false, (_, seen) -> seen.sale().schedule().presales().stream().anyMatch(code::unlocks));
+        false, (_, view) -> view.sale().schedule().presales().stream().anyMatch(code::unlocks));
   }
 
   private static RuntimeException rejection(ProblemCode code, String detail) {
@@ -133,8 +133,8 @@ public final class PromoCodeValidator {
       EventMetadata event,
       HoldToken token,
       List<OrderItem> items,
-      @Nullable String typed) {
-    CodeMatch code = typed == null ? null : requireValid(exchange, event, typed);
+      @Nullable String input) {
+    CodeMatch code = input == null ? null : requireValid(exchange, event, input);
     List<RequestedTicket> wanted = event.shard().read(view -> requestedTickets(view, token, items));
     if (!exchange.credential().secret()) {
       wanted.forEach(ticket -> requireUnlocked(event, ticket, code));
@@ -212,29 +212,29 @@ public final class PromoCodeValidator {
         event
             .shard()
             .read(view -> {
-              EventView seen = view.event(other);
-              return seen == null ? "" : seen.key();
+              EventView eventView = view.event(other);
+              return eventView == null ? "" : eventView.key();
             });
     return store.get(event.workspace(), key).hidden();
   }
 
   private static List<RequestedTicket> requestedTickets(
       ShardView view, HoldToken token, List<OrderItem> items) {
-    List<OrderItem> wanted = new ArrayList<>(items);
-    TokenView held = items.isEmpty() ? view.token(token.lease().token()) : null;
-    for (Selection selection : held == null ? List.<Selection>of() : held.selections()) {
+    List<OrderItem> requestedItems = new ArrayList<>(items);
+    TokenView tokenView = items.isEmpty() ? view.token(token.lease().token()) : null;
+    for (Selection selection : tokenView == null ? List.<Selection>of() : tokenView.selections()) {
       EventView event = view.event(selection.event());
-      for (int at = 0; event != null && at < selection.size(); at++) {
-        boolean area = event.venue().areaOf(selection.object(at)) >= 0;
-        wanted.add(
+      for (int i = 0; event != null && i < selection.size(); i++) {
+        boolean area = event.venue().areaOf(selection.object(i)) >= 0;
+        requestedItems.add(
             new OrderItem(
-                selection.event(), selection.object(at), area ? selection.quantity(at) : 1, ""));
+                selection.event(), selection.object(i), area ? selection.quantity(i) : 1, ""));
       }
     }
 
     IntFunction<EventView> events = number -> Objects.requireNonNull(view.event(number));
     return new TierAllocation(
-            wanted,
+            requestedItems,
             number -> view.event(number) == null ? Prices.FREE : events.apply(number).prices(),
             (number, type) -> events.apply(number).ticketsOrdered(type),
             view.wallMillis())

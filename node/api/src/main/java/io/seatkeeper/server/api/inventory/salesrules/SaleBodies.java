@@ -78,8 +78,8 @@ public final class SaleBodies {
         true,
         (view, event) -> {
           EventSale sale = event.sale();
-          long applied = view.wallMillis();
-          return () -> toJson(sale, applied, List.of());
+          long appliedMillis = view.wallMillis();
+          return () -> toJson(sale, appliedMillis, List.of());
         });
   }
 

@@ -98,14 +98,14 @@ public final class SaleRequest {
         });
   }
 
-  public SaleRequest resolveLabels(RequestedObjects requested) {
+  public SaleRequest resolveLabels(RequestedObjects objects) {
     return addStage(
         _ -> {
-          if (!requested.hasExactLabels(events)) {
+          if (!objects.hasExactLabels(events)) {
             // The first inexact label makes the resolver index the whole venue.
-            return () -> selections = requested.resolveLabels(events);
+            return () -> selections = objects.resolveLabels(events);
           }
-          selections = requested.resolveLabels(events);
+          selections = objects.resolveLabels(events);
           return null;
         });
   }
@@ -113,9 +113,9 @@ public final class SaleRequest {
   /** Runs the stages, then submits the command to the events' shard and responds. */
   public void submit(Function<Shard, Command> command, Function<Reply, ApiResponse> response) {
     for (Stage stage = stages.poll(); stage != null; stage = stages.poll()) {
-      Runnable blocking = stage.run(this);
-      if (blocking != null) {
-        exchange.offload(Executors.callable(blocking, this), _ -> submit(command, response));
+      Runnable blockingStep = stage.run(this);
+      if (blockingStep != null) {
+        exchange.offload(Executors.callable(blockingStep, this), _ -> submit(command, response));
         return;
       }
     }
@@ -127,9 +127,9 @@ public final class SaleRequest {
   /** Runs the stages on this thread. Not for event loops. */
   public SaleRequest runStages() {
     for (Stage stage = stages.poll(); stage != null; stage = stages.poll()) {
-      Runnable blocking = stage.run(this);
-      if (blocking != null) {
-        blocking.run();
+      Runnable blockingStep = stage.run(this);
+      if (blockingStep != null) {
+        blockingStep.run();
       }
     }
     return this;
@@ -145,19 +145,19 @@ public final class SaleRequest {
   private @Nullable Runnable findEvents(List<String> eventKeys) {
     EventDirectory directory = support.events();
     WorkspaceScope scope = WorkspaceScope.of(exchange);
-    List<EventMetadata> cached = new ArrayList<>(eventKeys.size());
+    List<EventMetadata> cachedEvents = new ArrayList<>(eventKeys.size());
     for (String eventKey : eventKeys) {
       EventMetadata event = directory.findCached(scope, eventKey);
       if (event == null || (event.draft() && !isSecretKey())) {
         return () ->
             events =
                 eventKeys.stream()
-                    .map(each -> loadEvent(scope, each, eventKeys.getFirst()))
+                    .map(key -> loadEvent(scope, key, eventKeys.getFirst()))
                     .toList();
       }
-      cached.add(event);
+      cachedEvents.add(event);
     }
-    events = cached;
+    events = cachedEvents;
     return null;
   }
 

@@ -40,9 +40,9 @@ public final class SaleRequestSupport {
 
   /** Begins a request for specific objects. */
   public SaleRequest begin(
-      Exchange exchange, RequestedObjects requested, @Nullable HoldToken token) {
-    requested.checkCount();
-    return begin(exchange, requested.eventKeys(), token);
+      Exchange exchange, RequestedObjects objects, @Nullable HoldToken token) {
+    objects.checkCount();
+    return begin(exchange, objects.eventKeys(), token);
   }
 
   public SaleRequest begin(Exchange exchange, List<String> eventKeys, @Nullable HoldToken token) {
@@ -62,20 +62,20 @@ public final class SaleRequestSupport {
       @Nullable Boolean ignoreChannels,
       @Nullable String presaleCode) {
     Caller caller = codeValidator.resolveCaller(exchange, targets, presaleCode);
-    List<String> named = channels == null ? List.of() : channels;
+    List<String> names = channels == null ? List.of() : channels;
     boolean every = Boolean.TRUE.equals(ignoreChannels);
-    if ((every || !named.isEmpty()) && !exchange.credential().secret()) {
+    if ((every || !names.isEmpty()) && !exchange.credential().secret()) {
       throw PublicKeyRestrictions.secretNeeded(every ? "ignoreChannels" : "channels");
     }
     if (every) {
-      if (!named.isEmpty()) {
+      if (!names.isEmpty()) {
         throw Problems.fieldConflict("channels", "ignoreChannels");
       }
       return ChannelAccess.EVERY;
     }
-    return named.isEmpty() && caller.equals(Caller.ORGANISER)
+    return names.isEmpty() && caller.equals(Caller.ORGANISER)
         ? ChannelAccess.GENERAL
-        : new ChannelAccess(false, named, caller);
+        : new ChannelAccess(false, names, caller);
   }
 
   /** The hold token that a request names; null when it names none. */

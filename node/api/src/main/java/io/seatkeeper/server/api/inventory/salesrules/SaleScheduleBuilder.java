@@ -55,9 +55,9 @@ public final class SaleScheduleBuilder {
         place, "This presale needs a code: its channel has no existing code, or more than one.");
   }
 
-  private static List<String> codeHashes(SaleSchedule schedule, Predicate<PresaleWindow> wanted) {
+  private static List<String> codeHashes(SaleSchedule schedule, Predicate<PresaleWindow> filter) {
     return schedule.presales().stream()
-        .filter(wanted)
+        .filter(filter)
         .map(PresaleWindow::codeHash)
         .distinct()
         .toList();

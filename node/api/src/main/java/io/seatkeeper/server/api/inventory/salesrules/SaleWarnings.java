@@ -73,22 +73,22 @@ public final class SaleWarnings {
 
   /** The channels with a presale that has nothing to sell. */
   private static Set<String> emptyChannels(EventView event) {
-    Set<String> empty = new HashSet<>();
-    event.sale().schedule().presales().forEach(window -> empty.add(window.channel()));
+    Set<String> channels = new HashSet<>();
+    event.sale().schedule().presales().forEach(window -> channels.add(window.channel()));
     Venue venue = event.venue();
-    for (int object = 0; object < venue.objectCount() && !empty.isEmpty(); object++) {
+    for (int object = 0; object < venue.objectCount() && !channels.isEmpty(); object++) {
       if (venue.object(object).isRemoved()) {
         continue;
       }
       if (venue.areaOf(object) < 0) {
-        empty.remove(event.channel(object));
+        channels.remove(event.channel(object));
       } else {
         event.allotments(object).stream()
             .filter(part -> part.capacity() > 0)
-            .forEach(part -> empty.remove(part.channel()));
+            .forEach(part -> channels.remove(part.channel()));
       }
     }
-    return empty;
+    return channels;
   }
 
   private static boolean removesActiveCode(SaleSchedule before, EventSale sale, long now) {

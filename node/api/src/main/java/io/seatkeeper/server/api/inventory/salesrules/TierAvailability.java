@@ -23,22 +23,22 @@ public record TierAvailability(
   /** Call under the shard's lock. */
   public static TierAvailability of(EventView event, long wallMillis) {
     Prices prices = event.prices();
-    Map<String, Integer> ordered = new HashMap<>();
+    Map<String, Integer> orderCounts = new HashMap<>();
     if (prices.hasTiers()) {
       prices
           .ticketTypes()
-          .forEach(type -> ordered.put(type.key(), event.ticketsOrdered(type.key())));
+          .forEach(type -> orderCounts.put(type.key(), event.ticketsOrdered(type.key())));
     }
-    TierAvailability unsold = new TierAvailability(prices, ordered, Map.of(), wallMillis);
-    Map<String, Integer> returned = new HashMap<>();
+    TierAvailability unsold = new TierAvailability(prices, orderCounts, Map.of(), wallMillis);
+    Map<String, Integer> returnCounts = new HashMap<>();
     for (ReturnIndex.Offer offer :
         prices.hasTiers() ? event.returnOffers() : List.<ReturnIndex.Offer>of()) {
       if (offer.ticket().buyerOrder().isEmpty()
           && !unsold.hasTypeOnSale(event, offer.ticket().object())) {
-        returned.merge(offer.ticket().ticketType(), 1, Integer::sum);
+        returnCounts.merge(offer.ticket().ticketType(), 1, Integer::sum);
       }
     }
-    return new TierAvailability(prices, ordered, returned, wallMillis);
+    return new TierAvailability(prices, orderCounts, returnCounts, wallMillis);
   }
 
   private boolean hasTypeOnSale(EventView event, int object) {
@@ -78,15 +78,15 @@ public record TierAvailability(
   }
 
   /** The prices to advertise: the visible types on sale, or all visible types if none is. */
-  public Prices advertisedPrices(List<String> hidden) {
-    Prices visible = PromoCodeStore.withoutTypes(prices, hidden);
-    List<String> closed =
+  public Prices advertisedPrices(List<String> hiddenTypes) {
+    Prices visible = PromoCodeStore.withoutTypes(prices, hiddenTypes);
+    List<String> closedTypes =
         visible.ticketTypes().stream()
             .filter(type -> status(type) != TierStatus.ON_SALE)
             .map(TicketType::key)
             .toList();
-    return closed.size() == visible.ticketTypes().size()
+    return closedTypes.size() == visible.ticketTypes().size()
         ? visible
-        : PromoCodeStore.withoutTypes(visible, closed);
+        : PromoCodeStore.withoutTypes(visible, closedTypes);
   }
 }

@@ -52,9 +52,9 @@ public final class TierBodies {
 
     /**
      * @param place where it is in the request
-     * @param earlier the ticket types listed before its own
+     * @param earlierTypes the ticket types listed before its own
      */
-    Tier toTier(String place, List<TicketType> earlier) {
+    Tier toTier(String place, List<TicketType> earlierTypes) {
       long starts = from == null ? 0 : ApiTimes.parseMillis(from, place + "/from");
       long ends = until == null ? 0 : ApiTimes.parseMillis(until, place + "/until");
       if (until != null && ends <= starts) {
@@ -62,7 +62,7 @@ public final class TierBodies {
       }
       if (after != null) {
         Tier before =
-            earlier.stream()
+            earlierTypes.stream()
                 .filter(type -> type.key().equals(after))
                 .findFirst()
                 .orElseThrow(() ->

@@ -77,7 +77,7 @@ public final class BookingEndpoints {
   }
 
   private void bookObjects(
-      Exchange exchange, SeatRequests.BookAcross body, RequestedObjects requested) {
+      Exchange exchange, SeatRequests.BookAcross body, RequestedObjects objects) {
     HoldToken token = SaleRequestSupport.optionalToken(exchange, body.holdToken());
     if (!exchange.credential().secret()) {
       PublicKeyRestrictions.checkBooking(exchange.credential(), token, body.buyer());
@@ -88,22 +88,22 @@ public final class BookingEndpoints {
     if (body.buyer() != null) {
       PublicKeyRestrictions.checkBuyer(body.buyer());
     }
-    SaleRequest request = sale.begin(exchange, requested, token);
+    SaleRequest request = sale.begin(exchange, objects, token);
     String order = body.order() == null ? defaultOrderReference(request.key()) : body.order();
     String buyer = body.buyer() == null ? "" : body.buyer();
     long number = token == null ? 0 : token.lease().token();
     request
         .resolveChannels(body)
         .addStage(freeEventGuard::requireFree)
-        .resolveLabels(requested)
+        .resolveLabels(objects)
         .submit(
             _ -> new BookObjects(number, order, buyer, request.selections(), request.access()),
-            reply -> bookedResponse(requested.describeRequested(request.events()), reply));
+            reply -> bookedResponse(objects.describeRequested(request.events()), reply));
   }
 
   private static ApiResponse bookedResponse(List<TakenObject> objects, Reply reply) {
-    ObjectsBooked booked = (ObjectsBooked) reply.outcome();
-    return ApiResponse.json(201, new Booked(booked.order(), objects, booked.objects()));
+    ObjectsBooked booking = (ObjectsBooked) reply.outcome();
+    return ApiResponse.json(201, new Booked(booking.order(), objects, booking.objects()));
   }
 
   /** Derives a reference from the idempotency key, so that retries get the same one. */

@@ -55,7 +55,7 @@ public final class FreeEventGuard implements ChangeListener, AutoCloseable {
 
   private void checkFree(EventMetadata event) {
     long before = changes.get();
-    Prices prices = event.read((_, seen) -> seen.prices());
+    Prices prices = event.read((_, view) -> view.prices());
     if (!prices.isFree()) {
       throw Problem.of(
               ProblemCode.ORDER_NEEDED,

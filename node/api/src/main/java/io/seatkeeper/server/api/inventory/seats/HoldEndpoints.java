@@ -77,15 +77,15 @@ public final class HoldEndpoints {
   private void holdObjects(
       Exchange exchange,
       HoldToken token,
-      RequestedObjects requested,
+      RequestedObjects objects,
       SaleRequest.ChannelFields body) {
-    requested.checkCount();
-    SaleRequest request = holds.begin(exchange, requested.eventKeys(), token, body);
+    objects.checkCount();
+    SaleRequest request = holds.begin(exchange, objects.eventKeys(), token, body);
     request
-        .resolveLabels(requested)
+        .resolveLabels(objects)
         .submit(
             shard -> holds.toCommand(shard, request, token, request.selections()),
-            reply -> heldResponse(token, request.events(), requested.multiEvent(), reply));
+            reply -> heldResponse(token, request.events(), objects.multiEvent(), reply));
   }
 
   private void holdBestAvailable(
@@ -98,13 +98,13 @@ public final class HoldEndpoints {
 
   private static ApiResponse heldResponse(
       HoldToken token, List<EventMetadata> events, boolean across, Reply reply) {
-    ObjectsHeld held = (ObjectsHeld) reply.outcome();
-    long remaining = Math.max(0, held.deadlineLogMillis() - reply.logMillis());
-    Held answer =
+    ObjectsHeld hold = (ObjectsHeld) reply.outcome();
+    long remaining = Math.max(0, hold.deadlineLogMillis() - reply.logMillis());
+    Held response =
         new Held(
             token.text(),
             remaining,
-            RequestedObjects.describeTaken(events, held.selections(), across));
-    return ApiResponse.json(201, answer);
+            RequestedObjects.describeTaken(events, hold.selections(), across));
+    return ApiResponse.json(201, response);
   }
 }

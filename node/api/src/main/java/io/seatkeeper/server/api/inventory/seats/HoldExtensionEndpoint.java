@@ -60,9 +60,9 @@ public final class HoldExtensionEndpoint {
   private ApiResponse extend(Exchange exchange) throws InterruptedException {
     SeatRequests.Extension body = exchange.body(SeatRequests.Extension.class);
     HoldToken token = exchange.verifyHoldToken(exchange.param("holdToken"));
-    long wanted = body.extendMillis() == null ? token.holdMillis() : body.extendMillis();
+    long requestedMillis = body.extendMillis() == null ? token.holdMillis() : body.extendMillis();
     RequestKey key = exchange.keys().requestKey("", token);
-    return dispatcher.retryWhileMoving(() -> extend(token, wanted, key));
+    return dispatcher.retryWhileMoving(() -> extend(token, requestedMillis, key));
   }
 
   private ApiResponse extend(HoldToken token, long wantedMillis, RequestKey key)
@@ -70,9 +70,9 @@ public final class HoldExtensionEndpoint {
     long number = token.lease().token();
     List<HoldTokenState> states = HoldTokenState.readAll(shards, number, key);
     checkAlive(token, states);
-    List<HoldTokenState> deciding = HoldTokenState.governingStates(states);
+    List<HoldTokenState> governingStates = HoldTokenState.governingStates(states);
     long millis = wantedMillis;
-    for (HoldTokenState state : deciding) {
+    for (HoldTokenState state : governingStates) {
       if (!state.isRetry()) {
         state.checkExtensible();
         millis = Math.min(millis, state.maxExtensionMillis());
@@ -80,10 +80,10 @@ public final class HoldExtensionEndpoint {
     }
     ApiResponse response = ApiResponse.empty(200);
     for (HoldTokenState state : states) {
-      long more = Math.min(millis, state.maxExtensionMillis());
-      if (state.isRetry() || more > 0) {
+      long extraMillis = Math.min(millis, state.maxExtensionMillis());
+      if (state.isRetry() || extraMillis > 0) {
         ExtendToken command =
-            new ExtendToken(number, state.deadlineLogMillis() + Math.max(0, more));
+            new ExtendToken(number, state.deadlineLogMillis() + Math.max(0, extraMillis));
         Reply reply = dispatcher.submit(state.shard(), new Request(command, key));
         response = CommandDispatcher.withCausalToken(response, reply);
       }
@@ -97,10 +97,10 @@ public final class HoldExtensionEndpoint {
     for (Shard shard : shards.eventShards()) {
       try {
         dispatcher.submit(shard, Request.unkeyed(new ExtendToken(token, 0)));
-      } catch (ProblemException refused) {
-        Integer number = refused.problem().number();
+      } catch (ProblemException e) {
+        Integer number = e.problem().number();
         if (number == null || number != Rejection.TOKEN_EXPIRED.number()) {
-          throw refused;
+          throw e;
         }
       }
     }
@@ -125,22 +125,22 @@ public final class HoldExtensionEndpoint {
     }
   }
 
-  private static ApiResponse extendedResponse(ApiResponse response, List<HoldTokenState> deciding) {
-    long remaining = deciding.stream().mapToLong(HoldTokenState::remainingMillis).min().orElse(0);
-    int left = deciding.stream().mapToInt(HoldTokenState::extensionsLeft).min().orElse(0);
+  private static ApiResponse extendedResponse(ApiResponse response, List<HoldTokenState> states) {
+    long remaining = states.stream().mapToLong(HoldTokenState::remainingMillis).min().orElse(0);
+    int left = states.stream().mapToInt(HoldTokenState::extensionsLeft).min().orElse(0);
     if (remaining <= 0) {
       throw Problem.of(Rejection.TOKEN_EXPIRED, "").toException();
     }
     long pay =
-        deciding.stream().mapToLong(HoldTokenState::payWithinMillis).min().orElse(Long.MAX_VALUE);
-    Extended extended = new Extended(remaining, left, pay == Long.MAX_VALUE ? null : pay);
-    ApiResponse document = ApiResponse.json(200, extended);
+        states.stream().mapToLong(HoldTokenState::payWithinMillis).min().orElse(Long.MAX_VALUE);
+    Extended extension = new Extended(remaining, left, pay == Long.MAX_VALUE ? null : pay);
+    ApiResponse document = ApiResponse.json(200, extension);
     return new ApiResponse(200, document.contentType(), document.body(), response.headers());
   }
 
   /** A buyer in an isolated cell can still extend the holds there. */
   private static ApiResponse mergeExtensions(CellResponses responses) {
-    List<Extended> all =
+    List<Extended> extensions =
         responses
             .ignoring(ProblemCode.HOLD_TOKEN_UNUSED)
             .ignoring(Rejection.TOKEN_EXPIRED)
@@ -149,10 +149,10 @@ public final class HoldExtensionEndpoint {
     return ApiResponse.json(
         200,
         new Extended(
-            all.stream().mapToLong(Extended::remainingMillis).min().orElseThrow(),
-            all.stream().mapToInt(Extended::extensionsLeft).min().orElseThrow(),
-            all.stream()
-                .flatMap(each -> Stream.ofNullable(each.payWithinMillis()))
+            extensions.stream().mapToLong(Extended::remainingMillis).min().orElseThrow(),
+            extensions.stream().mapToInt(Extended::extensionsLeft).min().orElseThrow(),
+            extensions.stream()
+                .flatMap(extension -> Stream.ofNullable(extension.payWithinMillis()))
                 .min(Long::compare)
                 .orElse(null)));
   }

@@ -111,11 +111,11 @@ public final class HoldTokenEndpoints {
     var _ = shardsOf(exchange);
     HoldToken token = exchange.verifyHoldToken(exchange.param("holdToken"));
     List<HoldTokenState> states = HoldTokenState.readAll(shards, token.lease().token(), null);
-    List<HoldTokenState> deciding = HoldTokenState.governingStates(states);
+    List<HoldTokenState> governingStates = HoldTokenState.governingStates(states);
     long remainingMillis =
         states.stream().anyMatch(HoldTokenState::ended)
             ? 0
-            : deciding.stream()
+            : governingStates.stream()
                 .mapToLong(HoldTokenState::remainingMillis)
                 .min()
                 .orElseGet(
@@ -124,16 +124,16 @@ public final class HoldTokenEndpoints {
       throw Problem.of(Rejection.TOKEN_EXPIRED, "").toException();
     }
     int extensionsLeft =
-        deciding.stream()
+        governingStates.stream()
             .mapToInt(HoldTokenState::extensionsLeft)
             .min()
             .orElse(EventSettings.DEFAULT.maxExtensions());
     List<HeldObject> objects = new ArrayList<>();
     for (HoldTokenState state : states) {
-      for (EventHold held : state.held()) {
-        for (int position = 0; position < held.selection().size(); position++) {
-          String label = held.venue().object(held.selection().object(position)).label();
-          objects.add(new HeldObject(held.event(), label, held.selection().quantity(position)));
+      for (EventHold hold : state.held()) {
+        for (int position = 0; position < hold.selection().size(); position++) {
+          String label = hold.venue().object(hold.selection().object(position)).label();
+          objects.add(new HeldObject(hold.event(), label, hold.selection().quantity(position)));
         }
       }
     }
@@ -141,22 +141,22 @@ public final class HoldTokenEndpoints {
   }
 
   private ApiResponse end(Exchange exchange) throws InterruptedException {
-    List<Shard> named = shardsOf(exchange);
+    List<Shard> namedShards = shardsOf(exchange);
     HoldToken token = exchange.verifyHoldToken(exchange.param("holdToken"));
-    Set<Shard> awaited = new LinkedHashSet<>();
+    Set<Shard> awaitedShards = new LinkedHashSet<>();
     // These come first, so that another shard's failure does not keep the seats.
     HoldTokenState.readAll(shards, token.lease().token(), null).stream()
         .filter(state -> !state.held().isEmpty())
-        .forEach(state -> awaited.add(state.shard()));
-    awaited.addAll(named);
+        .forEach(state -> awaitedShards.add(state.shard()));
+    awaitedShards.addAll(namedShards);
     ApiResponse response = ApiResponse.empty(204);
-    for (Shard shard : awaited) {
+    for (Shard shard : awaitedShards) {
       response =
           CommandDispatcher.withCausalToken(
               response, dispatcher.submit(shard, endTokenRequest(shard, token)));
     }
     for (Shard shard : shards.eventShards()) {
-      if (!awaited.contains(shard)) {
+      if (!awaitedShards.contains(shard)) {
         var _ = shard.submit(endTokenRequest(shard, token));
       }
     }
@@ -173,12 +173,12 @@ public final class HoldTokenEndpoints {
         responses.ignoring(Rejection.TOKEN_EXPIRED).parse(TokenState.class).stream()
             .filter(state -> !state.objects().isEmpty())
             .toList();
-    List<TokenState> deciding = holding.isEmpty() ? responses.parse(TokenState.class) : holding;
+    List<TokenState> states = holding.isEmpty() ? responses.parse(TokenState.class) : holding;
     return ApiResponse.json(
         200,
         new TokenState(
-            deciding.stream().mapToLong(TokenState::remainingMillis).min().orElseThrow(),
-            deciding.stream().mapToInt(TokenState::extensionsLeft).min().orElseThrow(),
-            deciding.stream().flatMap(state -> state.objects().stream()).toList()));
+            states.stream().mapToLong(TokenState::remainingMillis).min().orElseThrow(),
+            states.stream().mapToInt(TokenState::extensionsLeft).min().orElseThrow(),
+            states.stream().flatMap(state -> state.objects().stream()).toList()));
   }
 }

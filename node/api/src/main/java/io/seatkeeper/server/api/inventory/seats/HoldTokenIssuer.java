@@ -30,10 +30,10 @@ public final class HoldTokenIssuer {
     this.signedBuyers = signedBuyers;
   }
 
-  HoldToken issue(Credential credential, NewHoldToken wanted) {
-    String buyer = verifyBuyer(credential, wanted);
+  HoldToken issue(Credential credential, NewHoldToken request) {
+    String buyer = verifyBuyer(credential, request);
     return leases.issue(
-        credential.tokens(), random, holdMillis(credential, wanted, HOLD_MILLIS), buyer);
+        credential.tokens(), random, holdMillis(credential, request, HOLD_MILLIS), buyer);
   }
 
   /**
@@ -42,9 +42,9 @@ public final class HoldTokenIssuer {
    * @param request the key that only the very same request has
    */
   public HoldToken issueForPurchase(
-      Exchange exchange, EventMetadata event, RequestKey request, NewHoldToken wanted) {
+      Exchange exchange, EventMetadata event, RequestKey request, NewHoldToken body) {
     Credential credential = exchange.credential();
-    String buyer = verifyBuyer(credential, wanted);
+    String buyer = verifyBuyer(credential, body);
     if (!credential.secret() && exchange.idempotencyKey().length() < MIN_PUBLIC_KEY_CHARACTERS) {
       throw Problem.of(
               ProblemCode.IDEMPOTENCY_KEY_INVALID,
@@ -59,7 +59,7 @@ public final class HoldTokenIssuer {
     long defaultMillis =
         Math.min(
             HOLD_MILLIS,
-            event.readOr(HOLD_MILLIS, (_, seen) -> seen.settings().maxHoldMillis() / 2));
+            event.readOr(HOLD_MILLIS, (_, view) -> view.settings().maxHoldMillis() / 2));
     byte[] secret =
         credential
             .tokens()
@@ -68,7 +68,7 @@ public final class HoldTokenIssuer {
         leases.reissue(
             credential.tokens(),
             ByteBuffer.wrap(secret).getLong() | 1,
-            holdMillis(credential, wanted, defaultMillis),
+            holdMillis(credential, body, defaultMillis),
             buyer);
     exchange.countNewToken(token);
     return token;
@@ -83,17 +83,17 @@ public final class HoldTokenIssuer {
         token.lease().buyer());
   }
 
-  private String verifyBuyer(Credential credential, NewHoldToken wanted) {
+  private String verifyBuyer(Credential credential, NewHoldToken request) {
     credential.tokens().rejectQueuePageKey();
     if (signedBuyers) {
       PublicKeyRestrictions.requireSignature(
-          credential, credential.mode(), wanted.buyerSignature());
+          credential, credential.mode(), request.buyerSignature());
     }
-    return PublicKeyRestrictions.verifyBuyer(credential, wanted.buyer(), wanted.buyerSignature());
+    return PublicKeyRestrictions.verifyBuyer(credential, request.buyer(), request.buyerSignature());
   }
 
-  private static long holdMillis(Credential credential, NewHoldToken wanted, long defaultMillis) {
-    long millis = Objects.requireNonNullElse(wanted.holdMillis(), defaultMillis);
+  private static long holdMillis(Credential credential, NewHoldToken request, long defaultMillis) {
+    long millis = Objects.requireNonNullElse(request.holdMillis(), defaultMillis);
     if (millis > PublicKeyRestrictions.MAX_HOLD_MILLIS && !credential.secret()) {
       throw PublicKeyRestrictions.holdTooLong();
     }

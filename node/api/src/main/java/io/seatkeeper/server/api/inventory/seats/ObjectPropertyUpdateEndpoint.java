@@ -60,11 +60,11 @@ public final class ObjectPropertyUpdateEndpoint {
     Request request = new Request(new UpdateObjects(metadata.number(), updates), key);
     return dispatcher.retryWhileMoving(
         () -> {
-          EventMetadata there = events.find(exchange);
-          Reply reply = dispatcher.submit(there, request);
-          int updated = ((ObjectsUpdated) reply.outcome()).objects();
-          Updated answer = new Updated(updated, describeUpdates(there, updates));
-          return CommandDispatcher.withCausalToken(ApiResponse.json(200, answer), reply);
+          EventMetadata existingEvent = events.find(exchange);
+          Reply reply = dispatcher.submit(existingEvent, request);
+          int count = ((ObjectsUpdated) reply.outcome()).objects();
+          Updated response = new Updated(count, describeUpdates(existingEvent, updates));
+          return CommandDispatcher.withCausalToken(ApiResponse.json(200, response), reply);
         });
   }
 
@@ -88,7 +88,7 @@ public final class ObjectPropertyUpdateEndpoint {
   private static List<UpdatedObject> describeUpdates(
       EventMetadata metadata, List<ObjectUpdate> updates) {
     return metadata.read(
-        (shard, seen) ->
-            updates.stream().map(each -> Taken.describeUpdate(shard, seen, each)).toList());
+        (shard, event) ->
+            updates.stream().map(update -> Taken.describeUpdate(shard, event, update)).toList());
   }
 }

@@ -67,7 +67,7 @@ public final class ReleaseEndpoints {
       Exchange exchange,
       @Nullable String holdToken,
       @Nullable String order,
-      RequestedObjects requested) {
+      RequestedObjects objects) {
     HoldToken token = SaleRequestSupport.optionalToken(exchange, holdToken);
     if (token != null && order != null) {
       throw Problems.fieldConflict("order", "holdToken");
@@ -75,10 +75,10 @@ public final class ReleaseEndpoints {
     if (!exchange.credential().secret()) {
       PublicKeyRestrictions.checkRelease(token);
     }
-    SaleRequest request = sale.begin(exchange, requested, token);
+    SaleRequest request = sale.begin(exchange, objects, token);
     long number = token == null ? 0 : token.lease().token();
     request
-        .resolveLabels(requested)
+        .resolveLabels(objects)
         .submit(
             _ -> new ReleaseObjects(number, order == null ? "" : order, request.selections()),
             reply ->

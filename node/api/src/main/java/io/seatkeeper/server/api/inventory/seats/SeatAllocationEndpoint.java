@@ -39,7 +39,7 @@ public final class SeatAllocationEndpoint {
 
   private ApiResponse read(Exchange exchange) {
     EventMetadata event = events.find(exchange);
-    Plan plan = event.read((_, seen) -> describeAllocations(seen));
+    Plan plan = event.read((_, view) -> describeAllocations(view));
     return ApiResponse.json(200, plan);
   }
 

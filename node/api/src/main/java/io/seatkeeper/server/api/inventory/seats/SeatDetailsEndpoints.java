@@ -73,21 +73,21 @@ public final class SeatDetailsEndpoints {
   private static ObjectState describe(
       EventView event, int object, boolean secret, @Nullable String keptByOrder) {
     Venue venue = event.venue();
-    VenueObject drawn = venue.object(object);
-    boolean area = drawn.kind() == ObjectKind.AREA;
+    VenueObject venueObject = venue.object(object);
+    boolean area = venueObject.kind() == ObjectKind.AREA;
     return new ObjectState(
-        drawn.label(),
-        drawn.kind().name().toLowerCase(Locale.ROOT),
-        venue.categories().get(drawn.category()).key(),
-        venue.sections().get(drawn.section()).label(),
+        venueObject.label(),
+        venueObject.kind().name().toLowerCase(Locale.ROOT),
+        venue.categories().get(venueObject.category()).key(),
+        venue.sections().get(venueObject.section()).label(),
         event.statusName(event.statusCode(object)),
         event.forSale(object),
         !event.blockReason(object).isEmpty(),
-        drawn.accessible(),
-        drawn.companion(),
-        drawn.restrictedView(),
-        drawn.capacity(),
-        area ? areaState(event, object, drawn.capacity()) : null,
+        venueObject.accessible(),
+        venueObject.companion(),
+        venueObject.restrictedView(),
+        venueObject.capacity(),
+        area ? areaState(event, object, venueObject.capacity()) : null,
         secret ? emptyToNull(event.order(object)) : null,
         keptByOrder,
         secret ? tokenText(event.token(object)) : null,
@@ -99,9 +99,9 @@ public final class SeatDetailsEndpoints {
   }
 
   private static AreaState areaState(EventView event, int object, int capacity) {
-    int held = event.areaHeld(object);
-    int booked = event.areaBooked(object);
-    return new AreaState(capacity, held, booked, capacity - held - booked);
+    int heldCount = event.areaHeld(object);
+    int bookedCount = event.areaBooked(object);
+    return new AreaState(capacity, heldCount, bookedCount, capacity - heldCount - bookedCount);
   }
 
   static List<AllotmentState> allotments(EventView event, int object) {

@@ -38,23 +38,23 @@ public final class SeatLabelLookupEndpoint {
   private ApiResponse find(Exchange exchange) {
     SeatRequests.Pasted body = exchange.body(SeatRequests.Pasted.class);
     EventMetadata metadata = events.find(exchange);
-    Set<String> found = new LinkedHashSet<>();
-    List<String> unknown = new ArrayList<>();
+    Set<String> labels = new LinkedHashSet<>();
+    List<String> unknownLabels = new ArrayList<>();
     for (String line : body.lines()) {
-      unknown.addAll(matchLabels(metadata, line, SEPARATORS, found));
+      unknownLabels.addAll(matchLabels(metadata, line, SEPARATORS, labels));
     }
-    return ApiResponse.json(200, new Found(List.copyOf(found), unknown));
+    return ApiResponse.json(200, new Found(List.copyOf(labels), unknownLabels));
   }
 
-  /** Adds the matching labels to {@code found}, and returns the unmatched parts. */
+  /** Adds the matching labels to {@code labels}, and returns the unmatched parts. */
   private static List<String> matchLabels(
-      EventMetadata metadata, String text, List<String> separators, Set<String> found) {
+      EventMetadata metadata, String text, List<String> separators, Set<String> labels) {
     if (text.isBlank()) {
       return List.of();
     }
     int object = metadata.labels().indexOfPasted(text.strip());
     if (object >= 0) {
-      found.add(metadata.venue().object(object).label());
+      labels.add(metadata.venue().object(object).label());
       return List.of();
     }
     if (separators.isEmpty()) {
@@ -69,7 +69,7 @@ public final class SeatLabelLookupEndpoint {
     if (separators.size() == 1 && !unknown.isEmpty()) {
       return List.of(text.strip());
     }
-    found.addAll(parts);
+    labels.addAll(parts);
     return unknown;
   }
 }

@@ -70,20 +70,20 @@ public final class StatusEndpoints {
 
   private void submitStatusChange(
       Exchange exchange,
-      RequestedObjects requested,
+      RequestedObjects objects,
       String status,
-      @Nullable List<String> allowed,
-      @Nullable List<String> rejected) {
-    SaleRequest request = sale.begin(exchange, requested, null);
+      @Nullable List<String> allowedStatuses,
+      @Nullable List<String> rejectedStatuses) {
+    SaleRequest request = sale.begin(exchange, objects, null);
     request
-        .resolveLabels(requested)
+        .resolveLabels(objects)
         .submit(
             _ ->
                 new ChangeObjectStatus(
                     request.selections(),
                     status,
-                    allowed == null ? List.of() : allowed,
-                    rejected == null ? List.of() : rejected),
+                    allowedStatuses == null ? List.of() : allowedStatuses,
+                    rejectedStatuses == null ? List.of() : rejectedStatuses),
             reply ->
                 ApiResponse.json(
                     200,

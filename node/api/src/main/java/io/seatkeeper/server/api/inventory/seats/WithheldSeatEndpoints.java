@@ -95,14 +95,14 @@ public final class WithheldSeatEndpoints {
     if (access == null) {
       throw Problems.eventUnknown(event.key()).toException();
     }
-    CacheEntry found =
+    CacheEntry cacheEntry =
         cache.compute(
             access,
             (_, before) ->
                 before != null && time.nanos() - before.createdNanos() < FRESH_NANOS
                     ? before
                     : computeResponse(event, access));
-    return found.response();
+    return cacheEntry.response();
   }
 
   /**
@@ -110,7 +110,7 @@ public final class WithheldSeatEndpoints {
    * during a pause, unless the buyer is in a presale.
    */
   private static @Nullable BuyerAccess buyerAccess(
-      ShardView view, int number, PresaleCode code, List<String> named) {
+      ShardView view, int number, PresaleCode code, List<String> channelNames) {
     EventView event = view.event(number);
     if (event == null) {
       return null;
@@ -128,7 +128,7 @@ public final class WithheldSeatEndpoints {
     if (channels.isEmpty() || sale.state() != SaleState.SCHEDULED) {
       channels.add(NO_CHANNEL);
       // Each unknown channel name would cause another scan of the venue.
-      named.stream().filter(event::hasChannel).forEach(channels::add);
+      channelNames.stream().filter(event::hasChannel).forEach(channels::add);
     }
     return new BuyerAccess(number, Set.copyOf(channels), codeOpens);
   }
@@ -136,7 +136,7 @@ public final class WithheldSeatEndpoints {
   private CacheEntry computeResponse(EventMetadata event, BuyerAccess access) {
     long now = time.nanos();
     List<Integer> ranges =
-        event.readOr(List.of(), (_, seen) -> withheldRanges(seen, access.channels()));
+        event.readOr(List.of(), (_, view) -> withheldRanges(view, access.channels()));
     return new CacheEntry(ApiResponse.json(200, new Kept(ranges, access.codeOpens())), now);
   }
 

@@ -42,24 +42,24 @@ public record CopyPlanner(EventDirectory events, EventDetailsStore eventDetails,
    * @param isOwn whether an earlier attempt has created an event for the date at a position
    */
   public List<PlannedDate> plan(
-      EventMetadata event, Copies wanted, BiPredicate<EventMetadata, Integer> isOwn) {
+      EventMetadata event, Copies request, BiPredicate<EventMetadata, Integer> isOwn) {
     String workspace = event.workspace();
     ZoneId zone = timesOf(workspace, event.key()).zone();
-    String base = keyPrefix(event.key(), Boolean.TRUE.equals(wanted.sameGroup()));
-    boolean allowsTwins = Boolean.TRUE.equals(wanted.allowSameTime());
+    String base = keyPrefix(event.key(), Boolean.TRUE.equals(request.sameGroup()));
+    boolean allowsTwins = Boolean.TRUE.equals(request.allowSameTime());
     Map<String, Map<Instant, List<String>>> datesByRun = new HashMap<>();
     Set<String> keys = new HashSet<>();
     Set<List<Object>> performances = new HashSet<>();
     List<PlannedDate> plan = new ArrayList<>();
-    for (CopyDate date : wanted.dates()) {
+    for (CopyDate date : request.dates()) {
       int position = plan.size();
       String field = "/dates/" + position;
       Instant starts =
           Instant.ofEpochMilli(ApiTimes.parseMillis(date.startsAt(), field + "/startsAt"));
       Predicate<String> isEarlier =
           key -> {
-            EventMetadata found = events.findOrNull(WorkspaceScope.of(workspace), key);
-            return found != null && !isOwn.test(found, position);
+            EventMetadata metadata = events.findOrNull(WorkspaceScope.of(workspace), key);
+            return metadata != null && !isOwn.test(metadata, position);
           };
       // An event without a start may be a copy that another request is making for this very date.
       Predicate<String> isTaken =

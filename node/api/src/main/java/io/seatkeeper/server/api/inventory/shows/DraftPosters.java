@@ -65,21 +65,21 @@ public final class DraftPosters {
       return List.of();
     }
     PosterName name = new PosterName(picture);
-    List<PosterUses> all =
+    List<PosterUses> allUses =
         cells.directory().isDivided()
             ? List.copyOf(uses.onReachable(cells.directory().active(), name).values())
             : List.of(usesInCell(name));
-    return all.stream().anyMatch(PosterUses::announced)
+    return allUses.stream().anyMatch(PosterUses::announced)
         ? List.of()
-        : all.stream().flatMap(cell -> cell.drafts.stream()).toList();
+        : allUses.stream().flatMap(cell -> cell.drafts.stream()).toList();
   }
 
   private boolean isBranding(String picture) {
     return catalogue.read(ShardView::workspaces).stream()
         .map(WorkspaceView::workspace)
-        .anyMatch(each ->
-            picture.equals(profiles.profile(each).logo())
-                || picture.equals(profiles.appearance(each).headerImage()));
+        .anyMatch(workspace ->
+            picture.equals(profiles.profile(workspace).logo())
+                || picture.equals(profiles.appearance(workspace).headerImage()));
   }
 
   private boolean isStored(String picture) {

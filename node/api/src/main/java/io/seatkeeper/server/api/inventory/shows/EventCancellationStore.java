@@ -46,8 +46,8 @@ public final class EventCancellationStore {
 
   /** Returns null if the event is not cancelled. */
   public @Nullable CalledOff find(String workspace, String event) {
-    Versioned<CalledOff> kept = documents.get(workspace, event);
-    return kept.revision() == 0 ? null : kept.record();
+    Versioned<CalledOff> document = documents.get(workspace, event);
+    return document.revision() == 0 ? null : document.record();
   }
 
   /** Returns {@link Long#MAX_VALUE} if the event is not cancelled. */
@@ -62,12 +62,12 @@ public final class EventCancellationStore {
     try {
       documents.store(workspace, event, 0, cancellation);
       return cancellation;
-    } catch (ProblemException refused) {
+    } catch (ProblemException e) {
       CalledOff before = find(workspace, event);
-      if (refused.problem().is(Rejection.PAPER_CHANGED) && before != null) {
+      if (e.problem().is(Rejection.PAPER_CHANGED) && before != null) {
         return before;
       }
-      throw refused;
+      throw e;
     }
   }
 

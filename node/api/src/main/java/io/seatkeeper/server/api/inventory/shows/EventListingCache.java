@@ -158,17 +158,17 @@ public final class EventListingCache implements EventListingSource {
 
   private boolean hasLiveWorkspace() {
     return catalogue.read(ShardView::workspaces).stream()
-        .anyMatch(each -> each.mode() == Mode.LIVE);
+        .anyMatch(workspace -> workspace.mode() == Mode.LIVE);
   }
 
   private static List<PublicEventListing> merge(
-      List<PublicEventListing> local, List<PublicEventListing> others) {
+      List<PublicEventListing> localListings, List<PublicEventListing> others) {
     // An event that has just moved is in two cells' lists.
-    Set<String> seen = new HashSet<>();
+    Set<String> seenEvents = new HashSet<>();
     return others.isEmpty()
-        ? local
-        : Stream.concat(local.stream(), others.stream())
-            .filter(each -> seen.add(each.event()))
+        ? localListings
+        : Stream.concat(localListings.stream(), others.stream())
+            .filter(listing -> seenEvents.add(listing.event()))
             .sorted(NEXT_FIRST)
             .toList();
   }
@@ -232,7 +232,7 @@ public final class EventListingCache implements EventListingSource {
     boolean listed =
         Boolean.TRUE.equals(details.record().listed()) && (!hasLive || event.mode() == Mode.LIVE);
     Letterhead letterhead = profiles.letterhead(event.workspace());
-    List<String> hidden = codes.get(event).hidden();
+    List<String> hiddenTypes = codes.get(event).hidden();
     CalledOff cancellation = cancellations.find(event.workspace(), key);
     LegalPages legal = sellers.get(event.workspace(), "workspace").record();
     boolean closed = onlineSale.isClosed(event);
@@ -243,7 +243,7 @@ public final class EventListingCache implements EventListingSource {
           if (seen == null || seen.sale().isUnannounced()) {
             return null;
           }
-          Prices prices = TierAvailability.of(seen, time.millis()).advertisedPrices(hidden);
+          Prices prices = TierAvailability.of(seen, time.millis()).advertisedPrices(hiddenTypes);
           return new PricedListing(
               toListing(seen, details, cancellation, closed, prices, listed, letterhead, legal),
               prices);
@@ -258,7 +258,7 @@ public final class EventListingCache implements EventListingSource {
       Prices prices,
       boolean listed,
       Letterhead letterhead,
-      LegalPages legal) {
+      LegalPages legalPages) {
     Show show = details.record();
     ShowTimeParser parser = ShowTimeParser.of(show);
     EventSale sale = event.sale();
@@ -286,15 +286,15 @@ public final class EventListingCache implements EventListingSource {
         Instant.ofEpochMilli(event.createdWallMillis()),
         lastModified(event, details, cancellation),
         new PublicEventListing.Branding(letterhead.name(), letterhead.logo()),
-        legal);
+        legalPages);
   }
 
   private static Instant lastModified(
       EventView event, Versioned<Show> details, @Nullable CalledOff cancellation) {
-    Instant changed =
+    Instant changeTime =
         Instant.ofEpochMilli(Math.max(event.createdWallMillis(), details.storedWallMillis()));
-    Instant calledOff = cancellation == null ? changed : Instant.parse(cancellation.at());
-    return calledOff.isAfter(changed) ? calledOff : changed;
+    Instant calledOff = cancellation == null ? changeTime : Instant.parse(cancellation.at());
+    return calledOff.isAfter(changeTime) ? calledOff : changeTime;
   }
 
   private static PublicEventListing.Sale saleStatus(EventView event) {
@@ -319,8 +319,8 @@ public final class EventListingCache implements EventListingSource {
 
   /** Includes mandatory fees, as the law of many countries requires. */
   private static long minPriceWithFees(Prices prices) {
-    long least = prices.prices().stream().mapToLong(Prices.Price::amount).min().orElse(-1);
-    return prices.withFees(least);
+    long minPrice = prices.prices().stream().mapToLong(Prices.Price::amount).min().orElse(-1);
+    return prices.withFees(minPrice);
   }
 
   private static PublicEventListing.Place toPlace(EventDetailsBodies.@Nullable Place place) {

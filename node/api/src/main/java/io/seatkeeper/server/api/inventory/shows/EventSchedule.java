@@ -44,7 +44,7 @@ public final class EventSchedule {
   public List<Versioned<Show>> eventsNotEnded(Instant time) {
     return keysNotEnded(time).stream()
         .map(event -> documents.get(event.workspace(), event.name()))
-        .filter(kept -> kept.revision() != 0)
+        .filter(document -> document.revision() != 0)
         .toList();
   }
 

@@ -24,42 +24,42 @@ public final class EventTimeRules {
    *
    * @param lastDated {@code before}, or what that was until its start was withdrawn
    */
-  public static Show followStart(Show before, Show lastDated, Show wanted, Rescheduling options) {
+  public static Show followStart(Show before, Show lastDated, Show show, Rescheduling options) {
     ShowTimeParser was = ShowTimeParser.of(before);
     ShowTimeParser last = ShowTimeParser.inAnyOrder(lastDated);
-    ShowTimeParser now = ShowTimeParser.inAnyOrder(wanted);
+    ShowTimeParser now = ShowTimeParser.inAnyOrder(show);
     Instant starts = now.starts();
     if (last.starts() == null || (starts != null && starts.equals(was.starts()))) {
-      return wanted;
+      return show;
     }
-    Show moved =
+    Show movedShow =
         starts == null
-            ? wanted.withTimes(null, null, null, wanted.timeZone(), null)
-            : last.inZone(now.zone()).shiftToStart(wanted, starts);
+            ? show.withTimes(null, null, null, show.timeZone(), null)
+            : last.inZone(now.zone()).shiftToStart(show, starts);
     boolean movesEnd = !options.keeps("end") && follows(ShowTimeParser::ends, was, last, now);
     boolean movesDoors = !options.keeps("doors") && follows(ShowTimeParser::doors, was, last, now);
     boolean movesSalesEnd =
         !options.keeps("sales-end") && follows(ShowTimeParser::saleEnds, was, last, now);
-    return wanted.withTimes(
-        wanted.startsAt(),
-        (movesEnd ? moved : wanted).endsAt(),
-        (movesDoors ? moved : wanted).doorsAt(),
-        wanted.timeZone(),
-        (movesSalesEnd ? moved : wanted).saleEndsAt());
+    return show.withTimes(
+        show.startsAt(),
+        (movesEnd ? movedShow : show).endsAt(),
+        (movesDoors ? movedShow : show).doorsAt(),
+        show.timeZone(),
+        (movesSalesEnd ? movedShow : show).saleEndsAt());
   }
 
   private static boolean follows(
       Function<ShowTimeParser, @Nullable Instant> time,
-      ShowTimeParser was,
+      ShowTimeParser oldTimes,
       ShowTimeParser last,
       ShowTimeParser now) {
-    Instant wanted = time.apply(now);
-    boolean isAsLast = Objects.equals(wanted, time.apply(last));
-    if (time.apply(was) == null) {
+    Instant newTime = time.apply(now);
+    boolean isAsLast = Objects.equals(newTime, time.apply(last));
+    if (time.apply(oldTimes) == null) {
       // A client may leave a withdrawn time out, or send it again from its own records.
-      return wanted == null || isAsLast;
+      return newTime == null || isAsLast;
     }
-    return isAsLast && !Objects.equals(was.starts(), now.starts());
+    return isAsLast && !Objects.equals(oldTimes.starts(), now.starts());
   }
 
   /**
@@ -67,24 +67,24 @@ public final class EventTimeRules {
    *
    * @param opensAtMillis when the sale is scheduled to open; the maximum for never
    */
-  public static void requireConsistent(Show before, Show wanted, long opensAtMillis) {
-    ShowTimeParser was = ShowTimeParser.of(before);
-    ShowTimeParser now = ShowTimeParser.of(wanted);
+  public static void requireConsistent(Show before, Show show, long opensAtMillis) {
+    ShowTimeParser oldTimes = ShowTimeParser.of(before);
+    ShowTimeParser now = ShowTimeParser.of(show);
     Instant doors = now.doors();
     Instant starts = now.starts();
     if (doors != null
         && starts != null
-        && !(doors.equals(was.doors()) && starts.equals(was.starts()))
+        && !(doors.equals(oldTimes.doors()) && starts.equals(oldTimes.starts()))
         && doors.isBefore(starts.minus(MAX_DOORS_BEFORE))) {
       throw Problems.invalidValue(
           "/doorsAt", "The doors must not open more than 48 hours before the event starts.");
     }
     Instant salesEnd = now.saleEnds();
     Instant ends = now.ends();
-    boolean isSalesEndNew = !Objects.equals(salesEnd, was.saleEnds());
+    boolean isSalesEndNew = !Objects.equals(salesEnd, oldTimes.saleEnds());
     if (salesEnd != null
         && ends != null
-        && (isSalesEndNew || !ends.equals(was.ends()))
+        && (isSalesEndNew || !ends.equals(oldTimes.ends()))
         && salesEnd.isAfter(ends)) {
       throw Problems.invalidValue("/saleEndsAt", "Sales must not end after the event ends.");
     }

@@ -35,9 +35,9 @@ public final class OffsetTimeZone {
   /**
    * Fills in a missing time zone from the start time's offset, if possible.
    *
-   * @param scheduled the zone of the sale schedule; empty for none
+   * @param scheduleZone the zone of the sale schedule; empty for none
    */
-  public static Show withInferredZone(Show show, String scheduled) {
+  public static Show withInferredZone(Show show, String scheduleZone) {
     if (show.timeZone() != null || show.startsAt() == null) {
       return show;
     }
@@ -50,14 +50,14 @@ public final class OffsetTimeZone {
     }
     int seconds = starts.getOffset().getTotalSeconds();
     String zone;
-    if (matchesOffset(scheduled, starts)) {
-      zone = scheduled;
+    if (matchesOffset(scheduleZone, starts)) {
+      zone = scheduleZone;
     } else if (seconds % HOUR_SECONDS == 0) {
       zone = ofHours(seconds / HOUR_SECONDS);
     } else {
       zone =
           FRACTIONAL_ZONES.stream()
-              .filter(each -> matchesOffset(each, starts))
+              .filter(candidate -> matchesOffset(candidate, starts))
               .findFirst()
               .orElse(null);
     }

@@ -126,9 +126,9 @@ public final class PictureStore {
     }
     String hash = HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(bytes), 0, NAME_BYTES);
     String picture = hash + "." + kind.name().toLowerCase(Locale.ROOT);
-    StoredDocument stored =
+    StoredDocument document =
         catalogue.read(view -> view.document(workspace, KIND.prefix() + picture));
-    if (stored == null || time.millis() - stored.storedWallMillis() > FRESH_MILLIS) {
+    if (document == null || time.millis() - document.storedWallMillis() > FRESH_MILLIS) {
       dispatcher.submit(
           catalogue,
           Request.unkeyed(
@@ -158,7 +158,7 @@ public final class PictureStore {
 
   /** Returns a picture from any workspace; null if none has it. */
   @Nullable Bytes readBytes(String picture) {
-    StoredDocument found =
+    StoredDocument storedDocument =
         NAME.matcher(picture).matches()
             ? catalogue.read(
                 view -> {
@@ -172,7 +172,7 @@ public final class PictureStore {
                   return null;
                 })
             : null;
-    return found == null ? null : found.bytes();
+    return storedDocument == null ? null : storedDocument.bytes();
   }
 
   static String contentTypeOf(String picture) {

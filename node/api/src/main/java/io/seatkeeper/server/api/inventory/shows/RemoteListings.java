@@ -30,7 +30,7 @@ final class RemoteListings {
   @Json
   record Listings(List<PublicEventListing> items) {}
 
-  RemoteListings(Cells cells, EventListingSource local, TimeSource time) {
+  RemoteListings(Cells cells, EventListingSource localSource, TimeSource time) {
     this.cells = cells;
     this.time = time;
     this.call =
@@ -40,7 +40,7 @@ final class RemoteListings {
             Listings.class,
             _ ->
                 new Listings(
-                    local.listings().toCompletableFuture().join().stream()
+                    localSource.listings().toCompletableFuture().join().stream()
                         .filter(PublicEventListing::listed)
                         .toList()));
   }
@@ -66,7 +66,7 @@ final class RemoteListings {
   }
 
   private List<PublicEventListing> cached() {
-    return byCell.values().stream().flatMap(each -> each.items.stream()).toList();
+    return byCell.values().stream().flatMap(entry -> entry.items.stream()).toList();
   }
 
   private void fetch() {

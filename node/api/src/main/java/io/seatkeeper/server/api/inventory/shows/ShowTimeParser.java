@@ -72,8 +72,8 @@ public record ShowTimeParser(
 
   /** Shifts a time to a new start; unchanged if this event has no start. */
   public @Nullable String shiftToStart(@Nullable String time, Instant to) {
-    String moved = time == null ? null : shiftTime(Instant.parse(time), to);
-    return moved == null ? time : moved;
+    String shiftedTime = time == null ? null : shiftTime(Instant.parse(time), to);
+    return shiftedTime == null ? time : shiftedTime;
   }
 
   /** Shifts the tiers' times to a new start; unchanged if this event has no start. */
@@ -94,8 +94,8 @@ public record ShowTimeParser(
 
   /** Shifts a time in epoch milliseconds, of which 0 stands for none. */
   public long shiftMillis(long wallMillis, Instant to) {
-    String moved = wallMillis == 0 ? null : shiftTime(Instant.ofEpochMilli(wallMillis), to);
-    return moved == null ? wallMillis : Instant.parse(moved).toEpochMilli();
+    String shiftedTime = wallMillis == 0 ? null : shiftTime(Instant.ofEpochMilli(wallMillis), to);
+    return shiftedTime == null ? wallMillis : Instant.parse(shiftedTime).toEpochMilli();
   }
 
   private @Nullable String shiftTime(@Nullable Instant time, Instant to) {
@@ -104,11 +104,11 @@ public record ShowTimeParser(
     }
     try {
       Duration after = Duration.between(toLocalTime(starts), toLocalTime(time));
-      Instant shifted = toLocalTime(to).plus(after).atZone(zone).toInstant();
+      Instant result = toLocalTime(to).plus(after).atZone(zone).toInstant();
       // In the hour in which the clocks change, local times can lie on the wrong side of the start.
       boolean keepsOrder =
-          Integer.signum(shifted.compareTo(to)) == Integer.signum(time.compareTo(starts));
-      return (keepsOrder ? shifted : to.plus(Duration.between(starts, time))).toString();
+          Integer.signum(result.compareTo(to)) == Integer.signum(time.compareTo(starts));
+      return (keepsOrder ? result : to.plus(Duration.between(starts, time))).toString();
     } catch (DateTimeException _) {
       return null;
     }

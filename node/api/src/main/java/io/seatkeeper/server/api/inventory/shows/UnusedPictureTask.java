@@ -108,10 +108,10 @@ final class UnusedPictureTask {
 
   private void removeUnused(String workspace) throws InterruptedException {
     long uploadedBefore = time.millis() - GRACE.toMillis();
-    Set<String> stored = catalogue.read(view -> PictureStore.listNames(view, workspace, ""));
-    Set<String> used = usedAmong(workspace, stored);
+    Set<String> storedNames = catalogue.read(view -> PictureStore.listNames(view, workspace, ""));
+    Set<String> used = usedAmong(workspace, storedNames);
 
-    List<String> candidates = stored.stream().filter(name -> !used.contains(name)).toList();
+    List<String> candidates = storedNames.stream().filter(name -> !used.contains(name)).toList();
     for (List<String> batch : candidates.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
       remove(
           workspace,
@@ -144,7 +144,7 @@ final class UnusedPictureTask {
   }
 
   private Pictures usedInCell(String workspace) {
-    Set<String> used =
+    Set<String> usedNames =
         new HashSet<>(
             index.query(
                 sql ->
@@ -155,9 +155,9 @@ final class UnusedPictureTask {
     catalogue.read(view -> view.indexes().residentDocuments(workspace, "")).stream()
         .filter(document -> binaryKinds.stream().noneMatch(kind -> kind.matches(document.name())))
         .flatMap(UnusedPictureTask::picturesIn)
-        .forEach(used::add);
+        .forEach(usedNames::add);
     // The details in a damaged archive may name any of them.
-    return new Pictures(used, catalogue.damagedArchives() == 0);
+    return new Pictures(usedNames, catalogue.damagedArchives() == 0);
   }
 
   @Json

@@ -42,8 +42,8 @@ final class CustomTextCheck {
   }
 
   /** Rejects a text with other plural forms than the original, or unknown placeholders. */
-  static void check(Wording own, Map<String, String> original) {
-    Map<String, String> forms = pluralForms(own);
+  static void check(Wording customText, Map<String, String> original) {
+    Map<String, String> forms = pluralForms(customText);
     if (!forms.keySet().equals(original.keySet())) {
       throw invalidText(
           original.containsKey(TranslationFiles.ONLY)
@@ -55,16 +55,16 @@ final class CustomTextCheck {
       throw invalidText(
           "The text must not be blank. To restore the original, delete your custom text.");
     }
-    Set<String> known = placeholders(original);
+    Set<String> knownPlaceholders = placeholders(original);
     for (String place : placeholders(forms)) {
-      if (!known.contains(place)) {
+      if (!knownPlaceholders.contains(place)) {
         throw invalidText(
             "Unknown placeholder "
                 + place
                 + ". "
-                + (known.isEmpty()
+                + (knownPlaceholders.isEmpty()
                     ? "Write this text without braces."
-                    : "This text supports " + String.join(", ", known) + "."));
+                    : "This text supports " + String.join(", ", knownPlaceholders) + "."));
       }
     }
   }

@@ -61,25 +61,25 @@ public final class CustomTextStore {
   /** Applies changed overrides to the page texts. */
   public synchronized void refresh() {
     // All pages share their texts, so test workspaces are ignored once a live one exists.
-    List<String> real =
+    List<String> liveWorkspaces =
         catalogue.read(ShardView::workspaces).stream()
             .filter(workspace -> workspace.mode() == Mode.LIVE)
             .map(WorkspaceView::workspace)
             .toList();
-    List<Versioned<OwnTexts>> all =
+    List<Versioned<OwnTexts>> records =
         documents.list().stream()
-            .filter(kept -> real.isEmpty() || real.contains(kept.workspace()))
+            .filter(kept -> liveWorkspaces.isEmpty() || liveWorkspaces.contains(kept.workspace()))
             .toList();
-    List<Long> revisions = all.stream().map(Versioned::revision).toList();
+    List<Long> revisions = records.stream().map(Versioned::revision).toList();
     if (!revisions.equals(appliedRevisions)) {
-      Map<String, Map<String, Map<String, String>>> own = new HashMap<>();
-      for (Versioned<OwnTexts> kept : all) {
+      Map<String, Map<String, Map<String, String>>> customTexts = new HashMap<>();
+      for (Versioned<OwnTexts> document : records) {
         Map<String, Map<String, String>> texts =
-            own.computeIfAbsent(kept.name(), _ -> new HashMap<>());
-        indexByName(kept)
+            customTexts.computeIfAbsent(document.name(), _ -> new HashMap<>());
+        indexByName(document)
             .forEach((name, wording) -> texts.put(name, CustomTextCheck.pluralForms(wording)));
       }
-      pages.setOverrides(own);
+      pages.setOverrides(customTexts);
       appliedRevisions = revisions;
     }
   }
@@ -89,10 +89,10 @@ public final class CustomTextStore {
     return indexByName(documents.get(workspace, language));
   }
 
-  private static NavigableMap<String, Wording> indexByName(Versioned<OwnTexts> kept) {
-    NavigableMap<String, Wording> own = new TreeMap<>();
-    kept.record().texts().forEach(text -> own.put(text.name(), text.wording()));
-    return own;
+  private static NavigableMap<String, Wording> indexByName(Versioned<OwnTexts> document) {
+    NavigableMap<String, Wording> texts = new TreeMap<>();
+    document.record().texts().forEach(text -> texts.put(text.name(), text.wording()));
+    return texts;
   }
 
   /**
@@ -111,8 +111,8 @@ public final class CustomTextStore {
   private boolean tryStore(
       String workspace, String language, String name, @Nullable Wording wording)
       throws InterruptedException {
-    Versioned<OwnTexts> there = documents.get(workspace, language);
-    NavigableMap<String, Wording> own = indexByName(there);
+    Versioned<OwnTexts> current = documents.get(workspace, language);
+    NavigableMap<String, Wording> own = indexByName(current);
     Wording before = wording == null ? own.remove(name) : own.put(name, wording);
     if (wording == null ? before == null : wording.equals(before)) {
       return true;
@@ -120,13 +120,13 @@ public final class CustomTextStore {
     List<OwnText> texts =
         own.entrySet().stream().map(text -> new OwnText(text.getKey(), text.getValue())).toList();
     try {
-      documents.store(workspace, language, there.revision(), new OwnTexts(texts));
+      documents.store(workspace, language, current.revision(), new OwnTexts(texts));
       return true;
-    } catch (ProblemException refused) {
-      if (refused.problem().is(Rejection.PAPER_CHANGED)) {
+    } catch (ProblemException e) {
+      if (e.problem().is(Rejection.PAPER_CHANGED)) {
         return false;
       }
-      throw refused;
+      throw e;
     }
   }
 }

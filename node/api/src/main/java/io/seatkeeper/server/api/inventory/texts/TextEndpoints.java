@@ -52,7 +52,7 @@ public final class TextEndpoints {
   private ApiResponse list(Exchange exchange) {
     String language = exchange.param("language");
     NavigableMap<String, Map<String, String>> originals = originalTexts(language);
-    NavigableMap<String, Wording> own =
+    NavigableMap<String, Wording> texts =
         store.overrides(exchange.credential().workspace(), language);
     return ApiResponse.json(
         200,
@@ -64,7 +64,7 @@ public final class TextEndpoints {
                         new PageText(
                             text.getKey(),
                             CustomTextCheck.toWording(text.getValue()),
-                            own.get(text.getKey())))
+                            texts.get(text.getKey())))
                 .toList()));
   }
 

@@ -24,8 +24,8 @@ public enum EventChange {
   }
 
   /** Whether two versions of an event's details differ by this change. */
-  public boolean separates(Show one, Show other) {
-    return !describe(one).equals(describe(other));
+  public boolean separates(Show first, Show other) {
+    return !describe(first).equals(describe(other));
   }
 
   /** The part of an event's details that this change concerns; empty for none. */
@@ -56,15 +56,15 @@ public enum EventChange {
   }
 
   /** Returns the current details with this change's part of the later ones. */
-  public Show applyTo(Show current, Show later) {
-    Show times = this == DATE ? later : current;
+  public Show applyTo(Show current, Show laterShow) {
+    Show times = this == DATE ? laterShow : current;
     return new Show(
         current.subtitle(),
         times.startsAt(),
         times.endsAt(),
         times.doorsAt(),
         times.timeZone(),
-        (this == VENUE ? later : current).place(),
+        (this == VENUE ? laterShow : current).place(),
         current.text(),
         current.organiser(),
         current.website(),

@@ -83,19 +83,19 @@ public record LaterEventChanges(
   /** The number of pending changes in all workspaces. */
   public static long countIn(ShardView catalogue) {
     return catalogue.workspaces().stream()
-        .flatMap(each -> catalogue.documents(each.workspace(), KIND.prefix()).stream())
+        .flatMap(workspace -> catalogue.documents(workspace.workspace(), KIND.prefix()).stream())
         .flatMap(document ->
             Stream.ofNullable(
                 DocumentStore.read(
                     catalogue, document.workspace(), document.name(), LaterEventChanges.class)))
-        .mapToLong(stored -> stored.pending.size())
+        .mapToLong(changes -> changes.pending.size())
         .sum();
   }
 
   /** The pending changes, in the order in which they are applied. */
   public List<EventChange> changes() {
     return Stream.of(EventChange.values())
-        .filter(each -> pending.contains(each.apiName()))
+        .filter(change -> pending.contains(change.apiName()))
         .toList();
   }
 
@@ -121,8 +121,8 @@ public record LaterEventChanges(
             .anyMatch(each -> each.label.equals(area.label()) && each.later > area.capacity());
   }
 
-  public LaterEventChanges without(EventChange decided) {
-    List<String> left = pending.stream().filter(name -> !name.equals(decided.apiName())).toList();
+  public LaterEventChanges without(EventChange change) {
+    List<String> left = pending.stream().filter(name -> !name.equals(change.apiName())).toList();
     return new LaterEventChanges(
         left, restored, later, cancellation, saleState, capacities, sameTimeAs, restoredSameTimeAs);
   }

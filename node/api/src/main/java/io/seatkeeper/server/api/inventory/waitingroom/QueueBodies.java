@@ -135,7 +135,7 @@ public final class QueueBodies {
           null);
     }
     long opensAt = event.sale().opensAtWallMillis();
-    long free = event.freeToPublic();
+    long freeCount = event.freeToPublic();
     WaitingRoomSettings settings = room.settings();
     List<Draw> draws =
         room.draws().stream()
@@ -145,7 +145,7 @@ public final class QueueBodies {
     QueueSupplementalSettings notes = data.settings();
     return new Line(
         data.cancellationNote() == null
-            ? queueState(event, room, nowMillis, free)
+            ? queueState(event, room, nowMillis, freeCount)
             : QueueState.OVER,
         room.joinedCount(),
         room.calledCount(),
@@ -157,7 +157,7 @@ public final class QueueBodies {
         settings.puzzleBits() == 0 ? null : describePuzzle(settings),
         draws.isEmpty() ? null : draws.getFirst(),
         pace.apply(room.calledCount()),
-        free,
+        freeCount,
         event.prices().currency(),
         availableByCategory(
             event, TierAvailability.of(event, nowMillis).advertisedPrices(data.hiddenTypes())),
@@ -172,7 +172,7 @@ public final class QueueBodies {
   }
 
   private static QueueState queueState(
-      EventView event, WaitingRoomView room, long nowMillis, long free) {
+      EventView event, WaitingRoomView room, long nowMillis, long freeCount) {
     SaleState sale = event.sale().state();
     if (sale == SaleState.CLOSED) {
       return QueueState.OVER;
@@ -197,7 +197,7 @@ public final class QueueBodies {
     if (sale == SaleState.SCHEDULED) {
       return QueueState.DRAWN;
     }
-    return free == 0
+    return freeCount == 0
         ? QueueState.SOLD_OUT
         : room.policy().paused() ? QueueState.PAUSED : QueueState.MOVING;
   }

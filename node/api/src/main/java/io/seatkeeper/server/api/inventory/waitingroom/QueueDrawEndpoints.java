@@ -175,7 +175,7 @@ public final class QueueDrawEndpoints {
   private ApiResponse listBatches(Exchange exchange) {
     Window window = Window.fromQuery(exchange, MAX_BATCHES);
     EventMetadata metadata = events.find(exchange);
-    Page<JoinBatch> seen =
+    Page<JoinBatch> page =
         WaitingRoomLookup.read(metadata, room -> window.slice(room.batchCount(), room::batch));
     Bytes puzzle = WaitingRoomLookup.read(metadata, room -> room.settings().puzzle());
     long now = time.millis();
@@ -186,10 +186,10 @@ public final class QueueDrawEndpoints {
                 window.after(),
                 now,
                 JoinBatchReceipt.Kind.LISTED,
-                seen.items())
+                page.items())
             .sign(keys.signingKey(metadata));
     return cacheableResponse(
-        new Batches(seen.items().stream().map(Batch::of).toList(), seen.next(), now, signature));
+        new Batches(page.items().stream().map(Batch::of).toList(), page.next(), now, signature));
   }
 
   /** An admitted visitor. A guest has no queue entry or proof. */
@@ -219,11 +219,11 @@ public final class QueueDrawEndpoints {
 
   private ApiResponse listAdmissions(Exchange exchange) {
     Window window = Window.fromQuery(exchange, MAX_ENTRIES);
-    Page<AdmittedVisitor> seen =
+    Page<AdmittedVisitor> page =
         WaitingRoomLookup.read(
             events.find(exchange), room -> window.slice(room.admissionCount(), room::admission));
     return cacheableResponse(
-        new Entries(seen.items().stream().map(Entry::of).toList(), seen.next()));
+        new Entries(page.items().stream().map(Entry::of).toList(), page.next()));
   }
 
   /** A requested range of an append-only list. */

@@ -95,7 +95,7 @@ public final class QueueEndpoints {
     byte[] secret = QueueRequests.decodeBase64Url(body.secret(), "/secret");
     Bytes slip = Bytes.copyOf(new QueueDrawHasher().entryHash(key, secret));
     MerkleProof proof = new MerkleProof(body.batch(), body.leaf(), path);
-    String signed =
+    String signedBuyer =
         PublicKeyRestrictions.verifyBuyer(
             exchange.credential(), body.buyer(), body.buyerSignature());
     cache.withStatus(
@@ -109,11 +109,11 @@ public final class QueueEndpoints {
             PublicKeyRestrictions.requireSignature(
                 exchange.credential(), event.mode(), body.buyerSignature());
           }
-          String buyer = signed.isEmpty() && registered != null ? registered : signed;
-          long inside = status.insideMillis();
+          String buyer = signedBuyer.isEmpty() && registered != null ? registered : signedBuyer;
+          long insideMillis = status.insideMillis();
           HoldToken token =
               tokenLeaseConverter.issue(
-                  exchange.credential().tokens(), random, Math.max(1, inside), buyer);
+                  exchange.credential().tokens(), random, Math.max(1, insideMillis), buyer);
           dispatcher.submitAsync(
               exchange,
               List.of(event),
@@ -128,13 +128,13 @@ public final class QueueEndpoints {
   /** A visitor who enters again gets the token of the first admission. */
   private ApiResponse admissionResponse(
       Exchange exchange, HoldToken token, String buyer, Reply reply) {
-    Entered entered = (Entered) reply.outcome();
-    long left = Math.max(1, entered.deadlineLogMillis() - reply.logMillis());
+    Entered entry = (Entered) reply.outcome();
+    long left = Math.max(1, entry.deadlineLogMillis() - reply.logMillis());
     HoldToken first =
-        entered.token() == token.lease().token()
+        entry.token() == token.lease().token()
             ? token
             : tokenLeaseConverter.reissue(
-                exchange.credential().tokens(), entered.token(), left, buyer);
+                exchange.credential().tokens(), entry.token(), left, buyer);
     return ApiResponse.json(
         201, LetIn.of(exchange.credential(), exchange.param("event"), first, left, time.millis()));
   }

@@ -96,16 +96,16 @@ public final class QueueJoinEndpoint {
         secret == null
             ? verifyAnonymousEntry(exchange, status, body)
             : new QueueDrawHasher().entryHash(key, secret);
-    String own = secret == null ? null : Base64Url.of(secret);
+    String secretText = secret == null ? null : Base64Url.of(secret);
     int event = status.event().number();
     long leftMillis = status.drawAtWallMillis() - time.millis();
     if (leftMillis >= 0 && leftMillis < joinCutoffMillis(status.settings())) {
-      RecentJoins.JoinResult told = recent.find(event, slip);
-      if (told == null) {
+      RecentJoins.JoinResult result = recent.find(event, slip);
+      if (result == null) {
         throw drawClosingError(leftMillis);
       }
-      if (told.place() != null) {
-        respondToJoin(exchange, told.place(), own, null);
+      if (result.place() != null) {
+        respondToJoin(exchange, result.place(), secretText, null);
         return;
       }
     }
@@ -118,7 +118,7 @@ public final class QueueJoinEndpoint {
               if (leftMillis >= 0 && leftMillis < RecentJoins.BEFORE_MILLIS) {
                 recent.remember(event, slip, place);
               }
-              exchange.loop().post(() -> respondToJoin(exchange, place, own, failure));
+              exchange.loop().post(() -> respondToJoin(exchange, place, secretText, failure));
             });
     if (!taken) {
       throw Problems.overloaded(1).toException();
@@ -140,14 +140,14 @@ public final class QueueJoinEndpoint {
 
   private static void respondToJoin(
       Exchange exchange,
-      @Nullable Supplier<PlaceInLine> given,
+      @Nullable Supplier<PlaceInLine> placeSupplier,
       @Nullable String secret,
-      @Nullable Throwable why) {
-    if (given == null) {
-      exchange.reject(why == null ? new IllegalStateException("no queue position") : why);
+      @Nullable Throwable failure) {
+    if (placeSupplier == null) {
+      exchange.reject(failure == null ? new IllegalStateException("no queue position") : failure);
       return;
     }
-    PlaceInLine place = given.get();
+    PlaceInLine place = placeSupplier.get();
     exchange.respond(
         ApiResponse.json(
             201,

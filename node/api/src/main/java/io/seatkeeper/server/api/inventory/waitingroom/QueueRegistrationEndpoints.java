@@ -144,31 +144,31 @@ public final class QueueRegistrationEndpoints {
         body.smsUrl() == null || body.smsUrl().isEmpty()
             ? body.smsUrl()
             : validateUrl(body.smsUrl(), "", webhookUrlPolicy, "/smsUrl");
-    DocumentStore.UpdateResult<QueueSupplementalSettings> changed =
+    DocumentStore.UpdateResult<QueueSupplementalSettings> result =
         store.update(
             metadata,
-            was ->
+            current ->
                 new QueueSupplementalSettings(
-                    was.message(),
-                    requireNonNullElse(body.mail(), was.byMail()),
-                    requireNonNullElse(smsUrl, was.smsUrl()),
-                    requireNonNullElse(body.code(), was.byCode()),
-                    was.codes()));
+                    current.message(),
+                    requireNonNullElse(body.mail(), current.byMail()),
+                    requireNonNullElse(smsUrl, current.smsUrl()),
+                    requireNonNullElse(body.code(), current.byCode()),
+                    current.codes()));
     return CommandDispatcher.withCausalToken(
-        ApiResponse.json(200, Ways.of(changed.record(), keys.smsSecret(metadata).text())),
-        changed.reply());
+        ApiResponse.json(200, Ways.of(result.record(), keys.smsSecret(metadata).text())),
+        result.reply());
   }
 
   /**
    * Validates a URL against the policy for outgoing requests.
    *
-   * @param trusted a URL that is accepted without resolving it
+   * @param trustedUrl a URL that is accepted without resolving it
    */
   static String validateUrl(
-      String url, String trusted, WebhookUrlPolicy webhookUrlPolicy, String at) {
+      String url, String trustedUrl, WebhookUrlPolicy webhookUrlPolicy, String at) {
     try {
       URI address = WebhookUrlPolicy.parseUrl(url);
-      if (!url.equals(trusted)) {
+      if (!url.equals(trustedUrl)) {
         webhookUrlPolicy.resolve(address);
       }
       return address.toASCIIString();
@@ -189,25 +189,25 @@ public final class QueueRegistrationEndpoints {
   private ApiResponse generateCodes(Exchange exchange) throws InterruptedException {
     int count = exchange.body(QueueRequests.NewLineCodes.class).count();
     EventMetadata metadata = findEvent(exchange);
-    DocumentStore.UpdateResult<QueueSupplementalSettings> changed =
-        store.update(metadata, was -> withCodes(was, count));
-    int made = changed.record().codes();
+    DocumentStore.UpdateResult<QueueSupplementalSettings> result =
+        store.update(metadata, current -> withCodes(current, count));
+    int codeCount = result.record().codes();
     List<String> codes =
-        IntStream.range(made - count, made)
+        IntStream.range(codeCount - count, codeCount)
             .mapToObj(keys.registrationSecrets(metadata).codes()::code)
             .toList();
     return CommandDispatcher.withCausalToken(
-        ApiResponse.json(201, new LineCodes(codes)), changed.reply());
+        ApiResponse.json(201, new LineCodes(codes)), result.reply());
   }
 
-  private static QueueSupplementalSettings withCodes(QueueSupplementalSettings was, int more) {
+  private static QueueSupplementalSettings withCodes(QueueSupplementalSettings was, int count) {
     int left = SignedPromoCodes.MAX_CODES - was.codes();
-    if (more > left) {
+    if (count > left) {
       throw Problems.invalidValue(
           "/count", "This queue can have at most " + left + " more codes. Request fewer.");
     }
     return new QueueSupplementalSettings(
-        was.message(), was.byMail(), was.smsUrl(), was.byCode(), was.codes() + more);
+        was.message(), was.byMail(), was.smsUrl(), was.byCode(), was.codes() + count);
   }
 
   private EventMetadata findEvent(Exchange exchange) {
@@ -293,13 +293,13 @@ public final class QueueRegistrationEndpoints {
   }
 
   private byte[] secretForCode(
-      String typed,
+      String input,
       QueueSupplementalSettings settings,
       QueueRegistrationSecrets registrations,
       String caller) {
-    String plain = NormalizedText.fold(typed).replaceAll("[- ]", "");
-    int number = SignedPromoCodes.parseNumber(plain);
-    if (number < 0 || number >= settings.codes() || !registrations.codes().isValid(plain)) {
+    String plainCode = NormalizedText.fold(input).replaceAll("[- ]", "");
+    int number = SignedPromoCodes.parseNumber(plainCode);
+    if (number < 0 || number >= settings.codes() || !registrations.codes().isValid(plainCode)) {
       limiter.recordFailure(caller, time.nanos());
       throw Problem.of(ProblemCode.CODE_UNKNOWN, "This queue has no such code. Check the spelling.")
           .withPointer("/code")
@@ -320,9 +320,9 @@ public final class QueueRegistrationEndpoints {
   }
 
   /** Normalises to E.164: +49 (0)170 123-456 and 0049 170 123456 are the same number. */
-  private static String normalisePhone(String typed) {
+  private static String normalisePhone(String input) {
     String phone =
-        NormalizedText.fold(typed)
+        NormalizedText.fold(input)
             .replace("(0)", "")
             .replaceAll("[- ./()]", "")
             .replaceFirst("^00", "+");

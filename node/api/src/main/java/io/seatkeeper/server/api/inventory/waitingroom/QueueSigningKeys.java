@@ -57,7 +57,7 @@ final class QueueSigningKeys {
   }
 
   /** Signs the receipt for a committed batch. */
-  PlaceInLine.Receipt signReceipt(String key, SlipsLogged logged, JoinBatch batch) {
+  PlaceInLine.Receipt signReceipt(String key, SlipsLogged outcome, JoinBatch batch) {
     EventMetadata metadata = events.find(WorkspaceScope.any(), key);
     Bytes puzzle = WaitingRoomLookup.read(metadata, room -> room.settings().puzzle());
     long now = time.millis();
@@ -65,9 +65,9 @@ final class QueueSigningKeys {
         new JoinBatchReceipt(
             key,
             puzzle,
-            logged.batch(),
+            outcome.batch(),
             now,
-            JoinBatchReceipt.Kind.of(logged.late()),
+            JoinBatchReceipt.Kind.of(outcome.late()),
             List.of(batch));
     return new PlaceInLine.Receipt(
         Base64Url.of(batch.root()), batch.people(), now, receipt.sign(signingKey(metadata)));

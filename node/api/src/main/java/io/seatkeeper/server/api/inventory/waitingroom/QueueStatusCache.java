@@ -63,17 +63,17 @@ public final class QueueStatusCache {
       if (underWay == null) {
         underWay = CompletableFuture.supplyAsync(maker, Thread::startVirtualThread);
         refreshing = underWay;
-        var _ = underWay.whenComplete((made, _) -> onRefreshed(made));
+        var _ = underWay.whenComplete((newStatus, _) -> onRefreshed(newStatus));
       }
       return underWay;
     }
 
-    QueueSpeedEstimator.@Nullable Range admissionRate(long called) {
-      return estimator.recordAndEstimate(TimeUnit.NANOSECONDS.toMillis(time.nanos()), called);
+    QueueSpeedEstimator.@Nullable Range admissionRate(long calledCount) {
+      return estimator.recordAndEstimate(TimeUnit.NANOSECONDS.toMillis(time.nanos()), calledCount);
     }
 
-    private synchronized void onRefreshed(@Nullable Status fresh) {
-      status = fresh;
+    private synchronized void onRefreshed(@Nullable Status newStatus) {
+      status = newStatus;
       refreshing = null;
     }
   }
@@ -114,22 +114,22 @@ public final class QueueStatusCache {
       return;
     }
     var _ =
-        making.whenComplete((made, failure) ->
-            exchange.loop().post(() -> deliverStatus(exchange, key, made, failure, callback)));
+        making.whenComplete((status, failure) ->
+            exchange.loop().post(() -> deliverStatus(exchange, key, status, failure, callback)));
   }
 
   private void deliverStatus(
       Exchange exchange,
       String key,
-      @Nullable Status made,
+      @Nullable Status status,
       @Nullable Throwable failure,
       Consumer<Status> callback) {
     try {
-      if (made == null) {
+      if (status == null) {
         slots.remove(key);
         exchange.reject(failure == null ? new IllegalStateException("no queue status") : failure);
       } else {
-        callback.accept(made);
+        callback.accept(status);
       }
     } catch (RuntimeException e) {
       exchange.reject(e);
@@ -162,26 +162,26 @@ public final class QueueStatusCache {
     EventMetadata event = events.find(WorkspaceScope.any(), key);
     QueueBodies.CatalogueData data = catalogueData.apply(event);
     long now = time.millis();
-    ShardSnapshot seen =
+    ShardSnapshot snapshot =
         event
             .shard()
             .read(view -> {
-              EventView found = view.event(event.number());
-              return found == null
+              EventView eventView = view.event(event.number());
+              return eventView == null
                   ? null
-                  : ShardSnapshot.of(found, data, Math.max(now, view.wallMillis()), slot);
+                  : ShardSnapshot.of(eventView, data, Math.max(now, view.wallMillis()), slot);
             });
-    if (seen == null) {
+    if (snapshot == null) {
       events.evict(event);
       throw Problems.eventUnknown(key).toException();
     }
     return new Status(
         event,
-        ApiResponse.json(200, seen.queue()).publiclyCacheable(CacheHeaders.CROWDS),
-        seen.settings(),
-        seen.drawAtWallMillis(),
-        seen.insideMillis(),
-        seen.saleClosed(),
+        ApiResponse.json(200, snapshot.queue()).publiclyCacheable(CacheHeaders.CROWDS),
+        snapshot.settings(),
+        snapshot.drawAtWallMillis(),
+        snapshot.insideMillis(),
+        snapshot.saleClosed(),
         !data.settings().registrationMethods().isEmpty(),
         keys.registrationSecrets(event),
         time.nanos());

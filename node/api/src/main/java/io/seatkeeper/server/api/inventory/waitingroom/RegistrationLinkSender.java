@@ -100,7 +100,7 @@ final class RegistrationLinkSender implements AutoCloseable {
 
     String eventName() {
       return event.readOr(
-          event.key(), (_, seen) -> seen.name().isEmpty() ? event.key() : seen.name());
+          event.key(), (_, view) -> view.name().isEmpty() ? event.key() : view.name());
     }
   }
 
@@ -217,14 +217,14 @@ final class RegistrationLinkSender implements AutoCloseable {
   private Result deliverSms(Link link, String phone, byte[] secret, String url)
       throws InterruptedException {
     String address = link.toUrl(secret);
-    String said =
+    String subject =
         new EmailTexts(texts, link.language()).queueSubject(link.eventName()) + " " + address;
     byte[] body =
         new JsonObject()
             .put("event", link.event().key())
             .put("phone", phone)
             .put("url", address)
-            .put("text", said)
+            .put("text", subject)
             .toBuffer()
             .getBytes();
     String id = "sms_" + UUID.randomUUID();

@@ -26,8 +26,8 @@ public final class ShopRedirectPasses implements ShopRedirectKeys {
 
   @Override
   public String queueKey(String event) {
-    EventMetadata known = events.findCached(WorkspaceScope.any(), event);
-    return known == null ? "" : known.queueKey();
+    EventMetadata metadata = events.findCached(WorkspaceScope.any(), event);
+    return metadata == null ? "" : metadata.queueKey();
   }
 
   @Override

@@ -213,18 +213,18 @@ public final class WaitingRoomEndpoints {
   }
 
   private DrandBeacon parseBeacon(QueueRequests.BeaconWish wish) {
-    DrandBeacon usual = DrandBeacon.QUICKNET;
+    DrandBeacon defaultBeacon = DrandBeacon.QUICKNET;
     DrandBeacon beacon =
         new DrandBeacon(
             wish.url() == null
-                ? usual.url()
+                ? defaultBeacon.url()
                 : QueueRegistrationEndpoints.validateUrl(
-                        wish.url(), usual.url(), webhookUrlPolicy, "/beacon/url")
+                        wish.url(), defaultBeacon.url(), webhookUrlPolicy, "/beacon/url")
                     .replaceFirst("/+$", ""),
-            Objects.requireNonNullElse(wish.publicKey(), usual.publicKey())
+            Objects.requireNonNullElse(wish.publicKey(), defaultBeacon.publicKey())
                 .toLowerCase(Locale.ROOT),
-            orDefault(wish.genesisSeconds(), usual.genesisSeconds()),
-            Objects.requireNonNullElse(wish.periodSeconds(), usual.periodSeconds()));
+            orDefault(wish.genesisSeconds(), defaultBeacon.genesisSeconds()),
+            Objects.requireNonNullElse(wish.periodSeconds(), defaultBeacon.periodSeconds()));
     if (!beacon.hasValidKey()) {
       throw Problems.invalidValue(
           "/beacon/publicKey",
@@ -246,12 +246,12 @@ public final class WaitingRoomEndpoints {
     static CurrentState of(EventMetadata metadata) {
       return metadata.readOr(
           NONE,
-          (_, seen) -> {
-            WaitingRoomView room = seen.room();
+          (_, event) -> {
+            WaitingRoomView room = event.room();
             return room == null
                 ? NONE
                 : new CurrentState(
-                    room.settings(), room.joinedCount() == 0, seen.settings().maxHoldMillis());
+                    room.settings(), room.joinedCount() == 0, event.settings().maxHoldMillis());
           });
     }
   }
@@ -275,8 +275,8 @@ public final class WaitingRoomEndpoints {
         beacon);
   }
 
-  private static long orDefault(@Nullable Long value, long otherwise) {
-    return value == null ? otherwise : value;
+  private static long orDefault(@Nullable Long value, long fallback) {
+    return value == null ? fallback : value;
   }
 
   private ApiResponse setAdmissionPolicy(Exchange exchange) throws InterruptedException {
@@ -340,18 +340,18 @@ public final class WaitingRoomEndpoints {
     return dispatcher.retryWhileMoving(
         () -> {
           EventMetadata metadata = events.find(exchange);
-          CurrentState standing = CurrentState.of(metadata);
+          CurrentState state = CurrentState.of(metadata);
           long inside =
-              Math.max(1, Math.min(standing.settings().insideMillis(), standing.maxHoldMillis()));
+              Math.max(1, Math.min(state.settings().insideMillis(), state.maxHoldMillis()));
           HoldToken token =
               tokenLeaseConverter.issue(exchange.credential().tokens(), random, inside, buyer);
           LetIn command =
               new LetIn(metadata.number(), tokenLeaseConverter.toLease(metadata.shard(), token));
           Reply reply = dispatcher.submit(metadata, Request.unkeyed(command));
-          QueueEndpoints.LetIn answer =
+          QueueEndpoints.LetIn response =
               QueueEndpoints.LetIn.of(
                   exchange.credential(), metadata.key(), token, inside, time.millis());
-          return CommandDispatcher.withCausalToken(ApiResponse.json(201, answer), reply);
+          return CommandDispatcher.withCausalToken(ApiResponse.json(201, response), reply);
         });
   }
 }

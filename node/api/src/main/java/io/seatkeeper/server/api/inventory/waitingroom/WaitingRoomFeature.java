@@ -43,10 +43,10 @@ public final class WaitingRoomFeature extends ApiFeature {
             keys::signReceipt,
             context.time());
     onClose(batcher::close);
-    RecentJoins recent = new RecentJoins(context.time());
+    RecentJoins recentJoins = new RecentJoins(context.time());
     schedule(scheduler ->
         PeriodicTask.every(
-            scheduler, RecentJoins.BEFORE_MILLIS, "recent-slips", recent::evictExpired));
+            scheduler, RecentJoins.BEFORE_MILLIS, "recent-slips", recentJoins::evictExpired));
     WebhookClient webhookClient = new WebhookClient(webhookUrlPolicy, context.time());
     onClose(webhookClient::close);
     RegistrationLinkSender links =
@@ -83,7 +83,7 @@ public final class WaitingRoomFeature extends ApiFeature {
                 context.time())
             .routes());
     addRoutes(
-        new QueueJoinEndpoint(cache, batcher, recent, context.signedBuyers(), context.time())
+        new QueueJoinEndpoint(cache, batcher, recentJoins, context.signedBuyers(), context.time())
             .route());
     addRoutes(
         new WaitingRoomEndpoints(

@@ -17,9 +17,9 @@ final class WaitingRoomLookup {
    *
    * @throws ProblemException when it has none
    */
-  static <T> T read(EventMetadata metadata, Function<WaitingRoomView, T> found) {
+  static <T> T read(EventMetadata metadata, Function<WaitingRoomView, T> reader) {
     return metadata
-        .readOr(Optional.<T>empty(), (_, event) -> Optional.ofNullable(event.room()).map(found))
+        .readOr(Optional.<T>empty(), (_, event) -> Optional.ofNullable(event.room()).map(reader))
         .orElseThrow(() -> Problem.of(Rejection.ROOM_NOT_OPEN, metadata.key()).toException());
   }
 }

@@ -33,12 +33,12 @@ final class DeadlineQueue<K> {
   }
 
   List<K> removeDue(long nowMillis) {
-    List<K> due = new ArrayList<>();
+    List<K> dueKeys = new ArrayList<>();
     while (!keysByDeadline.isEmpty() && keysByDeadline.firstKey() <= nowMillis) {
-      due.addAll(keysByDeadline.pollFirstEntry().getValue());
+      dueKeys.addAll(keysByDeadline.pollFirstEntry().getValue());
     }
-    due.forEach(deadlines::remove);
-    return due;
+    dueKeys.forEach(deadlines::remove);
+    return dueKeys;
   }
 
   void clear() {

@@ -105,10 +105,10 @@ public final class EventVisit {
   }
 
   /** Leaves out the orders that do not include the event. */
-  public List<OrderView> findOrders(Collection<String> wanted) {
+  public List<OrderView> findOrders(Collection<String> references) {
     return shard.read(
         view ->
-            wanted.stream()
+            references.stream()
                 .flatMap(reference -> Stream.ofNullable(view.order(number(), reference)))
                 .toList());
   }

@@ -113,8 +113,8 @@ public final class EventWatcher<S> {
   }
 
   private void visitDueEvents(ShardWatch<S> watch) throws InterruptedException {
-    for (Map.Entry<Integer, Set<String>> due : watch.takeDue().entrySet()) {
-      PeriodicTask.runLoggingFailure(name, () -> visit(watch, due.getKey(), due.getValue()));
+    for (Map.Entry<Integer, Set<String>> entry : watch.takeDue().entrySet()) {
+      PeriodicTask.runLoggingFailure(name, () -> visit(watch, entry.getKey(), entry.getValue()));
     }
   }
 

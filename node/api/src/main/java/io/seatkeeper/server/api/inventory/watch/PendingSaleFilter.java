@@ -17,14 +17,14 @@ public record PendingSaleFilter(PendingDecisions decisions, TimeSource time) {
 
   /** Returns the orders that are not on hold, and has the others visited again. */
   public List<OrderView> deferOrdersOnHold(EventVisit visit, List<OrderView> orders) {
-    List<OrderView> ready = new ArrayList<>();
+    List<OrderView> readyOrders = new ArrayList<>();
     for (OrderView order : orders) {
       if (decisions.isOnHold(order)) {
         visit.repeatOrderAt(order.reference(), time.millis() + RECHECK_DELAY.toMillis());
       } else {
-        ready.add(order);
+        readyOrders.add(order);
       }
     }
-    return ready;
+    return readyOrders;
   }
 }

@@ -139,24 +139,24 @@ final class ShardWatch<S> implements ChangeListener {
       stop();
       throw e;
     }
-    Map<Integer, Set<String>> due = new LinkedHashMap<>();
+    Map<Integer, Set<String>> dueOrders = new LinkedHashMap<>();
     for (EventVisit.Key key : queue.removeDue(nowMillis)) {
-      Set<String> orders = due.computeIfAbsent(key.event(), _ -> new LinkedHashSet<>());
+      Set<String> orders = dueOrders.computeIfAbsent(key.event(), _ -> new LinkedHashSet<>());
       if (key.order() != null) {
         orders.add(key.order());
       }
     }
-    return due;
+    return dueOrders;
   }
 
   private void collectChanges() {
     Changes<DocumentKey> documents =
         catalogue.read(view -> view.indexes().changedDocuments(documentCursor));
-    List<DocumentKey> changed = documents.keys();
-    if (!shard.read(this::advance) || changed == null) {
+    List<DocumentKey> changedKeys = documents.keys();
+    if (!shard.read(this::advance) || changedKeys == null) {
       restart();
     } else {
-      changed.forEach(this::onDocumentChanged);
+      changedKeys.forEach(this::onDocumentChanged);
     }
     documentCursor = documents.next();
     for (Iterator<Integer> events = changedEvents.iterator(); events.hasNext(); ) {
@@ -190,14 +190,14 @@ final class ShardWatch<S> implements ChangeListener {
     behaviourVersion = view.behaviourVersion();
     if (archivedEvents != view.archiveTotals().events()) {
       archivedEvents = view.archiveTotals().events();
-      Set<Integer> archived = new HashSet<>(followed.keySet());
+      Set<Integer> archivedNumbers = new HashSet<>(followed.keySet());
       for (int event : residentEvents(view)) {
         // It may have come back from the archive.
-        if (!archived.remove(event)) {
+        if (!archivedNumbers.remove(event)) {
           markDirty(event);
         }
       }
-      archived.forEach(this::unfollow);
+      archivedNumbers.forEach(this::unfollow);
     }
     return valid;
   }
@@ -226,7 +226,7 @@ final class ShardWatch<S> implements ChangeListener {
     return event == null || !event.deleted()
         ? List.of(number)
         : Stream.concat(Stream.of(event), view.residentEvents().stream())
-            .filter(each -> each.group().equals(event.group()))
+            .filter(other -> other.group().equals(event.group()))
             .map(EventView::event)
             .toList();
   }
@@ -290,10 +290,10 @@ final class ShardWatch<S> implements ChangeListener {
   }
 
   private void onOrdersChanged(List<OrderKey> keys) {
-    Set<OrderKey> seen = new HashSet<>();
+    Set<OrderKey> seenKeys = new HashSet<>();
     for (OrderKey key : keys) {
       OrderView order =
-          followedByGroup.containsKey(key.group()) && seen.add(key)
+          followedByGroup.containsKey(key.group()) && seenKeys.add(key)
               ? shard.read(view -> view.indexes().order(key))
               : null;
       for (int event : order == null ? List.<Integer>of() : order.events()) {

@@ -25,8 +25,8 @@ public abstract class ApiFeature implements AutoCloseable {
     routes.add(route);
   }
 
-  protected final void addRoutes(List<Route> more) {
-    routes.addAll(more);
+  protected final void addRoutes(List<Route> newRoutes) {
+    routes.addAll(newRoutes);
   }
 
   /** Adds a message to events' live feeds. */

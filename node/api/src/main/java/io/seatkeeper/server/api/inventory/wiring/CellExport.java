@@ -126,10 +126,10 @@ public final class CellExport<T> {
     private boolean last;
     private long readNanos;
 
-    Part(String id, Opened opened) {
+    Part(String id, Opened export) {
       this.id = id;
-      this.cell = services.cells.numbered(opened.cell());
-      accept(opened.first());
+      this.cell = services.cells.numbered(export.cell());
+      accept(export.first());
     }
 
     private void accept(Page next) {

@@ -149,16 +149,16 @@ final class ExportCursors<T> {
       this.movesAtStart = movesAtStart;
     }
 
-    synchronized Page read(int wanted) {
+    synchronized Page read(int requestedNumber) {
       readNanos = time.nanos();
-      if (wanted == number + 1) {
-        number = wanted;
+      if (requestedNumber == number + 1) {
+        number = requestedNumber;
         // A page that fails has consumed rows, so a repeated call must fail too.
         page = null;
         page = budget.charge(this::nextPage);
       }
-      if (page == null || wanted != number) {
-        throw new IllegalStateException("page " + wanted + " cannot be read");
+      if (page == null || requestedNumber != number) {
+        throw new IllegalStateException("page " + requestedNumber + " cannot be read");
       }
       return page;
     }

@@ -108,8 +108,8 @@ record BasketEndpoints(
     return orders;
   }
 
-  private static ApiResponse basketResponse(int status, List<Member> found) {
-    List<Order> orders = found.stream().map(Member::body).toList();
+  private static ApiResponse basketResponse(int status, List<Member> members) {
+    List<Order> orders = members.stream().map(Member::body).toList();
     Order first = orders.getFirst();
     boolean alike =
         orders.stream()

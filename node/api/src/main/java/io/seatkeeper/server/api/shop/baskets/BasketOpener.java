@@ -49,38 +49,38 @@ record BasketOpener(HomeCalls calls, BasketService baskets, BasketOperations ope
     RequestKey key = exchange.keys().requestKey("", token);
     Map<String, Part> parts = splitByGroup(Objects.requireNonNullElse(body.items(), List.of()));
     // Listed items need only their own cells, so an isolated cell can serve them.
-    Found found =
+    Found lookup =
         parts.isEmpty()
             ? baskets.findInAll(
                 new Query(requester, possibleNames(key), token.lease().token(), true))
             : baskets.findIn(cellsOf(parts), new Query(requester, possibleNames(key), null, true));
-    for (HeldEvent held : found.held()) {
+    for (HeldEvent held : lookup.held()) {
       parts.putIfAbsent(
           EventDirectory.groupOf(held.key()), new Part(held.cell(), held.key(), List.of()));
     }
-    List<Member> existing = found.orders();
+    List<Member> existingOrders = lookup.orders();
     String basket =
-        existing.isEmpty()
+        existingOrders.isEmpty()
             ? newName(key)
-            : Objects.requireNonNull(existing.getFirst().body().basket());
+            : Objects.requireNonNull(existingOrders.getFirst().body().basket());
     // A whole basket must not grow, even if the token holds more by now.
     Map<Part, Opening> openings =
-        baskets.isProvablyWhole(requester, basket, existing)
+        baskets.isProvablyWhole(requester, basket, existingOrders)
             ? Map.of()
-            : prepare(exchange, body, token, basket, parts, existing);
+            : prepare(exchange, body, token, basket, parts, existingOrders);
     try {
-      for (Map.Entry<Part, Opening> each : openings.entrySet()) {
-        baskets.open(each.getKey().cell, each.getValue());
+      for (Map.Entry<Part, Opening> entry : openings.entrySet()) {
+        baskets.open(entry.getKey().cell, entry.getValue());
       }
       return requirePayableTogether(baskets.findCurrent(requester, basket));
-    } catch (ProblemException rejected) {
+    } catch (ProblemException e) {
       // After a server error, the retry completes the basket; a key that was used for another
       // basket must not end it.
-      if (rejected.problem().status() < 500
-          && (existing.isEmpty() || !rejected.problem().is(Rejection.REQUEST_KEY_REUSED))) {
+      if (e.problem().status() < 500
+          && (existingOrders.isEmpty() || !e.problem().is(Rejection.REQUEST_KEY_REUSED))) {
         rollBack(new Query(requester, List.of(basket), null, true), parts);
       }
-      throw rejected;
+      throw e;
     }
   }
 
@@ -125,13 +125,13 @@ record BasketOpener(HomeCalls calls, BasketService baskets, BasketOperations ope
       HoldToken token,
       String basket,
       Map<String, Part> parts,
-      List<Member> existing)
+      List<Member> existingOrders)
       throws InterruptedException {
     RequestKey seed =
         basket.equals(BasketNames.ofRequest(exchange.keys().requestKey("", token)))
             ? BasketNames.seed(
                 basket,
-                Stream.concat(parts.keySet().stream(), existing.stream().map(Member::group))
+                Stream.concat(parts.keySet().stream(), existingOrders.stream().map(Member::group))
                     .toList())
             : BasketNames.seed(basket);
     boolean spansCells = cellsOf(parts).size() > 1;
@@ -160,14 +160,14 @@ record BasketOpener(HomeCalls calls, BasketService baskets, BasketOperations ope
   }
 
   private void rollBack(Query query, Map<String, Part> parts) throws InterruptedException {
-    Found found;
+    Found lookup;
     try {
       // A group may have moved since its order was opened.
-      found = baskets.findInAll(query);
+      lookup = baskets.findInAll(query);
     } catch (ProblemException _) {
-      found = baskets.findIn(cellsOf(parts), query);
+      lookup = baskets.findIn(cellsOf(parts), query);
     }
-    operations.rollBack(query.requester(), found.orders().stream().filter(Member::open).toList());
+    operations.rollBack(query.requester(), lookup.orders().stream().filter(Member::open).toList());
   }
 
   /** Rejects a basket that one payment cannot pay: an empty one, or one with several currencies. */
@@ -175,9 +175,9 @@ record BasketOpener(HomeCalls calls, BasketService baskets, BasketOperations ope
     if (orders.isEmpty()) {
       throw Problem.of(Rejection.NOTHING_SELECTED, "").toException();
     }
-    for (Member each : orders) {
-      if (!each.free() && !each.body().currency().equals(orders.getFirst().body().currency())) {
-        throw Problem.of(Rejection.CURRENCIES_DIFFER, each.event()).toException();
+    for (Member member : orders) {
+      if (!member.free() && !member.body().currency().equals(orders.getFirst().body().currency())) {
+        throw Problem.of(Rejection.CURRENCIES_DIFFER, member.event()).toException();
       }
     }
     return orders;

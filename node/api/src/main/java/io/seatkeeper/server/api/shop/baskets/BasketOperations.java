@@ -32,14 +32,14 @@ record BasketOperations(BasketService baskets) {
       return;
     }
     try {
-      for (Member each : orders) {
-        apply(requester, each, Action.CONFIRM, payment);
+      for (Member member : orders) {
+        apply(requester, member, Action.CONFIRM, payment);
       }
-    } catch (ProblemException rejected) {
-      if (rejected.problem().is(Rejection.ORDER_ENDED)) {
+    } catch (ProblemException e) {
+      if (e.problem().is(Rejection.ORDER_ENDED)) {
         rollBack(requester, orders);
       }
-      throw rejected;
+      throw e;
     }
   }
 
@@ -48,14 +48,14 @@ record BasketOperations(BasketService baskets) {
       throws InterruptedException {
     boolean wasPaid = wasPaid(orders);
     boolean whole = true;
-    for (Member each : orders) {
+    for (Member member : orders) {
       if (whole || wasPaid) {
         // It may have been authorised under another reference.
         whole &=
             tryRun(
                 () ->
                     tryRun(
-                        () -> apply(requester, each, Action.CONFIRM, payment),
+                        () -> apply(requester, member, Action.CONFIRM, payment),
                         Rejection.PAYMENT_DIFFERS),
                 Rejection.ORDER_ENDED);
       }
@@ -63,9 +63,9 @@ record BasketOperations(BasketService baskets) {
     if (!whole && !wasPaid) {
       rollBack(requester, orders);
     }
-    for (Member each : orders) {
-      if (!each.free()) {
-        apply(requester, each, Action.CAPTURE, payment);
+    for (Member member : orders) {
+      if (!member.free()) {
+        apply(requester, member, Action.CAPTURE, payment);
       }
     }
   }
@@ -77,14 +77,14 @@ record BasketOperations(BasketService baskets) {
 
   /** Ends the orders that are open or confirmed. The hold token keeps the places of open ones. */
   void rollBack(Requester requester, List<Member> orders) throws InterruptedException {
-    for (Member each : orders) {
-      tryRun(() -> apply(requester, each, Action.ROLL_BACK, ""), Rejection.ORDER_ENDED);
+    for (Member member : orders) {
+      tryRun(() -> apply(requester, member, Action.ROLL_BACK, ""), Rejection.ORDER_ENDED);
     }
   }
 
   void cancel(Requester requester, List<Member> orders) throws InterruptedException {
-    for (Member each : orders) {
-      tryRun(() -> apply(requester, each, Action.CANCEL, ""), Rejection.ORDER_ENDED);
+    for (Member member : orders) {
+      tryRun(() -> apply(requester, member, Action.CANCEL, ""), Rejection.ORDER_ENDED);
     }
   }
 
@@ -116,23 +116,23 @@ record BasketOperations(BasketService baskets) {
                 CommandKey.of(keys.apply(order.group() + "/" + payment)));
     boolean known = false;
     boolean retry = false;
-    for (Member each : orders) {
-      for (Refund recorded : Objects.requireNonNull(each.body().refunds())) {
+    for (Member member : orders) {
+      for (Refund recorded : Objects.requireNonNull(member.body().refunds())) {
         if (recorded.refund().equals(refund)) {
           known = true;
-          retry |= baskets.wasApplied(each.cell(), change.apply(each, recorded.payment()));
+          retry |= baskets.wasApplied(member.cell(), change.apply(member, recorded.payment()));
         }
       }
     }
     if (known && !retry) {
       return;
     }
-    if (!known && orders.stream().allMatch(each -> each.body().refundDue() == 0)) {
+    if (!known && orders.stream().allMatch(member -> member.body().refundDue() == 0)) {
       throw Problem.of(Rejection.REFUND_NOT_DUE, orders.getFirst().body().order()).toException();
     }
-    for (Member each : orders) {
-      for (DuePayment due : Objects.requireNonNull(each.body().paymentsDue())) {
-        baskets.apply(each.cell(), change.apply(each, due.payment()));
+    for (Member member : orders) {
+      for (DuePayment duePayment : Objects.requireNonNull(member.body().paymentsDue())) {
+        baskets.apply(member.cell(), change.apply(member, duePayment.payment()));
       }
     }
   }

@@ -57,23 +57,23 @@ final class BasketService {
     }
     Query query = new Query(requester, List.of(basket), null, true);
     CellDirectory directory = calls.cells().directory();
-    List<Member> own = findIn(Set.of(directory.self()), query).orders();
+    List<Member> localOrders = findIn(Set.of(directory.self()), query).orders();
     if (!directory.isDivided()
-        || isProvablyWhole(requester, basket, own)
+        || isProvablyWhole(requester, basket, localOrders)
         // A basket from before cells is split only by a move.
         || (calls.cells().moves().all().isEmpty()
-            && derivesFrom(BasketNames.seed(basket), requester, own))) {
-      return own;
+            && derivesFrom(BasketNames.seed(basket), requester, localOrders))) {
+      return localOrders;
     }
     try {
       return findInAll(query).orders();
-    } catch (ProblemException unavailable) {
-      List<Member> reachable =
+    } catch (ProblemException e) {
+      List<Member> reachableOrders =
           Found.merge(find.onReachable(directory.active(), query).values()).orders();
-      if (isProvablyWhole(requester, basket, reachable)) {
-        return reachable;
+      if (isProvablyWhole(requester, basket, reachableOrders)) {
+        return reachableOrders;
       }
-      throw unavailable;
+      throw e;
     }
   }
 

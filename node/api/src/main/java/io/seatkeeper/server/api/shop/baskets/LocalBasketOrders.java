@@ -170,13 +170,13 @@ record LocalBasketOrders(
         });
   }
 
-  private void rollBack(LoadedOrder found) throws InterruptedException {
-    if (found.order().state() == OrderState.OPEN) {
-      operations.fail(found, null);
-    } else if (found.order().awaitsPayment()) {
-      operations.voidPayment(found, null);
-    } else if (found.order().state() == OrderState.CONFIRMED) {
-      operations.cancel(found, null);
+  private void rollBack(LoadedOrder loadedOrder) throws InterruptedException {
+    if (loadedOrder.order().state() == OrderState.OPEN) {
+      operations.fail(loadedOrder, null);
+    } else if (loadedOrder.order().awaitsPayment()) {
+      operations.voidPayment(loadedOrder, null);
+    } else if (loadedOrder.order().state() == OrderState.CONFIRMED) {
+      operations.cancel(loadedOrder, null);
     }
   }
 

@@ -203,8 +203,8 @@ public final class BuyerEndpoints {
     if (now.order().link().generation() == generation) {
       return ApiResponse.json(200, buyer);
     }
-    OrderBodies.Order reissued = now.toBody(exchange, false);
-    return ApiResponse.json(200, buyer.withLink(reissued.key(), reissued.url()));
+    OrderBodies.Order reissuedOrder = now.toBody(exchange, false);
+    return ApiResponse.json(200, buyer.withLink(reissuedOrder.key(), reissuedOrder.url()));
   }
 
   /** Stores an authorised caller's details, which can also come with a payment. */
@@ -251,8 +251,8 @@ public final class BuyerEndpoints {
     }
     boolean bought = found.isBought();
     boolean byBuyer = !exchange.credential().secret();
-    String earlier = before == null ? "" : before.buyer().mail();
-    boolean changesAddress = !earlier.equalsIgnoreCase(mail);
+    String oldAddress = before == null ? "" : before.buyer().mail();
+    boolean changesAddress = !oldAddress.equalsIgnoreCase(mail);
     Buyer buyer =
         new Buyer(
             event.key(),
@@ -268,8 +268,8 @@ public final class BuyerEndpoints {
             mailGuard.networkOf(exchange));
     CommandDispatcher.Attempt<LoadedOrder> store =
         () -> {
-          if (changesAddress && (bought || !earlier.isEmpty())) {
-            checkoutGuard.changeAddress(found, earlier, mail, byBuyer);
+          if (changesAddress && (bought || !oldAddress.isEmpty())) {
+            checkoutGuard.changeAddress(found, oldAddress, mail, byBuyer);
           }
           return reissuer.saveBuyer(found, before, buyer, retention.endWallMillis(found, bought));
         };
@@ -321,20 +321,20 @@ public final class BuyerEndpoints {
 
   private void eraseLinkedRecords(BuyerLocation location, String order)
       throws InterruptedException {
-    StoredBuyer kept = personalData.buyer(location.workspace, location.group, order);
-    if (kept != null) {
-      reissuer.beforeErasure(location.workspace, kept);
-      checkoutGuard.erasePurchases(location.workspace, order, kept.buyer().mail());
+    StoredBuyer record = personalData.buyer(location.workspace, location.group, order);
+    if (record != null) {
+      reissuer.beforeErasure(location.workspace, record);
+      checkoutGuard.erasePurchases(location.workspace, order, record.buyer().mail());
     }
     consents.erase(location.workspace, location.group, order);
   }
 
   private ApiResponse search(Exchange exchange) {
     String text = exchange.body(Search.class).text();
-    List<PersonalDataIndex.Match> found =
+    List<PersonalDataIndex.Match> matches =
         personalData.index().search(exchange.credential().workspace(), text, MAX_FOUND + 1);
     List<KeptBuyer> items =
-        found.stream()
+        matches.stream()
             .limit(MAX_FOUND)
             .map(match ->
                 match.recipient()
@@ -342,7 +342,7 @@ public final class BuyerEndpoints {
                     : toBuyerBody(exchange.credential().workspace(), match.person(), true))
             .distinct()
             .toList();
-    FoundBuyers buyers = new FoundBuyers(items, found.size() > MAX_FOUND ? true : null);
+    FoundBuyers buyers = new FoundBuyers(items, matches.size() > MAX_FOUND ? true : null);
     return ApiResponse.json(200, buyers);
   }
 
@@ -371,28 +371,28 @@ public final class BuyerEndpoints {
   private KeptBuyer readBuyer(Exchange exchange, BuyerLocation location, String order) {
     Credential credential = exchange.credentialOrNull();
     boolean shop = credential != null && credential.secret() && notifications.isMailEnabled();
-    StoredBuyer kept = personalData.buyer(location.workspace, location.group, order);
-    if (kept == null) {
+    StoredBuyer record = personalData.buyer(location.workspace, location.group, order);
+    if (record == null) {
       return KeptBuyer.none(location.event, order);
     }
     // The record is ahead of the order during a reissue.
-    OrderAccess.requireGeneration(location.group, order, kept.buyer().linkGeneration());
-    return toBuyerBody(location.workspace, kept, shop);
+    OrderAccess.requireGeneration(location.group, order, record.buyer().linkGeneration());
+    return toBuyerBody(location.workspace, record, shop);
   }
 
-  private KeptBuyer toBuyerBody(String workspace, StoredBuyer kept, boolean shop) {
-    Buyer buyer = kept.buyer();
+  private KeptBuyer toBuyerBody(String workspace, StoredBuyer record, boolean shop) {
+    Buyer buyer = record.buyer();
     LoadedOrder order =
         buyer.bought() ? null : orders.findIfReadable(workspace, buyer.event(), buyer.order());
     return KeptBuyer.of(
         buyer,
-        formatExpiry(retention.erasedByWallMillis(kept, order)),
+        formatExpiry(retention.erasedByWallMillis(record, order)),
         shop ? buyer.mails() : null,
-        consents.givenAt(workspace, kept.group(), buyer.order()));
+        consents.givenAt(workspace, record.group(), buyer.order()));
   }
 
-  private static KeptBuyer toRecipientBody(StoredBuyer kept) {
-    return KeptBuyer.ofRecipient(kept.buyer(), formatExpiry(kept.endsWallMillis()));
+  private static KeptBuyer toRecipientBody(StoredBuyer record) {
+    return KeptBuyer.ofRecipient(record.buyer(), formatExpiry(record.endsWallMillis()));
   }
 
   /** Returns the end of a retention period in ISO 8601; null if it never ends. */

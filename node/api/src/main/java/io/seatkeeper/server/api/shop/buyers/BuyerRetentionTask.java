@@ -119,7 +119,7 @@ public final class BuyerRetentionTask {
   private void resume(long firstRoundNanos) throws InterruptedException {
     if (time.nanos() - firstRoundNanos >= 0
         || shards.catalogue().read(ShardView::workspaces).stream()
-            .anyMatch(each -> retention.ruleChangedWallMillis(each.workspace()) > 0)) {
+            .anyMatch(workspace -> retention.ruleChangedWallMillis(workspace.workspace()) > 0)) {
       runRound();
     }
   }
@@ -136,28 +136,28 @@ public final class BuyerRetentionTask {
     skippedRounds = 0;
     Changes<DocumentKey> changes =
         shards.catalogue().read(view -> view.indexes().changedDocuments(documentCursor));
-    List<DocumentKey> changed = changes.keys();
+    List<DocumentKey> changedKeys = changes.keys();
     // Groups are skipped while they move between cells.
-    long seen = moves.phaseChanges();
-    if (changed == null || seen != phaseChanges) {
+    long phaseCount = moves.phaseChanges();
+    if (changedKeys == null || phaseCount != phaseChanges) {
       checkpoints.clear();
-      phaseChanges = seen;
+      phaseChanges = phaseCount;
     }
     for (WorkspaceView workspace : shards.catalogue().read(ShardView::workspaces)) {
-      updateWorkspace(workspace.workspace(), Objects.requireNonNullElse(changed, List.of()));
+      updateWorkspace(workspace.workspace(), Objects.requireNonNullElse(changedKeys, List.of()));
     }
     documentCursor = changes.next();
   }
 
-  private void updateWorkspace(String workspace, List<DocumentKey> changed)
+  private void updateWorkspace(String workspace, List<DocumentKey> changedKeys)
       throws InterruptedException {
     Checkpoint now = new Checkpoint(personalData.latestRevision(), retention.rule(workspace));
     applyInBatches(
         personalData.index().unpaidBuyers(workspace).stream()
-            .filter(kept -> !personalData.fences().isFenced(kept.group()))
+            .filter(buyer -> !personalData.fences().isFenced(buyer.group()))
             // After a long stop, the review decides about those whose time has come.
-            .filter(kept -> kept.endsWallMillis() > time.millis())
-            .flatMap(kept -> followOrderIfReadable(workspace, kept).stream())
+            .filter(buyer -> buyer.endsWallMillis() > time.millis())
+            .flatMap(buyer -> followOrderIfReadable(workspace, buyer).stream())
             .toList());
     Checkpoint before = checkpoints.get(workspace);
     long revision = before == null || !before.rule.equals(now.rule) ? 0 : before.revision;
@@ -167,7 +167,7 @@ public final class BuyerRetentionTask {
               .toList());
     }
     Set<String> events = new TreeSet<>();
-    for (DocumentKey key : changed) {
+    for (DocumentKey key : changedKeys) {
       for (DocumentKind<?> kind : List.of(EventDetailsStore.KIND, retention.undecidedKind())) {
         if (key.workspace().equals(workspace) && kind.matches(key.name())) {
           events.add(kind.stripPrefix(key.name()));
@@ -193,9 +193,9 @@ public final class BuyerRetentionTask {
     }
   }
 
-  private Optional<PersonalDataChange> followOrderIfReadable(String workspace, StoredBuyer kept) {
+  private Optional<PersonalDataChange> followOrderIfReadable(String workspace, StoredBuyer record) {
     try {
-      return followOrder(workspace, kept);
+      return followOrder(workspace, record);
     } catch (ArchiveDamagedException _) {
       // Retried in the next round, without holding up the buyers of other events.
       return Optional.empty();
@@ -215,10 +215,10 @@ public final class BuyerRetentionTask {
       return Optional.empty();
     }
     long since = found == null ? time.millis() : found.order().changedWallMillis();
-    long claimed =
+    long claimEnd =
         claims.endWallMillis(
             workspace, kept.group(), kept.buyer().order(), found == null ? null : found.order());
-    long end = Math.max(since + BuyerRetentionPolicy.UNPAID.toMillis(), claimed);
+    long end = Math.max(since + BuyerRetentionPolicy.UNPAID.toMillis(), claimEnd);
     if (end >= kept.endsWallMillis()) {
       return Optional.empty();
     }
@@ -235,15 +235,15 @@ public final class BuyerRetentionTask {
     // The review keeps those whose order has a claim, or tickets for another date.
     long latest = eventRecords.latestEnd(workspace, event);
     if (latest != Long.MAX_VALUE && personalData.isReviewing()) {
-      PersonalDataIndex.EventRecords later =
+      PersonalDataIndex.EventRecords outliers =
           personalData.index().expiringOutside(workspace, event, 0, latest);
       applyInBatches(
-          later.buyers().stream()
-              .filter(kept -> kept.buyer().bought())
-              .map(kept -> retainUntil(workspace, kept, latest))
+          outliers.buyers().stream()
+              .filter(record -> record.buyer().bought())
+              .map(buyer -> retainUntil(workspace, buyer, latest))
               .toList());
-      for (ReceiptRecipientStore.RecipientRecord found : later.recipients()) {
-        recipients.retainUntil(workspace, found, latest);
+      for (ReceiptRecipientStore.RecipientRecord recipient : outliers.recipients()) {
+        recipients.retainUntil(workspace, recipient, latest);
       }
     }
   }
@@ -260,28 +260,28 @@ public final class BuyerRetentionTask {
     for (String reference : ordersWithOtherDates(workspace, event)) {
       Optional.ofNullable(personalData.buyer(workspace, group, reference)).ifPresent(buyers::add);
     }
-    long changed = retention.changedWallMillis(workspace, List.of(event));
-    List<PersonalDataChange> moved = new ArrayList<>();
-    for (StoredBuyer kept : buyers) {
-      LoadedOrder order = orders.findOrNull(workspace, event, kept.buyer().order());
-      long end = retentionEndMillis(order, endMillis, kept.endsWallMillis(), changed);
-      if (kept.buyer().bought() && Math.abs(end - kept.endsWallMillis()) > TOLERANCE_MILLIS) {
+    long changedMillis = retention.changedWallMillis(workspace, List.of(event));
+    List<PersonalDataChange> changes = new ArrayList<>();
+    for (StoredBuyer record : buyers) {
+      LoadedOrder order = orders.findOrNull(workspace, event, record.buyer().order());
+      long end = retentionEndMillis(order, endMillis, record.endsWallMillis(), changedMillis);
+      if (record.buyer().bought() && Math.abs(end - record.endsWallMillis()) > TOLERANCE_MILLIS) {
         if (order != null) {
           checkoutGuard.renewRetention(order);
         }
-        moved.add(retainUntil(workspace, kept, end));
+        changes.add(retainUntil(workspace, record, end));
       }
     }
-    applyInBatches(moved);
-    for (ReceiptRecipientStore.RecipientRecord found : others.recipients()) {
+    applyInBatches(changes);
+    for (ReceiptRecipientStore.RecipientRecord recipient : others.recipients()) {
       long end =
           retentionEndMillis(
-              orders.findOrNull(workspace, event, found.recipient().order()),
+              orders.findOrNull(workspace, event, recipient.recipient().order()),
               endMillis,
-              found.endsWallMillis(),
-              changed);
-      if (end != found.endsWallMillis()) {
-        recipients.retainUntil(workspace, found, end);
+              recipient.endsWallMillis(),
+              changedMillis);
+      if (end != recipient.endsWallMillis()) {
+        recipients.retainUntil(workspace, recipient, end);
       }
     }
   }
@@ -308,16 +308,16 @@ public final class BuyerRetentionTask {
    * leaves the stored end unchanged, and an order's claims keep it from being shortened.
    */
   private long retentionEndMillis(
-      @Nullable LoadedOrder order, long eventEnd, long stored, long eventChanged) {
+      @Nullable LoadedOrder order, long eventEnd, long storedEnd, long eventChanged) {
     long end =
         order == null
             ? eventEnd
             : order.eventKeys().stream()
                 .map(key -> retention.retentionEnd(order.event().workspace(), key))
-                .mapToLong(each -> each == null ? stored : each.toEpochMilli())
+                .mapToLong(instant -> instant == null ? storedEnd : instant.toEpochMilli())
                 .max()
                 .orElse(eventEnd);
-    long claimed =
+    long claimEnd =
         order == null
             ? 0
             : claims.endWallMillis(
@@ -329,15 +329,15 @@ public final class BuyerRetentionTask {
         order == null || order.order().events().size() == 1
             ? eventChanged
             : retention.changedWallMillis(order.event().workspace(), order.eventKeys());
-    return retention.withGrace(Math.max(end, Math.min(stored, claimed)), stored, changed);
+    return retention.withGrace(Math.max(end, Math.min(storedEnd, claimEnd)), storedEnd, changed);
   }
 
   private static PersonalDataChange retainUntil(
-      String workspace, StoredBuyer kept, long endWallMillis) {
+      String workspace, StoredBuyer record, long endWallMillis) {
     return PersonalDataStore.replaceBuyerChange(
         workspace,
-        new StoredBuyer(kept.group(), kept.revision(), endWallMillis, kept.buyer()),
-        kept.buyer().asPaid());
+        new StoredBuyer(record.group(), record.revision(), endWallMillis, record.buyer()),
+        record.buyer().asPaid());
   }
 
   private void applyInBatches(List<PersonalDataChange> changes) throws InterruptedException {

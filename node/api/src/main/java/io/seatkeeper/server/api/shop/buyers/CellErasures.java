@@ -90,15 +90,15 @@ public final class CellErasures {
 
   /** A page ends with a whole revision. */
   private Traces list(After after) {
-    List<PersonalDataRecord> all =
+    List<PersonalDataRecord> records =
         catalogue.read(ShardView::workspaces).stream()
             .flatMap(each -> personalData.scan(each.workspace(), Erasure.KIND, "").stream())
             .filter(record -> record.revision() > after.revision)
             .sorted(Comparator.comparingLong(PersonalDataRecord::revision))
             .toList();
-    long last = all.size() > PAGE ? all.get(PAGE).revision() : Long.MAX_VALUE;
+    long last = records.size() > PAGE ? records.get(PAGE).revision() : Long.MAX_VALUE;
     return new Traces(
-        all.stream()
+        records.stream()
             .takeWhile(record -> record.revision() <= last)
             .map(record ->
                 new Trace(
@@ -116,10 +116,10 @@ public final class CellErasures {
       return;
     }
     // A group that leaves takes its traces along, so they are copied again.
-    long seen = cells.moves().phaseChanges();
-    if (seen != phaseChanges) {
+    long phaseCount = cells.moves().phaseChanges();
+    if (phaseCount != phaseChanges) {
       copiedUntil.clear();
-      phaseChanges = seen;
+      phaseChanges = phaseCount;
     }
     CellChannels channels = cells.registry().channels();
     for (Cell cell : cells.directory().others()) {
@@ -161,18 +161,18 @@ public final class CellErasures {
     for (Trace trace : traces) {
       String group = trace.erasure.group();
       Phase phase = group == null ? Phase.HOME : cells.moves().phaseOf(group);
-      PersonalDataRecord known = personalData.knownTrace(trace.workspace, trace.erasure);
+      PersonalDataRecord knownTrace = personalData.knownTrace(trace.workspace, trace.erasure);
       if (!phase.isSettled()) {
         complete = false;
-      } else if (trace.erasure.isLaterThan(known)
+      } else if (trace.erasure.isLaterThan(knownTrace)
           && trace.endsWallMillis > time.millis() + EXPIRY_MARGIN_MILLIS) {
         if (group != null && isHome(group)) {
           if (repeat(
-              trace, groups.computeIfAbsent(group, personalData.fences()::recordsOf), known)) {
+              trace, groups.computeIfAbsent(group, personalData.fences()::recordsOf), knownTrace)) {
             groups.remove(group);
           }
         } else {
-          copies.add(store(trace, known, false));
+          copies.add(store(trace, knownTrace, false));
         }
       }
     }
@@ -184,36 +184,36 @@ public final class CellErasures {
   }
 
   private boolean isHome(String group) {
-    ShardPlacementView placed = catalogue.read(view -> view.placement(group));
-    return placed != null && Cell.ofPlacement(placed).isEmpty();
+    ShardPlacementView placement = catalogue.read(view -> view.placement(group));
+    return placement != null && Cell.ofPlacement(placement).isEmpty();
   }
 
   private static PersonalDataChange store(
-      Trace trace, @Nullable PersonalDataRecord known, boolean isHome) {
+      Trace trace, @Nullable PersonalDataRecord knownTrace, boolean isHome) {
     return Erasure.KIND.put(
         trace.workspace,
         trace.erasure.traceKey(),
-        known == null ? 0 : known.revision(),
+        knownTrace == null ? 0 : knownTrace.revision(),
         trace.endsWallMillis,
         trace.erasure.inCell(isHome));
   }
 
   /** Returns whether it has added an invoice to the group's records. */
   private boolean repeat(
-      Trace trace, List<PersonalDataRecord> records, @Nullable PersonalDataRecord known)
+      Trace trace, List<PersonalDataRecord> records, @Nullable PersonalDataRecord knownTrace)
       throws InterruptedException {
-    List<PersonalDataRecord> erased =
+    List<PersonalDataRecord> erasedRecords =
         ErasedRecords.among(records, Set.of(trace.erasure.erasedName(trace.workspace)));
-    List<PersonalDataChange> changes = new ArrayList<>(List.of(store(trace, known, true)));
-    for (PersonalDataRecord record : erased) {
+    List<PersonalDataChange> changes = new ArrayList<>(List.of(store(trace, knownTrace, true)));
+    for (PersonalDataRecord record : erasedRecords) {
       changes.add(
           PersonalDataChange.erase(
               record.workspace(), record.kind(), record.key(), PersonalDataChange.ANY_REVISION));
     }
     if (trace.erasure.invoiceKept()) {
-      changes.addAll(invoices.keepAmong(erased));
+      changes.addAll(invoices.keepAmong(erasedRecords));
     }
     personalData.apply(changes);
-    return trace.erasure.invoiceKept() && !erased.isEmpty();
+    return trace.erasure.invoiceKept() && !erasedRecords.isEmpty();
   }
 }

@@ -57,11 +57,11 @@ public final class EmailVerificationEndpoint {
   /** Returns false, and changes nothing, if the buyer was modified concurrently. */
   private boolean tryConfirm(EventMetadata metadata, String order, String code)
       throws InterruptedException {
-    StoredBuyer kept = personalData.buyer(metadata.workspace(), metadata.group(), order);
-    if (kept == null
+    StoredBuyer record = personalData.buyer(metadata.workspace(), metadata.group(), order);
+    if (record == null
         || !orders
             .keysOf(metadata)
-            .isMailCode(metadata.group(), order, kept.buyer().mail(), code)) {
+            .isMailCode(metadata.group(), order, record.buyer().mail(), code)) {
       // The error below would tell a stranger that a draft exists.
       orders.events().rejectDraft(metadata.key());
       throw Problems.invalidValue(
@@ -69,22 +69,22 @@ public final class EmailVerificationEndpoint {
           "This link does not match the order's email address. Use the link in the most recent"
               + " email.");
     }
-    if (!kept.buyer().unconfirmed()) {
+    if (!record.buyer().unconfirmed()) {
       return true;
     }
     try {
       personalData.saveBuyer(
           metadata.workspace(),
           metadata.group(),
-          kept.revision(),
-          kept.endsWallMillis(),
-          kept.buyer().asConfirmed());
+          record.revision(),
+          record.endsWallMillis(),
+          record.buyer().asConfirmed());
       return true;
-    } catch (ProblemException rejected) {
-      if (rejected.problem().is(Rejection.PAPER_CHANGED)) {
+    } catch (ProblemException e) {
+      if (e.problem().is(Rejection.PAPER_CHANGED)) {
         return false;
       }
-      throw rejected;
+      throw e;
     }
   }
 }

@@ -70,7 +70,7 @@ public final class EndedKeyTask {
   private void run() throws InterruptedException {
     long endedKeys =
         orders.keyring().stored().workspaces().stream()
-            .mapToLong(each -> StoredSigningKey.endedIds(each.versions()).size())
+            .mapToLong(workspace -> StoredSigningKey.endedIds(workspace.versions()).size())
             .sum();
     for (Shard shard : shards.shards()) {
       Pass last = lastPasses.get(shard.name());
@@ -104,22 +104,22 @@ public final class EndedKeyTask {
   /** Returns whether all succeeded. One order that fails does not hold up the others. */
   private boolean reissueOrders(Shard shard, EventView event) throws InterruptedException {
     OrderKeys keys = orders.keysOf(event.workspace());
-    Set<String> failed = new HashSet<>();
+    Set<String> failedOrders = new HashSet<>();
     for (OrderView order : shard.read(view -> view.orders(event.event()))) {
       // An open order too, or its tickets would be withdrawn minutes after they were issued.
       if ((order.state().isBooked() || order.state() == OrderState.OPEN)
           && keys.hasEndedKey(order)) {
         budget.awaitTurn();
-        failed.add(order.reference());
+        failedOrders.add(order.reference());
         PeriodicTask.runLoggingFailure(
             "ended-keys",
             () -> {
               reissue(event, order);
-              failed.remove(order.reference());
+              failedOrders.remove(order.reference());
             });
       }
     }
-    return failed.isEmpty();
+    return failedOrders.isEmpty();
   }
 
   private void reissue(EventView event, OrderView listed) throws InterruptedException {

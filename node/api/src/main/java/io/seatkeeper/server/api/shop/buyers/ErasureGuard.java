@@ -88,13 +88,13 @@ final class ErasureGuard {
   private @Nullable OrderView latestOrder(String workspace, StoredBuyer buyer) {
     String event = buyer.buyer().event();
     String reference = buyer.buyer().order();
-    LoadedOrder seen = orders.findIfReadable(workspace, event, reference);
-    if (seen == null) {
+    LoadedOrder order = orders.findIfReadable(workspace, event, reference);
+    if (order == null) {
       return null;
     }
-    ShardReads.catchUp(List.of(seen.event().shard()), CATCH_UP_TIMEOUT);
+    ShardReads.catchUp(List.of(order.event().shard()), CATCH_UP_TIMEOUT);
     LoadedOrder latest = orders.findIfReadable(workspace, event, reference);
-    return (latest == null ? seen : latest).order();
+    return (latest == null ? order : latest).order();
   }
 
   private static Problem unsettled(List<String> references) {

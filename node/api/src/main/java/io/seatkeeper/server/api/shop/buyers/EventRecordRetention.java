@@ -69,11 +69,11 @@ record EventRecordRetention(
                   event == null
                       ? Period.UNKNOWN
                       : periods.computeIfAbsent(event, _ -> periodOf(workspace, event));
-              long stored = record.endsWallMillis();
-              long end = retention.withGrace(period.end, stored, period.changedWallMillis);
+              long storedEnd = record.endsWallMillis();
+              long end = retention.withGrace(period.end, storedEnd, period.changedWallMillis);
               boolean mayExtend =
                   period.dated && EXTENDED.stream().anyMatch(kind -> kind.matches(record));
-              return end < stored || (end > stored && mayExtend)
+              return end < storedEnd || (end > storedEnd && mayExtend)
                   ? Stream.of(record.retainUntil(end))
                   : Stream.empty();
             });

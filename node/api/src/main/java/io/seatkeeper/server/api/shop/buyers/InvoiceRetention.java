@@ -30,8 +30,8 @@ public record InvoiceRetention(
     EventArchive archive) {
 
   /** The changes that keep the invoices among some records that are being erased. */
-  List<PersonalDataChange> keepAmong(List<PersonalDataRecord> erased) {
-    return erased.stream()
+  List<PersonalDataChange> keepAmong(List<PersonalDataRecord> erasedRecords) {
+    return erasedRecords.stream()
         .filter(ReceiptRecipientStore.KIND::matches)
         .flatMap(record -> keep(record).stream())
         .toList();
@@ -44,9 +44,9 @@ public record InvoiceRetention(
     if (years == 0 || !personalData.isReviewing()) {
       return Optional.empty();
     }
-    RecipientRecord stored = ReceiptRecipientStore.parse(record);
-    KeptRecipient recipient = stored.recipient();
-    return findOrder(workspace, stored)
+    RecipientRecord recipientRecord = ReceiptRecipientStore.parse(record);
+    KeptRecipient recipient = recipientRecord.recipient();
+    return findOrder(workspace, recipientRecord)
         .filter(order -> order.wasCaptured() && order.totalPaid() > 0)
         .map(order ->
             Instant.ofEpochMilli(order.changedWallMillis()).atZone(ZoneOffset.UTC).getYear())
@@ -75,14 +75,14 @@ public record InvoiceRetention(
   /** The changes that apply the workspace's period to the invoices that are kept already. */
   Stream<PersonalDataChange> followRule(String workspace) {
     int years = retention.invoiceYears(workspace);
-    long changed = retention.ruleChangedWallMillis(workspace);
+    long changedMillis = retention.ruleChangedWallMillis(workspace);
     return personalData.scan(workspace, KeptInvoice.KIND, "").stream()
         .flatMap(record -> {
           long end =
               retention.withGrace(
                   KeptInvoice.KIND.parse(record).endWallMillis(years),
                   record.endsWallMillis(),
-                  changed);
+                  changedMillis);
           return end == record.endsWallMillis() || personalData.fences().isFenced(record)
               ? Stream.empty()
               : Stream.of(record.retainUntil(end));

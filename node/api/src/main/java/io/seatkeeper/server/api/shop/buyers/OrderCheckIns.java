@@ -39,17 +39,17 @@ public final class OrderCheckIns {
   }
 
   /** Returns an order's scans, oldest first. */
-  List<DoorNote> listScans(AuthorisedOrder shown) {
-    long order = TicketCode.orderNumber(shown.order().reference());
+  List<DoorNote> listScans(AuthorisedOrder authorisedOrder) {
+    long order = TicketCode.orderNumber(authorisedOrder.order().reference());
     List<DoorNote> notes = new ArrayList<>();
-    for (int event : shown.order().events()) {
-      EventVenue eventVenue = archive.readUnpurged(shown.home(), event, EventVenue::of);
+    for (int event : authorisedOrder.order().events()) {
+      EventVenue eventVenue = archive.readUnpurged(authorisedOrder.home(), event, EventVenue::of);
       // An event's scans are purged with it.
       if (eventVenue != null) {
         List<PhoneScans> phones =
             eventVenue.deleted
-                ? scans.scansOfDeletedEvent(shown.workspace(), event)
-                : scans.scansOf(shown.workspace(), eventVenue.key);
+                ? scans.scansOfDeletedEvent(authorisedOrder.workspace(), event)
+                : scans.scansOf(authorisedOrder.workspace(), eventVenue.key);
         for (PhoneScans phone : phones) {
           phone.scans().stream()
               .filter(scan -> scan.order() == order)

@@ -132,8 +132,8 @@ public final class OrderReissuer {
   }
 
   private boolean needsReissue(LoadedOrder order, @Nullable StoredBuyer before, String mail) {
-    String earlier = before == null ? "" : before.buyer().mail();
-    if (mail.isEmpty() || mail.equalsIgnoreCase(earlier) || !OrderLinks.canChange(order)) {
+    String oldAddress = before == null ? "" : before.buyer().mail();
+    if (mail.isEmpty() || mail.equalsIgnoreCase(oldAddress) || !OrderLinks.canChange(order)) {
       return false;
     }
     return order.order().link().recipientErased()
@@ -148,7 +148,7 @@ public final class OrderReissuer {
     // The email with all links of an address is recorded with only one of its orders.
     return buyer.mails().stream().anyMatch(BuyerMail::mayHaveArrived)
         || personalData.index().buyersWithAddress(order.event().workspace(), buyer.mail()).stream()
-            .anyMatch(each -> each.buyer().latestMail(NotificationService.ORDERS) != null);
+            .anyMatch(other -> other.buyer().latestMail(NotificationService.ORDERS) != null);
   }
 
   /**

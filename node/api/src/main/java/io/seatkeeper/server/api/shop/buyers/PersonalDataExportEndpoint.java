@@ -71,7 +71,7 @@ public final class PersonalDataExportEndpoint {
     String mail = exchange.body(Person.class).mail();
     List<PersonalDataRecord> records =
         personalData.index().recordsAbout(exchange.credential().workspace(), mail);
-    List<PersonsOrder> theirs =
+    List<PersonsOrder> personsOrders =
         referencedOrders(records).stream()
             .map(name -> exportOrder(exchange, name))
             .filter(Objects::nonNull)
@@ -88,7 +88,7 @@ public final class PersonalDataExportEndpoint {
               writer.endArray();
               writer.name("orders");
               writer.beginArray();
-              theirs.forEach(order -> ORDER.toJson(order, writer));
+              personsOrders.forEach(order -> ORDER.toJson(order, writer));
               writer.endArray();
               writer.endObject();
             }));
@@ -97,11 +97,11 @@ public final class PersonalDataExportEndpoint {
   private static Collection<OrderName> referencedOrders(List<PersonalDataRecord> records) {
     Map<List<String>, OrderName> orders = new LinkedHashMap<>();
     for (PersonalDataRecord record : records) {
-      DataSubject about = PersonalDataStore.subjectOf(record);
-      if (about.event() != null && about.order() != null) {
+      DataSubject subject = PersonalDataStore.subjectOf(record);
+      if (subject.event() != null && subject.order() != null) {
         orders.putIfAbsent(
-            List.of(EventDirectory.groupOf(about.event()), about.order()),
-            new OrderName(about.event(), about.order()));
+            List.of(EventDirectory.groupOf(subject.event()), subject.order()),
+            new OrderName(subject.event(), subject.order()));
       }
     }
     return orders.values();
@@ -141,17 +141,17 @@ public final class PersonalDataExportEndpoint {
   }
 
   private static List<MadePayment> capturedPayments(OrderView order) {
-    List<MadePayment> made = new ArrayList<>();
+    List<MadePayment> payments = new ArrayList<>();
     if (order.wasCaptured() && !order.isFree()) {
-      made.add(new MadePayment(order.payment(), order.charged()));
+      payments.add(new MadePayment(order.payment(), order.charged()));
     }
     for (String second : order.ledger().secondPayments()) {
-      made.add(new MadePayment(second, order.charged()));
+      payments.add(new MadePayment(second, order.charged()));
     }
-    for (FurtherPayment further : order.corrections().payments()) {
-      made.add(new MadePayment(further.payment(), further.amount()));
+    for (FurtherPayment furtherPayment : order.corrections().payments()) {
+      payments.add(new MadePayment(furtherPayment.payment(), furtherPayment.amount()));
     }
-    return made;
+    return payments;
   }
 
   private static ApiResponse mergeExports(CellResponses responses) {

@@ -102,14 +102,14 @@ final class RetentionReview {
       return;
     }
     skippedRounds = 0;
-    Map<List<String>, PersonalDataRecord> due = new LinkedHashMap<>();
+    Map<List<String>, PersonalDataRecord> dueRecords = new LinkedHashMap<>();
     for (PersonalDataRecord record : personalData.dueForReview()) {
       if (!personalData.fences().isFenced(record)) {
-        due.putIfAbsent(List.of(record.workspace(), record.key()), record);
+        dueRecords.putIfAbsent(List.of(record.workspace(), record.key()), record);
       }
     }
     for (List<PersonalDataRecord> batch :
-        due.values().stream().gather(Gatherers.windowFixed(ORDERS_PER_ENTRY)).toList()) {
+        dueRecords.values().stream().gather(Gatherers.windowFixed(ORDERS_PER_ENTRY)).toList()) {
       // An outdated order might hide a refund.
       ShardReads.catchUp(shards.shards(), CATCH_UP);
       List<PersonalDataChange> changes = new ArrayList<>();
@@ -123,23 +123,23 @@ final class RetentionReview {
     }
   }
 
-  private List<PersonalDataChange> review(DueOrder due) {
+  private List<PersonalDataChange> review(DueOrder dueOrder) {
     List<PersonalDataRecord> records =
-        personalData.orderRecords(due.workspace, due.group, due.reference);
+        personalData.orderRecords(dueOrder.workspace, dueOrder.group, dueOrder.reference);
     if (records.isEmpty()) {
       return List.of();
     }
-    LocatedOrder found =
-        orders.read(List.of(new OrderKey(due.group, due.reference))).stream()
+    LocatedOrder locatedOrder =
+        orders.read(List.of(new OrderKey(dueOrder.group, dueOrder.reference))).stream()
             .findFirst()
             .orElse(null);
-    OrderView order = found == null ? null : found.order();
+    OrderView order = locatedOrder == null ? null : locatedOrder.order();
     long now = time.millis();
     long end =
         LongStream.of(
-                ownEnd(due, records.getFirst(), order),
-                claims.endWallMillis(due.workspace, due.group, due.reference, order),
-                found == null ? 0 : purchaseEnd(due, found))
+                ownEnd(dueOrder, records.getFirst(), order),
+                claims.endWallMillis(dueOrder.workspace, dueOrder.group, dueOrder.reference, order),
+                locatedOrder == null ? 0 : purchaseEnd(dueOrder, locatedOrder))
             .max()
             .orElseThrow();
     if (end > now) {
@@ -149,47 +149,47 @@ final class RetentionReview {
           .toList();
     }
     return Stream.concat(
-            Stream.concat(records.stream(), purchasesOf(due, records.getFirst()).stream())
+            Stream.concat(records.stream(), purchasesOf(dueOrder, records.getFirst()).stream())
                 .map(record ->
                     PersonalDataChange.erase(
-                        due.workspace, record.kind(), record.key(), record.revision())),
+                        dueOrder.workspace, record.kind(), record.key(), record.revision())),
             invoices.keepAmong(records).stream())
         .toList();
   }
 
   /** The purchase limit's records have the buyer's address, and may have a later end. */
-  private List<PersonalDataRecord> purchasesOf(DueOrder due, PersonalDataRecord first) {
+  private List<PersonalDataRecord> purchasesOf(DueOrder dueOrder, PersonalDataRecord first) {
     String mail = Objects.requireNonNullElse(PersonalDataStore.subjectOf(first).mail(), "");
-    return checkoutGuard.purchaseRecords(due.workspace, due.reference, mail);
+    return checkoutGuard.purchaseRecords(dueOrder.workspace, dueOrder.reference, mail);
   }
 
   /**
    * The end of the record that the others follow: the buyer, if there is one. Metadata without a
    * buyer gets the period that a buyer would have got.
    */
-  private long ownEnd(DueOrder due, PersonalDataRecord first, @Nullable OrderView order) {
+  private long ownEnd(DueOrder dueOrder, PersonalDataRecord first, @Nullable OrderView order) {
     if (order == null
         || !KeptMetadata.KIND.matches(first)
         || KeptMetadata.KIND.parse(first).bought()) {
       return first.endsWallMillis();
     }
     return retention.endWallMillis(
-        due.workspace,
-        due.event,
+        dueOrder.workspace,
+        dueOrder.event,
         LoadedOrder.isBought(order),
         Instant.ofEpochMilli(order.changedWallMillis()));
   }
 
   /** The end by the dates that the order's events have now; a checkout may still become a sale. */
-  private long purchaseEnd(DueOrder due, LocatedOrder found) {
-    OrderView order = found.order();
+  private long purchaseEnd(DueOrder dueOrder, LocatedOrder locatedOrder) {
+    OrderView order = locatedOrder.order();
     if (!LoadedOrder.isBought(order)) {
       return order.state() == OrderState.OPEN
-          ? retention.endWallMillis(due.workspace, due.event, false)
+          ? retention.endWallMillis(dueOrder.workspace, dueOrder.event, false)
           : 0;
     }
-    return LoadedOrder.eventKeys(found.shard(), order).stream()
-        .flatMap(event -> Stream.ofNullable(retention.retentionEnd(due.workspace, event)))
+    return LoadedOrder.eventKeys(locatedOrder.shard(), order).stream()
+        .flatMap(event -> Stream.ofNullable(retention.retentionEnd(dueOrder.workspace, event)))
         .mapToLong(Instant::toEpochMilli)
         .max()
         .orElse(0);

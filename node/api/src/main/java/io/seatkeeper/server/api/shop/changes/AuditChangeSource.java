@@ -60,7 +60,7 @@ final class AuditChangeSource implements ChangeSource {
       while (buffered.isEmpty() && !ended) {
         AuditPage page = shard.audit().read(query);
         page.records().stream()
-            .filter(each -> positionOf(each).isAfter(position))
+            .filter(record -> positionOf(record).isAfter(position))
             .forEach(buffered::add);
         ended = page.next() == 0;
         query = query.nextPage(page);
@@ -166,9 +166,9 @@ final class AuditChangeSource implements ChangeSource {
 
   /** Whether this shard's audit log has a version of an event after the current position. */
   boolean hasUnreadVersion(int event, long version) {
-    AuditQuery one =
+    AuditQuery query =
         new AuditQuery(event, Direction.OLDEST_FIRST, version - 1, 0, new About.Everything(), 1);
-    return shard.audit().read(one).records().stream()
+    return shard.audit().read(query).records().stream()
         .anyMatch(
             each -> each.change().eventVersion() == version && positionOf(each).isAfter(position));
   }

@@ -98,7 +98,7 @@ final class ChangeEndpoints implements AutoCloseable {
   private FeedQuery parseQuery(Exchange exchange, @Nullable String after)
       throws InterruptedException {
     String types = exchange.query("types");
-    ChangeTypeFilter wanted =
+    ChangeTypeFilter typeFilter =
         ChangeTypeFilter.parse(
             types == null ? List.of() : List.of(types.split(",", -1)),
             sentence -> Problem.of(ProblemCode.QUERY_INVALID, sentence).withField("types"));
@@ -109,7 +109,7 @@ final class ChangeEndpoints implements AutoCloseable {
     String cursor = feed.resolveCursor(after, event != null);
     Set<String> keys = event == null ? Set.of() : Set.of(EventDirectory.keyOf(event));
     return new FeedQuery(
-        new ChangeFilter(exchange.credential().workspace(), keys, wanted),
+        new ChangeFilter(exchange.credential().workspace(), keys, typeFilter),
         cursor,
         (int) exchange.query("limit", 1, MAX_PAGE_SIZE, PAGE));
   }
@@ -166,9 +166,9 @@ final class ChangeEndpoints implements AutoCloseable {
       exchange.respond(ApiResponse.of(200, EVENT_STREAM, new byte[0]));
       return;
     }
-    String resumed = exchange.header("last-event-id");
+    String lastEventId = exchange.header("last-event-id");
     exchange.offload(
-        () -> parseQuery(exchange, resumed == null ? exchange.query(Route.AFTER) : resumed),
+        () -> parseQuery(exchange, lastEventId == null ? exchange.query(Route.AFTER) : lastEventId),
         query ->
             respondAsync(
                 exchange,
@@ -219,9 +219,9 @@ final class ChangeEndpoints implements AutoCloseable {
         });
   }
 
-  private static void awaitWrite(Future<Void> writing)
+  private static void awaitWrite(Future<Void> write)
       throws InterruptedException, ExecutionException, TimeoutException {
-    writing.toCompletionStage().toCompletableFuture().get(WRITE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    write.toCompletionStage().toCompletableFuture().get(WRITE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   @Override

@@ -146,12 +146,12 @@ final class ChangeFeed implements MoveParticipant {
     ChangeSource earliest = null;
     long wallMillis = ChangeSource.NEVER;
     for (ChangeSource changeSource : sources) {
-      long its = changeSource.nextWallMillis();
-      if (its < wallMillis
+      long nextMillis = changeSource.nextWallMillis();
+      if (nextMillis < wallMillis
           && !(changeSource instanceof AuditChangeSource auditSource
               && awaitsPreviousShard(auditSource, auditSources, isUnread))) {
         earliest = changeSource;
-        wallMillis = its;
+        wallMillis = nextMillis;
       }
     }
     return earliest;

@@ -19,7 +19,7 @@ record ChangeFilter(String workspace, Set<String> events, ChangeTypeFilter types
     String group = EventDirectory.groupOf(event);
     return workspace.equals(ofWorkspace)
         && types.wanted().stream().anyMatch(type -> type.startsWith("order."))
-        && events.stream().anyMatch(each -> EventDirectory.groupOf(each).equals(group));
+        && events.stream().anyMatch(key -> EventDirectory.groupOf(key).equals(group));
   }
 
   ChangeFilter withTypes(Set<String> otherTypes) {

@@ -58,24 +58,24 @@ final class ChangeMapper {
   }
 
   /** Returns null if nothing is stored about the event any more. */
-  @Nullable ChangeFeedEvent findEvent(Shard likely, int number) {
-    ChangeFeedEvent known = events.get(number);
-    if (known == null) {
-      DepartedEvent departed = findDeparted(number);
-      known =
-          departed == null
-              ? readEvent(likely, number, ChangeFeedEvent::of)
-              : new ChangeFeedEvent(number, departed.workspace(), departed.key());
-      if (known != null) {
-        events.put(number, known);
+  @Nullable ChangeFeedEvent findEvent(Shard likelyShard, int number) {
+    ChangeFeedEvent cachedEvent = events.get(number);
+    if (cachedEvent == null) {
+      DepartedEvent departedEvent = findDeparted(number);
+      cachedEvent =
+          departedEvent == null
+              ? readEvent(likelyShard, number, ChangeFeedEvent::of)
+              : new ChangeFeedEvent(number, departedEvent.workspace(), departedEvent.key());
+      if (cachedEvent != null) {
+        events.put(number, cachedEvent);
       }
     }
-    return known;
+    return cachedEvent;
   }
 
-  private <T> @Nullable T readEvent(Shard likely, int event, Function<EventView, T> wanted) {
-    T living = archive.readUnpurged(likely, event, wanted);
-    return living == null ? archive.readPurged(event, wanted) : living;
+  private <T> @Nullable T readEvent(Shard likelyShard, int event, Function<EventView, T> query) {
+    T result = archive.readUnpurged(likelyShard, event, query);
+    return result == null ? archive.readPurged(event, query) : result;
   }
 
   /** Returns null if the filter excludes the record's type. */
@@ -86,7 +86,7 @@ final class ChangeMapper {
     if (!filter.includes(type)) {
       return null;
     }
-    String by = emptyToNull(change.by());
+    String actor = emptyToNull(change.by());
     long version = change.eventVersion();
     ChangeData data =
         switch (change) {
@@ -94,7 +94,7 @@ final class ChangeMapper {
               new ChangeData(
                   event.key(),
                   version,
-                  by,
+                  actor,
                   order.order(),
                   describeOrder(shard, change, order.order())
                       .map(DepartedEvent.Order::shopReference)
@@ -111,7 +111,7 @@ final class ChangeMapper {
             yield new ChangeData(
                 event.key(),
                 version,
-                by,
+                actor,
                 null,
                 null,
                 idAndStatus[1],
@@ -123,7 +123,7 @@ final class ChangeMapper {
           }
           case EventChanged fact ->
               new ChangeData(
-                  event.key(), version, by, null, null, saleState(fact), null, null, null);
+                  event.key(), version, actor, null, null, saleState(fact), null, null, null);
         };
     // With the time: after a restore from a backup, versions are given out again.
     String id =
@@ -199,9 +199,9 @@ final class ChangeMapper {
   /** Reads the audit log only for the few orders that can have been in a state twice. */
   private boolean isStateUnchanged(Shard shard, OrderChanged change) {
     OrderView order = findOrder(shard, change, change.order());
-    DepartedEvent departed = order == null ? findDeparted(change.event()) : null;
-    if (departed != null) {
-      return departed.repeats().contains(change.eventVersion());
+    DepartedEvent departedEvent = order == null ? findDeparted(change.event()) : null;
+    if (departedEvent != null) {
+      return departedEvent.repeats().contains(change.eventVersion());
     }
     return (order == null || !changesOnlyItsState(order))
         && stateHistory(change.event()).isStateUnchanged(change.eventVersion());
@@ -220,36 +220,36 @@ final class ChangeMapper {
   }
 
   private ChangeData toPlaceChange(Shard shard, ChangeFeedEvent event, ObjectChanged change) {
-    String named = change.order();
+    String reference = change.order();
     Optional<DepartedEvent.Order> order =
-        named.isEmpty() ? Optional.empty() : describeOrder(shard, change, named);
-    DepartedEvent departed = findDeparted(event.number());
+        reference.isEmpty() ? Optional.empty() : describeOrder(shard, change, reference);
+    DepartedEvent departedEvent = findDeparted(event.number());
     boolean ordered =
         order.isPresent()
-            || (!named.isEmpty()
-                && departed == null
+            || (!reference.isEmpty()
+                && departedEvent == null
                 && archive.readUnpurged(shard, event.number(), EventView::event) == null
-                && stateHistory(event.number()).hasOrder(named, change.eventVersion()));
+                && stateHistory(event.number()).hasOrder(reference, change.eventVersion()));
     int object = change.object();
     boolean area =
-        departed == null
+        departedEvent == null
             ? venueObject(shard, event.number(), object).kind() == ObjectKind.AREA
-            : departed.areas().contains(object);
+            : departedEvent.areas().contains(object);
     ChangedPlace place =
         new ChangedPlace(
-            departed == null
+            departedEvent == null
                 ? venueObject(shard, event.number(), object).label()
-                : departed.labels().get(object),
+                : departedEvent.labels().get(object),
             change.quantity(),
             area ? null : change.status(),
             change.blocked(),
             change.forSale(),
-            ordered ? null : emptyToNull(named));
+            ordered ? null : emptyToNull(reference));
     return new ChangeData(
         event.key(),
         change.eventVersion(),
         emptyToNull(change.by()),
-        ordered ? named : null,
+        ordered ? reference : null,
         order.map(DepartedEvent.Order::shopReference).orElse(null),
         null,
         null,
@@ -268,10 +268,10 @@ final class ChangeMapper {
   }
 
   /** The order as it is now, wherever its event has moved; null when there is none any more. */
-  private @Nullable OrderView findOrder(Shard likely, Change change, String reference) {
+  private @Nullable OrderView findOrder(Shard likelyShard, Change change, String reference) {
     return Stream.concat(
-            Stream.of(likely),
-            auditLog.shards().eventShards().stream().filter(shard -> !shard.equals(likely)))
+            Stream.of(likelyShard),
+            auditLog.shards().eventShards().stream().filter(shard -> !shard.equals(likelyShard)))
         .flatMap(
             shard -> Stream.ofNullable(shard.read(view -> view.order(change.event(), reference))))
         .findFirst()
@@ -288,8 +288,8 @@ final class ChangeMapper {
   }
 
   private Optional<DepartedEvent.Order> describeOrder(
-      Shard likely, Change change, String reference) {
-    return Optional.ofNullable(findOrder(likely, change, reference))
+      Shard likelyShard, Change change, String reference) {
+    return Optional.ofNullable(findOrder(likelyShard, change, reference))
         .map(DepartedEvent.Order::of)
         .or(() ->
             Optional.ofNullable(findDeparted(change.event()))
@@ -305,16 +305,16 @@ final class ChangeMapper {
       return null;
     }
     long phaseChanges = moves.phaseChanges();
-    Departure known = departures.get(event);
-    if (known == null || known.phaseChanges != phaseChanges) {
-      known =
+    Departure departure = departures.get(event);
+    if (departure == null || departure.phaseChanges != phaseChanges) {
+      departure =
           new Departure(
               phaseChanges,
               archive.purgedEvent(event) == null
                   ? DepartedEvent.readFrom(auditLog.shards().catalogue(), event)
                   : null);
-      departures.put(event, known);
+      departures.put(event, departure);
     }
-    return known.event;
+    return departure.event;
   }
 }

@@ -56,11 +56,11 @@ record ChangeTypeFilter(Set<String> wanted) {
    * @param rejection creates the problem for an unknown type from its message
    */
   static ChangeTypeFilter parse(List<String> words, Function<String, Problem> rejection) {
-    Set<String> wanted = new HashSet<>();
+    Set<String> types = new HashSet<>();
     for (String word : words.isEmpty() ? List.of("order", "place", "event", "scan") : words) {
-      List<String> meant =
+      List<String> matches =
           ALL.stream().filter(type -> type.equals(word) || type.startsWith(word + ".")).toList();
-      if (meant.isEmpty()) {
+      if (matches.isEmpty()) {
         throw rejection
             .apply(
                 "Each type must be one of these, or the part before its dot: "
@@ -68,9 +68,9 @@ record ChangeTypeFilter(Set<String> wanted) {
                     + ".")
             .toException();
       }
-      wanted.addAll(meant);
+      types.addAll(matches);
     }
-    return new ChangeTypeFilter(Set.copyOf(wanted));
+    return new ChangeTypeFilter(Set.copyOf(types));
   }
 
   boolean includes(String type) {

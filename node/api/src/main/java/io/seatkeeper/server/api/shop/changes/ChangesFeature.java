@@ -65,8 +65,8 @@ public final class ChangesFeature extends ApiFeature {
     addMoveParticipant(dispatcher);
   }
 
-  public void copyWebhooksToLive(String test, String live) throws InterruptedException {
-    webhooks.copyToLive(test, live);
+  public void copyWebhooksToLive(String test, String liveWorkspace) throws InterruptedException {
+    webhooks.copyToLive(test, liveWorkspace);
   }
 
   /** The end of this cell's feed. */

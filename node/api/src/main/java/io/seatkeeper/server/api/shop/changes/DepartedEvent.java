@@ -88,7 +88,7 @@ public record DepartedEvent(
 
   static @Nullable DepartedEvent readFrom(Shard catalogue, int event) {
     return catalogue.read(ShardView::workspaces).stream()
-        .flatMap(each -> documentOf(each.workspace(), event).read(catalogue).stream())
+        .flatMap(workspace -> documentOf(workspace.workspace(), event).read(catalogue).stream())
         .findFirst()
         .map(content -> Json.lenientType(DepartedEvent.class).fromJson(content))
         .orElse(null);

@@ -114,14 +114,14 @@ final class DocumentChangeSource implements ChangeSource {
     if (DepartedChanges.KIND.matches(name)) {
       return DepartedChanges.entriesIn(document).stream()
           .map(
-              each ->
+              change ->
                   new Entry(
-                      new Position(each.revision(), 0, each.number()),
-                      each.wallMillis(),
-                      each.change().data().event(),
-                      each.change().type(),
+                      new Position(change.revision(), 0, change.number()),
+                      change.wallMillis(),
+                      change.change().data().event(),
+                      change.change().type(),
                       null,
-                      each.change()));
+                      change.change()));
     }
     String type = documents.changeTypePrefix(name);
     long wallMillis = document.storedWallMillis();
@@ -241,35 +241,35 @@ final class DocumentChangeSource implements ChangeSource {
         scans.apply(scan));
   }
 
-  private ChangeData toScanChange(StoredScan stored) {
-    ChangeData bare = withoutPlace(stored);
+  private ChangeData toScanChange(StoredScan storedScan) {
+    ChangeData bareData = withoutPlace(storedScan);
     EventMetadata event;
     try {
       event =
           documents.events.findIncludingDeleted(
-              WorkspaceScope.of(filter.workspace()), stored.event());
+              WorkspaceScope.of(filter.workspace()), storedScan.event());
     } catch (ProblemException e) {
       if (e.problem().status() != 404) {
         throw e;
       }
-      return bare;
+      return bareData;
     }
 
-    return event.readOr(bare, (view, seen) -> toScanChange(view, seen, stored));
+    return event.readOr(bareData, (view, eventView) -> toScanChange(view, eventView, storedScan));
   }
 
-  private static ChangeData withoutPlace(StoredScan stored) {
+  private static ChangeData withoutPlace(StoredScan storedScan) {
     return new ChangeData(
-        stored.event(), null, null, null, null, null, null, null, stored.entrance());
+        storedScan.event(), null, null, null, null, null, null, null, storedScan.entrance());
   }
 
   /** A scan has only a hash of its order, which is matched against the owners of the place. */
   private static ChangeData toScanChange(
-      ShardView view, @Nullable EventView event, StoredScan stored) {
-    int object = stored.scan().object();
+      ShardView view, @Nullable EventView event, StoredScan storedScan) {
+    int object = storedScan.scan().object();
     // A phone can name any place.
     if (event == null || object >= event.venue().objectCount()) {
-      return withoutPlace(stored);
+      return withoutPlace(storedScan);
     }
     Stream<String> owners =
         event.venue().areaOf(object) < 0
@@ -277,7 +277,7 @@ final class DocumentChangeSource implements ChangeSource {
             : event.areaShares(object).stream().map(AreaShareView::order);
     String owner =
         owners
-            .filter(each -> TicketCode.orderNumber(each) == stored.scan().order())
+            .filter(reference -> TicketCode.orderNumber(reference) == storedScan.scan().order())
             .findFirst()
             .orElse(null);
     OrderView order = owner == null ? null : view.order(event.event(), owner);
@@ -298,7 +298,7 @@ final class DocumentChangeSource implements ChangeSource {
         null,
         null,
         place,
-        stored.entrance());
+        storedScan.entrance());
   }
 
   @Override

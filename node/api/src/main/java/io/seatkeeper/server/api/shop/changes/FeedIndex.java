@@ -123,7 +123,7 @@ final class FeedIndex {
     /** A recent cursor has few spans, found by their ends. An old one is walked from the start. */
     private List<Span> readPage(Sql sql) throws SQLException {
       if (lastRead == null) {
-        List<Span> recent =
+        List<Span> recentSpans =
             sql.list(
                 "SELECT name, first FROM spans INDEXED BY by_last"
                     + " WHERE source = ? AND last >= ? LIMIT ?",
@@ -131,8 +131,8 @@ final class FeedIndex {
                 source,
                 from,
                 PAGE);
-        if (recent.size() < PAGE) {
-          return recent.stream().sorted(Comparator.comparingLong(Span::first)).toList();
+        if (recentSpans.size() < PAGE) {
+          return recentSpans.stream().sorted(Comparator.comparingLong(Span::first)).toList();
         }
       }
       Span after = Objects.requireNonNullElse(lastRead, new Span("", -1));
@@ -173,8 +173,8 @@ final class FeedIndex {
     public void catchUp(Sql sql) throws SQLException {
       for (Shard shard : shards.eventShards()) {
         long index = shard.read(ShardView::index);
-        long seen = Math.min(index, seenIndexes.getOrDefault(shard, 0L));
-        for (LastChange change : shard.audit().changedSince(seen + 1)) {
+        long seenIndex = Math.min(index, seenIndexes.getOrDefault(shard, 0L));
+        for (LastChange change : shard.audit().changedSince(seenIndex + 1)) {
           updateSpan(sql, shard, change);
         }
         seenIndexes.put(shard, index);

@@ -57,14 +57,14 @@ final class MergedChangeFeed {
    */
   @Json
   record Progress(List<String> cursors, Set<Integer> drained) {
-    boolean hasReached(Cell cell, ChangeFeedCursor needed) {
+    boolean hasReached(Cell cell, ChangeFeedCursor target) {
       // A restore may have ended the cell's history before that cursor.
-      return (cell.incarnation() != needed.incarnation() && drained.contains(cell.number()))
+      return (cell.incarnation() != target.incarnation() && drained.contains(cell.number()))
           || cursors.stream()
               .map(ChangeFeedCursor::parse)
               .anyMatch(
                   cursor ->
-                      cursor.incarnation() == cell.incarnation() && cursor.hasReached(needed));
+                      cursor.incarnation() == cell.incarnation() && cursor.hasReached(target));
     }
   }
 
@@ -98,10 +98,10 @@ final class MergedChangeFeed {
     if ("now".equals(after)) {
       if (ofOneEvent && cells.directory().isDivided()) {
         // The event's home, which is this cell, may be cut off.
-        List<Cell> active = cells.directory().active();
-        Map<Cell, Latest> known = latest.onReachable(active, new Empty());
-        return active.stream()
-            .map(cell -> known.getOrDefault(cell, new Latest(startOf(cell).encode())).cursor)
+        List<Cell> activeCells = cells.directory().active();
+        Map<Cell, Latest> latestByCell = latest.onReachable(activeCells, new Empty());
+        return activeCells.stream()
+            .map(cell -> latestByCell.getOrDefault(cell, new Latest(startOf(cell).encode())).cursor)
             .collect(Collectors.joining(SEPARATOR));
       }
       return latest.onAll(new Empty()).stream()
@@ -125,29 +125,29 @@ final class MergedChangeFeed {
 
   ChangePage read(ChangeFilter filter, String after, int limit) throws InterruptedException {
     List<ChangeFeedCursor> cursors = parse(after);
-    Map<Long, String> reached = new LinkedHashMap<>();
+    Map<Long, String> positions = new LinkedHashMap<>();
     // Keeps the positions in cells that this node does not know yet.
-    cursors.forEach(cursor -> reached.put(cursor.incarnation(), cursor.encode()));
+    cursors.forEach(cursor -> positions.put(cursor.incarnation(), cursor.encode()));
     if (!cells.directory().isDivided()) {
       ChangePage page = local.read(filter, cursors.getFirst(), limit);
-      reached.put(cursors.getFirst().incarnation(), page.cursor());
-      return new ChangePage(page.items(), String.join(SEPARATOR, reached.values()), page.more());
+      positions.put(cursors.getFirst().incarnation(), page.cursor());
+      return new ChangePage(page.items(), String.join(SEPARATOR, positions.values()), page.more());
     }
     List<WorkspaceChange> items = new ArrayList<>();
-    Set<Integer> drained = new HashSet<>();
-    Map<Cell, Boolean> unfinished = new HashMap<>();
+    Set<Integer> drainedCells = new HashSet<>();
+    Map<Cell, Boolean> hasMore = new HashMap<>();
 
-    List<Cell> active =
+    List<Cell> activeCells =
         new ArrayList<>(
             filter.events().isEmpty()
                 ? cells.directory().active()
                 : List.of(cells.numbered(homes.findCommon(List.copyOf(filter.events())))));
-    for (int at = 0; at < active.size(); at++) {
-      Cell cell = active.get(at);
+    for (int i = 0; i < activeCells.size(); i++) {
+      Cell cell = activeCells.get(i);
       // Equal shares, so that one cell's backlog does not starve the others.
-      int share = Math.ceilDiv(limit - items.size(), active.size() - at);
+      int share = Math.ceilDiv(limit - items.size(), activeCells.size() - i);
       ChangeFeedCursor start = startOf(cell);
-      String cursor = reached.getOrDefault(start.incarnation(), start.encode());
+      String cursor = positions.getOrDefault(start.incarnation(), start.encode());
       Part page =
           read.on(
               cell,
@@ -157,38 +157,38 @@ final class MergedChangeFeed {
                   filter.types().wanted(),
                   cursor,
                   share,
-                  new Progress(List.copyOf(reached.values()), drained)));
+                  new Progress(List.copyOf(positions.values()), drainedCells)));
       items.addAll(page.items());
 
-      reached.put(start.incarnation(), page.cursor());
-      Set<Integer> awaited = Objects.requireNonNullElse(page.awaited, Set.of());
-      if (!awaited.isEmpty() && items.size() < limit && active.size() < MAX_READS) {
-        awaited.stream().map(cells::numbered).forEach(active::add);
-        active.add(cell);
+      positions.put(start.incarnation(), page.cursor());
+      Set<Integer> awaitedCells = Objects.requireNonNullElse(page.awaited, Set.of());
+      if (!awaitedCells.isEmpty() && items.size() < limit && activeCells.size() < MAX_READS) {
+        awaitedCells.stream().map(cells::numbered).forEach(activeCells::add);
+        activeCells.add(cell);
       }
       if (!page.more) {
-        drained.add(cell.number());
+        drainedCells.add(cell.number());
       }
-      unfinished.put(cell, page.more || !awaited.isEmpty());
+      hasMore.put(cell, page.more || !awaitedCells.isEmpty());
     }
     return new ChangePage(
-        items, String.join(SEPARATOR, reached.values()), unfinished.containsValue(true));
+        items, String.join(SEPARATOR, positions.values()), hasMore.containsValue(true));
   }
 
   private Part readLocal(Read request) {
-    Set<Integer> awaited = new HashSet<>();
+    Set<Integer> awaitedCells = new HashSet<>();
     Progress others = request.others;
     Predicate<ChangeFeedCursor> isUnread =
-        needed -> {
+        cursor -> {
           Optional<Cell> source =
               cells.directory().others().stream()
                   .filter(
                       cell ->
-                          cell.incarnations().contains(needed.incarnation())
+                          cell.incarnations().contains(cursor.incarnation())
                               && others != null
-                              && !others.hasReached(cell, needed))
+                              && !others.hasReached(cell, cursor))
                   .findFirst();
-          source.ifPresent(cell -> awaited.add(cell.number()));
+          source.ifPresent(cell -> awaitedCells.add(cell.number()));
           return source.isPresent();
         };
     ChangePage page =
@@ -198,7 +198,7 @@ final class MergedChangeFeed {
             ChangeFeedCursor.parse(request.after),
             request.limit,
             isUnread);
-    return new Part(page.items(), page.cursor(), page.more(), awaited);
+    return new Part(page.items(), page.cursor(), page.more(), awaitedCells);
   }
 
   private ChangeFeedCursor startOf(Cell cell) {

@@ -30,7 +30,7 @@ public record RestoredWebhooks(ShardView restored, ShardView later) {
                 .formatted(displayName(name)));
       }
       Hook secret = Objects.requireNonNullElse(last, hook);
-      Hook updated =
+      Hook updatedHook =
           new Hook(
               hook.url(),
               hook.types(),
@@ -38,8 +38,8 @@ public record RestoredWebhooks(ShardView restored, ShardView later) {
               hook.paused() || last == null,
               secret.salt(),
               secret.previous());
-      if (!updated.equals(hook)) {
-        updates.add(DocumentStore.replaceCommand(workspace, name, Hook.class, updated));
+      if (!updatedHook.equals(hook)) {
+        updates.add(DocumentStore.replaceCommand(workspace, name, Hook.class, updatedHook));
       }
     }
     for (StoredDocument document : later.documents(workspace, WebhookStore.WEBHOOKS.prefix())) {

@@ -77,8 +77,8 @@ final class WebhookDeliveryLoop {
     if (unsaved != null) {
       saveProgress(hook, unsaved);
     }
-    Versioned<WebhookProgress> kept = store.progress.get(hook.workspace(), hook.name());
-    WebhookProgress before = kept.record();
+    Versioned<WebhookProgress> storedProgress = store.progress.get(hook.workspace(), hook.name());
+    WebhookProgress before = storedProgress.record();
     if (before.cursor().isEmpty()
         || hook.record().paused()
         || !store.hasSecret(hook.record())
@@ -110,30 +110,30 @@ final class WebhookDeliveryLoop {
     if (!page.more()) {
       caughtUpNanos = time.nanos();
     }
-    Map<String, String> deferred = new HashMap<>();
+    Map<String, String> deferredCursors = new HashMap<>();
     boolean moved = false;
     for (Map.Entry<String, String> lane : before.deferred().entrySet()) {
-      ChangePage its =
+      ChangePage lanePage =
           readNewChanges(filter.withTypes(Set.of(lane.getKey())), lane.getValue(), before, parcels);
       // A type that has caught up goes by the main cursor again. That was read first, and skips
       // none.
-      if (its.more() || page.more()) {
-        deferred.put(lane.getKey(), its.cursor());
+      if (lanePage.more() || page.more()) {
+        deferredCursors.put(lane.getKey(), lanePage.cursor());
       }
-      moved |= !its.cursor().equals(lane.getValue()) && its.more();
+      moved |= !lanePage.cursor().equals(lane.getValue()) && lanePage.more();
     }
     boolean worthStoring =
         moved
-            || deferred.size() < before.deferred().size()
-            || nowMillis - kept.storedWallMillis() >= STORE_EVERY_MILLIS;
+            || deferredCursors.size() < before.deferred().size()
+            || nowMillis - storedProgress.storedWallMillis() >= STORE_EVERY_MILLIS;
     if (parcels.isEmpty() && !worthStoring) {
       boolean advanced = !scannedCursor.equals(page.cursor());
       scannedCursor = page.cursor();
       return advanced && page.more();
     }
-    List<Parcel> tried = sender.send(hook, parcels).orElse(null);
+    List<Parcel> attempts = sender.send(hook, parcels).orElse(null);
     budget.chargeEstimate(DELIVERY_COST.multipliedBy(parcels.size()));
-    if (tried == null) {
+    if (attempts == null) {
       return true;
     }
     // If another node has advanced meanwhile, its progress wins.
@@ -141,13 +141,13 @@ final class WebhookDeliveryLoop {
         hook,
         now ->
             now.cursor().equals(before.cursor()) && now.deferred().equals(before.deferred())
-                ? now.afterRound(tried, page.cursor(), deferred)
+                ? now.afterRound(attempts, page.cursor(), deferredCursors)
                 : now);
-    if (tried.stream().anyMatch(parcel -> parcel.status() == GONE)) {
+    if (attempts.stream().anyMatch(parcel -> parcel.status() == GONE)) {
       store.pause(hook);
       return false;
     }
-    return tried.stream().anyMatch(Parcel::isDelivered);
+    return attempts.stream().anyMatch(Parcel::isDelivered);
   }
 
   private void saveProgress(Versioned<Hook> hook, UnaryOperator<WebhookProgress> outcome)
@@ -155,9 +155,9 @@ final class WebhookDeliveryLoop {
     unsaved = null;
     try {
       store.updateProgress(hook, outcome);
-    } catch (ProblemException rejected) {
-      unsaved = rejected.problem().is(Rejection.TOO_MUCH_STATE) ? outcome : null;
-      throw rejected;
+    } catch (ProblemException e) {
+      unsaved = e.problem().is(Rejection.TOO_MUCH_STATE) ? outcome : null;
+      throw e;
     }
   }
 

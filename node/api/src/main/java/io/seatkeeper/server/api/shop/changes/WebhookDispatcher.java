@@ -74,7 +74,7 @@ final class WebhookDispatcher implements AutoCloseable, MoveParticipant {
 
   private void startIdleLoops() {
     List<Versioned<Hook>> hooks = catalogue.isLedHere() ? store.hooks.list() : List.of();
-    loops.values().removeIf(running -> hooks.isEmpty() && running.round.isDone());
+    loops.values().removeIf(entry -> hooks.isEmpty() && entry.round.isDone());
     waiting =
         hooks.stream()
             .mapToInt(
@@ -90,7 +90,7 @@ final class WebhookDispatcher implements AutoCloseable, MoveParticipant {
         hooks.stream()
             .filter(hook -> !hook.record().paused())
             .flatMap(hook -> Stream.ofNullable(loops.get(webhookKey(hook))))
-            .mapToLong(running -> running.loop.lagSeconds())
+            .mapToLong(entry -> entry.loop.lagSeconds())
             .max()
             .orElse(0);
     for (Versioned<Hook> hook : hooks) {

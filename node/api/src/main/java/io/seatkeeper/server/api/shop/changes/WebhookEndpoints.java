@@ -96,11 +96,11 @@ final class WebhookEndpoints {
   }
 
   private ApiResponse list(Exchange exchange) {
-    List<Webhook> all =
+    List<Webhook> webhooks =
         store.hooks.list(exchange.credential().workspace()).values().stream()
             .map(this::toWebhookBody)
             .toList();
-    return ApiResponse.json(200, new WebhookList(all));
+    return ApiResponse.json(200, new WebhookList(webhooks));
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
@@ -111,10 +111,10 @@ final class WebhookEndpoints {
     ChangeTypeFilter.parse(
         types, sentence -> Problem.of(ProblemCode.VALUE_INVALID, sentence).withPointer("/types"));
     String url = validateUrl(body.url());
-    Map<String, Versioned<Hook>> all = store.hooks.list(workspace);
-    Versioned<Hook> before = all.get(name);
+    Map<String, Versioned<Hook>> hooks = store.hooks.list(workspace);
+    Versioned<Hook> before = hooks.get(name);
     if (before == null) {
-      if (all.size() >= MAX_WEBHOOKS) {
+      if (hooks.size() >= MAX_WEBHOOKS) {
         throw Problem.of(
                 ProblemCode.VALUE_INVALID,
                 "A workspace can have at most " + MAX_WEBHOOKS + " webhooks. Delete one first.")
@@ -143,13 +143,13 @@ final class WebhookEndpoints {
         Objects.requireNonNullElse(
             exchange.body(SecretRotation.class).overlapHours(), OVERLAP_HOURS);
     String workspace = exchange.credential().workspace();
-    Versioned<Hook> kept = store.hooks.get(workspace, webhookName(exchange));
-    if (kept.revision() == 0) {
+    Versioned<Hook> storedHook = store.hooks.get(workspace, webhookName(exchange));
+    if (storedHook.revision() == 0) {
       throw Problem.of(
               ProblemCode.WEBHOOK_UNKNOWN, "Unknown webhook. Use one that GET /v1/webhooks lists.")
           .toException();
     }
-    Hook before = kept.record();
+    Hook before = storedHook.record();
     // A lost secret signs nothing, so it has no overlap.
     long untilMillis =
         time.millis() + (store.hasSecret(before) ? Duration.ofHours(hours).toMillis() : 0);
@@ -161,7 +161,7 @@ final class WebhookEndpoints {
             before.paused(),
             store.newSalt(),
             new PreviousSecret(before.salt(), untilMillis));
-    Reply reply = store.hooks.store(workspace, kept.name(), kept.revision(), rotated);
+    Reply reply = store.hooks.store(workspace, storedHook.name(), storedHook.revision(), rotated);
     RotatedSecret response =
         new RotatedSecret(
             store.deriveSecret(workspace, rotated).text(),
@@ -170,18 +170,18 @@ final class WebhookEndpoints {
   }
 
   private void resetProgress(String workspace, String name) throws InterruptedException {
-    WebhookProgress fresh =
+    WebhookProgress progress =
         WebhookProgress.startingAt(feed.latestCursor(), time.millis() - CLOCK_SKEW_MILLIS);
-    store.progress.store(workspace, name, PaperCommand.ANY_REVISION, fresh);
+    store.progress.store(workspace, name, PaperCommand.ANY_REVISION, progress);
   }
 
   /** Copies are paused: they have new secrets, which their shops do not know yet. */
-  void copyToLive(String test, String live) throws InterruptedException {
-    for (Versioned<Hook> kept : store.hooks.list(test).values()) {
-      Hook hook = kept.record();
-      resetProgress(live, kept.name());
+  void copyToLive(String test, String liveWorkspace) throws InterruptedException {
+    for (Versioned<Hook> storedHook : store.hooks.list(test).values()) {
+      Hook hook = storedHook.record();
+      resetProgress(liveWorkspace, storedHook.name());
       Hook paused = new Hook(hook.url(), hook.types(), hook.events(), true, store.newSalt(), null);
-      store.hooks.store(live, kept.name(), PaperCommand.ANY_REVISION, paused);
+      store.hooks.store(liveWorkspace, storedHook.name(), PaperCommand.ANY_REVISION, paused);
     }
   }
 
@@ -230,14 +230,14 @@ final class WebhookEndpoints {
                   + " use GET /v1/changes.")
           .toException();
     }
-    Parcel tried =
+    Parcel attempt =
         store.attemptDelivery(
             hook.record(), store.deriveSecret(hook.workspace(), hook.record()), parcel.get());
     if (id != null) {
       store.updateProgress(
-          hook, now -> now.afterRound(List.of(tried), now.cursor(), now.deferred()));
+          hook, now -> now.afterRound(List.of(attempt), now.cursor(), now.deferred()));
     }
-    return ApiResponse.json(200, toDeliveryBody(tried, id != null && tried.isPending()));
+    return ApiResponse.json(200, toDeliveryBody(attempt, id != null && attempt.isPending()));
   }
 
   private WorkspaceChange testChange() {
@@ -252,19 +252,19 @@ final class WebhookEndpoints {
     return store.progress.get(hook.workspace(), hook.name()).record().parcels();
   }
 
-  private Webhook toWebhookBody(Versioned<Hook> kept) {
-    Hook hook = kept.record();
+  private Webhook toWebhookBody(Versioned<Hook> storedHook) {
+    Hook hook = storedHook.record();
     List<Delivery> deliveries =
-        deliveriesOf(kept).reversed().stream()
-            .map(each -> toDeliveryBody(each, each.isPending()))
+        deliveriesOf(storedHook).reversed().stream()
+            .map(parcel -> toDeliveryBody(parcel, parcel.isPending()))
             .toList();
     return new Webhook(
-        kept.name(),
+        storedHook.name(),
         hook.url(),
         hook.types(),
         hook.events(),
         hook.paused(),
-        store.hasSecret(hook) ? store.deriveSecret(kept.workspace(), hook).text() : "",
+        store.hasSecret(hook) ? store.deriveSecret(storedHook.workspace(), hook).text() : "",
         hook.validPreviousSecret(time.millis())
             .filter(_ -> store.hasSecret(hook))
             .map(previous -> Instant.ofEpochMilli(previous.untilMillis()).toString())
@@ -317,8 +317,8 @@ final class WebhookEndpoints {
                         hook.previousSecretExpiresAt(),
                         lists.stream()
                             .flatMap(list -> list.items().stream())
-                            .filter(each -> each.name().equals(hook.name()))
-                            .flatMap(each -> each.deliveries().stream())
+                            .filter(webhook -> webhook.name().equals(hook.name()))
+                            .flatMap(webhook -> webhook.deliveries().stream())
                             .sorted(
                                 Comparator.comparing(
                                         (Delivery each) -> Instant.parse(each.change().timestamp()))

@@ -137,15 +137,15 @@ record WebhookProgress(
 
   /** Begins again in another history, and tells the receiver to resynchronise. */
   WebhookProgress afterRestore(ChangeFeedCursor start, long sinceMillis, long nowMillis) {
-    WorkspaceChange restored =
+    WorkspaceChange restoreChange =
         new WorkspaceChange(
             "chg_r" + Long.toUnsignedString(start.incarnation(), Character.MAX_RADIX),
             ChangeTypeFilter.RESTORED,
             Instant.ofEpochMilli(nowMillis).toString(),
             new ChangeData("", null, null, null, null, null, null, null, null));
-    List<Parcel> queued = new ArrayList<>(parcels);
-    queued.addFirst(new Parcel(restored, 0, 0, "", 0, 0, nowMillis, false, false));
-    return new WebhookProgress(start.encode(), sinceMillis, failures, queued, Map.of());
+    List<Parcel> queue = new ArrayList<>(parcels);
+    queue.addFirst(new Parcel(restoreChange, 0, 0, "", 0, 0, nowMillis, false, false));
+    return new WebhookProgress(start.encode(), sinceMillis, failures, queue, Map.of());
   }
 
   /** Returns the time of the latest delivery's change, or the start time if there is none. */
@@ -170,12 +170,12 @@ record WebhookProgress(
 
   /** Whether the pause that the receiver asked for still lasts. */
   boolean isThrottled(long nowMillis) {
-    return parcels.stream().anyMatch(each -> each.throttled && each.nextMillis > nowMillis);
+    return parcels.stream().anyMatch(parcel -> parcel.throttled && parcel.nextMillis > nowMillis);
   }
 
   WebhookProgress withoutThrottle() {
-    List<Parcel> freed = parcels.stream().map(Parcel::withoutThrottle).toList();
-    return new WebhookProgress(cursor, fromMillis, failures, freed, deferred);
+    List<Parcel> newParcels = parcels.stream().map(Parcel::withoutThrottle).toList();
+    return new WebhookProgress(cursor, fromMillis, failures, newParcels, deferred);
   }
 
   /** Smaller after a failure, so that a failing receiver is not flooded. */
@@ -200,19 +200,19 @@ record WebhookProgress(
    * the types that were rejected.
    */
   WebhookProgress unblockRetryQueue(ChangeFilter filter) {
-    Set<String> wanted = filter.types().wanted();
+    Set<String> wantedTypes = filter.types().wanted();
     Map<String, String> lanes = new HashMap<>(deferred);
-    lanes.keySet().retainAll(wanted);
-    List<Parcel> kept =
+    lanes.keySet().retainAll(wantedTypes);
+    List<Parcel> newParcels =
         parcels.stream().map(each -> filter.matches(each.change) ? each : each.abandon()).toList();
-    WebhookProgress left = new WebhookProgress(cursor, fromMillis, failures, kept, lanes);
-    if (left.freeRetryCapacity(left.undeferredTypes(wanted)) > 0) {
+    WebhookProgress left = new WebhookProgress(cursor, fromMillis, failures, newParcels, lanes);
+    if (left.freeRetryCapacity(left.undeferredTypes(wantedTypes)) > 0) {
       return left;
     }
-    kept.stream()
+    newParcels.stream()
         .filter(Parcel::isRejected)
-        .forEach(each -> lanes.putIfAbsent(each.change.type(), cursor));
-    return new WebhookProgress(cursor, fromMillis, failures, kept, lanes);
+        .forEach(parcel -> lanes.putIfAbsent(parcel.change.type(), cursor));
+    return new WebhookProgress(cursor, fromMillis, failures, newParcels, lanes);
   }
 
   /**
@@ -221,29 +221,29 @@ record WebhookProgress(
    */
   List<Parcel> dueRetries(long nowMillis) {
     List<Parcel> waiting = pendingDeliveries();
-    List<Parcel> due =
+    List<Parcel> dueParcels =
         waiting.stream().filter(each -> each.nextMillis <= nowMillis).limit(batchSize()).toList();
     boolean stuck =
         waiting.size() >= MAX_WAITING
-            && waiting.stream().allMatch(each -> nowMillis - each.triedMillis >= PROBE_MILLIS);
-    return due.isEmpty() && stuck
+            && waiting.stream().allMatch(parcel -> nowMillis - parcel.triedMillis >= PROBE_MILLIS);
+    return dueParcels.isEmpty() && stuck
         ? List.of(Collections.min(waiting, Comparator.comparingLong(Parcel::triedMillis)))
-        : due;
+        : dueParcels;
   }
 
   WebhookProgress afterRound(
       List<Parcel> tried, String newCursor, Map<String, String> newDeferred) {
-    SequencedMap<String, Parcel> all = new LinkedHashMap<>();
-    parcels.forEach(each -> all.put(each.change.id(), each));
+    SequencedMap<String, Parcel> byId = new LinkedHashMap<>();
+    parcels.forEach(delivery -> byId.put(delivery.change.id(), delivery));
     boolean arrived = tried.stream().anyMatch(Parcel::isDelivered);
     if (arrived && failures > 0) {
-      all.replaceAll((_, parcel) -> parcel.expediteRetry());
+      byId.replaceAll((_, parcel) -> parcel.expediteRetry());
     }
-    tried.forEach(each -> all.put(each.change.id(), each));
+    tried.forEach(delivery -> byId.put(delivery.change.id(), delivery));
     List<Parcel> kept = new ArrayList<>();
     int delivered = 0;
     int givenUp = 0;
-    for (Parcel parcel : all.reversed().values()) {
+    for (Parcel parcel : byId.reversed().values()) {
       if (parcel.isPending()
           || (parcel.isDelivered() ? delivered++ < MAX_DELIVERED : givenUp++ < MAX_ABANDONED)) {
         kept.add(parcel);

@@ -70,8 +70,8 @@ final class WebhookSender {
     Optional<WorkerPool.Worker> worker =
         parcels.size() > WebhookClient.MAX_IN_FLIGHT ? workers.leastBusy(KIND) : Optional.empty();
     try {
-      List<Parcel> settled = worker.isPresent() ? delegateToWorker(worker.get(), batch) : List.of();
-      return Optional.of(postBatch(batch, settled, _ -> true));
+      List<Parcel> results = worker.isPresent() ? delegateToWorker(worker.get(), batch) : List.of();
+      return Optional.of(postBatch(batch, results, _ -> true));
     } catch (PeerUnreachableException _) {
       time.sleep(HANDOVER);
       return Optional.empty();
@@ -81,11 +81,11 @@ final class WebhookSender {
   private static List<Parcel> delegateToWorker(WorkerPool.Worker worker, Batch batch)
       throws InterruptedException {
     try {
-      List<Parcel> settled = BATCH.fromJson(worker.call(BATCH.toJsonBytes(batch))).parcels;
-      if (settled.isEmpty()) {
+      List<Parcel> results = BATCH.fromJson(worker.call(BATCH.toJsonBytes(batch))).parcels;
+      if (results.isEmpty()) {
         worker.suspend();
       }
-      return settled;
+      return results;
     } catch (PeerRefusedException _) {
       return List.of();
     }
@@ -95,12 +95,12 @@ final class WebhookSender {
   private byte[] handleDelegatedBatch(byte[] request) throws InterruptedException {
     Batch batch = BATCH.fromJson(request);
     long endNanos = time.nanos() + LEASE.toNanos();
-    List<Parcel> settled =
+    List<Parcel> results =
         postBatch(batch, List.of(), last -> last.isDelivered() && time.nanos() - endNanos < 0)
             .stream()
             .filter(parcel -> parcel.isDelivered() || parcel.throttled())
             .toList();
-    return BATCH.toJsonBytes(new Batch(batch.workspace, batch.hook, settled));
+    return BATCH.toJsonBytes(new Batch(batch.workspace, batch.hook, results));
   }
 
   /**
@@ -119,14 +119,14 @@ final class WebhookSender {
         batch.parcels.stream()
             .filter(parcel -> !results.containsKey(parcel.change().id()))
             .collect(Collectors.groupingBy(parcel -> laneOf(parcel.change())));
-    AtomicReference<@Nullable Parcel> throttled = new AtomicReference<>();
-    settled.stream().filter(Parcel::throttled).forEach(throttled::set);
+    AtomicReference<@Nullable Parcel> throttledParcel = new AtomicReference<>();
+    settled.stream().filter(Parcel::throttled).forEach(throttledParcel::set);
     List<Callable<Boolean>> work = new ArrayList<>();
     for (List<Parcel> lane : lanes.values()) {
       work.add(
           () -> {
             for (Parcel parcel : lane) {
-              Parcel cause = throttled.get();
+              Parcel cause = throttledParcel.get();
               Parcel result =
                   cause == null
                       ? store.attemptDelivery(batch.hook, secret, parcel)
@@ -134,7 +134,7 @@ final class WebhookSender {
               results.put(parcel.change().id(), result);
               failed.add(cause != null || result.isDelivered() ? 0 : 1);
               if (cause == null && result.throttled()) {
-                throttled.set(result);
+                throttledParcel.set(result);
               }
               if (!continues.test(result)) {
                 break;

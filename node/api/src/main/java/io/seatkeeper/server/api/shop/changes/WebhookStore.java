@@ -145,21 +145,21 @@ public final class WebhookStore {
   /** Each webhook's stored source of its secret, by name. */
   public static Map<String, String> storedSecrets(ShardView catalogue, String workspace) {
     Map<String, String> secrets = new TreeMap<>();
-    for (StoredDocument each :
+    for (StoredDocument document :
         catalogue.indexes().residentDocuments(workspace, WEBHOOKS.prefix())) {
       secrets.put(
-          WEBHOOKS.stripPrefix(each.name()),
-          Json.lenientType(Hook.class).fromJson(each.bytes().toArray()).salt());
+          WEBHOOKS.stripPrefix(document.name()),
+          Json.lenientType(Hook.class).fromJson(document.bytes().toArray()).salt());
     }
     return secrets;
   }
 
   /** Seals what was stored under an earlier feature version. */
   void resealAll() throws InterruptedException {
-    for (Versioned<Hook> each : hooks.list()) {
+    for (Versioned<Hook> storedHook : hooks.list()) {
       hooks.replace(
-          each.workspace(),
-          each.name(),
+          storedHook.workspace(),
+          storedHook.name(),
           hook ->
               new Hook(
                   hook.url,
@@ -185,10 +185,10 @@ public final class WebhookStore {
     if (!hook.equals(request.hook)) {
       return new Empty();
     }
-    Hook paused = new Hook(hook.url, hook.types, hook.events, true, hook.salt, hook.previous);
+    Hook pausedHook = new Hook(hook.url, hook.types, hook.events, true, hook.salt, hook.previous);
     var _ =
         CommandDispatcher.tryRun(
-            () -> hooks.store(kept.workspace(), kept.name(), kept.revision(), paused),
+            () -> hooks.store(kept.workspace(), kept.name(), kept.revision(), pausedHook),
             Rejection.PAPER_CHANGED);
     return new Empty();
   }
@@ -208,13 +208,13 @@ public final class WebhookStore {
   void updateProgress(Versioned<Hook> hook, UnaryOperator<WebhookProgress> change)
       throws InterruptedException {
     while (true) {
-      Versioned<WebhookProgress> kept = progress.get(hook.workspace(), hook.name());
-      WebhookProgress next = change.apply(kept.record());
-      if (kept.revision() == 0 || next.equals(kept.record())) {
+      Versioned<WebhookProgress> storedProgress = progress.get(hook.workspace(), hook.name());
+      WebhookProgress next = change.apply(storedProgress.record());
+      if (storedProgress.revision() == 0 || next.equals(storedProgress.record())) {
         return;
       }
       if (CommandDispatcher.tryRun(
-          () -> progress.store(hook.workspace(), hook.name(), kept.revision(), next),
+          () -> progress.store(hook.workspace(), hook.name(), storedProgress.revision(), next),
           Rejection.PAPER_CHANGED)) {
         return;
       }

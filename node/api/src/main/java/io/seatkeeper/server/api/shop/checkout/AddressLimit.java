@@ -83,8 +83,8 @@ public final class AddressLimit {
     this.retention = retention;
   }
 
-  static List<LimitedEvent> limitedEvents(EventMetadata near, List<Integer> events) {
-    return near.shard().read(view -> limitedEvents(view, events));
+  static List<LimitedEvent> limitedEvents(EventMetadata home, List<Integer> events) {
+    return home.shard().read(view -> limitedEvents(view, events));
   }
 
   static List<LimitedEvent> limitedEvents(ShardView view, List<Integer> events) {
@@ -150,30 +150,30 @@ public final class AddressLimit {
   }
 
   /** Counts those orders that have an address but no record yet, even above the limit. */
-  void countMissing(EventMetadata near, LimitedEvent event, List<OrderView> wanted)
+  void countMissing(EventMetadata home, LimitedEvent event, List<OrderView> wanted)
       throws InterruptedException {
     for (List<OrderView> batch : wanted.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
       while (!CommandDispatcher.tryRun(
-          () -> personalData.apply(missingRecords(near, event, batch)), Rejection.PAPER_CHANGED)) {
-        personalData.catchUp(near.workspace());
+          () -> personalData.apply(missingRecords(home, event, batch)), Rejection.PAPER_CHANGED)) {
+        personalData.catchUp(home.workspace());
       }
     }
   }
 
   private List<PersonalDataChange> missingRecords(
-      EventMetadata near, LimitedEvent event, List<OrderView> batch) {
-    String workspace = near.workspace();
+      EventMetadata home, LimitedEvent event, List<OrderView> batch) {
+    String workspace = home.workspace();
     Map<String, Integer> lastNumbers = new HashMap<>();
     Map<String, Set<String>> counted = new HashMap<>();
     List<PersonalDataChange> changes = new ArrayList<>();
     for (OrderView order : batch) {
       String reference = order.reference();
-      PersonalDataStore.StoredBuyer kept = personalData.buyer(workspace, near.group(), reference);
-      String mail = kept == null ? "" : kept.buyer().mail();
+      PersonalDataStore.StoredBuyer record = personalData.buyer(workspace, home.group(), reference);
+      String mail = record == null ? "" : record.buyer().mail();
       if (mail.isEmpty()) {
         continue;
       }
-      String prefix = keyPrefix(near, event, mail);
+      String prefix = keyPrefix(home, event, mail);
       List<PersonalDataRecord> records = personalData.records(workspace, KIND, prefix);
       if (!counted.computeIfAbsent(prefix, _ -> orderReferences(records)).contains(reference)) {
         int number = lastNumbers.merge(prefix, nextNumber(prefix, records), (last, _) -> last + 1);
@@ -183,7 +183,7 @@ public final class AddressLimit {
                 recordKey(prefix, number),
                 0,
                 retention.endWallMillis(workspace, event.key, true),
-                new Purchase(mail, reference, near.group())));
+                new Purchase(mail, reference, home.group())));
       }
     }
     return changes;
@@ -210,9 +210,9 @@ public final class AddressLimit {
   }
 
   /** Returns the number of people in an address's orders. */
-  int usedQuantity(EventMetadata near, LimitedEvent event, String mail) {
+  int usedQuantity(EventMetadata home, LimitedEvent event, String mail) {
     return totalQuantity(
-        personalData.records(near.workspace(), KIND, keyPrefix(near, event, mail)), event);
+        personalData.records(home.workspace(), KIND, keyPrefix(home, event, mail)), event);
   }
 
   boolean isOrderCounted(LoadedOrder order, LimitedEvent event, String mail) {
@@ -253,9 +253,9 @@ public final class AddressLimit {
    * removed.
    */
   String countedAddress(String workspace, String reference, String mail) {
-    PersonalDataRecord removed =
+    PersonalDataRecord removal =
         mail.isEmpty() ? personalData.record(workspace, KIND, REMOVED + reference) : null;
-    return removed == null ? mail : KIND.parse(removed).mail;
+    return removal == null ? mail : KIND.parse(removal).mail;
   }
 
   /** Searches by address, because the order or its limit may be gone. */
@@ -267,8 +267,8 @@ public final class AddressLimit {
             .toList();
   }
 
-  private String keyPrefix(EventMetadata near, LimitedEvent event, String mail) {
-    return orders.keysOf(near).addressId(event.number + "/" + event.key, MailAddress.mailbox(mail))
+  private String keyPrefix(EventMetadata home, LimitedEvent event, String mail) {
+    return orders.keysOf(home).addressId(event.number + "/" + event.key, MailAddress.mailbox(mail))
         + "/";
   }
 
@@ -282,7 +282,7 @@ public final class AddressLimit {
         .flatMap(record ->
             Stream.ofNullable(
                 orders.findOrNull(record.workspace(), event.key, orderReference(record))))
-        .mapToInt(found -> event.quantityIn(found.order()))
+        .mapToInt(order -> event.quantityIn(order.order()))
         .sum();
   }
 }

@@ -143,9 +143,9 @@ final class AttendeeEndpoints {
     }
 
     private @Nullable Buyer buyerOf(OrderView order) {
-      PersonalDataStore.StoredBuyer kept =
+      PersonalDataStore.StoredBuyer record =
           personalData.buyer(order.workspace(), order.group(), order.reference());
-      return kept == null ? null : kept.buyer();
+      return record == null ? null : record.buyer();
     }
 
     void writeOrder(OrderView order) {
@@ -161,12 +161,12 @@ final class AttendeeEndpoints {
                   LinkedHashMap::new,
                   Collectors.toList()))
           .values()
-          .forEach(same ->
+          .forEach(tickets ->
               writeRow(
                   order,
                   buyer,
-                  same.getFirst().line().withQuantity(same.size()),
-                  same.getFirst().transferred() ? same.getFirst() : null));
+                  tickets.getFirst().line().withQuantity(tickets.size()),
+                  tickets.getFirst().transferred() ? tickets.getFirst() : null));
     }
 
     /**

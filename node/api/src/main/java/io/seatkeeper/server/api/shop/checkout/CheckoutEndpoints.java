@@ -45,23 +45,23 @@ public final class CheckoutEndpoints {
   }
 
   /** Returns the settings to store. */
-  public CheckoutSettings validateSettings(EventMetadata event, CheckoutSettings wanted) {
-    if (Boolean.TRUE.equals(wanted.ticketList()) && !hasOnlyAreas(event.venue())) {
+  public CheckoutSettings validateSettings(EventMetadata event, CheckoutSettings settings) {
+    if (Boolean.TRUE.equals(settings.ticketList()) && !hasOnlyAreas(event.venue())) {
       throw Problems.invalidValue(
           "/ticketList", "The ticket list needs a seating chart that has only standing areas.");
     }
     Set<String> keys = new HashSet<>();
-    for (CheckoutQuestion question : wanted.questionsAsked()) {
+    for (CheckoutQuestion question : settings.questionsAsked()) {
       validateQuestion(question, "/questions/" + keys.size(), keys);
     }
     Boolean before = store.get(event.workspace(), event.key()).record().shortReceiptNumbers();
-    Boolean after = wanted.shortReceiptNumbers();
+    Boolean after = settings.shortReceiptNumbers();
     if (after != null && after != Boolean.TRUE.equals(before) && hasReceipts(event)) {
       throw Problems.invalidValue(
           "/shortReceiptNumbers",
           "Receipts were already issued, and keep their numbers. Omit this field.");
     }
-    return after == null ? wanted.withShortReceiptNumbers(before) : wanted;
+    return after == null ? settings.withShortReceiptNumbers(before) : settings;
   }
 
   private static boolean hasOnlyAreas(Venue venue) {

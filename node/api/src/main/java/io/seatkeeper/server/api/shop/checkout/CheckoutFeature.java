@@ -61,10 +61,10 @@ public final class CheckoutFeature extends ApiFeature {
                 tickets.holders())
             .routes());
     schedule(consents::start);
-    UncheckedOrders unchecked =
+    UncheckedOrders uncheckedOrders =
         new UncheckedOrders(context.shards(), context.events(), personalData, addressLimit);
-    context.dispatcher().addListener(unchecked);
-    orders.service().hooks().onPayment(unchecked::beforePayment);
+    context.dispatcher().addListener(uncheckedOrders);
+    orders.service().hooks().onPayment(uncheckedOrders::beforePayment);
     EventWatcher<Boolean> watcher =
         EventWatcher.onPersonalDataLeader(
             "purchase-limits",
@@ -72,7 +72,7 @@ public final class CheckoutFeature extends ApiFeature {
             personalData,
             context.time(),
             Triggers.of().withOrders(),
-            unchecked::visit);
+            uncheckedOrders::visit);
     schedule(watcher::start);
     orders
         .service()

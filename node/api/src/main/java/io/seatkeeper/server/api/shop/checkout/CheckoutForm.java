@@ -48,7 +48,7 @@ public final class CheckoutForm {
         : new CheckoutRecord(null, null, answers);
   }
 
-  private List<CheckoutAnswer> validateAnswers(LoadedOrder order, Map<String, String> typed) {
+  private List<CheckoutAnswer> validateAnswers(LoadedOrder order, Map<String, String> inputs) {
     // Dates that ask under the same key share the answer.
     Set<String> keys = new HashSet<>();
     List<CheckoutQuestion> questions =
@@ -63,14 +63,14 @@ public final class CheckoutForm {
                         .stream())
             .filter(question -> keys.add(question.key()))
             .toList();
-    for (String key : typed.keySet()) {
+    for (String key : inputs.keySet()) {
       if (questions.stream().noneMatch(question -> question.key().equals(key))) {
         throw invalidAnswers("The event has no question " + key + ". Read its checkout settings.");
       }
     }
     List<CheckoutAnswer> answers = new ArrayList<>();
     for (CheckoutQuestion question : questions) {
-      String answer = typed.getOrDefault(question.key(), "");
+      String answer = inputs.getOrDefault(question.key(), "");
       if (!answer.isBlank()) {
         answers.add(
             new CheckoutAnswer(question.key(), question.label(), validateAnswer(question, answer)));
@@ -84,13 +84,13 @@ public final class CheckoutForm {
       return NormalizedText.stripInvisible(answer);
     }
     List<String> options = Objects.requireNonNullElse(question.options(), List.of());
-    List<String> possible = options.isEmpty() ? List.of(TICKED) : options;
-    if (!possible.contains(answer)) {
+    List<String> choices = options.isEmpty() ? List.of(TICKED) : options;
+    if (!choices.contains(answer)) {
       throw invalidAnswers(
           "The answer to "
               + question.key()
               + " must be one of: "
-              + String.join(", ", possible)
+              + String.join(", ", choices)
               + ".");
     }
     return answer;

@@ -79,7 +79,7 @@ public final class CheckoutGuard {
   /** Whether an event's purchase limit needs the buyer's address. */
   public boolean needsAddress(EventMetadata event) {
     return requiresAddress(event.workspace(), event.key())
-        && event.readOr(false, (_, seen) -> seen.settings().purchaseLimit() > 0);
+        && event.readOr(false, (_, view) -> view.settings().purchaseLimit() > 0);
   }
 
   private boolean requiresAddress(String workspace, String event) {
@@ -94,42 +94,42 @@ public final class CheckoutGuard {
    */
   public void admitToPayment(LoadedOrder order) throws InterruptedException {
     EventMetadata event = order.event();
-    List<CheckoutSettings> asked =
+    List<CheckoutSettings> eventSettings =
         order.eventKeys().stream()
             .map(key -> settings.get(event.workspace(), key).record())
             .toList();
-    List<AddressLimit.LimitedEvent> limited = limitedEvents(order);
+    List<AddressLimit.LimitedEvent> limitedEvents = limitedEvents(order);
     String terms = Objects.requireNonNullElse(sellers.sellerOf(event.workspace()).terms(), "");
-    Requirements required =
+    Requirements requirements =
         new Requirements(
-            limited.stream().anyMatch(each -> requiresAddress(event.workspace(), each.key())),
-            asked.stream().anyMatch(each -> Boolean.TRUE.equals(each.requiresTerms()))
+            limitedEvents.stream().anyMatch(each -> requiresAddress(event.workspace(), each.key())),
+            eventSettings.stream().anyMatch(each -> Boolean.TRUE.equals(each.requiresTerms()))
                 && !terms.isEmpty(),
-            asked.stream()
-                .flatMap(each -> each.questionsAsked().stream())
-                .filter(each -> Boolean.TRUE.equals(each.required()))
+            eventSettings.stream()
+                .flatMap(checkout -> checkout.questionsAsked().stream())
+                .filter(question -> Boolean.TRUE.equals(question.required()))
                 .toList());
-    if (limited.isEmpty() && required.firstMissing(null) == null) {
+    if (limitedEvents.isEmpty() && requirements.firstMissing(null) == null) {
       return;
     }
     Buyer buyer = buyerOf(order);
-    if (required.firstMissing(buyer) != null
-        || (!limited.isEmpty() && addressOf(buyer).isEmpty())) {
+    if (requirements.firstMissing(buyer) != null
+        || (!limitedEvents.isEmpty() && addressOf(buyer).isEmpty())) {
       // Another node may have stored the buyer a moment ago.
       personalData.awaitLatest();
       buyer = buyerOf(order);
     }
-    String missing = required.firstMissing(buyer);
-    if (missing != null) {
+    String missingField = requirements.firstMissing(buyer);
+    if (missingField != null) {
       throw Problem.of(
               ProblemCode.CHECKOUT_INCOMPLETE,
-              "The order needs " + missing + ". Send it in the payment's buyer.")
+              "The order needs " + missingField + ". Send it in the payment's buyer.")
           .toException();
     }
     String mail = addressOf(buyer);
     if (!mail.isEmpty()) {
-      for (AddressLimit.LimitedEvent each : limited) {
-        limit.countOrder(order, each, mail, true);
+      for (AddressLimit.LimitedEvent limitedEvent : limitedEvents) {
+        limit.countOrder(order, limitedEvent, mail, true);
       }
     }
   }
@@ -143,11 +143,11 @@ public final class CheckoutGuard {
   }
 
   /** Whether an address could also have the tickets of an order that has ended. */
-  boolean isWithinLimit(LoadedOrder ended, String mail) {
-    return limitedEvents(ended).stream()
+  boolean isWithinLimit(LoadedOrder order, String mail) {
+    return limitedEvents(order).stream()
         .allMatch(
             each ->
-                limit.usedQuantity(ended.event(), each, mail) + each.orderedIn(ended.order())
+                limit.usedQuantity(order.event(), each, mail) + each.orderedIn(order.order())
                     <= each.limit());
   }
 
@@ -164,9 +164,9 @@ public final class CheckoutGuard {
    */
   public void changeAddress(LoadedOrder order, String before, String mail, boolean enforced)
       throws InterruptedException {
-    List<AddressLimit.LimitedEvent> limited = limitedEvents(order);
+    List<AddressLimit.LimitedEvent> limitedEvents = limitedEvents(order);
     if (!order.order().state().isPastCheckout()
-        && limited.stream().noneMatch(event -> limit.isOrderCounted(order, event, before))) {
+        && limitedEvents.stream().noneMatch(event -> limit.isOrderCounted(order, event, before))) {
       return;
     }
     if (mail.isEmpty() && enforced) {
@@ -175,16 +175,16 @@ public final class CheckoutGuard {
     }
     if (enforced) {
       // One event's rejection must not leave the order counted in another.
-      limited.forEach(event -> limit.requireWithin(order, event, mail));
+      limitedEvents.forEach(event -> limit.requireWithin(order, event, mail));
     }
     for (AddressLimit.LimitedEvent event :
-        mail.isEmpty() ? List.<AddressLimit.LimitedEvent>of() : limited) {
+        mail.isEmpty() ? List.<AddressLimit.LimitedEvent>of() : limitedEvents) {
       limit.countOrder(order, event, mail, enforced);
     }
-    String earlier =
+    String oldAddress =
         limit.countedAddress(order.event().workspace(), order.order().reference(), before);
-    if (!earlier.equalsIgnoreCase(mail)) {
-      limit.erasePurchases(order.event().workspace(), order.order().reference(), earlier);
+    if (!oldAddress.equalsIgnoreCase(mail)) {
+      limit.erasePurchases(order.event().workspace(), order.order().reference(), oldAddress);
     }
   }
 
@@ -222,24 +222,24 @@ public final class CheckoutGuard {
   }
 
   private @Nullable Buyer buyerOf(LoadedOrder order) {
-    PersonalDataStore.StoredBuyer kept =
+    PersonalDataStore.StoredBuyer record =
         personalData.buyer(
             order.event().workspace(), order.event().group(), order.order().reference());
-    return kept == null ? null : kept.buyer();
+    return record == null ? null : record.buyer();
   }
 
   private record Requirements(boolean address, boolean terms, List<CheckoutQuestion> questions) {
     /** The first thing that a buyer has not given; null for none. */
     @Nullable String firstMissing(@Nullable Buyer buyer) {
-      CheckoutRecord given = buyer == null ? CheckoutRecord.NONE : buyer.checkoutOrNone();
+      CheckoutRecord checkout = buyer == null ? CheckoutRecord.NONE : buyer.checkoutOrNone();
       if (address && addressOf(buyer).isEmpty()) {
         return "the buyer's email address";
       }
-      if (terms && given.terms() == null) {
+      if (terms && checkout.terms() == null) {
         return "the buyer's acceptance of the terms";
       }
       return questions.stream()
-          .filter(question -> given.answerTo(question.key()).isEmpty())
+          .filter(question -> checkout.answerTo(question.key()).isEmpty())
           .map(question -> "an answer to " + question.key())
           .findFirst()
           .orElse(null);

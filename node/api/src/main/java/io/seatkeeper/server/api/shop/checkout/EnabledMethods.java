@@ -60,13 +60,13 @@ public record EnabledMethods(
   /** The same choice after a check. */
   public EnabledMethods checkedWith(
       MerchantAccount current, MerchantAccount.Capabilities capabilities) {
-    List<String> unavailable =
+    List<String> unavailableMethods =
         capabilities.unavailable().keySet().stream().map(PaymentMethod::apiName).toList();
     return new EnabledMethods(
         methods,
         current.id(),
         capabilities.country(),
-        methods.stream().filter(unavailable::contains).toList());
+        methods.stream().filter(unavailableMethods::contains).toList());
   }
 
   /** The same choice, with cards only until the next check. */

@@ -21,38 +21,38 @@ public record LateBookingRule(
     OnlineSaleGate onlineSale,
     TimeSource time) {
   public boolean allows(EventMetadata event, String reference) {
-    LoadedOrder late = orders.find(event, reference);
-    StoredBuyer stored = personalData.buyer(event.workspace(), event.group(), reference);
-    String mail = stored == null ? "" : stored.buyer().mail();
+    LoadedOrder order = orders.find(event, reference);
+    StoredBuyer record = personalData.buyer(event.workspace(), event.group(), reference);
+    String mail = record == null ? "" : record.buyer().mail();
     return !onlineSale.isClosed(event)
         && (mail.isEmpty()
-            ? allowsWithoutAddress(late)
-            : !hasOrderedAgain(late, mail) && checkout.isWithinLimit(late, mail));
+            ? allowsWithoutAddress(order)
+            : !hasOrderedAgain(order, mail) && checkout.isWithinLimit(order, mail));
   }
 
   /**
    * If the address has been erased, the buyer would not hear of the tickets, and may have others.
    */
-  private boolean allowsWithoutAddress(LoadedOrder late) {
-    return !checkout.needsAddress(late.event())
-        && time.millis() - late.order().changedWallMillis()
+  private boolean allowsWithoutAddress(LoadedOrder order) {
+    return !checkout.needsAddress(order.event())
+        && time.millis() - order.order().changedWallMillis()
             < BuyerRetentionPolicy.UNPAID.toMillis();
   }
 
   /** A buyer who has placed or paid another order since this one began does not want both. */
-  private boolean hasOrderedAgain(LoadedOrder late, String mail) {
-    String workspace = late.event().workspace();
+  private boolean hasOrderedAgain(LoadedOrder order, String mail) {
+    String workspace = order.event().workspace();
     return personalData
         .index()
         .recordsWithAddress(workspace, PersonalDataStore.ORDER, mail)
         .stream()
         .map(PersonalDataStore.ORDER::parse)
-        .filter(buyer -> late.eventKeys().contains(buyer.event()))
+        .filter(buyer -> order.eventKeys().contains(buyer.event()))
         .flatMap(
             buyer -> Stream.ofNullable(orders.findOrNull(workspace, buyer.event(), buyer.order())))
         .anyMatch(
             other ->
-                other.order().changedWallMillis() > late.order().openedWallMillis()
+                other.order().changedWallMillis() > order.order().openedWallMillis()
                     && OrderOperations.hasPlaces(other.order(), other.event().number()));
   }
 }

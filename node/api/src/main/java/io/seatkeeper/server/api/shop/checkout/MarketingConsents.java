@@ -195,36 +195,36 @@ public final class MarketingConsents {
   }
 
   /** An unpaid or unverified consent stays pending for as long as its buyer is stored. */
-  private List<PersonalDataChange> confirmationChanges(PersonalDataRecord pending) {
-    String workspace = pending.workspace();
-    Consent consent = KIND.parse(pending);
+  private List<PersonalDataChange> confirmationChanges(PersonalDataRecord record) {
+    String workspace = record.workspace();
+    Consent consent = KIND.parse(record);
     if (personalData.fences().isFenced(EventDirectory.groupOf(consent.event))) {
       return List.of();
     }
     LoadedOrder found = orders.findOrNull(workspace, consent.event, consent.order);
-    StoredBuyer kept = buyerOf(workspace, consent);
-    if (kept == null) {
-      return List.of(KIND.erase(workspace, pending.key(), pending.revision()));
+    StoredBuyer storedBuyer = buyerOf(workspace, consent);
+    if (storedBuyer == null) {
+      return List.of(KIND.erase(workspace, record.key(), record.revision()));
     }
-    byte[] bytes = pending.bytes().toArray();
-    if (found == null || !found.isBought() || !isVerified(found.order(), kept.buyer())) {
-      return pending.endsWallMillis() == kept.endsWallMillis()
+    byte[] bytes = record.bytes().toArray();
+    if (found == null || !found.isBought() || !isVerified(found.order(), storedBuyer.buyer())) {
+      return record.endsWallMillis() == storedBuyer.endsWallMillis()
           ? List.of()
           : List.of(
               PersonalDataChange.store(
                   workspace,
                   KIND.name(),
-                  pending.key(),
-                  pending.revision(),
-                  kept.endsWallMillis(),
+                  record.key(),
+                  record.revision(),
+                  storedBuyer.endsWallMillis(),
                   bytes));
     }
     return List.of(
-        KIND.erase(workspace, pending.key(), pending.revision()),
+        KIND.erase(workspace, record.key(), record.revision()),
         PersonalDataChange.store(
             workspace,
             KIND.name(),
-            confirmedKey(pending.key()),
+            confirmedKey(record.key()),
             PersonalDataChange.ANY_REVISION,
             Long.MAX_VALUE,
             bytes));

@@ -33,22 +33,22 @@ record UncheckedOrders(
    * Counts an order that is about to be booked. Staff keep selling without personal data. An import
    * books hundreds at once, which would compete for one address's records, so they count later.
    */
-  void beforePayment(EventMetadata near, String reference) throws InterruptedException {
+  void beforePayment(EventMetadata home, String reference) throws InterruptedException {
     OrderView order =
-        near.shard()
+        home.shard()
             .read(
                 view -> {
-                  OrderView found = view.order(near.number(), reference);
-                  return found == null
-                          || found.state() != OrderState.OPEN
-                          || ExternallyPaidOrders.includes(found)
-                          || AddressLimit.limitedEvents(view, found.events()).isEmpty()
+                  OrderView orderView = view.order(home.number(), reference);
+                  return orderView == null
+                          || orderView.state() != OrderState.OPEN
+                          || ExternallyPaidOrders.includes(orderView)
+                          || AddressLimit.limitedEvents(view, orderView.events()).isEmpty()
                       ? null
-                      : found;
+                      : orderView;
                 });
     if (order != null && personalData.isOpen()) {
-      for (LimitedEvent event : AddressLimit.limitedEvents(near, order.events())) {
-        limit.countMissing(near, event, List.of(order));
+      for (LimitedEvent event : AddressLimit.limitedEvents(home, order.events())) {
+        limit.countMissing(home, event, List.of(order));
       }
     }
   }
@@ -105,9 +105,9 @@ record UncheckedOrders(
 
   private void countBooked(EventMetadata event, List<OrderView> orders)
       throws InterruptedException {
-    for (LimitedEvent limited : AddressLimit.limitedEvents(event, List.of(event.number()))) {
+    for (LimitedEvent limitedEvent : AddressLimit.limitedEvents(event, List.of(event.number()))) {
       limit.countMissing(
-          event, limited, orders.stream().filter(order -> order.state().isBooked()).toList());
+          event, limitedEvent, orders.stream().filter(order -> order.state().isBooked()).toList());
     }
   }
 }

@@ -28,17 +28,17 @@ final class MailAllowances {
         && mailsInLastHour(scopes.firstEntry().getKey(), nowMillis).isEmpty()) {
       scopes.pollFirstEntry();
     }
-    List<Limit> due =
+    List<Limit> dueLimits =
         limits.stream()
             .filter(limit -> !once || !mailsInLastHour(limit.scope, nowMillis).containsKey(address))
             .toList();
-    for (Limit limit : due) {
-      SequencedMap<String, Long> counted = mailsInLastHour(limit.scope, nowMillis);
-      if (counted.size() >= limit.perHour) {
-        return counted.firstEntry().getValue() + HOUR_MILLIS - nowMillis;
+    for (Limit limit : dueLimits) {
+      SequencedMap<String, Long> recentMails = mailsInLastHour(limit.scope, nowMillis);
+      if (recentMails.size() >= limit.perHour) {
+        return recentMails.firstEntry().getValue() + HOUR_MILLIS - nowMillis;
       }
     }
-    for (Limit limit : due) {
+    for (Limit limit : dueLimits) {
       SequencedMap<String, Long> counted = mailsInLastHour(limit.scope, nowMillis);
       counted.put(counted.containsKey(address) ? "repeat " + repeats++ : address, nowMillis);
       scopes.putLast(limit.scope, counted);

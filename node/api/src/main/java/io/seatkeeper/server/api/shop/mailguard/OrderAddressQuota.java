@@ -48,15 +48,15 @@ public final class OrderAddressQuota {
    * Counts an address before the change that enters it, so that concurrent requests cannot exceed
    * the quota, and takes that back if the change is rejected.
    */
-  <T> T countDuring(LoadedOrder found, CommandDispatcher.Attempt<T> change)
+  <T> T countDuring(LoadedOrder order, CommandDispatcher.Attempt<T> change)
       throws InterruptedException {
-    add(found, 1);
+    add(order, 1);
     try {
       return change.run();
     } catch (ProblemException failure) {
       // After a server error, the address may have been stored.
       if (failure.problem().status() < 500) {
-        add(found, -1);
+        add(order, -1);
       }
       throw failure;
     }
@@ -68,15 +68,15 @@ public final class OrderAddressQuota {
     long ends = retention.endWallMillis(found, true);
     while (true) {
       PersonalDataRecord record = personalData.record(workspace, KIND, key);
-      int used = record == null ? 0 : KIND.parse(record).count();
-      if (addresses > 0 && used >= quotaOf(found.order())) {
+      int usedCount = record == null ? 0 : KIND.parse(record).count();
+      if (addresses > 0 && usedCount >= quotaOf(found.order())) {
         throw Problem.of(
                 ProblemCode.TOO_MANY_ADDRESSES,
                 "Too many email addresses were entered for this order. Ask the organiser to enter"
                     + " the next one.")
             .toException();
       }
-      UsedAddresses next = new UsedAddresses(Math.max(0, used + addresses));
+      UsedAddresses next = new UsedAddresses(Math.max(0, usedCount + addresses));
       long revision = record == null ? 0 : record.revision();
       if (CommandDispatcher.tryRun(
           () -> personalData.store(workspace, KIND, key, revision, ends, next),

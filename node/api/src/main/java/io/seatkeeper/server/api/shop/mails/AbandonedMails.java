@@ -133,13 +133,13 @@ public final class AbandonedMails implements MailHolds {
    * Queues an event's details for the buyers whom a change has misinformed, including those of
    * pending sales, and drops its queued announcements to the others.
    *
-   * @param attending the buyers of the orders that the event has now
+   * @param attendees the buyers of the orders that the event has now
    * @return the misinformed buyers
    */
   private List<Buyer> retract(
-      EventMetadata event, Stream<StoredBuyer> attending, AbandonedChange change)
+      EventMetadata event, Stream<StoredBuyer> attendees, AbandonedChange change)
       throws InterruptedException {
-    Stream<String> pending =
+    Stream<String> pendingOrders =
         restores
             .laterSales()
             .listPending(event.workspace())
@@ -147,9 +147,9 @@ public final class AbandonedMails implements MailHolds {
                 sale.places().stream()
                     .anyMatch(place -> place.event() == event.number() && place.after() > 0))
             .map(LaterSale::reference);
-    List<Buyer> misinformed = new ArrayList<>();
+    List<Buyer> misinformedBuyers = new ArrayList<>();
     for (List<String> batch :
-        Stream.concat(attending.map(kept -> kept.buyer().order()), pending)
+        Stream.concat(attendees.map(attendee -> attendee.buyer().order()), pendingOrders)
             .distinct()
             .gather(Gatherers.windowFixed(NotificationService.BATCH))
             .toList()) {
@@ -157,17 +157,17 @@ public final class AbandonedMails implements MailHolds {
       do {
         additions = new ArrayList<>();
         for (String order : batch) {
-          StoredBuyer kept = personalData.buyer(event.workspace(), event.group(), order);
-          if (kept != null && isMisinformed(kept.buyer(), change)) {
-            additions.add(new Addition(event.workspace(), kept, NotificationService.CHANGED, 1));
-          } else if (kept != null && change.leavesNoNewsFor(kept.buyer())) {
+          StoredBuyer record = personalData.buyer(event.workspace(), event.group(), order);
+          if (record != null && isMisinformed(record.buyer(), change)) {
+            additions.add(new Addition(event.workspace(), record, NotificationService.CHANGED, 1));
+          } else if (record != null && change.leavesNoNewsFor(record.buyer())) {
             dropAnnouncement(event, order);
           }
         }
       } while (!additions.isEmpty() && !outbox.enqueue(additions));
-      additions.forEach(addition -> misinformed.add(addition.stored().buyer()));
+      additions.forEach(addition -> misinformedBuyers.add(addition.stored().buyer()));
     }
-    return misinformed;
+    return misinformedBuyers;
   }
 
   private boolean isMisinformed(Buyer buyer, AbandonedChange change) {
@@ -192,33 +192,33 @@ public final class AbandonedMails implements MailHolds {
 
   /** An order of several dates has one announcement, which may be about another of them. */
   private static boolean isOnlyAbout(EventMetadata event, Buyer buyer) {
-    NotifiedState told = buyer.told();
-    Map<String, String> starts = told == null ? null : told.starts();
+    NotifiedState notifiedState = buyer.told();
+    Map<String, String> starts = notifiedState == null ? null : notifiedState.starts();
     return starts == null || starts.keySet().stream().allMatch(event.key()::equals);
   }
 
   /** Removes the record of a buyer's emails about a later sale that will not be applied. */
   public void discardMailHistory(String workspace, LaterSale sale) throws InterruptedException {
-    LaterOrder later = sale.order();
-    while (later != null) {
-      StoredBuyer kept = personalData.buyer(workspace, sale.group(), sale.reference());
-      if (kept == null) {
+    LaterOrder laterOrder = sale.order();
+    while (laterOrder != null) {
+      StoredBuyer record = personalData.buyer(workspace, sale.group(), sale.reference());
+      if (record == null) {
         return;
       }
-      Buyer buyer = kept.buyer();
+      Buyer buyer = record.buyer();
       List<BuyerMail> mails =
           buyer.mails().stream()
               .filter(mail -> ABOUT_THE_ORDER.contains(mail.kind()) && isAbandoned(mail))
               .toList();
-      NotifiedState told = buyer.told();
-      NotifiedState known =
+      NotifiedState notifiedState = buyer.told();
+      NotifiedState newState =
           mails.stream().anyMatch(mail -> mail.state() == MailState.SENT)
               ? new NotifiedState(
                   OTHER_PLACES,
-                  Math.min(buyer.notifiedRefund(), later.moneyBackBefore()),
-                  told == null ? null : told.starts())
-              : told;
-      if (mails.isEmpty() || outbox.removeMails(workspace, kept, mails, known)) {
+                  Math.min(buyer.notifiedRefund(), laterOrder.moneyBackBefore()),
+                  notifiedState == null ? null : notifiedState.starts())
+              : notifiedState;
+      if (mails.isEmpty() || outbox.removeMails(workspace, record, mails, newState)) {
         return;
       }
     }
@@ -244,17 +244,17 @@ public final class AbandonedMails implements MailHolds {
     /**
      * Whether a buyer may have been emailed details that no longer apply.
      *
-     * @param abandoned the buyer's emails from after the restore point
+     * @param abandonedMails the buyer's emails from after the restore point
      */
-    boolean hasMisinformed(Buyer buyer, List<BuyerMail> abandoned) {
+    boolean hasMisinformed(Buyer buyer, List<BuyerMail> abandonedMails) {
       List<BuyerMail> mails =
-          abandoned.stream().filter(mail -> WITH_DETAILS.contains(mail.kind())).toList();
-      Instant told = startKnownTo(buyer);
-      if (told != null && !told.equals(startOf(current))) {
-        return told.equals(startOf(later)) || !mails.isEmpty();
+          abandonedMails.stream().filter(mail -> WITH_DETAILS.contains(mail.kind())).toList();
+      Instant knownStart = startKnownTo(buyer);
+      if (knownStart != null && !knownStart.equals(startOf(current))) {
+        return knownStart.equals(startOf(later)) || !mails.isEmpty();
       }
       // Only the start that an email names is recorded, so any other detail may have been in it.
-      boolean isRecorded = told != null && isPostponement();
+      boolean isRecorded = knownStart != null && isPostponement();
       return mails.stream()
           .filter(mail -> mail.state() == MailState.SENT)
           .anyMatch(mail -> !isRecorded || mail.kind().equals(NotificationService.CHANGED));
@@ -262,9 +262,9 @@ public final class AbandonedMails implements MailHolds {
 
     /** Whether an announcement from after the restore point has no news for a buyer any more. */
     boolean leavesNoNewsFor(Buyer buyer) {
-      Instant told = startKnownTo(buyer);
+      Instant knownStart = startKnownTo(buyer);
       return isPostponement()
-          && (told == null || told.equals(startOf(current)))
+          && (knownStart == null || knownStart.equals(startOf(current)))
           && !EventChange.DATE.separates(current, restored)
           && !EventChange.VENUE.separates(current, restored);
     }
@@ -276,8 +276,8 @@ public final class AbandonedMails implements MailHolds {
     }
 
     private @Nullable Instant startKnownTo(Buyer buyer) {
-      NotifiedState told = buyer.told();
-      Map<String, String> starts = told == null ? null : told.starts();
+      NotifiedState notifiedState = buyer.told();
+      Map<String, String> starts = notifiedState == null ? null : notifiedState.starts();
       String start = starts == null ? null : starts.get(event);
       return start == null ? null : Instant.parse(start);
     }

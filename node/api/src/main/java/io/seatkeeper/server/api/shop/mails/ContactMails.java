@@ -87,13 +87,13 @@ public final class ContactMails {
 
   /** One holder for each address that is not among those of some buyers. */
   public List<Holder> nonBuyerHolders(EventMetadata event, String kind, Stream<Buyer> buyers) {
-    Set<String> told =
+    Set<String> notifiedAddresses =
         buyers
             .map(buyer -> PersonalDataStore.normaliseAddress(buyer.mail()))
             .collect(Collectors.toCollection(HashSet::new));
     return audiences.stream()
         .flatMap(audience -> audience.ticketHolders(event, kind).stream())
-        .filter(holder -> told.add(holder.address))
+        .filter(holder -> notifiedAddresses.add(holder.address))
         .toList();
   }
 
@@ -110,9 +110,9 @@ public final class ContactMails {
   @Nullable EmailMessage compose(Waiting mail, MailSettings settings) {
     Draft draft =
         writers.entrySet().stream()
-            .filter(each -> mail.mail().kind().startsWith(each.getKey()))
+            .filter(entry -> mail.mail().kind().startsWith(entry.getKey()))
             .findFirst()
-            .map(each -> each.getValue().compose(mail, settings.pages()))
+            .map(entry -> entry.getValue().compose(mail, settings.pages()))
             .orElse(null);
     if (draft == null) {
       return null;

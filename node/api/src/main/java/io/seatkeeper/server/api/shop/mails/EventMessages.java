@@ -144,7 +144,7 @@ public final class EventMessages {
 
   /** The email as buyers will get it, without a name and with a link to the event's page. */
   public EmailBody preview(EventMetadata event, String text, String language, String pages) {
-    String name = event.readOr(event.key(), (_, seen) -> seen.name());
+    String name = event.readOr(event.key(), (_, view) -> view.name());
     EmailTexts words = new EmailTexts(texts, language);
     EmailBody body = composeBody(name, text, "", pages + "/e/" + event.key(), words);
     branding.apply(body, event.workspace(), words);

@@ -142,7 +142,7 @@ public final class EventReminders {
   void queueDueReminders() throws InterruptedException {
     watcher.resetIfChanged(
         catalogue.read(ShardView::workspaces).stream()
-            .map(each -> leadHours(each.workspace()))
+            .map(workspace -> leadHours(workspace.workspace()))
             .toList());
     watcher.runRound();
   }
@@ -152,7 +152,7 @@ public final class EventReminders {
     watcher.reset();
   }
 
-  private @Nullable Window remindIfDue(EventVisit visit, @Nullable Window reminded)
+  private @Nullable Window remindIfDue(EventVisit visit, @Nullable Window remindedWindow)
       throws InterruptedException {
     String text = details.getResident(visit.workspace(), visit.key()).startsAt();
     Instant starts = text == null ? null : OffsetDateTime.parse(text).toInstant();
@@ -170,11 +170,11 @@ public final class EventReminders {
       return null;
     }
     long number = window.eventStarts.getEpochSecond();
-    Predicate<Buyer> wanted = buyer -> hadTicketsBefore(window.opens, buyer);
-    if (!window.equals(reminded)
+    Predicate<Buyer> filter = buyer -> hadTicketsBefore(window.opens, buyer);
+    if (!window.equals(remindedWindow)
         || visit.changedOrders().stream()
-            .anyMatch(order -> notifications.mayNeedReminder(event, order, number, wanted))) {
-      notifications.queueForEvent(event, NotificationService.REMINDER, number, wanted);
+            .anyMatch(order -> notifications.mayNeedReminder(event, order, number, filter))) {
+      notifications.queueForEvent(event, NotificationService.REMINDER, number, filter);
     }
     return window;
   }

@@ -70,8 +70,8 @@ final class FailedMailEndpoints {
   private ApiResponse list(Exchange exchange) {
     List<FailedMail> all = new ArrayList<>();
     String workspace = exchange.credential().workspace();
-    for (StoredBuyer kept : personalData.index().buyersWithFailedMails(workspace, MAX_LISTED)) {
-      Buyer buyer = kept.buyer();
+    for (StoredBuyer record : personalData.index().buyersWithFailedMails(workspace, MAX_LISTED)) {
+      Buyer buyer = record.buyer();
       buyer
           .failedMails()
           .forEach(
@@ -81,10 +81,10 @@ final class FailedMailEndpoints {
     // Outsiders can cause these, and must not push buyers off the list.
     for (UndeliveredMails.Failure failure :
         others.subList(0, Math.clamp((long) MAX_LISTED - all.size(), 0, others.size()))) {
-      QueuedEmail queued = failure.queued();
+      QueuedEmail email = failure.queued();
       all.add(
           new FailedMail(
-              queued == null ? "" : queued.event(), "", failure.mail(), failure.result()));
+              email == null ? "" : email.event(), "", failure.mail(), failure.result()));
     }
 
     int total =
@@ -107,16 +107,16 @@ final class FailedMailEndpoints {
     String order = exchange.body(MailRetry.class).order();
     notifications.requireMailServer();
     String workspace = exchange.credential().workspace();
-    List<StoredBuyer> failed =
+    List<StoredBuyer> buyers =
         personalData.index().buyersWithFailedMails(workspace, Integer.MAX_VALUE).stream()
-            .filter(kept -> order == null || kept.buyer().order().equals(order))
-            .filter(kept -> !kept.buyer().failedMails().isEmpty())
+            .filter(storedBuyer -> order == null || storedBuyer.buyer().order().equals(order))
+            .filter(storedBuyer -> !storedBuyer.buyer().failedMails().isEmpty())
             .toList();
-    for (int first = 0; first < failed.size(); first += BATCH) {
-      requeue(workspace, failed.subList(first, Math.min(failed.size(), first + BATCH)));
+    for (int first = 0; first < buyers.size(); first += BATCH) {
+      requeue(workspace, buyers.subList(first, Math.min(buyers.size(), first + BATCH)));
     }
     int others = order == null ? outbox.undelivered().requeue(workspace) : 0;
-    return ApiResponse.json(200, new WrittenTo(failed.size() + others));
+    return ApiResponse.json(200, new WrittenTo(buyers.size() + others));
   }
 
   /** Reads the buyers again whenever one of them has changed meanwhile. */

@@ -87,10 +87,10 @@ final class MailBackoff {
   }
 
   /** Drops the expired delays of emails that are no longer queued. */
-  void evictUnqueued(List<Waiting> queued) {
-    Set<MailKey> gone = new HashSet<>(delays.keySet());
-    queued.forEach(mail -> gone.remove(MailKey.of(mail)));
-    for (MailKey name : gone) {
+  void evictUnqueued(List<Waiting> queuedMails) {
+    Set<MailKey> staleKeys = new HashSet<>(delays.keySet());
+    queuedMails.forEach(mail -> staleKeys.remove(MailKey.of(mail)));
+    for (MailKey name : staleKeys) {
       delays.computeIfPresent(name, (_, delay) -> delay.hasElapsed(time.nanos()) ? null : delay);
     }
   }

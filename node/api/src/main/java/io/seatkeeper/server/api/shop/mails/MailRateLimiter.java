@@ -56,7 +56,7 @@ final class MailRateLimiter {
     evictExpired(nowWallMillis);
     for (String name : limitKeys) {
       List<CountedMail> before = recentMails.getOrDefault(name, List.of());
-      if (before.stream().anyMatch(each -> each.mail.equals(mail))) {
+      if (before.stream().anyMatch(entry -> entry.mail.equals(mail))) {
         return true;
       }
       if (before.stream().filter(each -> !each.isExpired(nowWallMillis)).count() >= MAX_PER_HOUR) {
@@ -71,7 +71,7 @@ final class MailRateLimiter {
   synchronized void release(List<String> limitKeys, String mail) {
     limitKeys.stream()
         .flatMap(name -> Stream.ofNullable(recentMails.get(name)))
-        .forEach(counted -> counted.removeIf(each -> each.mail.equals(mail)));
+        .forEach(mails -> mails.removeIf(entry -> entry.mail.equals(mail)));
   }
 
   private void countMail(String name, CountedMail mail) {
@@ -86,9 +86,9 @@ final class MailRateLimiter {
   synchronized void recoverCounts(String group, Buyer buyer) {
     for (BuyerMail mail : buyer.unconfirmed() ? buyer.mails() : List.<BuyerMail>of()) {
       if (mail.state() == MailState.SENT) {
-        CountedMail sent = new CountedMail("", Instant.parse(mail.at()).toEpochMilli());
-        countMail(orderKey(group, buyer.order()), sent);
-        countMail(addressKey(buyer.mail()), sent);
+        CountedMail sentMail = new CountedMail("", Instant.parse(mail.at()).toEpochMilli());
+        countMail(orderKey(group, buyer.order()), sentMail);
+        countMail(addressKey(buyer.mail()), sentMail);
       }
     }
   }

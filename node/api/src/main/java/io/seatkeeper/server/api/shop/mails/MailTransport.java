@@ -37,8 +37,8 @@ final class MailTransport implements AutoCloseable {
   }
 
   /** Whether emails must wait, because there is no address that they could link to. */
-  boolean lacksAddress(Session with) {
-    return !activeMailServer.mayLinkTo(with.settings.pages());
+  boolean lacksAddress(Session session) {
+    return !activeMailServer.mayLinkTo(session.settings.pages());
   }
 
   Optional<SmtpClient> smtpClient() {
@@ -46,8 +46,8 @@ final class MailTransport implements AutoCloseable {
   }
 
   /** Composes an email; null if it is no longer needed, or its workspace may not send. */
-  @Nullable EmailMessage compose(Session with, MailOutbox.Waiting mail) {
-    return activeMailServer.isAllowedFor(mail.workspace()) ? with.composer.compose(mail) : null;
+  @Nullable EmailMessage compose(Session session, MailOutbox.Waiting mail) {
+    return activeMailServer.isAllowedFor(mail.workspace()) ? session.composer.compose(mail) : null;
   }
 
   @Override

@@ -105,8 +105,8 @@ public final class NotificationService {
   }
 
   /** Queues the email that an order's state calls for, once. */
-  public void queueDueMails(LoadedOrder found) throws InterruptedException {
-    queueDueMails(List.of(found));
+  public void queueDueMails(LoadedOrder order) throws InterruptedException {
+    queueDueMails(List.of(order));
   }
 
   /** Handles up to {@link #BATCH} orders in one log entry. */
@@ -114,16 +114,16 @@ public final class NotificationService {
     if (!isMailEnabled()) {
       return;
     }
-    Map<List<String>, LoadedOrder> distinct = new LinkedHashMap<>();
+    Map<List<String>, LoadedOrder> distinctOrders = new LinkedHashMap<>();
     for (LoadedOrder found : orders) {
       OrderView order = found.order();
       if (holds.tryReleaseHold(order)) {
-        distinct.put(List.of(order.workspace(), order.group(), order.reference()), found);
+        distinctOrders.put(List.of(order.workspace(), order.group(), order.reference()), found);
       }
     }
     boolean done = false;
     while (!done) {
-      done = outbox.enqueue(distinct.values().stream().flatMap(this::dueMail).toList());
+      done = outbox.enqueue(distinctOrders.values().stream().flatMap(this::dueMail).toList());
     }
   }
 
@@ -131,17 +131,17 @@ public final class NotificationService {
     if (found.order().state() == OrderState.OPEN) {
       return Stream.empty();
     }
-    StoredBuyer kept = buyerOf(found);
-    OrderNotificationRule.DueMail due =
-        kept == null ? null : OrderNotificationRule.dueMail(found.order(), kept.buyer());
+    StoredBuyer record = buyerOf(found);
+    OrderNotificationRule.DueMail dueMail =
+        record == null ? null : OrderNotificationRule.dueMail(found.order(), record.buyer());
     boolean tooOld =
-        due != null
-            && OrderNotificationRule.isNotice(due.kind())
-            && due.number()
+        dueMail != null
+            && OrderNotificationRule.isNotice(dueMail.kind())
+            && dueMail.number()
                 < found.event().shard().read(ShardView::wallMillis) - MAX_NOTICE_AGE.toMillis();
-    return kept == null || due == null || tooOld
+    return record == null || dueMail == null || tooOld
         ? Stream.empty()
-        : Stream.of(outboxAddition(found, kept, due.kind(), due.number()));
+        : Stream.of(outboxAddition(found, record, dueMail.kind(), dueMail.number()));
   }
 
   /** Notifies the buyer of a later order or payment that will not be restored, once. */
@@ -174,33 +174,33 @@ public final class NotificationService {
   }
 
   /** Queues the ticket email, even if it was held back. */
-  public void sendTickets(LoadedOrder found) throws InterruptedException {
-    var _ = queueForOrder(found, TICKETS, 1);
+  public void sendTickets(LoadedOrder order) throws InterruptedException {
+    var _ = queueForOrder(order, TICKETS, 1);
   }
 
   /** Records a reissue with the order's buyer, together with the email that has the new link. */
-  public void queueReissue(LoadedOrder found, int generation) throws InterruptedException {
-    String workspace = found.event().workspace();
+  public void queueReissue(LoadedOrder loadedOrder, int generation) throws InterruptedException {
+    String workspace = loadedOrder.event().workspace();
     personalData.catchUp(workspace);
-    for (StoredBuyer kept = buyerOf(found);
-        kept != null && kept.buyer().linkGeneration() < generation;
-        kept = buyerOf(found)) {
+    for (StoredBuyer record = buyerOf(loadedOrder);
+        record != null && record.buyer().linkGeneration() < generation;
+        record = buyerOf(loadedOrder)) {
       StoredBuyer next =
           new StoredBuyer(
-              kept.group(),
-              kept.revision(),
-              kept.endsWallMillis(),
-              kept.buyer().withGeneration(generation));
+              record.group(),
+              record.revision(),
+              record.endsWallMillis(),
+              record.buyer().withGeneration(generation));
       // What was emailed is replaced by email, even if that has to wait for a mail server.
-      OrderNotificationRule.DueMail due =
-          isMailEnabled() || kept.buyer().mails().stream().anyMatch(BuyerMail::mayHaveArrived)
-              ? OrderNotificationRule.reissueMail(found.order(), kept.buyer())
+      OrderNotificationRule.DueMail dueMail =
+          isMailEnabled() || record.buyer().mails().stream().anyMatch(BuyerMail::mayHaveArrived)
+              ? OrderNotificationRule.reissueMail(loadedOrder.order(), record.buyer())
               : null;
       if (outbox.enqueue(
           List.of(
-              due == null
+              dueMail == null
                   ? new Addition(workspace, next, List.of())
-                  : outboxAddition(found, next, due.kind(), due.number())))) {
+                  : outboxAddition(loadedOrder, next, dueMail.kind(), dueMail.number())))) {
         return;
       }
     }
@@ -217,18 +217,18 @@ public final class NotificationService {
    * @param minNumber the lowest number that the email may have
    * @return false if the buyer has no address
    */
-  boolean queueForOrder(LoadedOrder found, String kind, long minNumber)
+  boolean queueForOrder(LoadedOrder order, String kind, long minNumber)
       throws InterruptedException {
     while (true) {
-      StoredBuyer kept = buyerOf(found);
-      if (kept == null || kept.buyer().mail().isEmpty()) {
+      StoredBuyer record = buyerOf(order);
+      if (record == null || record.buyer().mail().isEmpty()) {
         return false;
       }
       // A reminder keeps its number, which is the start that it is for.
-      BuyerMail before = kind.equals(REMINDER) ? null : kept.buyer().latestMail(kind);
+      BuyerMail before = kind.equals(REMINDER) ? null : record.buyer().latestMail(kind);
       boolean waits = before != null && before.state() == MailState.WAITING;
       long number = before == null ? minNumber : Math.max(minNumber, before.number() + 1);
-      if (waits || tryQueue(found, List.of(kept), kind, number)) {
+      if (waits || tryQueue(order, List.of(record), kind, number)) {
         return true;
       }
     }
@@ -239,34 +239,34 @@ public final class NotificationService {
    * notified of changes too.
    *
    * @param number distinguishes it from other emails of its kind
-   * @param wanted excludes buyers who need none
+   * @param filter excludes buyers who need none
    * @return the number of recipients, including earlier ones
    */
-  int queueForEvent(EventMetadata metadata, String kind, long number, Predicate<Buyer> wanted)
+  int queueForEvent(EventMetadata metadata, String kind, long number, Predicate<Buyer> filter)
       throws InterruptedException {
-    List<Buyer> told = new ArrayList<>();
-    List<LoadedOrder> found = new ArrayList<>();
+    List<Buyer> notifiedBuyers = new ArrayList<>();
+    List<LoadedOrder> loadedOrders = new ArrayList<>();
     List<StoredBuyer> batch = new ArrayList<>();
-    for (StoredBuyer kept : buyersOf(metadata)) {
-      Buyer buyer = kept.buyer();
-      boolean asked = !buyer.mail().isEmpty() && wanted.test(buyer);
+    for (StoredBuyer record : buyersOf(metadata)) {
+      Buyer buyer = record.buyer();
+      boolean asked = !buyer.mail().isEmpty() && filter.test(buyer);
       LoadedOrder order = asked ? findBookedOrder(metadata, buyer, kind) : null;
       if (order == null || OrderNotificationRule.awaitsConfirmation(order.order(), buyer)) {
         continue;
       }
-      told.add(buyer);
+      notifiedBuyers.add(buyer);
       BuyerMail before = buyer.latestMail(kind);
       if (before != null && isSent(before, number)) {
         continue;
       }
-      found.add(order);
-      batch.add(kept);
+      loadedOrders.add(order);
+      batch.add(record);
       if (batch.size() == BATCH) {
-        flushBatch(found, batch, kind, number);
+        flushBatch(loadedOrders, batch, kind, number);
       }
     }
-    flushBatch(found, batch, kind, number);
-    return told.size() + queueForOtherHolders(metadata, kind, number, told);
+    flushBatch(loadedOrders, batch, kind, number);
+    return notifiedBuyers.size() + queueForOtherHolders(metadata, kind, number, notifiedBuyers);
   }
 
   /** Returns the number of holders who are not among some buyers, including earlier recipients. */
@@ -302,18 +302,18 @@ public final class NotificationService {
 
   /** Whether {@link #queueForEvent} may find somebody in an order who has not had a reminder. */
   boolean mayNeedReminder(
-      EventMetadata event, OrderView order, long number, Predicate<Buyer> wanted) {
+      EventMetadata event, OrderView order, long number, Predicate<Buyer> filter) {
     if (!order.annotations().tickets().transfers().isEmpty()) {
       return true;
     }
-    StoredBuyer kept =
+    StoredBuyer record =
         attendsEvent(order, event.number(), false)
             ? personalData.buyer(event.workspace(), event.group(), order.reference())
             : null;
-    if (kept == null || kept.buyer().mail().isEmpty() || !wanted.test(kept.buyer())) {
+    if (record == null || record.buyer().mail().isEmpty() || !filter.test(record.buyer())) {
       return false;
     }
-    BuyerMail before = kept.buyer().latestMail(REMINDER);
+    BuyerMail before = record.buyer().latestMail(REMINDER);
     return before == null || !isSent(before, number);
   }
 
@@ -328,25 +328,25 @@ public final class NotificationService {
   public List<StoredBuyer> messageRecipients(
       EventMetadata event, String kind, long untilWallMillis, long cancelledWallMillis) {
     Map<String, StoredBuyer> byAddress = new LinkedHashMap<>();
-    List<OrderView> all = event.shard().read(view -> view.orders(event.number()));
-    Set<String> leftEarlier = ordersMovedAwayBefore(event, all, cancelledWallMillis);
-    for (OrderView order : all) {
-      StoredBuyer kept =
+    List<OrderView> eventOrders = event.shard().read(view -> view.orders(event.number()));
+    Set<String> leftEarlier = ordersMovedAwayBefore(event, eventOrders, cancelledWallMillis);
+    for (OrderView order : eventOrders) {
+      StoredBuyer record =
           order.state().isPastCheckout()
               ? personalData.buyer(event.workspace(), event.group(), order.reference())
               : null;
-      if (kept == null || kept.buyer().mail().isEmpty()) {
+      if (record == null || record.buyer().mail().isEmpty()) {
         continue;
       }
-      String address = PersonalDataStore.normaliseAddress(kept.buyer().mail());
-      if (kept.buyer().latestMail(kind) != null) {
-        byAddress.put(address, kept);
+      String address = PersonalDataStore.normaliseAddress(record.buyer().mail());
+      if (record.buyer().latestMail(kind) != null) {
+        byAddress.put(address, record);
       } else if (order.openedWallMillis() <= untilWallMillis
           && (attendsEvent(order, event.number(), true)
-              || (hasEndedSince(order, kept.buyer(), cancelledWallMillis)
+              || (hasEndedSince(order, record.buyer(), cancelledWallMillis)
                   && !leftEarlier.contains(order.reference())))
-          && !OrderNotificationRule.awaitsConfirmation(order, kept.buyer())) {
-        byAddress.putIfAbsent(address, kept);
+          && !OrderNotificationRule.awaitsConfirmation(order, record.buyer())) {
+        byAddress.putIfAbsent(address, record);
       }
     }
     return List.copyOf(byAddress.values());
@@ -354,26 +354,26 @@ public final class NotificationService {
 
   /** The orders that have changed since a time, but had only other dates by then. */
   private Set<String> ordersMovedAwayBefore(
-      EventMetadata event, List<OrderView> all, long wallMillis) {
-    List<OrderView> gone =
-        all.stream()
+      EventMetadata event, List<OrderView> eventOrders, long wallMillis) {
+    List<OrderView> movedOrders =
+        eventOrders.stream()
             .filter(order ->
                 order.changedWallMillis() >= wallMillis
                     && order.lines().stream().noneMatch(line -> line.event() == event.number()))
             .toList();
-    return places.placesOf(event.shard(), gone).entrySet().stream()
-        .filter(each ->
-            each.getValue().returnedWallMillis(event.number()).orElse(wallMillis) < wallMillis)
+    return places.placesOf(event.shard(), movedOrders).entrySet().stream()
+        .filter(entry ->
+            entry.getValue().returnedWallMillis(event.number()).orElse(wallMillis) < wallMillis)
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
   }
 
   /** An order that ended earlier still changes when it is refunded. */
   private static boolean hasEndedSince(OrderView order, Buyer buyer, long wallMillis) {
-    BuyerMail told = buyer.latestMail(CANCELLED);
+    BuyerMail lastMail = buyer.latestMail(CANCELLED);
     return buyer.bought()
         && order.changedWallMillis() >= wallMillis
-        && (told == null || Instant.parse(told.at()).toEpochMilli() >= wallMillis);
+        && (lastMail == null || Instant.parse(lastMail.at()).toEpochMilli() >= wallMillis);
   }
 
   /** Queues an email to buyers. A batch in which one has changed is left for the next call. */
@@ -432,46 +432,46 @@ public final class NotificationService {
   }
 
   private @Nullable LoadedOrder findBookedOrder(EventMetadata metadata, Buyer buyer, String kind) {
-    LoadedOrder found = orders.findOrNull(metadata.workspace(), buyer.event(), buyer.order());
-    return found != null
-            && found.event().group().equals(metadata.group())
-            && attendsEvent(found.order(), metadata.number(), kind.equals(CHANGED))
-        ? found
+    LoadedOrder loadedOrder = orders.findOrNull(metadata.workspace(), buyer.event(), buyer.order());
+    return loadedOrder != null
+            && loadedOrder.event().group().equals(metadata.group())
+            && attendsEvent(loadedOrder.order(), metadata.number(), kind.equals(CHANGED))
+        ? loadedOrder
         : null;
   }
 
   /** Queues and clears a batch; one by one if a buyer was modified concurrently. */
   private void flushBatch(
-      List<LoadedOrder> found, List<StoredBuyer> batch, String kind, long number)
+      List<LoadedOrder> loadedOrders, List<StoredBuyer> batch, String kind, long number)
       throws InterruptedException {
-    if (!batch.isEmpty() && !tryQueue(found.getFirst(), batch, kind, number)) {
-      for (LoadedOrder each : found) {
-        queueForOrder(each, kind, number);
+    if (!batch.isEmpty() && !tryQueue(loadedOrders.getFirst(), batch, kind, number)) {
+      for (LoadedOrder order : loadedOrders) {
+        queueForOrder(order, kind, number);
       }
     }
-    found.clear();
+    loadedOrders.clear();
     batch.clear();
   }
 
-  private boolean tryQueue(LoadedOrder found, List<StoredBuyer> buyers, String kind, long number)
+  private boolean tryQueue(LoadedOrder order, List<StoredBuyer> buyers, String kind, long number)
       throws InterruptedException {
     return outbox.enqueue(
-        buyers.stream().map(kept -> outboxAddition(found, kept, kind, number)).toList());
+        buyers.stream().map(buyer -> outboxAddition(order, buyer, kind, number)).toList());
   }
 
   /** The recipient of an email has bought, and gets the full retention period. */
-  private Addition outboxAddition(LoadedOrder found, StoredBuyer kept, String kind, long number) {
+  private Addition outboxAddition(LoadedOrder found, StoredBuyer record, String kind, long number) {
     String workspace = found.event().workspace();
-    StoredBuyer longer =
-        kept.buyer().bought()
-            ? kept
+    StoredBuyer retainedBuyer =
+        record.buyer().bought()
+            ? record
             : new StoredBuyer(
-                kept.group(),
-                kept.revision(),
-                found.order().reference().equals(kept.buyer().order())
+                record.group(),
+                record.revision(),
+                found.order().reference().equals(record.buyer().order())
                     ? retention.endWallMillis(found, true)
-                    : retention.endWallMillis(workspace, kept.buyer().event(), true),
-                kept.buyer().asPaid());
-    return new Addition(workspace, longer, kind, number);
+                    : retention.endWallMillis(workspace, record.buyer().event(), true),
+                record.buyer().asPaid());
+    return new Addition(workspace, retainedBuyer, kind, number);
   }
 }

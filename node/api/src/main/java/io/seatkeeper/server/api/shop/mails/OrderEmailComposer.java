@@ -89,28 +89,28 @@ public final class OrderEmailComposer {
 
   /** Whether an email must wait, because its network or event has caused too many. */
   boolean isHeldBack(Waiting waiting) {
-    StoredBuyer kept =
+    StoredBuyer record =
         CAUSED_BY_BUYERS.contains(waiting.mail().kind())
             ? personalData.buyer(waiting.workspace(), waiting.group(), waiting.mail().order())
             : null;
-    String network = kept == null ? null : kept.buyer().network();
-    OrderService.LoadedOrder found =
+    String network = record == null ? null : record.buyer().network();
+    OrderService.LoadedOrder loadedOrder =
         network == null ? null : findOrder(waiting.workspace(), waiting.mail());
-    if (kept == null || network == null || found == null) {
+    if (record == null || network == null || loadedOrder == null) {
       return false;
     }
-    if (!kept.buyer().unconfirmed()) {
-      mailGuard.onAddressConfirmed(network, kept.buyer().mail(), found.event());
+    if (!record.buyer().unconfirmed()) {
+      mailGuard.onAddressConfirmed(network, record.buyer().mail(), loadedOrder.event());
       return false;
     }
     // Test payments cost nothing, but a load test on the node's machine is no outsider. Live
     // tickets need a payment, a confirmed address or a request by staff.
     boolean exempt =
-        found.event().mode() == Mode.TEST
+        loadedOrder.event().mode() == Mode.TEST
             ? network.equals(MailGuard.LOCAL)
             : waiting.mail().kind().equals(NotificationService.TICKETS)
-                || (found.order().wasCaptured() && !found.order().isFree());
-    return !exempt && !mailGuard.tryAdmitMail(network, kept.buyer().mail(), found.event());
+                || (loadedOrder.order().wasCaptured() && !loadedOrder.order().isFree());
+    return !exempt && !mailGuard.tryAdmitMail(network, record.buyer().mail(), loadedOrder.event());
   }
 
   /** The recipient of an email, and the limits that it counts towards. */
@@ -122,12 +122,12 @@ public final class OrderEmailComposer {
         || waiting.mail().kind().equals(NotificationService.ORDERS)) {
       return null;
     }
-    StoredBuyer kept =
+    StoredBuyer record =
         personalData.buyer(waiting.workspace(), waiting.group(), waiting.mail().order());
-    OrderService.LoadedOrder found = findOrder(waiting.workspace(), waiting.mail());
-    return kept == null || found == null || kept.buyer().mail().isEmpty()
+    OrderService.LoadedOrder order = findOrder(waiting.workspace(), waiting.mail());
+    return record == null || order == null || record.buyer().mail().isEmpty()
         ? null
-        : new Envelope(kept.buyer().mail(), rateLimitKeys(found, waiting, kept.buyer()));
+        : new Envelope(record.buyer().mail(), rateLimitKeys(order, waiting, record.buyer()));
   }
 
   /** Returns null if the email is no longer needed. */
@@ -153,42 +153,42 @@ public final class OrderEmailComposer {
 
   private @Nullable EmailMessage composeForBuyer(Waiting waiting) throws InterruptedException {
     QueuedEmail queuedEmail = waiting.mail();
-    StoredBuyer kept =
+    StoredBuyer record =
         personalData.buyer(waiting.workspace(), waiting.group(), queuedEmail.order());
-    if (kept == null || kept.buyer().mail().isEmpty()) {
+    if (record == null || record.buyer().mail().isEmpty()) {
       return null;
     }
-    Buyer buyer = kept.buyer();
+    Buyer buyer = record.buyer();
     if (queuedEmail.kind().equals(NotificationService.ORDERS)) {
       return linksEmail.compose(waiting, buyer, keys -> messageId(waiting, keys, 0));
     }
-    OrderService.LoadedOrder found = findOrder(waiting.workspace(), queuedEmail);
+    OrderService.LoadedOrder loadedOrder = findOrder(waiting.workspace(), queuedEmail);
     if (queuedEmail.kind().equals(NotificationService.DISCARDED)) {
       // An order that stands was applied after all, or the provider has reported its payment.
-      return found != null && OrderNotificationRule.stands(found.order())
+      return loadedOrder != null && OrderNotificationRule.stands(loadedOrder.order())
           ? null
-          : composeDiscardNotice(waiting, found, buyer);
+          : composeDiscardNotice(waiting, loadedOrder, buyer);
     }
     boolean cancelled = queuedEmail.kind().equals(NotificationService.CANCELLED);
-    if (found == null || (!cancelled && EventDirectory.isDeleted(found.event()))) {
+    if (loadedOrder == null || (!cancelled && EventDirectory.isDeleted(loadedOrder.event()))) {
       return null;
     }
-    int generation = found.order().link().generation();
+    int generation = loadedOrder.order().link().generation();
     if (generation < buyer.linkGeneration()) {
-      var _ = links.advanceTo(found, buyer.linkGeneration());
+      var _ = links.advanceTo(loadedOrder, buyer.linkGeneration());
       return composeForBuyer(waiting);
     }
-    EmailMessage email = composeAboutOrder(waiting, found, buyer);
+    EmailMessage email = composeAboutOrder(waiting, loadedOrder, buyer);
     return isStillAddressee(waiting, buyer, generation) ? email : composeForBuyer(waiting);
   }
 
   private EmailMessage composeDiscardNotice(
-      Waiting waiting, OrderService.@Nullable LoadedOrder found, Buyer buyer) {
+      Waiting waiting, OrderService.@Nullable LoadedOrder loadedOrder, Buyer buyer) {
     EmailTexts emailTexts = new EmailTexts(texts, buyer.language());
     EventMetadata event =
         orders.events().findOrNull(WorkspaceScope.of(waiting.workspace()), buyer.event());
     long number = waiting.mail().number();
-    boolean remains = found != null && TicketEligibility.awaitsPayment(found.order());
+    boolean remains = loadedOrder != null && TicketEligibility.awaitsPayment(loadedOrder.order());
     EmailDraft draft = unticketed.draftDiscarded(event, number, remains, buyer, emailTexts);
     boolean paid =
         number == OrderNotificationRule.DISCARDED_PAID

@@ -114,16 +114,16 @@ public final class OrderLinkRecovery {
    */
   private boolean tryQueueMail(String workspace, List<StoredBuyer> buyers)
       throws InterruptedException {
-    Instant lately = time.instant().minus(MIN_INTERVAL);
+    Instant cutoff = time.instant().minus(MIN_INTERVAL);
     boolean told =
         buyers.stream()
-            .map(kept -> kept.buyer().latestMail(NotificationService.ORDERS))
-            .anyMatch(last -> last != null && Instant.parse(last.at()).isAfter(lately));
-    List<RecoveredOrder> lost = told ? List.of() : ordersOfBuyers(workspace, buyers);
-    if (lost.isEmpty()) {
+            .map(record -> record.buyer().latestMail(NotificationService.ORDERS))
+            .anyMatch(last -> last != null && Instant.parse(last.at()).isAfter(cutoff));
+    List<RecoveredOrder> recoveredOrders = told ? List.of() : ordersOfBuyers(workspace, buyers);
+    if (recoveredOrders.isEmpty()) {
       return true;
     }
-    StoredBuyer newest = lost.getFirst().stored;
+    StoredBuyer newest = recoveredOrders.getFirst().stored;
     BuyerMail before = newest.buyer().latestMail(NotificationService.ORDERS);
     long number = before == null ? 1 : before.number() + 1;
     return outbox.enqueue(
@@ -138,26 +138,26 @@ public final class OrderLinkRecovery {
 
   private List<RecoveredOrder> ordersOfBuyers(String workspace, List<StoredBuyer> buyers)
       throws InterruptedException {
-    List<RecoveredOrder> found = new ArrayList<>();
-    for (StoredBuyer kept : buyers) {
-      RecoveredOrder order = findBoughtOrder(workspace, kept).orElse(null);
-      if (order != null && links.isAddressee(order.access.order(), kept.buyer())) {
-        found.add(order);
+    List<RecoveredOrder> recoveredOrders = new ArrayList<>();
+    for (StoredBuyer record : buyers) {
+      RecoveredOrder order = findBoughtOrder(workspace, record).orElse(null);
+      if (order != null && links.isAddressee(order.access.order(), record.buyer())) {
+        recoveredOrders.add(order);
       }
     }
-    return found.stream()
+    return recoveredOrders.stream()
         .sorted(Comparator.comparingLong(lost -> -lost.access.order().openedWallMillis()))
         .limit(MAX_LINKS)
         .toList();
   }
 
   /** Empty if the order was purged, or never bought. */
-  private Optional<RecoveredOrder> findBoughtOrder(String workspace, StoredBuyer kept) {
-    Buyer buyer = kept.buyer();
+  private Optional<RecoveredOrder> findBoughtOrder(String workspace, StoredBuyer record) {
+    Buyer buyer = record.buyer();
     try {
       AuthorisedOrder shown = orderAccess.findForBuyer(workspace, buyer.event(), buyer.order());
       return isBought(shown.order().state(), buyer)
-          ? Optional.of(new RecoveredOrder(kept, shown))
+          ? Optional.of(new RecoveredOrder(record, shown))
           : Optional.empty();
     } catch (ProblemException e) {
       if (e.problem().status() < 500) {

@@ -79,25 +79,25 @@ final class OrderNotificationRule {
    * The notice for a buyer who may rely on a later sale that is discarded; null if none is needed.
    * Anybody can enter an address, so it must have had an email or belong to a real payment.
    *
-   * @param later the order at the end of the backup
-   * @param restored null if the restore point lacks the order
+   * @param laterOrder the order at the end of the backup
+   * @param restoredOrder null if the restore point lacks the order
    */
   static @Nullable DueMail discardNotice(
-      OrderView later, @Nullable OrderView restored, Buyer buyer, boolean live) {
-    boolean paid = later.wasCaptured() && !later.isFree();
+      OrderView laterOrder, @Nullable OrderView restoredOrder, Buyer buyer, boolean live) {
+    boolean paid = laterOrder.wasCaptured() && !laterOrder.isFree();
     if (buyer.mail().isEmpty()
         || (buyer.told() == null && !(paid && live))
         || buyer.latestMail(NotificationService.DISCARDED) != null
         || NotificationService.areTicketsHeldBack(buyer)
-        || awaitsConfirmation(later, buyer)) {
+        || awaitsConfirmation(laterOrder, buyer)) {
       return null;
     }
     boolean needed =
-        restored == null
-            ? later.state().isBooked()
+        restoredOrder == null
+            ? laterOrder.state().isBooked()
                 || (buyer.told() != null && !wasSent(buyer, NotificationService.CANCELLED))
-            : stands(later) && !stands(restored);
-    long number = paid ? DISCARDED_PAID : later.isFree() ? DISCARDED_FREE : DISCARDED_UNPAID;
+            : stands(laterOrder) && !stands(restoredOrder);
+    long number = paid ? DISCARDED_PAID : laterOrder.isFree() ? DISCARDED_FREE : DISCARDED_UNPAID;
     return needed ? new DueMail(NotificationService.DISCARDED, number) : null;
   }
 

@@ -132,8 +132,8 @@ public final class OrderNotificationTask implements AutoCloseable {
     }
   }
 
-  private void addChange(ChangedOrder changed) {
-    changedOrders.add(new Unchecked(changed, time.millis()));
+  private void addChange(ChangedOrder change) {
+    changedOrders.add(new Unchecked(change, time.millis()));
     count.incrementAndGet();
   }
 
@@ -190,14 +190,14 @@ public final class OrderNotificationTask implements AutoCloseable {
   /** Later changes wait for the next round, so that a rush does not keep emails from being sent. */
   private void checkChangedOrders() throws InterruptedException {
     int changes = count.get();
-    for (int checked = 0;
-        checked < changes
-            && (count.get() > MAX_BACKLOG / 2 || outboxSender.listing().wantsMore(checked));
-        checked += NotificationService.BATCH) {
+    for (int checkedCount = 0;
+        checkedCount < changes
+            && (count.get() > MAX_BACKLOG / 2 || outboxSender.listing().wantsMore(checkedCount));
+        checkedCount += NotificationService.BATCH) {
       List<ChangedOrder> batch =
           changedOrders.stream().limit(NotificationService.BATCH).map(Unchecked::changed).toList();
       queueDueMails(
-          batch.stream().distinct().flatMap(changed -> findOrder(changed).stream()).toList());
+          batch.stream().distinct().flatMap(change -> findOrder(change).stream()).toList());
       batch.forEach(_ -> changedOrders.remove());
       count.addAndGet(-batch.size());
     }
@@ -205,20 +205,20 @@ public final class OrderNotificationTask implements AutoCloseable {
     outboxSender.listing().setUnqueuedSince(oldest == null ? 0 : oldest.sinceWallMillis);
   }
 
-  private void queueDueMails(List<LoadedOrder> found) throws InterruptedException {
+  private void queueDueMails(List<LoadedOrder> loadedOrders) throws InterruptedException {
     for (List<LoadedOrder> batch :
-        found.stream().gather(Gatherers.windowFixed(NotificationService.BATCH)).toList()) {
+        loadedOrders.stream().gather(Gatherers.windowFixed(NotificationService.BATCH)).toList()) {
       notifications.queueDueMails(batch);
     }
   }
 
-  private Optional<LoadedOrder> findOrder(ChangedOrder changed) {
-    EventName event = changed.shard.read(view -> EventName.of(view.event(changed.event)));
+  private Optional<LoadedOrder> findOrder(ChangedOrder change) {
+    EventName event = change.shard.read(view -> EventName.of(view.event(change.event)));
     return event == null
             || !isAtHome(event.group)
-            || personalData.buyer(event.workspace, event.group, changed.order) == null
+            || personalData.buyer(event.workspace, event.group, change.order) == null
         ? Optional.empty()
-        : findOrder(event.workspace, event.key, changed.order);
+        : findOrder(event.workspace, event.key, change.order);
   }
 
   private Optional<LoadedOrder> findOrder(String workspace, String event, String order) {
@@ -262,9 +262,9 @@ public final class OrderNotificationTask implements AutoCloseable {
     for (String workspace : workspaces()) {
       List<LoadedOrder> batch = new ArrayList<>();
       for (OrderKey order : search.changedSince(workspace, since)) {
-        StoredBuyer kept = personalData.buyer(workspace, order.group(), order.reference());
-        if (kept != null && !kept.buyer().mail().isEmpty()) {
-          findOrder(workspace, kept.buyer().event(), order.reference()).ifPresent(batch::add);
+        StoredBuyer record = personalData.buyer(workspace, order.group(), order.reference());
+        if (record != null && !record.buyer().mail().isEmpty()) {
+          findOrder(workspace, record.buyer().event(), order.reference()).ifPresent(batch::add);
         }
         if (batch.size() == NotificationService.BATCH) {
           queueDueMails(batch);

@@ -37,8 +37,8 @@ final class OutboxListing {
           NotificationService.CANCELLED);
 
   private static final Comparator<Waiting> SENDING_ORDER =
-      Comparator.<Waiting>comparingInt(each -> priorityOf(each.mail().kind()))
-          .thenComparingLong(each -> each.mail().since());
+      Comparator.<Waiting>comparingInt(entry -> priorityOf(entry.mail().kind()))
+          .thenComparingLong(entry -> entry.mail().since());
 
   private final MailBackoff backoff;
   private final BackgroundBudget.Share budget;
@@ -134,10 +134,10 @@ final class OutboxListing {
    * Whether more changed orders should have their emails queued now. Every node stores a queued
    * email, so during a rush only as many are queued as will be sent soon.
    *
-   * @param checked the changes that this round has already checked
+   * @param checkedCount the changes that this round has already checked
    */
-  boolean wantsMore(int checked) {
-    return !budget.isLimited() || (checked < MAX_RUSH_CHANGES && !isBacklogged());
+  boolean wantsMore(int checkedCount) {
+    return !budget.isLimited() || (checkedCount < MAX_RUSH_CHANGES && !isBacklogged());
   }
 
   private boolean isBacklogged() {

@@ -143,17 +143,17 @@ public final class OutboxSender implements AutoCloseable {
   }
 
   private boolean dispatchDueMails() throws InterruptedException {
-    Queue<Waiting> listed = listing.undispatchedMails();
-    if (!listed.isEmpty()) {
+    Queue<Waiting> queue = listing.undispatchedMails();
+    if (!queue.isEmpty()) {
       // The pause that follows a long listing must not use up the round.
       budget.awaitTurn();
     }
     long untilNanos = time.nanos() + ROUND.toNanos();
     boolean probing = throttled;
-    while (!listed.isEmpty() && globalDelay.hasElapsed(time.nanos())) {
+    while (!queue.isEmpty() && globalDelay.hasElapsed(time.nanos())) {
       if (probing && !throttled) {
         // The limit has lifted: list again, so that skipped tickets come first.
-        listed.clear();
+        queue.clear();
         return true;
       }
       // Every other probe uses new emails, in case the limit was only about some recipients.
@@ -161,8 +161,8 @@ public final class OutboxSender implements AutoCloseable {
           throttled
               && globalDelay.failures() % 2 == 1
               && listing.deferredCount() < listing.queuedCount()
-              && backoff.isDeferred(listed.element());
-      if (!yields && backoff.isDue(listed.element())) {
+              && backoff.isDeferred(queue.element());
+      if (!yields && backoff.isDue(queue.element())) {
         budget.awaitTurn();
         long leftNanos = untilNanos - time.nanos();
         MailConnection connection =
@@ -170,9 +170,9 @@ public final class OutboxSender implements AutoCloseable {
         if (connection == null) {
           return true;
         }
-        sendAsync(listed.remove(), connection);
+        sendAsync(queue.remove(), connection);
       } else {
-        listed.remove();
+        queue.remove();
       }
     }
     return false;
@@ -247,9 +247,9 @@ public final class OutboxSender implements AutoCloseable {
           mail, "Too many emails to unconfirmed addresses from this network or event");
       return before.afterDeferral(time.nanos());
     }
-    MailAttempt delegated = delegateToWorker(session, mail, connection);
-    if (delegated != null) {
-      return handleAttempt(session, mail, before, delegated);
+    MailAttempt attempt = delegateToWorker(session, mail, connection);
+    if (attempt != null) {
+      return handleAttempt(session, mail, before, attempt);
     }
     if (!leads) {
       return before;

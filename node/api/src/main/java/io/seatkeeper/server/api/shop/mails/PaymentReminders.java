@@ -67,16 +67,16 @@ final class PaymentReminders {
           // After the restore point, it may have been paid, or its deadline moved with the event.
           continue;
         }
-        StoredBuyer kept =
+        StoredBuyer record =
             personalData.fences().isFenced(order.group())
                 ? null
                 : personalData.buyer(each.workspace(), order.group(), order.reference());
         EventMetadata event =
-            kept == null
+            record == null
                 ? null
-                : events.findOrNull(WorkspaceScope.of(each.workspace()), kept.buyer().event());
-        if (kept != null && event != null && needsReminder(kept.buyer(), now)) {
-          notifications.queueNext(event.workspace(), kept, NotificationService.PAYMENT_REMINDER);
+                : events.findOrNull(WorkspaceScope.of(each.workspace()), record.buyer().event());
+        if (record != null && event != null && needsReminder(record.buyer(), now)) {
+          notifications.queueNext(event.workspace(), record, NotificationService.PAYMENT_REMINDER);
         }
       }
     }

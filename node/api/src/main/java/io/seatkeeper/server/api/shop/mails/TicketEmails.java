@@ -85,15 +85,15 @@ final class TicketEmails {
   static void addCancelledDates(
       EmailBody body,
       OrderEventDetails orderEventDetails,
-      OrderService.LoadedOrder found,
+      OrderService.LoadedOrder loadedOrder,
       EmailTexts words) {
-    List<Integer> left = found.order().lines().stream().map(OrderLine::event).toList();
-    List<Integer> ended =
-        found.order().corrections().returned().stream()
+    List<Integer> left = loadedOrder.order().lines().stream().map(OrderLine::event).toList();
+    List<Integer> endedEvents =
+        loadedOrder.order().corrections().returned().stream()
             .map(OrderLine::event)
             .filter(event -> !left.contains(event))
             .toList();
-    for (EventDescription details : orderEventDetails.describe(found.event(), ended)) {
+    for (EventDescription details : orderEventDetails.describe(loadedOrder.event(), endedEvents)) {
       CalledOff cancellation = details.cancellation();
       if (cancellation != null) {
         body.paragraph(words.partlyCancelledNotice())
@@ -115,7 +115,7 @@ final class TicketEmails {
   /** The start times that an email about these events names. */
   static Map<String, String> startTimes(List<EventDescription> shows) {
     return shows.stream()
-        .filter(each -> each.show().startsAt() != null)
+        .filter(details -> details.show().startsAt() != null)
         .collect(
             Collectors.toMap(
                 EventDescription::event, each -> Objects.requireNonNull(each.show().startsAt())));
@@ -124,16 +124,16 @@ final class TicketEmails {
   /** Names each start time that differs from the one in the buyer's last email. */
   static void addChangedStartTimes(
       EmailBody body, List<EventDescription> shows, Buyer buyer, EmailTexts words) {
-    NotifiedState notified = buyer.told();
-    Map<String, String> known =
-        notified == null || notified.starts() == null ? Map.of() : notified.starts();
+    NotifiedState notifiedState = buyer.told();
+    Map<String, String> knownStarts =
+        notifiedState == null || notifiedState.starts() == null ? Map.of() : notifiedState.starts();
     for (EventDescription details : shows) {
-      String was = known.get(details.event());
+      String oldStart = knownStarts.get(details.event());
       String now = details.show().startsAt();
-      if (was != null && now != null && !Instant.parse(was).equals(Instant.parse(now))) {
+      if (oldStart != null && now != null && !Instant.parse(oldStart).equals(Instant.parse(now))) {
         body.paragraph(
             words.newStart(
-                Instant.parse(now), Instant.parse(was), ZoneId.of(details.show().timeZone())));
+                Instant.parse(now), Instant.parse(oldStart), ZoneId.of(details.show().timeZone())));
       }
     }
   }
@@ -243,8 +243,8 @@ final class TicketEmails {
       NotifiedState now = OrderNotificationRule.notifiedStateOf(order);
       String currency = order.currency();
       int digits = Currencies.decimals(currency);
-      long back = now.moneyBack() - buyer.notifiedRefund();
-      String money = back <= 0 ? "" : UnticketedEmails.refundNotice(order, back, words);
+      long newRefund = now.moneyBack() - buyer.notifiedRefund();
+      String money = newRefund <= 0 ? "" : UnticketedEmails.refundNotice(order, newRefund, words);
       NotifiedState before = buyer.told();
       if (before != null && before.places() == now.places()) {
         body.paragraph(words.refundedIntro(orderTickets.order()))
@@ -301,19 +301,19 @@ final class TicketEmails {
             .forEach(show -> body.panel(formatEvent(show, words.ticketTexts())));
       }
       body.button(words.openLinkLabel(), page);
-      NotifiedState notified = buyer.told();
+      NotifiedState notifiedState = buyer.told();
       return new EmailDraft(
           words.changedSubject(orderTickets.eventName()),
           body,
           null,
-          notified == null ? null : notified.withStarts(startTimes(shows)));
+          notifiedState == null ? null : notifiedState.withStarts(startTimes(shows)));
     }
 
     @Nullable EmailDraft draftNotice(String kind) {
       List<OrderLine> lines = new ArrayList<>();
       OrderNotificationRule.changesForNotice(found.order(), kind)
-          .forEach(each ->
-              new OrderLine(each.event(), each.object(), 1, each.ticketType(), 0, 0)
+          .forEach(change ->
+              new OrderLine(change.event(), change.object(), 1, change.ticketType(), 0, 0)
                   .appendTo(lines));
       ResaleTexts resale = new ResaleTexts(words, orderTickets.eventName());
       boolean transferred = kind.equals(NotificationService.TRANSFERRED);

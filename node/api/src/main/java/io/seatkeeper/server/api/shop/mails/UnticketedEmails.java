@@ -51,18 +51,18 @@ final class UnticketedEmails {
 
   /** The reservation mail with payment instructions; null once the order is paid or ended. */
   @Nullable EmailDraft draftReservation(
-      QueuedEmail email, LoadedOrder found, Buyer buyer, EmailTexts texts) {
-    OrderView order = found.order();
+      QueuedEmail email, LoadedOrder loadedOrder, Buyer buyer, EmailTexts texts) {
+    OrderView order = loadedOrder.order();
     if (!OrderNotificationRule.isReserved(order)) {
       return null;
     }
-    Order document = found.toBody(settings.pages());
-    List<EventDescription> shows = eventsOf(found);
+    Order document = loadedOrder.toBody(settings.pages());
+    List<EventDescription> shows = eventsOf(loadedOrder);
     EmailBody body =
         new EmailBody()
             .title(document.eventName(), TicketEmails.posterOf(shows, document.eventName()))
             .paragraph(OrderEmailComposer.greeting(buyer, texts));
-    TicketEmails.addCancelledDates(body, orderEventDetails, found, texts);
+    TicketEmails.addCancelledDates(body, orderEventDetails, loadedOrder, texts);
     boolean showChanged = email.kind().equals(NotificationService.CHANGED);
     boolean reminds = email.kind().equals(NotificationService.PAYMENT_REMINDER);
     if (showChanged) {
@@ -84,7 +84,7 @@ final class UnticketedEmails {
     }
     Instructions instructions =
         methods.instructions(
-            found.event(), order, Objects.requireNonNull(OfflinePayment.deferredOf(order)));
+            loadedOrder.event(), order, Objects.requireNonNull(OfflinePayment.deferredOf(order)));
     body.panel(formatPaymentDetails(instructions, texts))
         .paragraph(Objects.requireNonNullElse(instructions.text(), ""))
         .paragraph(texts.paymentHint(instructions.way()))
@@ -114,9 +114,9 @@ final class UnticketedEmails {
         : TicketEmails.formatEvent(show, texts.ticketTexts());
   }
 
-  private List<EventDescription> eventsOf(LoadedOrder found) {
+  private List<EventDescription> eventsOf(LoadedOrder loadedOrder) {
     return orderEventDetails.describe(
-        found.event(), found.order().lines().stream().map(OrderLine::event).toList());
+        loadedOrder.event(), loadedOrder.order().lines().stream().map(OrderLine::event).toList());
   }
 
   private static String formatPlaces(Order order, EventDescription show, EmailTexts texts) {
@@ -160,10 +160,10 @@ final class UnticketedEmails {
   }
 
   /** States why the order has ended, then any refund that no earlier email has mentioned. */
-  EmailDraft draftOrderEnded(LoadedOrder found, Buyer buyer, EmailTexts texts) {
-    OrderView order = found.order();
-    String name = found.toBody(settings.pages()).eventName();
-    List<EventDescription> shows = eventsOf(found);
+  EmailDraft draftOrderEnded(LoadedOrder loadedOrder, Buyer buyer, EmailTexts texts) {
+    OrderView order = loadedOrder.order();
+    String name = loadedOrder.toBody(settings.pages()).eventName();
+    List<EventDescription> shows = eventsOf(loadedOrder);
     List<CalledOff> cancellations =
         shows.stream().map(EventDescription::cancellation).filter(Objects::nonNull).toList();
     OfflinePayment unpaid = order.wasCaptured() ? null : OfflinePayment.deferredOf(order);
@@ -251,8 +251,8 @@ final class UnticketedEmails {
 
   /** The refund method for a bank transfer; empty for other payment methods. */
   static String refundMethodText(OrderView order, EmailTexts texts) {
-    OfflinePayment paid = OfflinePayment.of(order);
-    return paid != null && paid.method() == OfflinePayment.Way.TRANSFER
+    OfflinePayment payment = OfflinePayment.of(order);
+    return payment != null && payment.method() == OfflinePayment.Way.TRANSFER
         ? texts.refundByTransfer()
         : "";
   }
@@ -264,7 +264,7 @@ final class UnticketedEmails {
     // The provider may have been quicker than this mail: the last refund is still on its way.
     long last =
         order.refunds().stream()
-            .filter(each -> each.refund().equals(order.refund()))
+            .filter(refund -> refund.refund().equals(order.refund()))
             .mapToLong(OrderLedger.Refund::amount)
             .sum();
     long coming = Math.min(untold, order.refundDue() > 0 ? order.refundDue() : last);

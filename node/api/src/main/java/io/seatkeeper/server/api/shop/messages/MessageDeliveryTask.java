@@ -127,7 +127,7 @@ final class MessageDeliveryTask {
     /** The emails of a kind that were queued so far. */
     Stream<BuyerMail> mails(String kind) {
       return Stream.concat(
-          buyers.stream().flatMap(kept -> Stream.ofNullable(kept.buyer().latestMail(kind))),
+          buyers.stream().flatMap(record -> Stream.ofNullable(record.buyer().latestMail(kind))),
           holders.stream().flatMap(holder -> Stream.ofNullable(holder.last())));
     }
   }
@@ -146,35 +146,35 @@ final class MessageDeliveryTask {
 
   private static Delivery countDeliveries(Audience audience, Message message) {
     List<MailState> states = audience.mails(message.mailKind()).map(BuyerMail::state).toList();
-    int sent = Collections.frequency(states, MailState.SENT);
+    int sentCount = Collections.frequency(states, MailState.SENT);
     return new Delivery(
         audience.size(),
-        sent,
-        states.size() - sent - Collections.frequency(states, MailState.WAITING));
+        sentCount,
+        states.size() - sentCount - Collections.frequency(states, MailState.WAITING));
   }
 
   /** Returns the readings by message; null if no message is unfinished. */
   private @Nullable Map<String, Reading> deliverMessages(
       EventVisit visit, @Nullable Map<String, Reading> before) throws InterruptedException {
-    List<Message> unfinished =
+    List<Message> unfinishedMessages =
         store.getResident(visit.workspace(), visit.key()).messages().stream()
             .filter(message -> message.result() == null)
             .toList();
-    long due = Long.MAX_VALUE;
-    for (Message message : unfinished) {
+    long dueMillis = Long.MAX_VALUE;
+    for (Message message : unfinishedMessages) {
       Reading last = before == null ? null : before.get(message.id());
-      due = Math.min(due, last == null ? 0 : nextReadingMillis(visit, message, last));
+      dueMillis = Math.min(dueMillis, last == null ? 0 : nextReadingMillis(visit, message, last));
     }
-    if (unfinished.isEmpty()) {
+    if (unfinishedMessages.isEmpty()) {
       return null;
     }
-    if (due > time.millis()) {
-      visit.repeatAt(due);
+    if (dueMillis > time.millis()) {
+      visit.repeatAt(dueMillis);
       return before;
     }
     Map<String, Reading> readings = new HashMap<>();
     // All at once: otherwise the deadline of one would look like a change to the others.
-    for (Message message : unfinished) {
+    for (Message message : unfinishedMessages) {
       Reading reading = deliver(visit.findIn(events), message);
       readings.put(message.id(), reading);
       if (reading.quotaAt != Long.MAX_VALUE) {
@@ -200,14 +200,14 @@ final class MessageDeliveryTask {
   private Reading deliver(EventMetadata event, Message message) throws InterruptedException {
     Audience audience = audience(event, message);
     long now = time.millis();
-    LongSummaryStatistics recent = recentMails(audience, message, now);
+    LongSummaryStatistics recentStats = recentMails(audience, message, now);
     long allowance =
         message.perHour() == 0
             ? Long.MAX_VALUE
-            : Math.max(0, message.perHour() - recent.getCount());
+            : Math.max(0, message.perHour() - recentStats.getCount());
     List<StoredBuyer> buyers =
         audience.buyers.stream()
-            .filter(kept -> kept.buyer().latestMail(message.mailKind()) == null)
+            .filter(record -> record.buyer().latestMail(message.mailKind()) == null)
             .limit(allowance)
             .toList();
     notifications.queueForBuyers(event, buyers, message.mailKind());
@@ -231,12 +231,12 @@ final class MessageDeliveryTask {
     }
     boolean allQueued = audience.mails(message.mailKind()).count() == audience.size();
     // A batch may have been left out, so queueing is followed by another reading.
-    long quotaAt = allowance > 0 ? now : recent.getMin() + HOUR_MILLIS;
+    long quotaAt = allowance > 0 ? now : recentStats.getMin() + HOUR_MILLIS;
     return new Reading(
         time.millis() + audience.size() / RECIPIENTS_PER_MILLI,
         allQueued ? Long.MAX_VALUE : quotaAt,
         audience.buyers.stream()
-            .map(kept -> kept.buyer().order())
+            .map(record -> record.buyer().order())
             .collect(Collectors.toCollection(ArrayDeque::new)));
   }
 

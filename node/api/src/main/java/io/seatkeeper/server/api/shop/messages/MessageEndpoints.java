@@ -127,17 +127,17 @@ final class MessageEndpoints {
             .store()
             .update(event.workspace(), event.key(), before -> appendMessage(before, message))
             .reply();
-    Message stored =
+    Message storedMessage =
         messages.store().get(event.workspace(), event.key()).record().messages().stream()
-            .filter(each -> each.id().equals(id))
+            .filter(other -> other.id().equals(id))
             .findFirst()
             .orElse(message);
     return CommandDispatcher.withCausalToken(
-        ApiResponse.json(201, toMessageBody(event, stored)), reply);
+        ApiResponse.json(201, toMessageBody(event, storedMessage)), reply);
   }
 
   private static Stored appendMessage(Stored before, Message message) {
-    if (before.messages().stream().anyMatch(each -> each.id().equals(message.id()))) {
+    if (before.messages().stream().anyMatch(other -> other.id().equals(message.id()))) {
       return before;
     }
     if (before.messages().size() >= MAX_PER_EVENT) {
@@ -160,17 +160,17 @@ final class MessageEndpoints {
     if (draft.testTo() != null) {
       MailSettings settings = requireMailServer(event);
       mailServer.requireLinkable(exchange.buyersOrigin());
-      SmtpClient.SendResult answer =
+      SmtpClient.SendResult result =
           DirectMail.send(
               settings,
               MailAddress.parseOptional(draft.testTo(), "/testTo"),
               subject,
               body,
               language);
-      if (answer.delivery() != SmtpClient.Delivery.SENT) {
+      if (result.delivery() != SmtpClient.Delivery.SENT) {
         throw Problem.of(
                 ProblemCode.MAIL_NOT_POSSIBLE,
-                "The mail server did not accept the test email: " + answer.reason())
+                "The mail server did not accept the test email: " + result.reason())
             .toException();
       }
     }
@@ -192,8 +192,8 @@ final class MessageEndpoints {
     return settings;
   }
 
-  private static String validateSubjectAndText(String typed, String text) {
-    String subject = NormalizedText.stripInvisible(typed);
+  private static String validateSubjectAndText(String input, String text) {
+    String subject = NormalizedText.stripInvisible(input);
     if (subject.isBlank() || NormalizedText.hasControls(subject)) {
       throw Problems.invalidValue("/subject", "Enter a subject of one line.");
     }

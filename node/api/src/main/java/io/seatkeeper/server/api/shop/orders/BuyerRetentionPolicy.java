@@ -67,13 +67,13 @@ public final class BuyerRetentionPolicy {
   /** The workspace's rule, with all defaults filled in. */
   public KeepingRule rule(String workspace) {
     PersonalDataRecord record = personalData.record(workspace, PersonalDataStore.RULES, KEY);
-    KeepingRule stored =
+    KeepingRule rule =
         record == null
             ? new KeepingRule(DEFAULT_DAYS, null)
             : PersonalDataStore.RULES.parse(record);
-    return stored.invoiceYears() == null
-        ? new KeepingRule(stored.days(), DEFAULT_INVOICE_YEARS)
-        : stored;
+    return rule.invoiceYears() == null
+        ? new KeepingRule(rule.days(), DEFAULT_INVOICE_YEARS)
+        : rule;
   }
 
   public int invoiceYears(String workspace) {
@@ -136,33 +136,33 @@ public final class BuyerRetentionPolicy {
   public @Nullable Instant retentionEnd(String workspace, String event) {
     Show show = eventDetails.get(workspace, event).record();
     Instant last = Instant.MIN;
-    for (Show possible : undecided.possibleDates(workspace, event, show)) {
-      String over = possible.endsAt() == null ? possible.startsAt() : possible.endsAt();
-      if (over == null) {
+    for (Show candidate : undecided.possibleDates(workspace, event, show)) {
+      String end = candidate.endsAt() == null ? candidate.startsAt() : candidate.endsAt();
+      if (end == null) {
         return null;
       }
-      last = Collections.max(List.of(last, Instant.parse(over)));
+      last = Collections.max(List.of(last, Instant.parse(end)));
     }
     return last.plus(Duration.ofDays(rule(workspace).days()));
   }
 
   /** Adjusts the buyer's event and retention period after an exchange. */
-  void updateAfterExchange(LoadedOrder found) throws InterruptedException {
-    EventMetadata event = found.event();
+  void updateAfterExchange(LoadedOrder loadedOrder) throws InterruptedException {
+    EventMetadata event = loadedOrder.event();
     StoredBuyer kept =
-        personalData.buyer(event.workspace(), event.group(), found.order().reference());
-    List<String> its = found.eventKeys();
+        personalData.buyer(event.workspace(), event.group(), loadedOrder.order().reference());
+    List<String> its = loadedOrder.eventKeys();
     if (kept == null || its.isEmpty() || its.equals(List.of(kept.buyer().event()))) {
       return;
     }
-    Buyer moved =
+    Buyer movedBuyer =
         its.contains(kept.buyer().event()) ? kept.buyer() : kept.buyer().withEvent(its.getFirst());
     personalData.saveBuyer(
         event.workspace(),
         event.group(),
         kept.revision(),
-        endWallMillis(found, moved.bought()),
-        moved);
+        endWallMillis(loadedOrder, movedBuyer.bought()),
+        movedBuyer);
   }
 
   /**
@@ -183,18 +183,18 @@ public final class BuyerRetentionPolicy {
    *
    * @param order shows a payment before the background task has marked the buyer as bought
    */
-  public long erasedByWallMillis(StoredBuyer kept, @Nullable LoadedOrder order) {
-    if (kept.buyer().bought()) {
-      return kept.endsWallMillis();
+  public long erasedByWallMillis(StoredBuyer record, @Nullable LoadedOrder order) {
+    if (record.buyer().bought()) {
+      return record.endsWallMillis();
     }
     if (order == null || !order.isBought()) {
-      return Math.min(kept.endsWallMillis(), time.instant().plus(UNPAID).toEpochMilli());
+      return Math.min(record.endsWallMillis(), time.instant().plus(UNPAID).toEpochMilli());
     }
     try {
       return endWallMillis(order, true);
     } catch (ArchiveDamagedException _) {
       // The stored end applies until the event's date can be read again.
-      return kept.endsWallMillis();
+      return record.endsWallMillis();
     }
   }
 
@@ -210,8 +210,8 @@ public final class BuyerRetentionPolicy {
     }
     Instant end = retentionEnd(workspace, event);
     // An address that is corrected after that time is still kept for a day.
-    Instant least = now.plus(GRACE);
-    return (end == null ? now.plus(WITHOUT_DATE) : end.isBefore(least) ? least : end)
+    Instant earliestEnd = now.plus(GRACE);
+    return (end == null ? now.plus(WITHOUT_DATE) : end.isBefore(earliestEnd) ? earliestEnd : end)
         .toEpochMilli();
   }
 

@@ -79,13 +79,13 @@ public final class CorrectionEndpoints {
   }
 
   /** Succeeds even if the refund fails, because the order has changed. */
-  private ApiResponse refundAndRespond(Exchange exchange, LoadedOrder changed)
+  private ApiResponse refundAndRespond(Exchange exchange, LoadedOrder order)
       throws InterruptedException {
-    operations.tryRefund(changed);
-    LoadedOrder found = orderService.find(changed.event(), changed.order().reference());
+    operations.tryRefund(order);
+    LoadedOrder loadedOrder = orderService.find(order.event(), order.order().reference());
     return CommandDispatcher.withCausalToken(
-        ApiResponse.json(200, found.toBody(exchange, true)),
-        found.event().shard().status().token());
+        ApiResponse.json(200, loadedOrder.toBody(exchange, true)),
+        loadedOrder.event().shard().status().token());
   }
 
   private ApiResponse correct(Exchange exchange) throws InterruptedException {
@@ -94,14 +94,14 @@ public final class CorrectionEndpoints {
     EventMetadata metadata = orderService.findEvent(exchange, reference);
     orderAccess.authorise(metadata, reference, exchange.credential(), null);
     LabelResolver labels = new LabelResolver(metadata, exchange.credential());
-    List<OrderItem> returned = new ArrayList<>();
+    List<OrderItem> returnedItems = new ArrayList<>();
     for (ReturnedPlace place : orEmpty(body.returned())) {
-      returned.add(
+      returnedItems.add(
           labels.resolveItem(place.event(), place.label(), place.quantity(), place.ticketType()));
     }
-    List<NewPlace> taken = new ArrayList<>();
+    List<NewPlace> newPlaces = new ArrayList<>();
     for (TakenPlace place : orEmpty(body.taken())) {
-      taken.add(
+      newPlaces.add(
           new NewPlace(
               labels.resolveItem(
                   place.event(), place.label(), place.quantity(), place.ticketType()),
@@ -112,32 +112,32 @@ public final class CorrectionEndpoints {
     OrderOperations.CorrectionSpec change =
         new OrderOperations.CorrectionSpec(
             Objects.requireNonNullElse(body.corrections(), before.order().corrections().count()),
-            returned,
-            taken,
+            returnedItems,
+            newPlaces,
             Objects.requireNonNullElse(body.kept(), 0L),
             Objects.requireNonNullElse(body.allowance(), 0L));
     Reply reply =
         operations.correct(before, change, exchange.keys().requestKey(metadata.group(), null));
-    LoadedOrder found = orderService.find(metadata, reference);
-    if (!taken.isEmpty()) {
-      updateBuyer(found);
+    LoadedOrder loadedOrder = orderService.find(metadata, reference);
+    if (!newPlaces.isEmpty()) {
+      updateBuyer(loadedOrder);
     }
     if (Boolean.TRUE.equals(body.refund())) {
-      return refundAndRespond(exchange, found);
+      return refundAndRespond(exchange, loadedOrder);
     }
-    Order order = found.toBody(exchange, true);
+    Order order = loadedOrder.toBody(exchange, true);
     return CommandDispatcher.withCausalToken(ApiResponse.json(200, order), reply);
   }
 
   /** Best effort: the order has changed even if this fails. */
-  private void updateBuyer(LoadedOrder found) throws InterruptedException {
+  private void updateBuyer(LoadedOrder loadedOrder) throws InterruptedException {
     try {
-      orderService.hooks().afterExchange(found.event(), found.order().reference());
-      retention.updateAfterExchange(found);
+      orderService.hooks().afterExchange(loadedOrder.event(), loadedOrder.order().reference());
+      retention.updateAfterExchange(loadedOrder);
     } catch (ProblemException e) {
       LOG.debug(
           "Could not update the buyer of {}; leaving it unchanged: {}",
-          found.order().reference(),
+          loadedOrder.order().reference(),
           e.getMessage());
     }
   }

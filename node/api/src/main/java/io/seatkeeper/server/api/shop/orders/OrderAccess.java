@@ -24,32 +24,32 @@ public record OrderAccess(OrderService orders) {
 
   /** Authorises access on a route where the API key is optional. */
   public boolean authorise(
-      EventMetadata event, String reference, Exchange exchange, @Nullable String shown) {
-    return authorise(event, reference, exchange.credentialFor(event.workspace()), shown);
+      EventMetadata event, String reference, Exchange exchange, @Nullable String linkKey) {
+    return authorise(event, reference, exchange.credentialFor(event.workspace()), linkKey);
   }
 
   /**
    * Rejects a caller who has neither the workspace's secret key nor the order key.
    *
-   * @param shown the presented order key; null for none
+   * @param linkKey the presented order key; null for none
    * @return whether the caller has the secret key
    */
   public boolean authorise(
       EventMetadata event,
       String reference,
       @Nullable Credential credential,
-      @Nullable String shown) {
+      @Nullable String linkKey) {
     if (credential != null) {
       event.checkAccess(credential);
     }
     boolean secret = credential != null && credential.secret();
     boolean open =
-        shown != null
-            && opens(event, reference, order -> orders.keysOf(event).isOrderKey(order, shown));
+        linkKey != null
+            && opens(event, reference, order -> orders.keysOf(event).isOrderKey(order, linkKey));
     if (open) {
       CurrentApiKey.grantBuyerView();
     }
-    if (open || (secret && shown == null)) {
+    if (open || (secret && linkKey == null)) {
       return secret;
     }
     throw keyNeeded();
@@ -114,9 +114,9 @@ public record OrderAccess(OrderService orders) {
    * for event loops.
    */
   Order readOrderBody(Exchange exchange, String reference) {
-    AuthorisedOrder shown = findAuthorised(exchange, reference);
-    return shown.mapper.toBody(
-        shown.order, shown.keys, shown.logMillis, shown.secret, exchange.buyersOrigin());
+    AuthorisedOrder order = findAuthorised(exchange, reference);
+    return order.mapper.toBody(
+        order.order, order.keys, order.logMillis, order.secret, exchange.buyersOrigin());
   }
 
   /**
@@ -140,35 +140,35 @@ public record OrderAccess(OrderService orders) {
     try {
       EventMetadata event = orders.events().find(WorkspaceScope.any(), eventKey);
       boolean secret = authorise(event, reference, credential, key);
-      LoadedOrder found = orders.find(event, reference);
+      LoadedOrder loadedOrder = orders.find(event, reference);
       return new AuthorisedOrder(
           event.workspace(),
-          found.event().shard(),
-          found.order(),
-          found.keys(),
-          found.mapper(),
-          found.logMillis(),
+          loadedOrder.event().shard(),
+          loadedOrder.order(),
+          loadedOrder.keys(),
+          loadedOrder.mapper(),
+          loadedOrder.logMillis(),
           secret);
     } catch (ProblemException e) {
-      AuthorisedOrder kept = findInDeletedEvents(eventKey, reference, credential, key);
-      if (kept == null) {
+      AuthorisedOrder deletedOrder = findInDeletedEvents(eventKey, reference, credential, key);
+      if (deletedOrder == null) {
         throw e;
       }
-      return kept;
+      return deletedOrder;
     }
   }
 
   /** Finds an order for an email to its buyer, even if its event was deleted. */
   public AuthorisedOrder findForBuyer(String workspace, String eventKey, String reference) {
-    LoadedOrder found = orders.findOrNull(workspace, eventKey, reference);
-    if (found != null) {
+    LoadedOrder loadedOrder = orders.findOrNull(workspace, eventKey, reference);
+    if (loadedOrder != null) {
       return new AuthorisedOrder(
           workspace,
-          found.event().shard(),
-          found.order(),
-          found.keys(),
-          found.mapper(),
-          found.logMillis(),
+          loadedOrder.event().shard(),
+          loadedOrder.order(),
+          loadedOrder.keys(),
+          loadedOrder.mapper(),
+          loadedOrder.logMillis(),
           false);
     }
     return orders.archive().findDeleted(WorkspaceScope.of(workspace), eventKey).stream()

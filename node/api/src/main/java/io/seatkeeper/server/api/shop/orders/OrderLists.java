@@ -108,13 +108,13 @@ public final class OrderLists {
     boolean newest = isNewestFirst(exchange.query("direction"));
     Function<OrderView, String> place =
         newest ? OrderLists::newestFirstCursor : OrderView::reference;
-    Predicate<OrderView> wanted =
+    Predicate<OrderView> filter =
         order ->
             (state == null || order.state() == state)
                 && (after == null || place.apply(order).compareTo(after) > 0);
-    Stream<OrderView> all =
+    Stream<OrderView> candidates =
         archive.read(exchange.param("event"), exchange.credential(), (_, orders) -> orders.get());
-    Stream<OrderView> left = all.filter(wanted);
+    Stream<OrderView> left = candidates.filter(filter);
     List<OrderView> found = (newest ? left.sorted(NEWEST_FIRST) : left).limit(limit + 1L).toList();
     OrderKeys keys = orderService.keysOf(exchange.credential().workspace());
     // A deleted event has no order with a running deadline.
@@ -135,11 +135,11 @@ public final class OrderLists {
 
   /** Orders are exported without their buyers while personal data is unavailable. */
   private @Nullable Buyer buyerOf(OrderView order) {
-    PersonalDataStore.StoredBuyer kept =
+    PersonalDataStore.StoredBuyer record =
         personalData.isOpen()
             ? personalData.buyer(order.workspace(), order.group(), order.reference())
             : null;
-    return kept == null ? null : kept.buyer();
+    return record == null ? null : record.buyer();
   }
 
   private static boolean isNewestFirst(@Nullable String direction) {
@@ -161,28 +161,28 @@ public final class OrderLists {
     String workspace = exchange.credential().workspace();
     OrderKeys keys = orderService.keysOf(workspace);
     // An order that moves is on two shards for a moment.
-    SortedMap<String, Order> found = new TreeMap<>();
+    SortedMap<String, Order> bodies = new TreeMap<>();
     Map<String, OrderView> views = new HashMap<>();
     for (Shard shard : shards.eventShards()) {
       Set<String> left = shards.groupsThatLeft(shard);
-      List<OrderView> due =
+      List<OrderView> dueOrders =
           shard.read(view ->
               view.refundsDue(workspace).stream()
                   .filter(order -> after == null || cursorOf(order).compareTo(after) > 0)
                   .filter(order -> !left.contains(order.group()))
-                  .sorted((one, other) -> cursorOf(one).compareTo(cursorOf(other)))
+                  .sorted((first, other) -> cursorOf(first).compareTo(cursorOf(other)))
                   .limit(limit + 1L)
                   .toList());
       OrderMapper mapper = orderService.mapper(shard);
       long now = shard.logMillis();
-      for (OrderView order : due) {
+      for (OrderView order : dueOrders) {
         views.put(cursorOf(order), order);
-        found.put(cursorOf(order), mapper.toBody(order, keys, now, true, exchange.buyersOrigin()));
+        bodies.put(cursorOf(order), mapper.toBody(order, keys, now, true, exchange.buyersOrigin()));
       }
     }
-    List<String> places = found.keySet().stream().limit(limit).toList();
-    List<Order> items = found.values().stream().limit(limit).toList();
-    String next = found.size() > limit ? places.getLast() : null;
+    List<String> places = bodies.keySet().stream().limit(limit).toList();
+    List<Order> items = bodies.values().stream().limit(limit).toList();
+    String next = bodies.size() > limit ? places.getLast() : null;
     return OrderPages.toResponse(
         exchange,
         places,
@@ -235,7 +235,7 @@ public final class OrderLists {
         exchange,
         "orders-" + exchange.param("event"),
         () -> {
-          ExportSource listed =
+          ExportSource source =
               archive.read(
                   exchange.param("event"),
                   exchange.credential(),
@@ -245,7 +245,7 @@ public final class OrderLists {
                           ApiTimes.timeZoneOf(metadata.sale().schedule()),
                           orders.get()));
           String told =
-              eventDetails.get(exchange.credential().workspace(), listed.key).record().timeZone();
+              eventDetails.get(exchange.credential().workspace(), source.key).record().timeZone();
           boolean named = Secret.BUYER.isVisible();
           return new OrderRows(
                   orderService.mapper(home),
@@ -253,9 +253,9 @@ public final class OrderLists {
                   format.apply(
                       ZoneId.of(
                           told == null || told.isEmpty() || home == null
-                              ? listed.zoneOfSale
+                              ? source.zoneOfSale
                               : told)))
-              .streamRows(listed.orders.iterator());
+              .streamRows(source.orders.iterator());
         });
   }
 

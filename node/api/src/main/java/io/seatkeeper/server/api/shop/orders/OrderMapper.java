@@ -105,9 +105,9 @@ public final class OrderMapper {
   }
 
   private Optional<EventInfo> loadEventInfo(int event) {
-    EventInfo living = archive.readUnpurged(home, event, seen -> EventInfo.of(seen, false));
+    EventInfo info = archive.readUnpurged(home, event, view -> EventInfo.of(view, false));
     return Optional.ofNullable(
-        living == null ? archive.readPurged(event, seen -> EventInfo.of(seen, true)) : living);
+        info == null ? archive.readPurged(event, view -> EventInfo.of(view, true)) : info);
   }
 
   public static String formatTime(long wallMillis) {
@@ -158,7 +158,7 @@ public final class OrderMapper {
             : null,
         secret
             ? order.refunds().stream()
-                .map(back -> new Refund(back.refund(), back.payment(), back.amount()))
+                .map(refund -> new Refund(refund.refund(), refund.payment(), refund.amount()))
                 .toList()
             : null,
         secret ? order.buyer() : null,

@@ -99,7 +99,7 @@ public final class OrderOpener {
       SaleRequest request,
       HoldToken token,
       OrderSpec spec,
-      RequestKey named,
+      RequestKey requestKey,
       List<OrderItem> tickets,
       BiFunction<Shard, OpenOrder, Command> withHold)
       throws InterruptedException {
@@ -107,9 +107,9 @@ public final class OrderOpener {
     return submit(
         event,
         spec,
-        (_, open) ->
-            request.submitAndWait(where -> withHold.apply(where.shard(), open.apply(where))),
-        named,
+        (_, openOrder) ->
+            request.submitAndWait(where -> withHold.apply(where.shard(), openOrder.apply(where))),
+        requestKey,
         request.exchange().credential().secret(),
         request.access().caller(),
         () -> codes.codeForOrder(request.exchange(), event, token, tickets, spec.code));
@@ -117,12 +117,12 @@ public final class OrderOpener {
 
   /** Submits the command that opens an order; the reply may be a rejection. */
   private interface Sender {
-    Reply send(String reference, Function<EventMetadata, OpenOrder> open)
+    Reply send(String reference, Function<EventMetadata, OpenOrder> openOrder)
         throws InterruptedException;
   }
 
   private Sender sender(EventMetadata event, RequestKey key) {
-    return (reference, open) -> orderService.submit(event, reference, key, open::apply);
+    return (reference, openOrder) -> orderService.submit(event, reference, key, openOrder::apply);
   }
 
   private Reply submit(
@@ -131,12 +131,12 @@ public final class OrderOpener {
       Sender sender,
       RequestKey named,
       boolean secret,
-      Caller asked,
+      Caller requester,
       Supplier<OrderCode> promoCode)
       throws InterruptedException {
     long token = spec.token;
     OrderKeys.OrderIds ids = orderService.keysOf(event).deriveIds(event.group(), named, 0);
-    Rules rules = readRules(event, asked, ids.reference());
+    Rules rules = readRules(event, requester, ids.reference());
     if (!secret
         && rules.existing() == null
         && OnlineSaleGate.lacksPrices(event.mode(), rules.prices())) {
@@ -146,36 +146,36 @@ public final class OrderOpener {
     OrderKeys.OrderIds first = ids.orThoseOf(rules.existing());
     // What was held in a presale may be ordered after its end, which the engine leaves to the
     // organiser. Without items an order may be of other events too, whose sales stand elsewhere.
-    Caller caller = rules.presaleOver() && !spec.items.isEmpty() ? Caller.ORGANISER : asked;
+    Caller caller = rules.presaleOver() && !spec.items.isEmpty() ? Caller.ORGANISER : requester;
     long payMillis = paymentTimeoutMillis(event, spec.payMillis, rules.maxHoldMillis());
-    OrderCode known =
+    OrderCode existingCode =
         spec.complimentary
             ? OrderCode.COMPLIMENTARY
             : codeOfExistingOrder(rules.existing(), token, first);
-    OrderCode code = known == null ? promoCode.get() : known;
+    OrderCode code = existingCode == null ? promoCode.get() : existingCode;
     for (int attempt = 0; ; attempt++) {
-      OrderKeys.OrderIds naming = attempt == 0 ? first : idsAfterCollision(event, named, attempt);
-      ShopNote note = orderService.metadata().detach(event, naming.reference(), spec.note);
+      OrderKeys.OrderIds orderIds = attempt == 0 ? first : idsAfterCollision(event, named, attempt);
+      ShopNote note = orderService.metadata().detach(event, orderIds.reference(), spec.note);
       Reply reply =
           sender.send(
-              naming.reference(),
-              where ->
+              orderIds.reference(),
+              target ->
                   new OpenOrder(
-                      where.number(),
-                      naming.reference(),
+                      target.number(),
+                      orderIds.reference(),
                       token,
                       spec.items,
-                      where.shard().minLogMillis() + payMillis,
-                      naming.idempotencyId(),
+                      target.shard().minLogMillis() + payMillis,
+                      orderIds.idempotencyId(),
                       caller,
                       code,
                       spec.withoutFees,
                       note));
-      if (!(reply.outcome() instanceof Refused refused)) {
+      if (!(reply.outcome() instanceof Refused outcome)) {
         return reply;
       }
-      if (refused.rejection() != Rejection.ORDER_EXISTS || attempt + 1 == MAX_ATTEMPTS) {
-        throw Problem.of(refused).toException();
+      if (outcome.rejection() != Rejection.ORDER_EXISTS || attempt + 1 == MAX_ATTEMPTS) {
+        throw Problem.of(outcome).toException();
       }
     }
   }
@@ -202,15 +202,15 @@ public final class OrderOpener {
    * expired; null if there is no such order.
    */
   private static @Nullable OrderCode codeOfExistingOrder(
-      @Nullable OrderView known, long token, OrderKeys.OrderIds naming) {
-    if (known == null
-        || known.token() != token
-        || !known.idempotencyId().equals(naming.idempotencyId())) {
+      @Nullable OrderView existingOrder, long token, OrderKeys.OrderIds ids) {
+    if (existingOrder == null
+        || existingOrder.token() != token
+        || !existingOrder.idempotencyId().equals(ids.idempotencyId())) {
       return null;
     }
-    return known.code().isEmpty()
+    return existingOrder.code().isEmpty()
         ? OrderCode.NONE
-        : new OrderCode(known.code(), 0, 0, 0, List.of());
+        : new OrderCode(existingOrder.code(), 0, 0, 0, List.of());
   }
 
   /**
@@ -248,11 +248,11 @@ public final class OrderOpener {
   /** Resolves labels to object indexes; null gives an empty list. */
   public static List<OrderItem> resolveItems(EventMetadata event, @Nullable List<Ticket> tickets) {
     List<OrderItem> items = new ArrayList<>();
-    List<String> unknown = new ArrayList<>();
+    List<String> unknownLabels = new ArrayList<>();
     for (Ticket ticket : tickets == null ? List.<Ticket>of() : tickets) {
       int object = event.labels().indexOf(ticket.label());
       if (object < 0) {
-        unknown.add(ticket.label());
+        unknownLabels.add(ticket.label());
         continue;
       }
       items.add(
@@ -262,8 +262,8 @@ public final class OrderOpener {
               ticket.quantity() == null ? 1 : ticket.quantity(),
               ticket.ticketType() == null ? "" : ticket.ticketType()));
     }
-    if (!unknown.isEmpty()) {
-      throw Problems.objectsUnknown(unknown).toException();
+    if (!unknownLabels.isEmpty()) {
+      throw Problems.objectsUnknown(unknownLabels).toException();
     }
     return items;
   }

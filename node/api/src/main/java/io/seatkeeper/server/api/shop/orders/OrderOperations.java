@@ -82,10 +82,10 @@ public final class OrderOperations {
    */
   public Reply capture(LoadedOrder order, String payment, long amount, @Nullable RequestKey key)
       throws InterruptedException {
-    OrderView seen = order.order();
-    if (seen.state() == OrderState.OPEN
-        && !seen.isFree()
-        && (amount == 0 || amount == seen.total())) {
+    OrderView view = order.order();
+    if (view.state() == OrderState.OPEN
+        && !view.isFree()
+        && (amount == 0 || amount == view.total())) {
       // If it has ended or was confirmed meanwhile, the payment is recorded for that state.
       CommandDispatcher.tryRun(
           () -> confirm(order, payment, null), Rejection.ORDER_ENDED, Rejection.PAYMENT_DIFFERS);
@@ -95,19 +95,19 @@ public final class OrderOperations {
             order,
             key,
             (event, reference) -> new RecordPayment(event, reference, payment, true, amount));
-    if (reply.outcome() instanceof PaymentRecorded recorded
-        && recorded.state() == OrderState.CAPTURED) {
+    if (reply.outcome() instanceof PaymentRecorded outcome
+        && outcome.state() == OrderState.CAPTURED) {
       // The buyer may have begun a card payment too, and nobody polls captured orders.
-      payments.reconcileLater(new OrderName(order.event().key(), seen.reference()));
+      payments.reconcileLater(new OrderName(order.event().key(), view.reference()));
     }
     return reply;
   }
 
   /** A buyer who returns from a bank's page reads the order, and may be ahead of the webhook. */
-  void refreshPayment(OrderBodies.Order read) {
-    if (read.paymentMethod() != null
-        && (read.state() == OrderState.OPEN || read.state() == OrderState.EXPIRED)) {
-      payments.refresh(new OrderName(read.event(), read.order()));
+  void refreshPayment(OrderBodies.Order body) {
+    if (body.paymentMethod() != null
+        && (body.state() == OrderState.OPEN || body.state() == OrderState.EXPIRED)) {
+      payments.refresh(new OrderName(body.event(), body.order()));
     }
   }
 
@@ -239,19 +239,19 @@ public final class OrderOperations {
    * not count towards a later refund.
    */
   public void recordGoodwill(LoadedOrder order) throws InterruptedException {
-    for (MadeRefund made :
+    for (MadeRefund refund :
         payments.listRefunds(new OrderName(order.event().key(), order.order().reference()))) {
-      OrderView seen = orderService.findLatest(order.event(), order.order().reference()).order();
-      long goodwill = made.amount() - seen.refundDueOf(seen.payment());
-      if (made.state() == MadeRefund.State.RETURNED
-          && seen.refunds().stream().noneMatch(known -> known.refund().equals(made.refund()))) {
+      OrderView view = orderService.findLatest(order.event(), order.order().reference()).order();
+      long goodwill = refund.amount() - view.refundDueOf(view.payment());
+      if (refund.state() == MadeRefund.State.RETURNED
+          && view.refunds().stream().noneMatch(other -> other.refund().equals(refund.refund()))) {
         if (goodwill > 0) {
           correct(
               order,
-              new CorrectionSpec(seen.corrections().count(), List.of(), List.of(), 0, goodwill),
+              new CorrectionSpec(view.corrections().count(), List.of(), List.of(), 0, goodwill),
               null);
         }
-        refund(order, made.refund(), seen.payment(), made.amount(), null);
+        refund(order, refund.refund(), view.payment(), refund.amount(), null);
       }
     }
   }
@@ -275,36 +275,36 @@ public final class OrderOperations {
 
   /** Removes places without a refund fee; an order that keeps none is cancelled. */
   public Reply removePlaces(LoadedOrder order, List<OrderItem> places) throws InterruptedException {
-    OrderView seen = order.order();
+    OrderView view = order.order();
     return places.stream().mapToInt(OrderItem::quantity).sum()
-            == seen.lines().stream().mapToInt(OrderLine::quantity).sum()
+            == view.lines().stream().mapToInt(OrderLine::quantity).sum()
         ? cancel(order, null)
         : correct(
-            order, new CorrectionSpec(seen.corrections().count(), places, List.of(), 0, 0), null);
+            order, new CorrectionSpec(view.corrections().count(), places, List.of(), 0, 0), null);
   }
 
   /** Exchanges tickets of a free order for others that are free too. */
   public Reply exchangeFreeTickets(
-      LoadedOrder order, List<OrderItem> returned, List<OrderItem> taken)
+      LoadedOrder order, List<OrderItem> returnedItems, List<OrderItem> takenItems)
       throws InterruptedException {
-    List<NewPlace> places = taken.stream().map(item -> new NewPlace(item, 0)).toList();
+    List<NewPlace> places = takenItems.stream().map(item -> new NewPlace(item, 0)).toList();
     return correct(
         order,
-        new CorrectionSpec(order.order().corrections().count(), returned, places, 0, 0),
+        new CorrectionSpec(order.order().corrections().count(), returnedItems, places, 0, 0),
         null);
   }
 
   /** Removes or exchanges places, or lowers the price. */
   Reply correct(LoadedOrder order, CorrectionSpec change, @Nullable RequestKey key)
       throws InterruptedException {
-    OrderView seen = order.order();
-    if (hasFixedAmount(seen)) {
-      throw (seen.state() == OrderState.OPEN
-              ? Problem.of(Rejection.ORDER_NOT_CONFIRMED, seen.reference())
-              : Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, seen.state().name()))
+    OrderView view = order.order();
+    if (hasFixedAmount(view)) {
+      throw (view.state() == OrderState.OPEN
+              ? Problem.of(Rejection.ORDER_NOT_CONFIRMED, view.reference())
+              : Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, view.state().name()))
           .toException();
     }
-    if (seen.refundDue() > 0
+    if (view.refundDue() > 0
         && !change.taken.isEmpty()
         && (key == null || !wasApplied(order, key))) {
       requireNoPendingRefund(order);
@@ -388,14 +388,14 @@ public final class OrderOperations {
    * @param payment the reference to confirm it with, unless it is free
    */
   public static OrderCommand closingCommand(
-      int event, OrderView open, OrderView later, String payment) {
+      int event, OrderView openOrder, OrderView later, String payment) {
     if (later.state() == OrderState.FAILED) {
-      return new FailOrder(event, open.reference());
+      return new FailOrder(event, openOrder.reference());
     }
     if ((later.payment().isEmpty() && !later.state().isBooked()) || OrderPayment.isLate(later)) {
-      return new CancelOrder(event, open.reference());
+      return new CancelOrder(event, openOrder.reference());
     }
-    return new ConfirmOrder(event, open.reference(), open.isFree() ? "" : payment);
+    return new ConfirmOrder(event, openOrder.reference(), openOrder.isFree() ? "" : payment);
   }
 
   private Reply submitStep(
@@ -404,9 +404,9 @@ public final class OrderOperations {
     String reference = order.order().reference();
     Reply reply =
         orderService.submit(
-            order.event(), reference, key, where -> step.toCommand(where.number(), reference));
-    if (reply.outcome() instanceof Refused rejected) {
-      throw Problem.of(rejected).toException();
+            order.event(), reference, key, target -> step.toCommand(target.number(), reference));
+    if (reply.outcome() instanceof Refused rejection) {
+      throw Problem.of(rejection).toException();
     }
     return reply;
   }

@@ -69,9 +69,9 @@ final class OrderPages {
     String next = rows.size() > limit ? rows.get(limit - 1).position : null;
     SortedMap<String, LocatedOrder> page = new TreeMap<>();
     for (LocatedOrder each : orderIndex.read(rows.stream().limit(limit).map(Row::key).toList())) {
-      String its = position.apply(each.order());
-      if (its != null && (next == null || its.compareTo(next) <= 0)) {
-        page.put(its, each);
+      String cursor = position.apply(each.order());
+      if (cursor != null && (next == null || cursor.compareTo(next) <= 0)) {
+        page.put(cursor, each);
       }
     }
     OrderKeys keys = orderService.keysOf(exchange.credential().workspace());
@@ -79,11 +79,11 @@ final class OrderPages {
     List<Order> items =
         page.values().stream()
             .map(
-                each ->
+                locatedOrder ->
                     mapper.toBody(
-                        each.order(),
+                        locatedOrder.order(),
                         keys,
-                        each.shard().logMillis(),
+                        locatedOrder.shard().logMillis(),
                         true,
                         exchange.buyersOrigin()))
             .toList();
@@ -136,15 +136,15 @@ final class OrderPages {
     List<String> ends = new ArrayList<>();
     List<BuyerName> names = new ArrayList<>();
     for (Part part : responses.parse(Part.class)) {
-      for (int at = 0; at < part.positions.size(); at++) {
-        orders.put(part.positions.get(at), part.page.items().get(at));
+      for (int i = 0; i < part.positions.size(); i++) {
+        orders.put(part.positions.get(i), part.page.items().get(i));
       }
       Optional.ofNullable(part.page.next()).ifPresent(ends::add);
       Optional.ofNullable(part.page.names()).ifPresent(names::addAll);
     }
     MergedPage<String, Order> page = MergedPage.of(orders, ends, Comparator.naturalOrder(), limit);
-    Set<String> listed = page.items().stream().map(Order::order).collect(Collectors.toSet());
-    names.removeIf(name -> !listed.contains(name.order()));
+    Set<String> references = page.items().stream().map(Order::order).collect(Collectors.toSet());
+    names.removeIf(name -> !references.contains(name.order()));
     return ApiResponse.json(
         200, new OrderPage(page.items(), page.next(), names.isEmpty() ? null : names));
   }

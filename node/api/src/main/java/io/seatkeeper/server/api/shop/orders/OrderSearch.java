@@ -220,7 +220,7 @@ public final class OrderSearch implements OrderProjection {
   private List<Row> selectRows(Filter filter, String after, int limit) {
     String since = Long.toString(filter.sinceMillis);
     Map.Entry<String, String> metadata = filter.metadata;
-    String matching =
+    String matchesJson =
         metadata == null ? "[]" : metadataStore.findOrders(filter.workspace, metadata);
     return index.query(
         sql ->
@@ -236,7 +236,7 @@ public final class OrderSearch implements OrderProjection {
                 metadata == null ? null : metadata.getValue(),
                 filter.events.toString(),
                 limit,
-                matching));
+                matchesJson));
   }
 
   /**

@@ -153,13 +153,13 @@ public final class OrderService {
    * @throws io.seatkeeper.server.problem.ProblemException when there is no such event
    */
   public EventMetadata findEvent(WorkspaceScope scope, String key, String reference) {
-    EventMetadata living = events.findOrNull(scope, key);
-    if (living != null && lookUpInShard(living, reference).order != null) {
-      return living;
+    EventMetadata event = events.findOrNull(scope, key);
+    if (event != null && lookUpInShard(event, reference).order != null) {
+      return event;
     }
-    for (EventMetadata deleted : events.findDeleted(scope, key)) {
-      if (lookUpInShard(deleted, reference).order != null) {
-        return deleted;
+    for (EventMetadata deletedEvent : events.findDeleted(scope, key)) {
+      if (lookUpInShard(deletedEvent, reference).order != null) {
+        return deletedEvent;
       }
     }
     return events.find(scope, key);
@@ -190,21 +190,21 @@ public final class OrderService {
    */
   public LoadedOrder find(WorkspaceScope scope, String eventKey, String reference) {
     EventMetadata event = findEvent(scope, eventKey, reference);
-    ShardLookup seen = lookUpInShard(event, reference);
-    if (seen.order == null && seen.group != GroupState.ACTIVE) {
+    ShardLookup lookup = lookUpInShard(event, reference);
+    if (lookup.order == null && lookup.group != GroupState.ACTIVE) {
       events.evict(event);
       event = findEvent(scope, eventKey, reference);
-      seen = lookUpInShard(event, reference);
+      lookup = lookUpInShard(event, reference);
     }
-    if (seen.order == null) {
+    if (lookup.order == null) {
       catchUp(event);
       event = findEvent(scope, eventKey, reference);
-      seen = lookUpInShard(event, reference);
+      lookup = lookUpInShard(event, reference);
     }
-    if (seen.order == null) {
+    if (lookup.order == null) {
       throw Problem.of(Rejection.ORDER_UNKNOWN, reference).toException();
     }
-    return toLoadedOrder(event, seen.order);
+    return toLoadedOrder(event, lookup.order);
   }
 
   private LoadedOrder toLoadedOrder(EventMetadata event, OrderView order) {
@@ -255,12 +255,12 @@ public final class OrderService {
 
   /** An order as this node has it, without a wait unless its group has moved; null for none. */
   @Nullable OrderView peek(EventMetadata event, String reference) {
-    ShardLookup here = lookUpInShard(event, reference);
-    if (here.order != null || here.group == GroupState.ACTIVE) {
-      return here.order;
+    ShardLookup lookup = lookUpInShard(event, reference);
+    if (lookup.order != null || lookup.group == GroupState.ACTIVE) {
+      return lookup.order;
     }
-    LoadedOrder moved = findOrNull(event.workspace(), event.key(), reference);
-    return moved == null ? null : moved.order;
+    LoadedOrder movedOrder = findOrNull(event.workspace(), event.key(), reference);
+    return movedOrder == null ? null : movedOrder.order;
   }
 
   private static ShardLookup lookUpInShard(EventMetadata event, String reference) {

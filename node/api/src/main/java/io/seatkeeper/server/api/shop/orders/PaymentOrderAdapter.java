@@ -45,8 +45,8 @@ record PaymentOrderAdapter(
     if (homes.isPaused(name.event())) {
       return true;
     }
-    OrderContext ordered = timeline.hasBreak() ? find(name) : null;
-    return ordered != null && (!decisions.mayContactOutside() || hasPendingSale(ordered.order()));
+    OrderContext context = timeline.hasBreak() ? find(name) : null;
+    return context != null && (!decisions.mayContactOutside() || hasPendingSale(context.order()));
   }
 
   @Override
@@ -69,8 +69,8 @@ record PaymentOrderAdapter(
 
   @Override
   public int promoCodeLimit(OrderName name) {
-    LoadedOrder found = orders.find(findEvent(name), name.reference());
-    return codes.usageLimit(found.event(), found.order().annotations());
+    LoadedOrder loadedOrder = orders.find(findEvent(name), name.reference());
+    return codes.usageLimit(loadedOrder.event(), loadedOrder.order().annotations());
   }
 
   @Override
@@ -81,7 +81,7 @@ record PaymentOrderAdapter(
             findEvent(name),
             reference,
             step.key(),
-            where -> step.toCommand(where.number(), reference))
+            target -> step.toCommand(target.number(), reference))
         .outcome();
   }
 
@@ -92,11 +92,11 @@ record PaymentOrderAdapter(
 
   private static @Nullable OrderContext findForPayment(Supplier<LoadedOrder> find) {
     try {
-      LoadedOrder found = find.get();
-      OrderView order = found.order();
+      LoadedOrder loadedOrder = find.get();
+      OrderView order = loadedOrder.order();
       boolean open = order.state() == OrderState.OPEN;
-      long remaining = open ? Math.max(0, order.payByLogMillis() - found.logMillis()) : 0;
-      EventMetadata event = found.event();
+      long remaining = open ? Math.max(0, order.payByLogMillis() - loadedOrder.logMillis()) : 0;
+      EventMetadata event = loadedOrder.event();
       return new OrderContext(
           order,
           event.mode(),

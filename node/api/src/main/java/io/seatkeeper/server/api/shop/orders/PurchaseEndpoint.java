@@ -57,18 +57,18 @@ record PurchaseEndpoint(
   private ApiResponse start(Exchange exchange) throws InterruptedException {
     NewPurchase body = exchange.body(NewPurchase.class);
     validate(body);
-    HoldToken given = SaleRequestSupport.optionalToken(exchange, body.holdToken());
+    HoldToken givenToken = SaleRequestSupport.optionalToken(exchange, body.holdToken());
     SaleRequest request =
-        holds.begin(exchange, List.of(exchange.param("event")), given, body).runStages();
+        holds.begin(exchange, List.of(exchange.param("event")), givenToken, body).runStages();
     EventMetadata event = request.events().getFirst();
-    RequestKey named = exchange.keys().commandKey("purchase");
+    RequestKey requestKey = exchange.keys().commandKey("purchase");
     HoldToken token =
-        given != null
-            ? given
+        givenToken != null
+            ? givenToken
             : tokens.issueForPurchase(
                 exchange,
                 event,
-                named,
+                requestKey,
                 new SeatRequests.NewHoldToken(
                     body.holdMillis(), body.buyer(), body.buyerSignature()));
     OrderOpener.OrderSpec spec = body.toSpec(exchange, event, token);
@@ -84,17 +84,17 @@ record PurchaseEndpoint(
             request,
             token,
             spec,
-            named,
+            requestKey,
             best == null
                 ? spec.items()
                 : List.of(new OrderItem(event.number(), 0, best.count(), type)),
-            (shard, open) -> new StartPurchase(hold.apply(shard), open, type));
+            (shard, openOrder) -> new StartPurchase(hold.apply(shard), openOrder, type));
     OrderService.LoadedOrder found = orders.find(event, ((OrderOpened) reply.outcome()).order());
     Order order =
         queueStatus.withPosition(
             event.key(), found.toBody(exchange, exchange.credential().secret()));
     long remaining = tokenRemainingMillis(found);
-    boolean late = given == null && (reply.repeated() || remaining == 0);
+    boolean late = givenToken == null && (reply.repeated() || remaining == 0);
     HoldToken shown = late ? tokens.limitLifetime(exchange.credential(), token, remaining) : token;
     return CommandDispatcher.withCausalToken(
         ApiResponse.json(201, new StartedPurchase(shown.text(), remaining, order)), reply);

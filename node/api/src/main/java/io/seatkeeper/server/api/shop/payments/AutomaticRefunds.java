@@ -102,13 +102,13 @@ final class AutomaticRefunds {
   /**
    * Starts any refund that is due, and has the order visited again until that succeeds or cannot.
    */
-  void issue(EventVisit visit, OrderView due) throws InterruptedException {
-    OrderKey key = OrderKey.of(due);
-    if (!OrderOperations.isRefundable(due)) {
+  void issue(EventVisit visit, OrderView dueOrder) throws InterruptedException {
+    OrderKey key = OrderKey.of(dueOrder);
+    if (!OrderOperations.isRefundable(dueOrder)) {
       retries.remove(key);
       return;
     }
-    long total = due.refunded() + due.refundDue();
+    long total = dueOrder.refunded() + dueOrder.refundDue();
     Retry retry = inFlight.contains(key) ? null : retries.get(key);
     long waitMillis = 0;
     if (retry != null && retry.total == total) {
@@ -118,11 +118,11 @@ final class AutomaticRefunds {
       }
       waitMillis = Duration.ofNanos(atNanos - time.nanos()).toMillis();
     }
-    visit.repeatOrderAt(due.reference(), time.millis() + waitMillis);
+    visit.repeatOrderAt(dueOrder.reference(), time.millis() + waitMillis);
     if (waitMillis > 0 || !inFlight.add(key)) {
       return;
     }
-    OrderName order = new OrderName(visit.key(), due.reference());
+    OrderName order = new OrderName(visit.key(), dueOrder.reference());
     slots.acquire();
     delayRetry(key, total, RETRY_DELAY);
     Thread.ofVirtual().name("automatic-refund").start(() -> refund(order, key, total));

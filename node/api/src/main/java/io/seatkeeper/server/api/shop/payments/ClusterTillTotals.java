@@ -62,7 +62,7 @@ final class ClusterTillTotals {
   private Map<String, TillSums> sumInAllCells(Query query) throws InterruptedException {
     Map<String, TillSums> sums = new HashMap<>();
     for (Sums part : call.onAll(query)) {
-      part.byTill.forEach((till, more) -> sums.merge(till, more, TillSums::plus));
+      part.byTill.forEach((till, tillSums) -> sums.merge(till, tillSums, TillSums::plus));
     }
     return sums;
   }

@@ -62,7 +62,7 @@ final class DisputeIndex {
     open.clear();
   }
 
-  private void update(DocumentKey key, Optional<KeptDispute> stored) {
+  private void update(DocumentKey key, Optional<KeptDispute> record) {
     open.remove(key);
     Group before = groups.remove(key);
     if (before != null) {
@@ -73,7 +73,7 @@ final class DisputeIndex {
             return disputes.isEmpty() ? null : disputes;
           });
     }
-    KeptDispute dispute = stored.orElse(null);
+    KeptDispute dispute = record.orElse(null);
     if (dispute != null) {
       Group group = new Group(key.workspace(), EventDirectory.groupOf(dispute.event()));
       groups.put(key, group);

@@ -82,7 +82,7 @@ public final class DisputeStore implements DisputeSink {
   /** Open ones first, by response deadline; then the newest. */
   private static final Comparator<DisputedPayment> URGENT_FIRST =
       Comparator.comparing(
-              (DisputedPayment each) -> each.answerBy() == null ? "~" : each.answerBy())
+              (DisputedPayment payment) -> payment.answerBy() == null ? "~" : payment.answerBy())
           .thenComparing(DisputedPayment::openedAt, Comparator.reverseOrder());
 
   private final TimeSource time;
@@ -139,20 +139,20 @@ public final class DisputeStore implements DisputeSink {
     return ApiResponse.json(200, new Disputes(items));
   }
 
-  private static DisputedPayment toBody(String id, KeptDispute kept) {
+  private static DisputedPayment toBody(String id, KeptDispute dispute) {
     return new DisputedPayment(
         id,
-        kept.event(),
-        kept.order(),
-        kept.payment(),
-        kept.state(),
-        kept.reason(),
-        kept.amount(),
-        kept.currency(),
-        Currencies.decimals(kept.currency()),
-        kept.openedAt(),
-        kept.answerBy(),
-        PaymentMethodName.detailOf(Objects.requireNonNullElse(kept.method(), "")));
+        dispute.event(),
+        dispute.order(),
+        dispute.payment(),
+        dispute.state(),
+        dispute.reason(),
+        dispute.amount(),
+        dispute.currency(),
+        Currencies.decimals(dispute.currency()),
+        dispute.openedAt(),
+        dispute.answerBy(),
+        PaymentMethodName.detailOf(Objects.requireNonNullElse(dispute.method(), "")));
   }
 
   /** The references of a placement group's orders with a dispute that the organiser has not won. */
@@ -189,18 +189,18 @@ public final class DisputeStore implements DisputeSink {
         .toList();
   }
 
-  private static LostDispute toLostDispute(String id, KeptDispute kept) {
-    String answerBy = kept.answerBy();
+  private static LostDispute toLostDispute(String id, KeptDispute dispute) {
+    String answerBy = dispute.answerBy();
     return new LostDispute(
-        new OrderName(kept.event(), kept.order()),
+        new OrderName(dispute.event(), dispute.order()),
         new Dispute(
             id,
-            kept.payment(),
+            dispute.payment(),
             Dispute.State.LOST,
-            kept.reason(),
-            kept.amount(),
-            kept.currency(),
-            Instant.parse(kept.openedAt()).toEpochMilli(),
+            dispute.reason(),
+            dispute.amount(),
+            dispute.currency(),
+            Instant.parse(dispute.openedAt()).toEpochMilli(),
             answerBy == null ? null : Instant.parse(answerBy).toEpochMilli()));
   }
 

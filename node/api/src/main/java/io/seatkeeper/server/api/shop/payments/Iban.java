@@ -12,24 +12,24 @@ final class Iban {
   private Iban() {}
 
   /** Returns the electronic format: upper case, without spaces. */
-  static String normalise(String typed) {
-    return typed.replaceAll("[\\s\\u00a0-]", "").toUpperCase(Locale.ROOT);
+  static String normalise(String input) {
+    return input.replaceAll("[\\s\\u00a0-]", "").toUpperCase(Locale.ROOT);
   }
 
   /** Checks the format and check digits of a normalised IBAN. */
-  static boolean isValid(String plain) {
-    if (!FORM.matcher(plain).matches()) {
+  static boolean isValid(String iban) {
+    if (!FORM.matcher(iban).matches()) {
       return false;
     }
     StringBuilder digits = new StringBuilder();
-    for (char sign : (plain.substring(4) + plain.substring(0, 4)).toCharArray()) {
+    for (char sign : (iban.substring(4) + iban.substring(0, 4)).toCharArray()) {
       digits.append(Character.digit(sign, Character.MAX_RADIX));
     }
     return new BigInteger(digits.toString()).mod(CHECK).intValue() == 1;
   }
 
   /** Returns the print format, in groups of four. */
-  static String formatInGroups(String plain) {
-    return plain.replaceAll("(.{4})(?=.)", "$1 ");
+  static String formatInGroups(String iban) {
+    return iban.replaceAll("(.{4})(?=.)", "$1 ");
   }
 }

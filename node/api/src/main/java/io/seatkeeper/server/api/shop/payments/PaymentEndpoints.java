@@ -139,7 +139,7 @@ public final class PaymentEndpoints {
   private void pay(Exchange exchange) {
     // Payments come in bursts, which must hold back new purchases instead of being rejected.
     exchange.offloadUnlimited(
-        () -> beginPayment(exchange), pending -> awaitPayment(exchange, pending));
+        () -> beginPayment(exchange), payment -> awaitPayment(exchange, payment));
   }
 
   private PendingPayment beginPayment(Exchange exchange) throws InterruptedException {
@@ -296,29 +296,29 @@ public final class PaymentEndpoints {
   }
 
   /** A timeout ends only the wait; the payment continues. */
-  private void awaitPayment(Exchange exchange, PendingPayment pending) {
+  private void awaitPayment(Exchange exchange, PendingPayment payment) {
     var _ =
         timeouts
-            .orTimeout(pending.result.copy(), pending.timeoutMillis)
-            .whenComplete((standing, failure) -> respond(exchange, pending, standing, failure));
+            .orTimeout(payment.result.copy(), payment.timeoutMillis)
+            .whenComplete((standing, failure) -> respond(exchange, payment, standing, failure));
   }
 
   private void respond(
       Exchange exchange,
-      PendingPayment pending,
+      PendingPayment payment,
       @Nullable Standing standing,
       @Nullable Throwable failure) {
-    if (pending.paysDifference && standing instanceof Declined) {
+    if (payment.paysDifference && standing instanceof Declined) {
       // The order is unchanged, so its state cannot report the decline.
-      Problem declined =
+      Problem problem =
           Problem.of(
               ProblemCode.CARD_DECLINED,
               "The card was declined, and no money was taken. Try another card.");
-      exchange.loop().post(() -> exchange.reject(declined));
+      exchange.loop().post(() -> exchange.reject(problem));
     } else if (failure == null || failure instanceof TimeoutException) {
       String approval = standing instanceof AwaitsBuyer(String secret) ? secret : null;
       exchange.offloadUnlimited(
-          () -> paymentResponse(exchange, pending, approval), exchange::respond);
+          () -> paymentResponse(exchange, payment, approval), exchange::respond);
     } else {
       exchange.loop().post(() -> exchange.reject(toPaymentProblem(failure)));
     }
@@ -339,25 +339,25 @@ public final class PaymentEndpoints {
   }
 
   private ApiResponse paymentResponse(
-      Exchange exchange, PendingPayment pending, @Nullable String approval) {
+      Exchange exchange, PendingPayment payment, @Nullable String approval) {
     LoadedOrder found =
-        orderService.find(WorkspaceScope.of(exchange), pending.event, pending.reference);
+        orderService.find(WorkspaceScope.of(exchange), payment.event, payment.reference);
     boolean open =
         found.order().state() == OrderState.OPEN
-            || (pending.paysDifference && found.order().owed() > 0);
-    PaymentLine position = open ? queueStatus.positionOf(pending.event, pending.reference) : null;
+            || (payment.paysDifference && found.order().owed() > 0);
+    PaymentLine position = open ? queueStatus.positionOf(payment.event, payment.reference) : null;
     Order order =
         found
             .toBody(exchange, exchange.credential().secret())
             .withApproval(approval)
             .withQueuePosition(position);
     ApiResponse response = ApiResponse.json(open ? 202 : 200, order);
-    ApiResponse stamped =
+    ApiResponse stampedResponse =
         CommandDispatcher.withCausalToken(response, found.event().shard().status().token());
     return open
-        ? stamped.withHeader(
+        ? stampedResponse.withHeader(
             "retry-after", String.valueOf(PaymentQueueStatus.retryAfterSeconds(position)))
-        : stamped;
+        : stampedResponse;
   }
 
   @FunctionalInterface

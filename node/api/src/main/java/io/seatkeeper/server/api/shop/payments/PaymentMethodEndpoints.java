@@ -65,7 +65,7 @@ public final class PaymentMethodEndpoints {
             new DocumentEndpoint<>(
                     orderService.events(),
                     methods.store(),
-                    (_, typed) -> validate(typed),
+                    (_, body) -> validate(body),
                     this::methodsResponse,
                     time)
                 .routes("/v1/events/{event}/payment-ways", RouteAccess.OPTIONAL, KeptWays.class));
@@ -81,7 +81,7 @@ public final class PaymentMethodEndpoints {
 
   /** Only the secret key reveals the full settings. */
   private ApiResponse methodsResponse(
-      Exchange exchange, EventMetadata metadata, Versioned<Ways> kept) {
+      Exchange exchange, EventMetadata metadata, Versioned<Ways> document) {
     Credential credential = exchange.credentialOrNull();
     boolean shop =
         credential != null
@@ -91,28 +91,28 @@ public final class PaymentMethodEndpoints {
         200,
         new KeptWays(
             metadata.key(),
-            methods.store().editionOf(kept),
+            methods.store().editionOf(document),
             methods.availableMethods(metadata, time.instant()),
             methods.timeZone(metadata),
             sellers.sellerOf(metadata.workspace()),
             requiresMail.test(metadata),
-            shop ? kept.record() : null));
+            shop ? document.record() : null));
   }
 
-  private static Ways validate(Ways wanted) {
-    if (wanted.counter() != null
-        && wanted.counter().hoursBefore() == null
-        && wanted.counter().days() == null) {
+  private static Ways validate(Ways ways) {
+    if (ways.counter() != null
+        && ways.counter().hoursBefore() == null
+        && ways.counter().days() == null) {
       throw Problems.invalidValue(
           "/counter", "Specify for how many days, or until when, the places are reserved.");
     }
-    if (!wanted.hasCard() && wanted.transfer() == null && wanted.counter() == null) {
+    if (!ways.hasCard() && ways.transfer() == null && ways.counter() == null) {
       throw Problems.invalidValue("/card", "At least one payment method must be enabled.");
     }
-    BankTransfer transfer = wanted.transfer();
+    BankTransfer transfer = ways.transfer();
     return transfer == null
-        ? wanted
-        : new Ways(wanted.card(), validate(transfer), wanted.counter());
+        ? ways
+        : new Ways(ways.card(), validate(transfer), ways.counter());
   }
 
   private static BankTransfer validate(BankTransfer transfer) {

@@ -107,21 +107,21 @@ public final class PaymentMethods {
 
   /** Returns the methods available for an order placed now. */
   List<OfferedWay> availableMethods(EventMetadata metadata, Instant now) {
-    List<OfferedWay> offered = new ArrayList<>();
+    List<OfferedWay> ways = new ArrayList<>();
     if (settingsOf(metadata).hasCard() && policy.test(metadata.mode())) {
-      List<OfferedMethod> online =
+      List<OfferedMethod> onlineMethods =
           onlineMethods(metadata).stream()
               .map(method -> toOffered(method, currencyOf(metadata)))
               .toList();
-      offered.add(new OfferedWay(CARD, null, online.isEmpty() ? null : online));
+      ways.add(new OfferedWay(CARD, null, onlineMethods.isEmpty() ? null : onlineMethods));
     }
     for (Way way : List.of(Way.TRANSFER, Way.COUNTER)) {
       Instant until = paymentDeadline(metadata, way, now);
       if (until != null) {
-        offered.add(new OfferedWay(way.apiName(), until.toString(), null));
+        ways.add(new OfferedWay(way.apiName(), until.toString(), null));
       }
     }
-    return offered;
+    return ways;
   }
 
   private static OfferedMethod toOffered(PaymentMethod method, String currency) {
@@ -138,34 +138,34 @@ public final class PaymentMethods {
 
   /** The methods that the provider's form offers beside cards, in the event's currency. */
   List<PaymentMethod> onlineMethods(EventMetadata event) {
-    EnabledMethods chosen = enabled.get(event.workspace(), EnabledMethods.NAME).record();
+    EnabledMethods enabledMethods = enabled.get(event.workspace(), EnabledMethods.NAME).record();
     PaymentProvider provider = policy.providers().of(event.mode());
-    if (chosen.methods().isEmpty() || provider == null) {
+    if (enabledMethods.methods().isEmpty() || provider == null) {
       return List.of();
     }
     String currency = currencyOf(event);
     return Stream.of(PaymentMethod.values())
         .filter(method ->
-            chosen.offers(method, provider.merchantAccount())
+            enabledMethods.offers(method, provider.merchantAccount())
                 && provider.supports(method)
-                && method.acceptsIn(chosen.country(), currency))
+                && method.acceptsIn(enabledMethods.country(), currency))
         .toList();
   }
 
   /** Resolves the methods of a buyer's form. The provider requires exactly that list. */
   List<PaymentMethod> requireOffered(EventMetadata event, OrderView order, List<String> names) {
-    List<PaymentMethod> offered =
+    List<PaymentMethod> methods =
         onlineMethods(event).stream()
             .filter(method ->
                 names.contains(method.apiName()) && method.accepts(order.currency(), order.total()))
             .toList();
-    if (offered.size() != names.size()) {
+    if (methods.size() != names.size()) {
       throw Problems.invalidValue(
           "/card/methods",
           "A payment method is not available for this order, and nothing was charged. Read the"
               + " event's payment-ways, and show the form again.");
     }
-    return offered;
+    return methods;
   }
 
   /** Whether buyers pay on the event's page, and none of its methods is possible any more. */
@@ -194,27 +194,27 @@ public final class PaymentMethods {
   }
 
   /** Returns null if the order cannot be paid by this method. */
-  public @Nullable Instant paymentDeadline(EventMetadata metadata, Way way, Instant ordered) {
-    return paymentDeadline(metadata, way, ordered, eventTimes(metadata).starts());
+  public @Nullable Instant paymentDeadline(EventMetadata metadata, Way way, Instant orderTime) {
+    return paymentDeadline(metadata, way, orderTime, eventTimes(metadata).starts());
   }
 
   /** Returns the deadline for a given start, or null if the order could not be paid this way. */
   public @Nullable Instant paymentDeadline(
-      EventMetadata metadata, Way way, Instant ordered, @Nullable Instant starts) {
+      EventMetadata metadata, Way way, Instant orderTime, @Nullable Instant starts) {
     Ways ways = settingsOf(metadata);
     ShowTimeParser parser = eventTimes(metadata);
     Instant until = null;
     if (way == Way.TRANSFER && ways.transfer() != null) {
-      until = paymentDeadline(ways.transfer(), parser.zone(), ordered);
+      until = paymentDeadline(ways.transfer(), parser.zone(), orderTime);
       until = starts != null && until.isAfter(starts) ? null : until;
     } else if (way == Way.COUNTER && ways.counter() != null) {
-      until = paymentDeadline(ways.counter(), starts, parser.zone(), ordered);
+      until = paymentDeadline(ways.counter(), starts, parser.zone(), orderTime);
     }
-    return until != null && until.isAfter(ordered) ? until : null;
+    return until != null && until.isAfter(orderTime) ? until : null;
   }
 
-  private static Instant paymentDeadline(BankTransfer transfer, ZoneId zone, Instant ordered) {
-    return endOfDayAfter(transfer.days(), zone, ordered);
+  private static Instant paymentDeadline(BankTransfer transfer, ZoneId zone, Instant orderTime) {
+    return endOfDayAfter(transfer.days(), zone, orderTime);
   }
 
   private static @Nullable Instant paymentDeadline(
@@ -238,8 +238,8 @@ public final class PaymentMethods {
         Duration.ofHours(counter.hoursBefore() == null ? 0 : counter.hoursBefore()));
   }
 
-  private static Instant endOfDayAfter(int days, ZoneId zone, Instant ordered) {
-    return ordered
+  private static Instant endOfDayAfter(int days, ZoneId zone, Instant orderTime) {
+    return orderTime
         .atZone(zone)
         .toLocalDate()
         .plusDays(days)

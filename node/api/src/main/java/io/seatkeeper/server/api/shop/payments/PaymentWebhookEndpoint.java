@@ -53,8 +53,8 @@ public final class PaymentWebhookEndpoint {
   private ApiResponse dispatchToProviders(Exchange exchange, Map<String, String> headers)
       throws Exception {
     byte[] body;
-    try (InputStream whole = exchange.body().open()) {
-      body = whole.readAllBytes();
+    try (InputStream in = exchange.body().open()) {
+      body = in.readAllBytes();
     }
     String fault = "This node has no payment provider.";
     for (PaymentProvider provider : providers.all()) {

@@ -38,9 +38,9 @@ public final class PaymentsFeature extends ApiFeature {
             context.stores().of(EnabledMethods.KIND),
             details.store(),
             context.pageSale());
-    OnlineBookingRule online =
+    OnlineBookingRule onlineRule =
         new OnlineBookingRule(checkout.settings(), details.store(), paymentMethods);
-    seats.onlineSale().setRule(online::closureAt, online::changeCount);
+    seats.onlineSale().setRule(onlineRule::closureAt, onlineRule::changeCount);
     orders
         .service()
         .hooks()
@@ -111,11 +111,11 @@ public final class PaymentsFeature extends ApiFeature {
             context.shards(), orders.paymentProcessor(), settings.settleAfter(), context.time());
     onStart(paymentReconciler::start);
     onClose(paymentReconciler::close);
-    UnpaidOrderExpiry unpaid =
+    UnpaidOrderExpiry expiry =
         new UnpaidOrderExpiry(
             context.shards(), orders.paymentOrders(), Duration.ofSeconds(1), context.time());
-    onStart(unpaid::start);
-    onClose(unpaid::close);
+    onStart(expiry::start);
+    onClose(expiry::close);
     schedule(
         new LegacyDisputeBackfill(context.catalogue(), disputes, handler, context.decisions())
             ::start);

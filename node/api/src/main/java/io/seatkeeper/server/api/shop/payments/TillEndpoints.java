@@ -128,8 +128,8 @@ public final class TillEndpoints {
           "/currency", "The currency must be an ISO 4217 code, such as EUR.");
     }
     // A retry with the same idempotency key gets the same till.
-    long named = exchange.keys().requestKey("tills", null).identityHigh();
-    String digits = "0".repeat(ID) + Long.toString(named >>> 1, Character.MAX_RADIX);
+    long identity = exchange.keys().requestKey("tills", null).identityHigh();
+    String digits = "0".repeat(ID) + Long.toString(identity >>> 1, Character.MAX_RADIX);
     String id = digits.substring(digits.length() - ID);
     return tillResponse(201, tills.open(exchange.credential().workspace(), id, body));
   }
@@ -149,44 +149,44 @@ public final class TillEndpoints {
     String till = exchange.param("till");
     String reference = OrderKeys.normaliseReference(body.order());
     EventMetadata metadata = findEvent(exchange, body.event(), reference);
-    LoadedOrder found = orderService.findLatest(metadata, reference);
+    LoadedOrder loadedOrder = orderService.findLatest(metadata, reference);
     RequestKey key = exchange.keys().commandKey("");
-    if (!OrderOperations.wasApplied(found, key)) {
-      tills.requireOpen(metadata.workspace(), till, found.order().currency());
+    if (!OrderOperations.wasApplied(loadedOrder, key)) {
+      tills.requireOpen(metadata.workspace(), till, loadedOrder.order().currency());
       Way way = Objects.requireNonNull(Way.fromApiName(body.way()));
-      takePayment(found, new OfflinePayment(way, till, reference), key);
+      takePayment(loadedOrder, new OfflinePayment(way, till, reference), key);
     }
     return settleAndRespond(exchange, metadata, till, reference);
   }
 
-  private void takePayment(LoadedOrder found, OfflinePayment wanted, RequestKey key)
+  private void takePayment(LoadedOrder loadedOrder, OfflinePayment wanted, RequestKey key)
       throws InterruptedException {
-    OrderView order = found.order();
+    OrderView order = loadedOrder.order();
     if (order.state() == OrderState.OPEN && order.isFree()) {
-      operations.confirm(found, "", key);
+      operations.confirm(loadedOrder, "", key);
     } else if (order.state() == OrderState.OPEN) {
       // Unlike a shop, a clerk can still decline the money: an order that has ended is refused.
-      operations.confirm(found, wanted.reference(), null);
-      LoadedOrder confirmed = orderService.find(found.event(), order.reference());
-      operations.capture(confirmed, wanted.reference(), 0, key);
+      operations.confirm(loadedOrder, wanted.reference(), null);
+      LoadedOrder confirmedOrder = orderService.find(loadedOrder.event(), order.reference());
+      operations.capture(confirmedOrder, wanted.reference(), 0, key);
     } else if (order.state() == OrderState.CONFIRMED && OfflinePayment.deferredOf(order) != null) {
       tills.claimOrder(
           order.workspace(), TillTotals.claimName(order), wanted.deadlineOrTill(), wanted.method());
-      operations.capture(found, order.payment(), 0, key);
+      operations.capture(loadedOrder, order.payment(), 0, key);
     } else if (order.owed() > 0) {
       String payment = wanted.reference() + "/" + (order.corrections().payments().size() + 1);
-      operations.capture(found, payment, order.owed(), key);
+      operations.capture(loadedOrder, payment, order.owed(), key);
     } else if (wanted.equals(OfflinePayment.of(order))) {
-      operations.capture(found, order.payment(), 0, key);
+      operations.capture(loadedOrder, order.payment(), 0, key);
     } else if (!isLastPaidAt(order, wanted)) {
       throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).toException();
     }
   }
 
   /** Detects a repeated request to pay the difference. */
-  private static boolean isLastPaidAt(OrderView order, OfflinePayment wanted) {
+  private static boolean isLastPaidAt(OrderView order, OfflinePayment payment) {
     List<FurtherPayment> further = order.corrections().payments();
-    return !further.isEmpty() && further.getLast().payment().startsWith(wanted.reference() + "/");
+    return !further.isEmpty() && further.getLast().payment().startsWith(payment.reference() + "/");
   }
 
   private ApiResponse refund(Exchange exchange) throws InterruptedException {
@@ -194,8 +194,8 @@ public final class TillEndpoints {
     String till = exchange.param("till");
     String reference = OrderKeys.normaliseReference(body.order());
     EventMetadata metadata = findEvent(exchange, body.event(), reference);
-    LoadedOrder found = orderService.findLatest(metadata, reference);
-    OrderView order = found.order();
+    LoadedOrder loadedOrder = orderService.findLatest(metadata, reference);
+    OrderView order = loadedOrder.order();
     String start = body.way() + "/" + till + "/" + reference + "/";
     boolean done =
         !order.refunds().isEmpty() && order.refunds().getLast().refund().startsWith(start);
@@ -207,7 +207,7 @@ public final class TillEndpoints {
       throw Problem.of(Rejection.REFUND_NOT_DUE, reference).toException();
     }
     operations.refundAll(
-        found,
+        loadedOrder,
         payment -> start + (order.refunds().size() + order.paymentsToRefund().indexOf(payment) + 1),
         exchange.keys()::commandKey);
     return settleAndRespond(exchange, metadata, till, reference);
@@ -222,9 +222,9 @@ public final class TillEndpoints {
       Exchange exchange, EventMetadata metadata, String till, String reference)
       throws InterruptedException {
     tills.storeTotalsIfClosed(metadata.workspace(), till);
-    LoadedOrder found = orderService.find(metadata, reference);
+    LoadedOrder order = orderService.find(metadata, reference);
     return CommandDispatcher.withCausalToken(
-        ApiResponse.json(200, found.toBody(exchange, true)),
-        found.event().shard().status().token());
+        ApiResponse.json(200, order.toBody(exchange, true)),
+        order.event().shard().status().token());
   }
 }

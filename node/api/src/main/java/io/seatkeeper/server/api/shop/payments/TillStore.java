@@ -146,30 +146,30 @@ public final class TillStore {
     return collection == null ? PaymentMethodName.of(order) : collection.way();
   }
 
-  private List<Till> toBodies(String workspace, Collection<Versioned<KeptTill>> stored)
+  private List<Till> toBodies(String workspace, Collection<Versioned<KeptTill>> records)
       throws InterruptedException {
-    Map<String, TillSums> running =
+    Map<String, TillSums> runningSums =
         clusterTotals.sum(
             workspace,
-            stored.stream()
-                .filter(each -> each.record().sums() == null)
+            records.stream()
+                .filter(record -> record.record().sums() == null)
                 .map(Versioned::name)
                 .toList());
-    return stored.stream()
+    return records.stream()
         .map(each ->
             toBody(
                 each.name(),
                 each.record(),
                 Objects.requireNonNullElse(
-                    each.record().sums(), running.getOrDefault(each.name(), TillSums.NONE))))
+                    each.record().sums(), runningSums.getOrDefault(each.name(), TillSums.NONE))))
         .toList();
   }
 
   /** Returns {@link KeptTill#NONE} for an unknown till. A copy may lack one that is new. */
   private KeptTill find(String workspace, String id) throws InterruptedException {
-    Versioned<KeptTill> stored = tills.get(workspace, id);
-    return stored.revision() != 0 || cells.directory().isPrimary()
-        ? stored.record()
+    Versioned<KeptTill> record = tills.get(workspace, id);
+    return record.revision() != 0 || cells.directory().isPrimary()
+        ? record.record()
         : lookup.onPrimary(new TillId(workspace, id));
   }
 
@@ -191,9 +191,9 @@ public final class TillStore {
   }
 
   /** Opens a till; a repeated id returns the existing one. */
-  Till open(String workspace, String id, NewTill wanted) throws InterruptedException {
+  Till open(String workspace, String id, NewTill request) throws InterruptedException {
     KeptTill newTill =
-        new KeptTill(wanted.name(), wanted.currency(), wanted.change(), now(), null, 0, null);
+        new KeptTill(request.name(), request.currency(), request.change(), now(), null, 0, null);
     boolean created =
         CommandDispatcher.tryRun(
             () -> tills.store(workspace, id, 0, newTill), Rejection.PAPER_CHANGED);
@@ -243,9 +243,9 @@ public final class TillStore {
    */
   void claimOrder(String workspace, String order, String till, Way way)
       throws InterruptedException {
-    Collected wanted = new Collected(till, way.apiName());
+    Collected claim = new Collected(till, way.apiName());
     if (!CommandDispatcher.tryRun(
-        () -> collected.store(workspace, order, 0, wanted), Rejection.PAPER_CHANGED)) {
+        () -> collected.store(workspace, order, 0, claim), Rejection.PAPER_CHANGED)) {
       Versioned<Collected> first = collected.get(workspace, order);
       if (!first.record().till().equals(till)) {
         throw Problem.of(
@@ -255,7 +255,7 @@ public final class TillStore {
                     + ". Do not take payment for it here.")
             .toException();
       }
-      collected.store(workspace, order, first.revision(), wanted);
+      collected.store(workspace, order, first.revision(), claim);
     }
   }
 
@@ -265,20 +265,20 @@ public final class TillStore {
    * @throws ProblemException when there is none
    */
   Till close(String workspace, String id, long counted) throws InterruptedException {
-    Versioned<KeptTill> kept = tills.get(workspace, id);
-    if (kept.revision() == 0) {
+    Versioned<KeptTill> record = tills.get(workspace, id);
+    if (record.revision() == 0) {
       throw unknownTill(id);
     }
-    KeptTill till = kept.record();
+    KeptTill till = record.record();
     if (till.closedAt() == null) {
       if (cells.directory().isDivided()) {
         // Leaves the till open while a cell that may be selling with it is unreachable.
         var _ = clusterTotals.sum(workspace, List.of(id));
       }
-      KeptTill closed =
+      KeptTill closedTill =
           new KeptTill(
               till.name(), till.currency(), till.change(), till.openedAt(), now(), counted, null);
-      tills.store(workspace, id, kept.revision(), closed);
+      tills.store(workspace, id, record.revision(), closedTill);
     }
     if (till.sums() == null) {
       storeTotals(new TillId(workspace, id));
@@ -296,10 +296,10 @@ public final class TillStore {
   /** The write is conditional, so that a slow count does not replace a later one. */
   private Empty storeTotals(TillId till) throws InterruptedException {
     while (true) {
-      Versioned<KeptTill> stored = tills.get(till.workspace, till.id);
-      KeptTill counted = stored.record().withSums(clusterTotals.sumClosed(till.workspace, till.id));
+      Versioned<KeptTill> record = tills.get(till.workspace, till.id);
+      KeptTill counted = record.record().withSums(clusterTotals.sumClosed(till.workspace, till.id));
       if (CommandDispatcher.tryRun(
-          () -> tills.store(till.workspace, till.id, stored.revision(), counted),
+          () -> tills.store(till.workspace, till.id, record.revision(), counted),
           Rejection.PAPER_CHANGED)) {
         return new Empty();
       }

@@ -110,11 +110,11 @@ final class TillTotals implements OrderProjection {
 
   /** Returns the claim on a pay-later order; null if no till collects it. */
   @Nullable Collected claimOf(OrderView order) {
-    Versioned<Collected> kept =
+    Versioned<Collected> claim =
         OfflinePayment.deferredOf(order) == null
             ? null
             : collected.get(order.workspace(), claimName(order));
-    return kept == null || kept.revision() == 0 ? null : kept.record();
+    return claim == null || claim.revision() == 0 ? null : claim.record();
   }
 
   /** Returns the name of the document that records which till collects an order's payment. */
@@ -137,10 +137,10 @@ final class TillTotals implements OrderProjection {
       Way way = Objects.requireNonNull(Way.fromApiName(claim.way()));
       add(sums, claim.till(), paymentSums(way, order.charged()));
     }
-    for (FurtherPayment further : order.corrections().payments()) {
-      TillTransaction at = TillTransaction.parse(further.payment());
+    for (FurtherPayment furtherPayment : order.corrections().payments()) {
+      TillTransaction at = TillTransaction.parse(furtherPayment.payment());
       if (at != null) {
-        add(sums, at.till(), paymentSums(at.way(), further.amount()));
+        add(sums, at.till(), paymentSums(at.way(), furtherPayment.amount()));
       }
     }
     for (Refund refund : order.refunds()) {
@@ -163,7 +163,7 @@ final class TillTotals implements OrderProjection {
     return way == Way.CASH ? new TillSums(0, 0, 0, amount, 0) : new TillSums(0, 0, 0, 0, amount);
   }
 
-  private static void add(Map<String, TillSums> sums, String till, TillSums more) {
-    sums.merge(till, more, TillSums::plus);
+  private static void add(Map<String, TillSums> sums, String till, TillSums delta) {
+    sums.merge(till, delta, TillSums::plus);
   }
 }

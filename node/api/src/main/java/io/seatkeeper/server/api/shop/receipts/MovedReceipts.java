@@ -55,12 +55,12 @@ public final class MovedReceipts implements MoveParticipant {
   @Override
   public List<StoredDocument> exportDocuments(MovingGroup group, String workspace) {
     ReceiptSeller current = archive.currentSeller(workspace);
-    WordingHistory local = archive.sellerHistory(workspace);
+    WordingHistory history = archive.sellerHistory(workspace);
     WordingHistory sellers = inherited.get(workspace, group.name()).record();
-    for (WordingVersion version : local.versionsOf(group.name())) {
+    for (WordingVersion version : history.versionsOf(group.name())) {
       sellers = sellers.withVersion(version);
     }
-    if (local.requiresSeller()) {
+    if (history.requiresSeller()) {
       sellers = sellers.withSellerRequired();
     }
     sellers =

@@ -61,14 +61,14 @@ public record PaidOrderHistory(
   public Map<String, List<OrderRevision>> revisionsOf(List<OrderView> orders) {
     Map<String, List<AuditRecord>> records = new HashMap<>();
     Set<Integer> events = new TreeSet<>();
-    Set<String> corrected = new TreeSet<>();
+    Set<String> correctedOrders = new TreeSet<>();
     for (OrderView order : orders) {
       if (!isUnchangedSincePayment(order)) {
         records.put(order.reference(), new ArrayList<>());
         events.addAll(order.events());
       }
       if (order.isCorrected()) {
-        corrected.add(order.reference());
+        correctedOrders.add(order.reference());
       }
     }
     for (int event : events) {
@@ -76,10 +76,10 @@ public record PaidOrderHistory(
           event,
           new About.Everything(),
           record -> {
-            String reference = orderReference(record, corrected);
-            List<AuditRecord> its = reference.isEmpty() ? null : records.get(reference);
-            if (its != null) {
-              its.add(record);
+            String reference = orderReference(record, correctedOrders);
+            List<AuditRecord> orderRecords = reference.isEmpty() ? null : records.get(reference);
+            if (orderRecords != null) {
+              orderRecords.add(record);
             }
           });
     }
@@ -102,10 +102,10 @@ public record PaidOrderHistory(
   }
 
   /** The order that a record matters to; empty for none. */
-  private static String orderReference(AuditRecord record, Set<String> corrected) {
+  private static String orderReference(AuditRecord record, Set<String> correctedOrders) {
     return switch (record.change()) {
       case OrderChanged order -> order.order();
-      case ObjectChanged object when corrected.contains(object.order()) -> object.order();
+      case ObjectChanged object when correctedOrders.contains(object.order()) -> object.order();
       default -> "";
     };
   }
@@ -114,9 +114,9 @@ public record PaidOrderHistory(
     void accept(AuditRecord record);
   }
 
-  private void readAuditLog(int event, About about, RecordConsumer consumer) {
+  private void readAuditLog(int event, About subject, RecordConsumer consumer) {
     AuditQuery query =
-        new AuditQuery(event, Direction.OLDEST_FIRST, 0, 0, about, AuditQuery.MAX_LIMIT);
+        new AuditQuery(event, Direction.OLDEST_FIRST, 0, 0, subject, AuditQuery.MAX_LIMIT);
     while (true) {
       AuditPage page = auditLog.read(query);
       page.records().forEach(consumer::accept);
@@ -132,7 +132,7 @@ public record PaidOrderHistory(
       records.sort(CHRONOLOGICAL);
     }
     List<OrderRevision> revisions = new ArrayList<>();
-    List<AddedTickets> taken = new ArrayList<>();
+    List<AddedTickets> addedTickets = new ArrayList<>();
     int returned = 0;
     for (AuditRecord record : timeline.historyOf(order, records)) {
       // The audit log may be ahead of the order that was read.
@@ -142,7 +142,7 @@ public record PaidOrderHistory(
       if (record.change() instanceof ObjectChanged object) {
         returned += object.reason() == Reason.RELEASED ? 1 : 0;
         if (object.reason() == Reason.BOOKED) {
-          taken.add(new AddedTickets(object.event(), object.object(), object.quantity()));
+          addedTickets.add(new AddedTickets(object.event(), object.object(), object.quantity()));
         }
       } else if (record.change() instanceof OrderChanged turned) {
         // A reservation that lost all that cost something counts from when it became free.
@@ -153,10 +153,10 @@ public record PaidOrderHistory(
           revisions.add(new OrderRevision(record.wallMillis(), has, turned.total(), 1, List.of()));
         } else if (turned.action() == TicketAction.NONE && (has || !revisions.isEmpty())) {
           revisions.add(
-              new OrderRevision(record.wallMillis(), has, turned.total(), returned, taken));
+              new OrderRevision(record.wallMillis(), has, turned.total(), returned, addedTickets));
         }
         returned = 0;
-        taken.clear();
+        addedTickets.clear();
       }
     }
     // Another node's audit log may begin later than the order.

@@ -145,12 +145,12 @@ public final class PaidOrders {
   }
 
   private void forEachInSource(
-      String workspace, Source source, Predicate<OrderView> wanted, Consumer<Account> listener) {
+      String workspace, Source source, Predicate<OrderView> filter, Consumer<Account> listener) {
     Map<Boolean, List<OrderView>> byPrice =
         source
             .orders()
             .get()
-            .filter(wanted.and(PaidOrders::mayCountAsSale))
+            .filter(filter.and(PaidOrders::mayCountAsSale))
             .collect(Collectors.partitioningBy(OrderView::isFree));
     ReceiptBuilder builder = service.newBuilder(workspace, source.home());
     OrderMapper mapper = new OrderMapper(archive, source.home());
@@ -159,12 +159,12 @@ public final class PaidOrders {
       Map<String, List<OrderRevision>> revisions =
           (isFree ? freeOrderHistory : service.orderHistory()).revisionsOf(orders);
       for (OrderView order : orders) {
-        List<OrderRevision> its = revisions.getOrDefault(order.reference(), List.of());
-        if (!its.isEmpty()) {
+        List<OrderRevision> orderRevisions = revisions.getOrDefault(order.reference(), List.of());
+        if (!orderRevisions.isEmpty()) {
           listener.accept(
               new Account(
                   order,
-                  builder.chargeHistory(order, its),
+                  builder.chargeHistory(order, orderRevisions),
                   shows,
                   line -> mapper.mapLines(List.of(line)).getFirst(),
                   wallMillis -> builder.receiptDate(order, wallMillis)));
@@ -179,37 +179,37 @@ public final class PaidOrders {
   }
 
   List<Source> sourcesForEvent(String key, Credential credential) {
-    EventMetadata living = events.findOrNull(WorkspaceScope.of(credential), key);
-    Shard home = living == null ? null : living.shard();
+    EventMetadata metadata = events.findOrNull(WorkspaceScope.of(credential), key);
+    Shard home = metadata == null ? null : metadata.shard();
     return archive.read(
         key,
         credential,
         (event, orders) -> {
-          List<OrderView> its = orders.get().toList();
+          List<OrderView> eventOrders = orders.get().toList();
           Set<Integer> dates = new HashSet<>();
-          its.stream()
+          eventOrders.stream()
               .filter(OrderView::wasCaptured)
               .forEach(order -> dates.addAll(order.events()));
-          return List.of(new Source(event.event(), home, dates, its::stream));
+          return List.of(new Source(event.event(), home, dates, eventOrders::stream));
         });
   }
 
   List<Source> sourcesForWorkspace(String workspace) {
-    List<Source> all = new ArrayList<>();
-    Set<Integer> listed = new HashSet<>();
+    List<Source> sources = new ArrayList<>();
+    Set<Integer> listedEvents = new HashSet<>();
     for (EventArchive.PastEvent event : archive.listDeleted(workspace)) {
-      listed.add(event.name().number());
-      all.add(orderSource(event));
+      listedEvents.add(event.name().number());
+      sources.add(orderSource(event));
     }
     for (Shard shard : shards.eventShards()) {
       Set<String> left = shards.groupsThatLeft(shard);
       for (int event : shard.read(view -> eventsOnShard(view, workspace, left))) {
-        if (listed.add(event)) {
-          all.add(orderSource(shard, event));
+        if (listedEvents.add(event)) {
+          sources.add(orderSource(shard, event));
         }
       }
     }
-    return all;
+    return sources;
   }
 
   private static List<Integer> eventsOnShard(ShardView view, String workspace, Set<String> left) {
@@ -225,10 +225,10 @@ public final class PaidOrders {
    */
   List<Source> sourcesForMonth(String workspace, YearMonth month) {
     Period period = Period.coveringDays(month.atDay(1), month.atEndOfMonth());
-    Set<Integer> active = Set.copyOf(periods.eventsInPeriod(workspace, period));
+    Set<Integer> activeEvents = Set.copyOf(periods.eventsInPeriod(workspace, period));
     return sourcesForWorkspace(workspace).stream()
         .map(source ->
-            active.contains(source.event())
+            activeEvents.contains(source.event())
                 ? source
                 : new Source(source.event(), source.home(), Set.of(), Stream::empty))
         .toList();

@@ -96,11 +96,11 @@ final class ReceiptBuilder {
     }
 
     private OrderMapper mapperForChart(int chartVersion) {
-      Venue earlier =
+      Venue oldVenue =
           snapshot == null || chartVersion == now.chartVersion()
               ? null
               : archive.venueAtVersion(snapshot, chartVersion);
-      return earlier == null ? mapper : mapper.withVenue(number, earlier);
+      return oldVenue == null ? mapper : mapper.withVenue(number, oldVenue);
     }
   }
 
@@ -150,20 +150,20 @@ final class ReceiptBuilder {
     for (ReceiptAmounts receiptAmounts :
         OrderChargeReplay.receiptAmounts(
             order, revisions, taxRatesByEvent(order, revisions), isTaxIncluded(orderTaxes))) {
-      long issued = receiptAmounts.wallMillis();
+      long issuedMillis = receiptAmounts.wallMillis();
       List<ReceiptLine> lines = new ArrayList<>();
       for (TaxedPriceComponent charge : receiptAmounts.charges()) {
         if (charge.line() != null && charge.quantity() > 0) {
-          soldAt.put(charge.line(), issued);
+          soldAt.put(charge.line(), issuedMillis);
         }
-        lines.add(buildLine(charge, orderTaxes, soldAt.getOrDefault(charge.line(), issued)));
+        lines.add(buildLine(charge, orderTaxes, soldAt.getOrDefault(charge.line(), issuedMillis)));
       }
       int count = receipts.size();
       receipts.add(
           new Receipt(
               count == 0 ? first : ReceiptNumbers.correctionNumber(first, count),
               count == 0 ? null : first,
-              receiptDate(order, issued).toString(),
+              receiptDate(order, issuedMillis).toString(),
               lines,
               orderTaxes == null ? null : taxSums(receiptAmounts),
               receiptAmounts.net(),

@@ -112,18 +112,18 @@ public final class ReceiptEndpoints {
         .withHeader("content-disposition", "inline; filename=\"" + name + ".pdf\"");
   }
 
-  private static String missingReceiptMessage(Receipts found) {
-    return switch (found.state()) {
+  private static String missingReceiptMessage(Receipts receipts) {
+    return switch (receipts.state()) {
       case UNPAID ->
           "Order %s is not paid yet. A receipt will be available once payment is received."
-              .formatted(found.order());
+              .formatted(receipts.order());
       case DEFERRED ->
           "The receipt of order %s will be issued once the seller's details are entered."
-              .formatted(found.order());
-      case NONE -> "Nothing was paid for order %s.".formatted(found.order());
+              .formatted(receipts.order());
+      case NONE -> "Nothing was paid for order %s.".formatted(receipts.order());
       case PAID ->
           "Order %s has %d receipts, including corrections."
-              .formatted(found.order(), found.receipts().size());
+              .formatted(receipts.order(), receipts.receipts().size());
     };
   }
 
@@ -134,13 +134,13 @@ public final class ReceiptEndpoints {
     Credential credential = exchange.credentialOrNull();
     if (name.isEmpty() && body.key() == null && credential != null && credential.secret()) {
       // An invoice outlives its event.
-      AuthorisedOrder shown = orderAccess.findAuthorised(exchange, order);
-      recipients.erase(shown.workspace(), shown.order().group(), order);
+      AuthorisedOrder authorisedOrder = orderAccess.findAuthorised(exchange, order);
+      recipients.erase(authorisedOrder.workspace(), authorisedOrder.order().group(), order);
       return ApiResponse.empty(204);
     }
     EventMetadata metadata = orders.findEvent(exchange, order);
     boolean secret = orderAccess.authorise(metadata, order, exchange, body.key());
-    LoadedOrder found = orders.find(metadata, order);
+    LoadedOrder loadedOrder = orders.find(metadata, order);
     if (!secret && recipients.findKept(metadata.workspace(), metadata.group(), order) != null) {
       throw Problem.of(
               ProblemCode.SECRET_KEY_NEEDED,
@@ -151,16 +151,16 @@ public final class ReceiptEndpoints {
     if (name.isEmpty()) {
       recipients.erase(metadata.workspace(), metadata.group(), order);
     } else {
-      storeRecipient(metadata, found, name, body);
+      storeRecipient(metadata, loadedOrder, name, body);
     }
     return ApiResponse.empty(204);
   }
 
   private void storeRecipient(
-      EventMetadata metadata, LoadedOrder found, String name, NewRecipient body)
+      EventMetadata metadata, LoadedOrder loadedOrder, String name, NewRecipient body)
       throws InterruptedException {
-    String order = found.order().reference();
-    if (!found.isBought()) {
+    String order = loadedOrder.order().reference();
+    if (!loadedOrder.isBought()) {
       throw Problem.of(
               ProblemCode.RECEIPT_NOT_READY,
               "Nothing is booked under order %s, so it will have no receipt.".formatted(order))

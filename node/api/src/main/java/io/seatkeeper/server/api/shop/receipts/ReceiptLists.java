@@ -60,24 +60,24 @@ public final class ReceiptLists {
             .allowing(READER, BOX_OFFICE)
             .query(MONTH)
             .returning(200, Content.CSV)
-            .handleOnLoop(each -> exportTable(each, csv)),
+            .handleOnLoop(exchange -> exportTable(exchange, csv)),
         Route.read(ofEvent + ".xlsx", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
             .query(MONTH)
             .returning(200, Content.XLSX)
-            .handleOnLoop(each -> exportTable(each, sheet)),
+            .handleOnLoop(exchange -> exportTable(exchange, sheet)),
         Route.read("/v1/receipts.csv", WORKSPACE, SECRET)
             .routedTo(LOCAL)
             .allowing(READER, BOX_OFFICE)
             .query(MONTH)
             .returning(200, Content.CSV)
-            .handleOnLoop(each -> exportTable(each, csv)),
+            .handleOnLoop(exchange -> exportTable(exchange, csv)),
         Route.read("/v1/receipts.xlsx", WORKSPACE, SECRET)
             .routedTo(LOCAL)
             .allowing(READER, BOX_OFFICE)
             .query(MONTH)
             .returning(200, Content.XLSX)
-            .handleOnLoop(each -> exportTable(each, sheet)));
+            .handleOnLoop(exchange -> exportTable(exchange, sheet)));
   }
 
   private void exportTable(Exchange exchange, Supplier<TableExport> format) {

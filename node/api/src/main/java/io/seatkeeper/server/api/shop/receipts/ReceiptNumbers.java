@@ -105,14 +105,14 @@ public final class ReceiptNumbers implements CommandDispatcher.BeforeCommand {
               : event.toUpperCase(Locale.ROOT) + (series == 1 ? "" : "/" + series);
       prefixCache.put(order.event(), beginning);
     }
-    int restored = order.annotations().receiptSeries();
+    int orderSeries = order.annotations().receiptSeries();
     if (beginning.endsWith("/")) {
       return beginning
-          + (restored == 0 ? "" : "R%06X/".formatted(restored))
+          + (orderSeries == 0 ? "" : "R%06X/".formatted(orderSeries))
           + "%04d".formatted(order.receipt());
     }
     return beginning
-        + (restored == 0 ? "" : "/R%06X".formatted(restored))
+        + (orderSeries == 0 ? "" : "/R%06X".formatted(orderSeries))
         + "-"
         + (order.receipt() == 0 ? order.reference() : "%06d".formatted(order.receipt()));
   }
@@ -138,21 +138,21 @@ public final class ReceiptNumbers implements CommandDispatcher.BeforeCommand {
 
   private boolean usesShortNumbers(OrderView order, String event) {
     boolean living = archive.readUnpurged(null, order.event(), EventView::key) != null;
-    CheckoutSettings its =
+    CheckoutSettings checkout =
         living
             ? settings.get(order.workspace(), event).record()
             : settings.getDeleted(order.workspace(), order.event());
-    return Boolean.TRUE.equals(its.shortReceiptNumbers());
+    return Boolean.TRUE.equals(checkout.shortReceiptNumbers());
   }
 
   private Series assignShortPrefix(String workspace, String name) {
-    Series known = prefixes.get(workspace, name).record();
-    if (known.series > 0) {
-      return known;
+    Series series = prefixes.get(workspace, name).record();
+    if (series.series > 0) {
+      return series;
     }
     Series next =
         updateSeries(prefixes, workspace, "last", last -> new Series(last.series + 1, null));
-    return updateSeries(prefixes, workspace, name, was -> was.series > 0 ? was : next);
+    return updateSeries(prefixes, workspace, name, current -> current.series > 0 ? current : next);
   }
 
   private static Series updateSeries(

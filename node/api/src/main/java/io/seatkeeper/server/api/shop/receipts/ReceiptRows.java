@@ -84,7 +84,7 @@ record ReceiptRows(ReceiptService service, Function<OrderView, String> paidBy) {
   }
 
   private Iterator<List<Row>> readEvent(String workspace, Source source, String month) {
-    List<OrderView> paid =
+    List<OrderView> paidOrders =
         source
             .orders
             .get()
@@ -92,8 +92,8 @@ record ReceiptRows(ReceiptService service, Function<OrderView, String> paidBy) {
             .sorted(BY_NUMBER)
             .toList();
     ReceiptBuilder builder = service.newBuilder(workspace, source.home);
-    Map<String, List<OrderRevision>> revisions = service.orderHistory().revisionsOf(paid);
-    return paid.stream()
+    Map<String, List<OrderRevision>> revisions = service.orderHistory().revisionsOf(paidOrders);
+    return paidOrders.stream()
         .map(order ->
             builder
                 .buildReceipts(order, revisions.getOrDefault(order.reference(), List.of()))
@@ -152,12 +152,12 @@ record ReceiptRows(ReceiptService service, Function<OrderView, String> paidBy) {
         .amountCell(row.tax, digits)
         .amountCell(row.total, digits);
     for (BigDecimal rate : rates) {
-      List<ReceiptTax> its =
+      List<ReceiptTax> taxes =
           row.taxes.stream()
               .filter(tax -> new BigDecimal(tax.percent()).compareTo(rate) == 0)
               .toList();
-      table.amountCell(its.stream().mapToLong(ReceiptTax::net).sum(), digits);
-      table.amountCell(its.stream().mapToLong(ReceiptTax::tax).sum(), digits);
+      table.amountCell(taxes.stream().mapToLong(ReceiptTax::net).sum(), digits);
+      table.amountCell(taxes.stream().mapToLong(ReceiptTax::tax).sum(), digits);
     }
     table.cell(row.paidBy).endRow();
   }

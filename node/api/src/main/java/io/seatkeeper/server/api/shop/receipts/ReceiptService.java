@@ -82,9 +82,9 @@ public final class ReceiptService {
     return rates.ratesOf(workspace, events);
   }
 
-  public Receipts receiptsOf(AuthorisedOrder shown, String origin) {
-    OrderView order = shown.order();
-    ReceiptBuilder builder = newBuilder(shown.workspace(), shown.home());
+  public Receipts receiptsOf(AuthorisedOrder authorisedOrder, String origin) {
+    OrderView order = authorisedOrder.order();
+    ReceiptBuilder builder = newBuilder(authorisedOrder.workspace(), authorisedOrder.home());
     List<OrderRevision> revisions = history.revisionsOf(order);
     List<Receipt> receipts = builder.buildReceipts(order, revisions);
     boolean awaited = order.state() == OrderState.OPEN || order.state() == OrderState.CONFIRMED;
@@ -95,7 +95,7 @@ public final class ReceiptService {
         pageLink(
             KeyedLinks.withKey(
                 OrderMapper.pagePath(event.key(), order.reference()),
-                shown.keys().orderKey(order),
+                authorisedOrder.keys().orderKey(order),
                 KeyedLinks.isUpgraded(archive.catalogue())));
     String method = PaymentMethodName.of(order);
     ReceiptSeller seller =
@@ -109,9 +109,9 @@ public final class ReceiptService {
         unpaid ? order.total() : order.owed(),
         order.currency(),
         Currencies.decimals(order.currency()),
-        archive.workspaceMode(shown.workspace()) == Mode.TEST,
+        archive.workspaceMode(authorisedOrder.workspace()) == Mode.TEST,
         Objects.requireNonNullElse(seller, ReceiptSeller.NONE),
-        findRecipient(shown.workspace(), order),
+        findRecipient(authorisedOrder.workspace(), order),
         orderTaxes == null ? null : orderTaxes.included(),
         orderTaxes == null ? null : orderTaxes.name(),
         receipts.isEmpty() ? null : PaymentMethodName.wayOf(method),
@@ -122,11 +122,11 @@ public final class ReceiptService {
   }
 
   private @Nullable Recipient findRecipient(String workspace, OrderView order) {
-    KeptRecipient stored = recipients.find(workspace, order.group(), order.reference());
+    KeptRecipient recipient = recipients.find(workspace, order.group(), order.reference());
     KeptInvoice kept = recipients.findKept(workspace, order.group(), order.reference());
-    if (stored != null) {
+    if (recipient != null) {
       return new Recipient(
-          stored.name(), stored.address(), stored.vatNumber(), kept == null ? null : true);
+          recipient.name(), recipient.address(), recipient.vatNumber(), kept == null ? null : true);
     }
     if (kept != null) {
       return new Recipient(kept.name(), kept.address(), kept.vatNumber(), true);

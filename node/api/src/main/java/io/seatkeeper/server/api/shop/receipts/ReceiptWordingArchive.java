@@ -106,20 +106,20 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
       case ScheduleSale schedule -> freezeEventWording(shard, schedule.event(), command);
       case ChangeChart chart -> freezeEventWording(shard, chart.event(), command);
       case DeleteEvent delete -> freezeEventWording(shard, delete.event(), command);
-      case BringEventBack back -> freezeEventWording(shard, back.event(), command);
-      case StorePaper paper when EventDetailsStore.KIND.matches(paper.name()) -> {
-        String key = EventDetailsStore.KIND.stripPrefix(paper.name());
+      case BringEventBack undeletion -> freezeEventWording(shard, undeletion.event(), command);
+      case StorePaper write when EventDetailsStore.KIND.matches(write.name()) -> {
+        String key = EventDetailsStore.KIND.stripPrefix(write.name());
         Shard home = shardRouter.shardWithEvent(key);
         if (home == null) {
           yield null;
         }
         yield freezeEventWording(
             home,
-            home.read(view -> WorkspaceScope.of(paper.workspace()).eventNumber(view, key)),
+            home.read(view -> WorkspaceScope.of(write.workspace()).eventNumber(view, key)),
             command);
       }
-      case StorePaper paper when SellerRequests.SELLER.matches(paper.name()) -> {
-        freezeSeller(paper.workspace());
+      case StorePaper write when SellerRequests.SELLER.matches(write.name()) -> {
+        freezeSeller(write.workspace());
         yield null;
       }
       default -> null;
@@ -135,15 +135,15 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
     if (event == null || lastIssued <= history(event.workspace, number).untilWallMillis()) {
       return null;
     }
-    Refused refused = shard.findRejection(command);
-    if (refused == null) {
+    Refused rejection = shard.findRejection(command);
+    if (rejection == null) {
       ShardReads.catchUp(List.of(shardRouter.catalogue()), CATCH_UP_TIMEOUT);
       appendVersion(
           event.workspace,
           Integer.toString(number),
           new WordingVersion(lastIssued, currentWording(event), null));
     }
-    return refused;
+    return rejection;
   }
 
   private void freezeSeller(String workspace) throws InterruptedException {
@@ -156,7 +156,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
             || !archive.listDeleted(workspace).isEmpty();
     if (sold) {
       ReceiptSeller seller = currentSeller(workspace);
-      WordingVersion issued = new WordingVersion(latestWallMillis(shards), null, seller);
+      WordingVersion version = new WordingVersion(latestWallMillis(shards), null, seller);
       // The change may remove the name, which a payment that is under way has already checked.
       boolean marks =
           seller.hasName() && archive.workspaceMode(workspace) == Mode.LIVE && canDefer();
@@ -165,8 +165,8 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
           SELLER,
           history ->
               marks
-                  ? history.withVersion(issued).withSellerRequired()
-                  : history.withVersion(issued));
+                  ? history.withVersion(version).withSellerRequired()
+                  : history.withVersion(version));
     }
   }
 
@@ -224,19 +224,19 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
         // A shard without a leader issues no receipts, and must not stop this shard's payments.
       }
     }
-    Versioned<WordingHistory> stored = histories.get(workspace, SELLER);
+    Versioned<WordingHistory> document = histories.get(workspace, SELLER);
     if (!couldOmitSeller(event)) {
       return;
     }
     ReceiptSeller seller = currentSeller(workspace);
-    WordingVersion issued =
+    WordingVersion version =
         new WordingVersion(latestWallMillis(shardRouter.shards()), null, seller);
-    WordingHistory marked =
-        (seller.hasName() ? stored.record() : stored.record().withVersion(issued))
+    WordingHistory markedHistory =
+        (seller.hasName() ? document.record() : document.record().withVersion(version))
             .withSellerRequiredAfter(
                 event.group(), event.shard().read(view -> lineOf(view, event.group())));
     if (!CommandDispatcher.tryRun(
-        () -> histories.store(workspace, SELLER, stored.revision(), marked),
+        () -> histories.store(workspace, SELLER, document.revision(), markedHistory),
         Rejection.PAPER_CHANGED)) {
       ShardReads.catchUp(List.of(shardRouter.catalogue()), CATCH_UP_TIMEOUT);
     }
@@ -286,14 +286,14 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
 
   static EventWording eventWording(WordingSnapshot event, Show ofKey) {
     Show show = event.deleted ? Show.NONE : ofKey;
-    EventWording own = event.wording;
+    EventWording wording = event.wording;
     String zone = ApiTimes.parseTimeZone(show.timeZone());
     return new EventWording(
-        own.name(),
+        wording.name(),
         show.startsAt(),
-        zone.isEmpty() ? own.timeZone() : zone,
-        own.chartVersion(),
-        own.ticketTypes());
+        zone.isEmpty() ? wording.timeZone() : zone,
+        wording.chartVersion(),
+        wording.ticketTypes());
   }
 
   WordingHistory history(String workspace, int event) {

@@ -154,14 +154,14 @@ final class SalesPeriods implements OrderProjection {
         }
         cursors.put(shard, changes.next());
       }
-      DeletedEvents imported = new ImportedPurgedEvents(shards.catalogue());
+      DeletedEvents importedEvents = new ImportedPurgedEvents(shards.catalogue());
       Changes<DocumentKey> changes =
           shards.catalogue().read(view -> view.indexes().changedDocuments(importCursor));
       List<DocumentKey> keys = changes.keys();
       if (keys == null
           || keys.stream().anyMatch(key -> ImportedPurgedEvents.HEADERS.matches(key.name()))) {
-        for (DeletedEvents.Name name : listAll(imported)) {
-          indexEvent(sql, imported, name);
+        for (DeletedEvents.Name name : listAll(importedEvents)) {
+          indexEvent(sql, importedEvents, name);
         }
       }
       importCursor = changes.next();
@@ -169,7 +169,7 @@ final class SalesPeriods implements OrderProjection {
 
     private List<DeletedEvents.Name> listAll(DeletedEvents store) {
       return shards.catalogue().read(ShardView::workspaces).stream()
-          .flatMap(each -> store.inWorkspace(each.workspace()).stream())
+          .flatMap(workspace -> store.inWorkspace(workspace.workspace()).stream())
           .toList();
     }
 

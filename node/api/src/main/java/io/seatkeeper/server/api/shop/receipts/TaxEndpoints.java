@@ -74,12 +74,12 @@ public final class TaxEndpoints {
       validateRate("/fees", fees.percent(), fees.reason());
     }
     List<TypeRate> types = Objects.requireNonNullElse(taxes.ticketTypes(), List.of());
-    Set<String> named = new HashSet<>();
-    for (int at = 0; at < types.size(); at++) {
-      TypeRate type = types.get(at);
-      String place = "/ticketTypes/" + at;
+    Set<String> seenTypes = new HashSet<>();
+    for (int i = 0; i < types.size(); i++) {
+      TypeRate type = types.get(i);
+      String place = "/ticketTypes/" + i;
       validateRate(place, type.percent(), type.reason());
-      if (!named.add(type.ticketType())) {
+      if (!seenTypes.add(type.ticketType())) {
         throw Problems.invalidValue(
             place + "/ticketType",
             "The ticket type " + type.ticketType() + " has two rates. Specify only one.");

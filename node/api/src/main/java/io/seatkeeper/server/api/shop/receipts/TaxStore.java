@@ -80,12 +80,12 @@ public final class TaxStore {
   private void setTaxes(String workspace, int event, Taxes taxes, long lastIssuedWallMillis)
       throws InterruptedException {
     String name = Integer.toString(event);
-    Versioned<TaxHistory> kept = documents.get(workspace, name);
-    TaxVersion latest = kept.record().latest();
+    Versioned<TaxHistory> document = documents.get(workspace, name);
+    TaxVersion latest = document.record().latest();
     if (latest != null && latest.taxes().equals(taxes)) {
       return;
     }
-    if (kept.record().versions().size() == MAX_VERSIONS) {
+    if (document.record().versions().size() == MAX_VERSIONS) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "This event's tax rates have been changed "
@@ -94,9 +94,9 @@ public final class TaxStore {
           .toException();
     }
     TaxHistory before =
-        latest == null ? new TaxHistory(List.of(), lastIssuedWallMillis) : kept.record();
-    TaxHistory longer = before.withVersion(time.millis(), taxes);
-    documents.store(workspace, name, kept.revision(), longer);
+        latest == null ? new TaxHistory(List.of(), lastIssuedWallMillis) : document.record();
+    TaxHistory history = before.withVersion(time.millis(), taxes);
+    documents.store(workspace, name, document.revision(), history);
   }
 
   /** Copies an event's latest taxes to an event of another workspace, unless that has some. */

@@ -24,16 +24,16 @@ public final class DiscardedTransfers {
    */
   public void withdraw(String workspace, String group, String reference)
       throws InterruptedException {
-    for (StoredRecipient stored :
+    for (StoredRecipient record :
         new TicketRecipientStore(personalData).findByOrder(workspace, group, reference)) {
-      Recipient recipient = stored.recipient();
+      Recipient recipient = record.recipient();
       Recipient withdrawn = recipient.withoutTicket();
-      LoadedOrder order = transfers.orderOf(stored);
+      LoadedOrder order = transfers.orderOf(record);
       if (recipient.acceptedMillis() != 0
           && (order == null || !TransferService.isAccepted(order, recipient))) {
         long number = recipient.notified().getOrDefault(NotificationService.UPDATED, 0L) + 1;
         personalData.apply(
-            transfers.notificationChanges(stored, withdrawn, NotificationService.UPDATED, number));
+            transfers.notificationChanges(record, withdrawn, NotificationService.UPDATED, number));
       }
     }
   }

@@ -72,7 +72,7 @@ final class OfferNotifications {
       return null;
     }
     List<Long> offers =
-        lists.readEvent(event, (_, seen) -> seen.waitingList().offers()).stream()
+        lists.readEvent(event, (_, view) -> view.waitingList().offers()).stream()
             .map(WaitingListEntry::id)
             .toList();
     for (int left = offers.size(); left > 0; left--) {
@@ -111,22 +111,22 @@ final class OfferNotifications {
     if (buyable && entry.status() == Status.OFFERED) {
       return List.of();
     }
-    StoredContact stored = contacts.find(event, entry.id());
-    if (stored == null) {
+    StoredContact record = contacts.find(event, entry.id());
+    if (record == null) {
       removeIfErased(event, entry);
       return List.of();
     }
-    long notified = stored.contact().notified();
+    long notified = record.contact().notified();
     if (cancelled) {
       return notified == CANCELLATION
           ? List.of()
-          : notificationChanges(event, entry, stored, WaitingListService.ENDED_MAIL, CANCELLATION);
+          : notificationChanges(event, entry, record, WaitingListService.ENDED_MAIL, CANCELLATION);
     }
     if (buyable) {
-      return beginOffer(event, entry, stored);
+      return beginOffer(event, entry, record);
     }
     return suspendOffer(event, entry) && notified != 0 && notified != CANCELLATION
-        ? notificationChanges(event, entry, stored, WaitingListService.ENDED_MAIL, 0)
+        ? notificationChanges(event, entry, record, WaitingListService.ENDED_MAIL, 0)
         : List.of();
   }
 
@@ -143,9 +143,9 @@ final class OfferNotifications {
 
   /** Starts an offer once its email has left the outbox. */
   private List<PersonalDataChange> beginOffer(
-      EventMetadata event, WaitingListEntry entry, StoredContact stored)
+      EventMetadata event, WaitingListEntry entry, StoredContact record)
       throws InterruptedException {
-    if (stored.contact().notified() == entry.token()) {
+    if (record.contact().notified() == entry.token()) {
       if (!outbox.isQueued(
           event.workspace(),
           event.group(),
@@ -158,12 +158,12 @@ final class OfferNotifications {
       }
       return List.of();
     }
-    if (checkoutGuard.isWithinLimit(event, stored.contact().mail(), entry.demand().quantity())) {
+    if (checkoutGuard.isWithinLimit(event, record.contact().mail(), entry.demand().quantity())) {
       return notificationChanges(
-          event, entry, stored, WaitingListService.OFFER_MAIL, entry.token());
+          event, entry, record, WaitingListService.OFFER_MAIL, entry.token());
     }
     return trySubmit(event, new WaitingListCommand.LeaveWaitingList(event.number(), entry.id()))
-        ? notificationChanges(event, entry, stored, WaitingListService.ENDED_MAIL, 0)
+        ? notificationChanges(event, entry, record, WaitingListService.ENDED_MAIL, 0)
         : List.of();
   }
 
@@ -186,13 +186,13 @@ final class OfferNotifications {
   private List<PersonalDataChange> notificationChanges(
       EventMetadata event,
       WaitingListEntry entry,
-      StoredContact stored,
+      StoredContact record,
       String kind,
       long notified) {
-    Contact next = stored.contact().withNotified(notified);
+    Contact next = record.contact().withNotified(notified);
     return !mailServer.isEnabled()
         ? List.of()
         : WaitingContacts.emailChanges(
-            event, entry.id(), stored, next, kind, entry.sequence(), time.millis());
+            event, entry.id(), record, next, kind, entry.sequence(), time.millis());
   }
 }

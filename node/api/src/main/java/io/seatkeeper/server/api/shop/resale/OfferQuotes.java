@@ -32,13 +32,13 @@ record OfferQuotes(ShardView view, EventView event, long token) {
   List<OrderItem> heldItems() {
     TokenView holds = view.token(token);
     return Stream.ofNullable(holds)
-        .flatMap(each -> each.selections().stream())
-        .filter(held -> held.event() == event.event())
+        .flatMap(tokenView -> tokenView.selections().stream())
+        .filter(selection -> selection.event() == event.event())
         .flatMap(
             held ->
                 IntStream.range(0, held.size())
                     .mapToObj(
-                        at -> new OrderItem(held.event(), held.object(at), held.quantity(at), "")))
+                        i -> new OrderItem(held.event(), held.object(i), held.quantity(i), "")))
         .toList();
   }
 
@@ -81,20 +81,20 @@ record OfferQuotes(ShardView view, EventView event, long token) {
    * The price with the first ticket types that are on sale; null if a fan cannot order the places.
    */
   @Nullable Quote quote() {
-    List<OrderView> open = view.openOrders(token);
-    if (!open.isEmpty()) {
-      OrderView order = open.getFirst();
+    List<OrderView> openOrders = view.openOrders(token);
+    if (!openOrders.isEmpty()) {
+      OrderView order = openOrders.getFirst();
       return new Quote(
           order.currency(), order.lines(), order.orderFee(), order.total(), order.discount());
     }
     if (event.sale().state() != SaleState.ON_SALE || isWithdrawn()) {
       return null;
     }
-    Quote usual = priceItems(heldItems());
-    return usual != null
-            && usual.lines().stream()
+    Quote regularQuote = priceItems(heldItems());
+    return regularQuote != null
+            && regularQuote.lines().stream()
                 .noneMatch(line -> isHiddenType(line.ticketType()) || isTierOver(line.ticketType()))
-        ? usual
+        ? regularQuote
         : quoteTicketByTicket();
   }
 

@@ -28,14 +28,14 @@ record OrderTicket(LoadedOrder order, HeldTicket held, TicketPlaces places) {
       LoadedOrder order,
       TicketHolders holders,
       TicketPlaceLookup places,
-      Predicate<HeldTicket> wanted) {
+      Predicate<HeldTicket> filter) {
     Shard home = order.event().shard();
     return !TicketEligibility.hasTickets(order.order())
         ? null
         : holders.ticketsOf(home, order.order()).stream()
-            .filter(wanted)
+            .filter(filter)
             .findFirst()
-            .map(held -> new OrderTicket(order, held, places.placesOf(home, order.order())))
+            .map(ticket -> new OrderTicket(order, ticket, places.placesOf(home, order.order())))
             .orElse(null);
   }
 

@@ -50,23 +50,23 @@ record RecipientEmails(
     return recipients
         .findByOrder(mail.workspace(), mail.group(), subject.substring(ID_DIGITS))
         .stream()
-        .filter(stored -> stored.recipient().outboxKey().equals(subject))
+        .filter(record -> record.recipient().outboxKey().equals(subject))
         .findFirst()
         .map(
-            stored ->
+            record ->
                 kind.equals(RecipientNotifications.LINKS)
-                    ? draftLinkRecovery(stored, pages)
-                    : composeKind(kind, mail.mail().number(), stored, pages))
+                    ? draftLinkRecovery(record, pages)
+                    : composeKind(kind, mail.mail().number(), record, pages))
         .orElse(null);
   }
 
   private @Nullable Draft composeKind(
-      String kind, long number, StoredRecipient stored, String pages) {
-    Recipient recipient = stored.recipient();
-    LoadedOrder order = transfers.orderOf(stored);
+      String kind, long number, StoredRecipient record, String pages) {
+    Recipient recipient = record.recipient();
+    LoadedOrder order = transfers.orderOf(record);
     EventDescription event =
         order == null
-            ? transfers.eventOf(stored)
+            ? transfers.eventOf(record)
             : transfers.eventOf(order, transfers.ticketOf(order, recipient));
     if (event == null
         || (order == null && !kind.equals(NotificationService.UPDATED))
@@ -75,10 +75,10 @@ record RecipientEmails(
       return null;
     }
     EmailTexts words = new EmailTexts(texts, recipient.language());
-    Link link = ticketLink(stored);
+    Link link = ticketLink(record);
     if (EventMessages.isMessage(kind)) {
       return messages.draftEmail(
-          stored.workspace(),
+          record.workspace(),
           event,
           kind,
           recipient.mail(),
@@ -130,12 +130,12 @@ record RecipientEmails(
     if (link.transfer.link() != null) {
       ContactMails.addQrCode(body, ticket, words);
     }
-    List<Link> all =
-        linksOfAddress(stored).stream()
-            .filter(each -> each.event.equals(link.event) && each.transfer.link() != null)
+    List<Link> links =
+        linksOfAddress(record).stream()
+            .filter(other -> other.event.equals(link.event) && other.transfer.link() != null)
             .toList();
-    if (all.size() > 1) {
-      addLinks(body.paragraph(words.ticketLinksIntro()), all, pages);
+    if (links.size() > 1) {
+      addLinks(body.paragraph(words.ticketLinksIntro()), links, pages);
     }
     return new Draft(recipient.mail(), words, text.subject, body, null);
   }
@@ -174,14 +174,14 @@ record RecipientEmails(
     };
   }
 
-  private @Nullable Draft draftLinkRecovery(StoredRecipient stored, String pages) {
-    String to = stored.recipient().mail();
-    EmailTexts words = new EmailTexts(texts, stored.recipient().language());
+  private @Nullable Draft draftLinkRecovery(StoredRecipient record, String pages) {
+    String to = record.recipient().mail();
+    EmailTexts words = new EmailTexts(texts, record.recipient().language());
     EmailBody body =
         new EmailBody()
             .paragraph(words.greeting(""))
             .paragraph(new ResaleTexts(words, "").receivedLinks());
-    List<Link> links = linksOfAddress(stored);
+    List<Link> links = linksOfAddress(record);
     addLinks(body, links, pages);
     return links.isEmpty()
         ? null
@@ -203,16 +203,16 @@ record RecipientEmails(
   }
 
   /** Returns the links of all tickets sent to a recipient's address. */
-  private List<Link> linksOfAddress(StoredRecipient stored) {
-    return recipients.findByAddress(stored.workspace(), stored.recipient().mail()).stream()
-        .flatMap(each -> Stream.ofNullable(ticketLink(each)))
+  private List<Link> linksOfAddress(StoredRecipient record) {
+    return recipients.findByAddress(record.workspace(), record.recipient().mail()).stream()
+        .flatMap(other -> Stream.ofNullable(ticketLink(other)))
         .limit(MAX_LINKS)
         .toList();
   }
 
-  private @Nullable Link ticketLink(StoredRecipient stored) {
-    Recipient recipient = stored.recipient();
-    LoadedOrder order = transfers.orderOf(stored);
+  private @Nullable Link ticketLink(StoredRecipient record) {
+    Recipient recipient = record.recipient();
+    LoadedOrder order = transfers.orderOf(record);
     OrderTicket ticket = order == null ? null : transfers.ticketOf(order, recipient);
     if (order == null
         || ticket == null

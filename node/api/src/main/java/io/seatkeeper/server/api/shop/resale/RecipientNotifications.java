@@ -73,29 +73,29 @@ final class RecipientNotifications implements ContactMails.Audience {
             ? cancellations.cancelledAtMillis(event)
             : Long.MAX_VALUE;
     Map<String, StoredRecipient> byAddress = new LinkedHashMap<>();
-    for (StoredRecipient stored : recipients.findByGroup(event.workspace(), event.group())) {
-      if (holdsTicket(stored, event, cancelled)) {
+    for (StoredRecipient record : recipients.findByGroup(event.workspace(), event.group())) {
+      if (holdsTicket(record, event, cancelled)) {
         byAddress.merge(
-            normalisedAddress(stored),
-            stored,
+            normalisedAddress(record),
+            record,
             BinaryOperator.maxBy(
                 Comparator.comparing(
                     (StoredRecipient each) -> each.recipient().notified().getOrDefault(kind, 0L))));
       }
     }
     return byAddress.values().stream()
-        .map(stored ->
+        .map(record ->
             new ContactMails.Holder(
-                normalisedAddress(stored),
-                transfers.lastMail(stored, kind),
-                number -> transfers.notificationChanges(stored, stored.recipient(), kind, number)))
+                normalisedAddress(record),
+                transfers.lastMail(record, kind),
+                number -> transfers.notificationChanges(record, record.recipient(), kind, number)))
         .toList();
   }
 
   private boolean holdsTicket(
-      StoredRecipient stored, EventMetadata event, long cancelledWallMillis) {
-    Recipient recipient = stored.recipient();
-    LoadedOrder order = transfers.orderOf(stored);
+      StoredRecipient record, EventMetadata event, long cancelledWallMillis) {
+    Recipient recipient = record.recipient();
+    LoadedOrder order = transfers.orderOf(record);
     if (order == null || !TransferService.isAccepted(order, recipient)) {
       return false;
     }
@@ -109,20 +109,20 @@ final class RecipientNotifications implements ContactMails.Audience {
                 >= cancelledWallMillis;
   }
 
-  private static String normalisedAddress(StoredRecipient stored) {
-    return PersonalDataStore.normaliseAddress(stored.recipient().mail());
+  private static String normalisedAddress(StoredRecipient record) {
+    return PersonalDataStore.normaliseAddress(record.recipient().mail());
   }
 
   /** Emails the holders of an order's transferred tickets their codes and links again. */
   void resendTickets(LoadedOrder order) throws InterruptedException {
     OrderView view = order.order();
-    for (StoredRecipient stored :
+    for (StoredRecipient record :
         recipients.findByOrder(view.workspace(), view.group(), view.reference())) {
-      Recipient recipient = stored.recipient();
+      Recipient recipient = record.recipient();
       if (TransferService.isAccepted(order, recipient)
           && transfers.ticketOf(order, recipient) != null) {
         long number = recipient.notified().getOrDefault(RECEIVED, 0L) + 1;
-        personalData.apply(transfers.notificationChanges(stored, recipient, RECEIVED, number));
+        personalData.apply(transfers.notificationChanges(record, recipient, RECEIVED, number));
       }
     }
   }
@@ -130,50 +130,50 @@ final class RecipientNotifications implements ContactMails.Audience {
   @Override
   public void sendLinks(String workspace, String address, Duration pause)
       throws InterruptedException {
-    List<StoredRecipient> all = recipients.findByAddress(workspace, address);
-    if (!all.isEmpty()
-        && all.stream()
-            .allMatch(each ->
-                time.millis() - each.recipient().notified().getOrDefault(LINKS, 0L)
+    List<StoredRecipient> records = recipients.findByAddress(workspace, address);
+    if (!records.isEmpty()
+        && records.stream()
+            .allMatch(record ->
+                time.millis() - record.recipient().notified().getOrDefault(LINKS, 0L)
                     > pause.toMillis())) {
       personalData.apply(
           transfers.notificationChanges(
-              all.getFirst(), all.getFirst().recipient(), LINKS, time.millis()));
+              records.getFirst(), records.getFirst().recipient(), LINKS, time.millis()));
     }
   }
 
   /**
    * Follows an event once its group has recipients.
    *
-   * @param waiting the orders in which an erasure waits for its email; the result replaces them
+   * @param waitingOrders the orders in which an erasure waits for its email; the result replaces them
    */
-  @Nullable Set<String> updateRecipients(EventVisit visit, @Nullable Set<String> waiting)
+  @Nullable Set<String> updateRecipients(EventVisit visit, @Nullable Set<String> waitingOrders)
       throws InterruptedException {
     Set<String> references =
-        waiting != null
-            ? waiting
+        waitingOrders != null
+            ? waitingOrders
             : recipients.findByGroup(visit.workspace(), visit.group()).stream()
-                .map(stored -> stored.recipient().reference())
+                .map(record -> record.recipient().reference())
                 .collect(Collectors.toSet());
-    if (visit.isArchived() || (waiting == null && references.isEmpty())) {
+    if (visit.isArchived() || (waitingOrders == null && references.isEmpty())) {
       return null;
     }
     Set<String> stillWaiting = new HashSet<>();
-    Set<String> unchecked =
+    Set<String> uncheckedOrders =
         Stream.concat(visit.findOrders(references).stream(), visit.changedOrders().stream())
             .map(OrderView::reference)
             .collect(Collectors.toCollection(LinkedHashSet::new));
-    for (String reference : List.copyOf(unchecked)) {
+    for (String reference : List.copyOf(uncheckedOrders)) {
       PeriodicTask.runLoggingFailure(
           "resale",
           () -> {
             if (!updateOrder(visit, reference)) {
               stillWaiting.add(reference);
             }
-            unchecked.remove(reference);
+            uncheckedOrders.remove(reference);
           });
     }
-    unchecked.forEach(failed -> visit.repeatOrderAt(failed, EventVisit.NEXT_ROUND));
+    uncheckedOrders.forEach(failedOrder -> visit.repeatOrderAt(failedOrder, EventVisit.NEXT_ROUND));
     return stillWaiting;
   }
 
@@ -184,15 +184,15 @@ final class RecipientNotifications implements ContactMails.Audience {
    * @return false while an erasure waits for its email
    */
   private boolean updateOrder(EventVisit visit, String reference) throws InterruptedException {
-    Set<List<Object>> notified = new HashSet<>();
+    Set<List<Object>> notifiedKeys = new HashSet<>();
     boolean done = true;
-    for (StoredRecipient stored :
+    for (StoredRecipient record :
         recipients.findByOrder(visit.workspace(), visit.group(), reference)) {
-      LoadedOrder order = transfers.orderOf(stored);
-      if (order != null && hasPassedOn(order.order().annotations().tickets(), stored.recipient())) {
-        done &= notifyThenErase(stored);
+      LoadedOrder order = transfers.orderOf(record);
+      if (order != null && hasPassedOn(order.order().annotations().tickets(), record.recipient())) {
+        done &= notifyThenErase(record);
       } else if (order != null) {
-        updateRecipient(stored, order, notified);
+        updateRecipient(record, order, notifiedKeys);
       }
     }
     return done;
@@ -203,22 +203,22 @@ final class RecipientNotifications implements ContactMails.Audience {
     return history.transfers().stream().anyMatch(next -> next.ordinal() == ordinal);
   }
 
-  private boolean notifyThenErase(StoredRecipient stored) throws InterruptedException {
-    BuyerMail last = transfers.lastMail(stored, PASSED_ON);
+  private boolean notifyThenErase(StoredRecipient record) throws InterruptedException {
+    BuyerMail last = transfers.lastMail(record, PASSED_ON);
     boolean notified = last != null && last.state() != MailState.WAITING;
     if (last == null || notified) {
       personalData.apply(
           notified
-              ? List.of(stored.eraseChange())
-              : transfers.notificationChanges(stored, stored.recipient(), PASSED_ON, 1));
+              ? List.of(record.eraseChange())
+              : transfers.notificationChanges(record, record.recipient(), PASSED_ON, 1));
     }
     return notified;
   }
 
   private void updateRecipient(
-      StoredRecipient stored, LoadedOrder order, Set<List<Object>> notified)
+      StoredRecipient record, LoadedOrder order, Set<List<Object>> notifiedKeys)
       throws InterruptedException {
-    Recipient before = stored.recipient();
+    Recipient before = record.recipient();
     boolean accepted = TransferService.isAccepted(order, before);
     if (!accepted && before.number() == null) {
       return;
@@ -234,24 +234,24 @@ final class RecipientNotifications implements ContactMails.Audience {
     String kind = dueMailKind(before, now, accepted, ticket != null);
     long ends =
         now.event().equals(before.event())
-            ? stored.endsWallMillis()
-            : retention.endWallMillis(stored.workspace(), now.event(), true);
+            ? record.endsWallMillis()
+            : retention.endWallMillis(record.workspace(), now.event(), true);
     long number = kind == null ? 0 : before.notified().getOrDefault(kind, 0L) + 1;
     if (kind != null
-        && notified.add(
+        && notifiedKeys.add(
             List.of(
-                normalisedAddress(stored), now.reference(), now.event(), kind, ticket == null))) {
+                normalisedAddress(record), now.reference(), now.event(), kind, ticket == null))) {
       personalData.apply(
           transfers.notificationChanges(
               new StoredRecipient(
-                  stored.workspace(), stored.group(), stored.revision(), ends, before),
+                  record.workspace(), record.group(), record.revision(), ends, before),
               now,
               kind,
               number));
     } else if (kind != null || !now.equals(before)) {
       personalData.apply(
           List.of(
-              stored.replaceChange(kind == null ? now : now.withNotification(kind, number), ends)));
+              record.replaceChange(kind == null ? now : now.withNotification(kind, number), ends)));
     }
   }
 
@@ -273,9 +273,9 @@ final class RecipientNotifications implements ContactMails.Audience {
   /** Returns the changes that set the end of retention for an event's recipients. */
   Stream<PersonalDataChange> retentionChanges(EventMetadata event, long endsWallMillis) {
     return recipients.findByGroup(event.workspace(), event.group()).stream()
-        .filter(stored ->
-            stored.recipient().event().equals(event.key())
-                && stored.endsWallMillis() != endsWallMillis)
-        .map(stored -> stored.replaceChange(stored.recipient(), endsWallMillis));
+        .filter(record ->
+            record.recipient().event().equals(event.key())
+                && record.endsWallMillis() != endsWallMillis)
+        .map(record -> record.replaceChange(record.recipient(), endsWallMillis));
   }
 }

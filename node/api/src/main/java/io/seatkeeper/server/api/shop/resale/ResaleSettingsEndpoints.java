@@ -87,7 +87,7 @@ final class ResaleSettingsEndpoints {
     EventMetadata event = events.find(exchange);
     ResalePolicy.EffectiveSettings current = policy.currentSettings(event);
     List<TicketChange> changes =
-        service.readEvent(event, (view, seen) -> view.orders(seen.event())).stream()
+        service.readEvent(event, (view, eventView) -> view.orders(eventView.event())).stream()
             .flatMap(order -> order.annotations().tickets().changes().stream())
             .filter(change -> change.event() == event.number())
             .toList();
@@ -95,18 +95,18 @@ final class ResaleSettingsEndpoints {
     ListDemand demand =
         service.readEvent(
             event,
-            (view, seen) -> {
-              WaitingListView list = seen.waitingList();
-              List<CategoryDemand> categories = demandByCategory(view, seen);
+            (view, eventView) -> {
+              WaitingListView list = eventView.waitingList();
+              List<CategoryDemand> categories = demandByCategory(view, eventView);
               return new ListDemand(
                   WaitingListEndpoints.stateName(current),
-                  offerBlockReason(view, seen, current, categories, payable),
+                  offerBlockReason(view, eventView, current, categories, payable),
                   list.count(Status.WAITING),
                   list.count(Status.ALLOCATED) + list.count(Status.OFFERED),
                   list.count(Status.PURCHASED),
                   list.count(Status.EXPIRED) + list.count(Status.DECLINED),
                   categories,
-                  seen.returnOffers().size(),
+                  eventView.returnOffers().size(),
                   countActions(changes, TicketAction.RESELL),
                   countActions(changes, TicketAction.TRANSFER),
                   mailServer.isEnabled());
@@ -122,18 +122,18 @@ final class ResaleSettingsEndpoints {
     List<Category> categories = event.venue().categories();
     int[] setAside = new int[categories.size()];
     TokenView token = view.token(event.waitingList().header().holdToken());
-    for (Selection held : token == null ? List.<Selection>of() : token.selections()) {
-      for (int at = 0; held.event() == event.event() && at < held.size(); at++) {
-        setAside[event.venue().object(held.object(at)).category()] += held.quantity(at);
+    for (Selection selection : token == null ? List.<Selection>of() : token.selections()) {
+      for (int i = 0; selection.event() == event.event() && i < selection.size(); i++) {
+        setAside[event.venue().object(selection.object(i)).category()] += selection.quantity(i);
       }
     }
     return IntStream.range(0, categories.size())
-        .mapToObj(at ->
+        .mapToObj(i ->
             new CategoryDemand(
-                categories.get(at).key(),
-                categories.get(at).label(),
-                event.waitingList().ticketsWanted(categories.get(at).key()),
-                setAside[at]))
+                categories.get(i).key(),
+                categories.get(i).label(),
+                event.waitingList().ticketsWanted(categories.get(i).key()),
+                setAside[i]))
         .toList();
   }
 

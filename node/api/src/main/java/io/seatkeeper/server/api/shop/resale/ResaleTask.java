@@ -128,7 +128,7 @@ final class ResaleTask {
           } else if (++rounds % RETENTION_ROUNDS == 0) {
             retentionWatcher.resetIfChanged(
                 shards.catalogue().read(ShardView::workspaces).stream()
-                    .map(each -> retention.rule(each.workspace()))
+                    .map(workspace -> retention.rule(workspace.workspace()))
                     .toList());
             retentionWatcher.runRound();
           }
@@ -149,16 +149,16 @@ final class ResaleTask {
 
   private @Nullable OfferState updateOffers(EventVisit visit, @Nullable OfferState before)
       throws InterruptedException {
-    if (visit.isArchived() || !visit.matches((_, seen) -> hasListOrReturns(seen))) {
+    if (visit.isArchived() || !visit.matches((_, view) -> hasListOrReturns(view))) {
       return null;
     }
     EventMetadata event = visit.findIn(eventDirectory);
     // First, so that a deadline that passes during the visit is not missed.
     visit.repeatAt(lists.nextSettingsChange(event, time.instant()));
     lists.applySettings(event);
-    List<ReturnIndex.Offer> offered = lists.readEvent(event, (_, seen) -> seen.returnOffers());
-    if (!offered.isEmpty()) {
-      returns.withdrawUnsellable(event, offered);
+    List<ReturnIndex.Offer> returnOffers = lists.readEvent(event, (_, view) -> view.returnOffers());
+    if (!returnOffers.isEmpty()) {
+      returns.withdrawUnsellable(event, returnOffers);
     }
     // The engine does not notice that a tier has started or ended by its date.
     long tierChange = trackTierChanges(visit, event);
@@ -171,25 +171,25 @@ final class ResaleTask {
 
   /** Returns the latest start or end of a tier, and repeats the visit at the next. */
   private long trackTierChanges(EventVisit visit, EventMetadata event) {
-    long passed = time.millis() - CLOCK_SKEW_MILLIS;
+    long cutoff = time.millis() - CLOCK_SKEW_MILLIS;
     // Offers are priced by the log's time, which stands still while the log is idle.
-    long settled =
+    long settledMillis =
         lists.readEvent(
             event,
-            (view, seen) ->
-                seen.waitingList().offers().isEmpty()
-                    ? passed
-                    : Math.min(passed, view.wallMillis()));
+            (view, eventView) ->
+                eventView.waitingList().offers().isEmpty()
+                    ? cutoff
+                    : Math.min(cutoff, view.wallMillis()));
     long[] changes =
-        lists.readEvent(event, (_, seen) -> seen.prices()).ticketTypes().stream()
+        lists.readEvent(event, (_, eventView) -> eventView.prices()).ticketTypes().stream()
             .flatMapToLong(
                 type -> LongStream.of(type.tier().fromWallMillis(), type.tier().untilWallMillis()))
             .toArray();
     LongStream.of(changes)
-        .filter(at -> at > settled && at != Long.MAX_VALUE)
+        .filter(at -> at > settledMillis && at != Long.MAX_VALUE)
         .min()
         .ifPresent(visit::repeatAt);
-    return LongStream.of(changes).filter(at -> at <= passed).max().orElse(0);
+    return LongStream.of(changes).filter(at -> at <= cutoff).max().orElse(0);
   }
 
   /** Keeps addresses for as long as buyers' data, also after the event is rescheduled. */

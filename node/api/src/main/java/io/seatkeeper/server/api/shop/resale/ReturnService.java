@@ -98,10 +98,10 @@ final class ReturnService {
               "This ticket has been sent to somebody. Cancel the transfer first.")
           .toException();
     }
-    Reply offered =
+    Reply reply =
         operations.changeTicket(ticket.order(), TicketAction.OFFER_RETURN, ticket.place(), 0);
     recordGoodwill(ticket.order());
-    return offered;
+    return reply;
   }
 
   /** The seller is then shown, and gets, the right refund. */
@@ -120,17 +120,17 @@ final class ReturnService {
    * Ends an order that is about to be paid, or its claim, if its returned ticket must not be sold
    * any more.
    */
-  void checkBeforePayment(EventMetadata near, String reference) throws InterruptedException {
+  void checkBeforePayment(EventMetadata home, String reference) throws InterruptedException {
     Map<String, List<ReturnIndex.Offer>> claims =
-        near.shard().read(view -> claimsByEvent(view, view.order(near.number(), reference)));
-    for (Map.Entry<String, List<ReturnIndex.Offer>> each : claims.entrySet()) {
+        home.shard().read(view -> claimsByEvent(view, view.order(home.number(), reference)));
+    for (Map.Entry<String, List<ReturnIndex.Offer>> entry : claims.entrySet()) {
       ShardReads.catchUp(List.of(catalogue), CATCH_UP_TIMEOUT);
-      EventMetadata event = orders.findEvent(WorkspaceScope.of(near), each.getKey(), reference);
+      EventMetadata event = orders.findEvent(WorkspaceScope.of(home), entry.getKey(), reference);
       for (String seller :
-          each.getValue().stream().map(ReturnIndex.Offer::order).distinct().toList()) {
+          entry.getValue().stream().map(ReturnIndex.Offer::order).distinct().toList()) {
         recordGoodwill(orders.find(event, seller));
       }
-      withdrawUnsellable(event, each.getValue());
+      withdrawUnsellable(event, entry.getValue());
     }
   }
 
@@ -156,18 +156,18 @@ final class ReturnService {
   synchronized void withdrawUnsellable(EventMetadata event, List<ReturnIndex.Offer> offers)
       throws InterruptedException {
     ResalePolicy.EffectiveSettings current = resalePolicy.currentSettings(event);
-    Set<PhoneScans.Ticket> scanned = scans.scannedTickets(event.workspace(), event.key());
-    Set<String> disputed = disputes.disputedOrders(event.workspace(), event.group());
+    Set<PhoneScans.Ticket> scannedTickets = scans.scannedTickets(event.workspace(), event.key());
+    Set<String> disputedOrders = disputes.disputedOrders(event.workspace(), event.group());
     for (ReturnIndex.Offer offer : offers) {
       TicketChange ticket = offer.ticket();
       LoadedOrder seller = orders.find(event, offer.order());
-      OrderTicket held =
-          scanned.isEmpty()
+      OrderTicket heldTicket =
+          scannedTickets.isEmpty()
               ? null
               : OrderTicket.find(
-                  seller, holders, places, each -> each.place().equals(placeOf(ticket)));
-      boolean used = held != null && held.wasScanned(scanned);
-      TicketChange offered =
+                  seller, holders, places, candidate -> candidate.place().equals(placeOf(ticket)));
+      boolean used = heldTicket != null && heldTicket.wasScanned(scannedTickets);
+      TicketChange returnOffer =
           seller
               .order()
               .annotations()
@@ -176,11 +176,11 @@ final class ReturnService {
       boolean sellable =
           current.returns()
               && !used
-              && !disputed.contains(offer.order())
+              && !disputedOrders.contains(offer.order())
               && !ExternallyPaidOrders.includes(seller.order());
-      if (!sellable && offered != null) {
+      if (!sellable && returnOffer != null) {
         CommandDispatcher.tryRun(
-            () -> tryEndOffer(seller, offered, used, current.cancelled()),
+            () -> tryEndOffer(seller, returnOffer, used, current.cancelled()),
             Rejection.RETURN_RESERVED,
             Rejection.ORDER_CORRECTED,
             Rejection.ORDER_STEP_NOT_POSSIBLE,

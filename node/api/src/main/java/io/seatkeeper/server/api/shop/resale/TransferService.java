@@ -122,9 +122,9 @@ public final class TransferService {
       throws InterruptedException {
     requireTransferable(ticket);
     notifications.requireMailServer();
-    List<StoredRecipient> earlier = ticket.held().invitations();
+    List<StoredRecipient> invitations = ticket.held().invitations();
     long now = time.millis();
-    for (StoredRecipient same : earlier) {
+    for (StoredRecipient same : invitations) {
       if (same.recipient().mail().equalsIgnoreCase(mail)) {
         BuyerMail last = lastMail(same, INVITATION);
         if (last == null || last.isUndelivered() || now - last.number() > RESEND_MILLIS) {
@@ -147,7 +147,7 @@ public final class TransferService {
             Map.of(),
             ticket.held().number(),
             null);
-    StoredRecipient stored =
+    StoredRecipient record =
         new StoredRecipient(
             event.workspace(),
             event.group(),
@@ -158,10 +158,10 @@ public final class TransferService {
         () -> {
           personalData.apply(
               Stream.concat(
-                      cancellationChanges(earlier).stream(),
-                      notificationChanges(stored, recipient, INVITATION, now, byStaff).stream())
+                      cancellationChanges(invitations).stream(),
+                      notificationChanges(record, recipient, INVITATION, now, byStaff).stream())
                   .toList());
-          return stored;
+          return record;
         };
     var _ = byStaff ? invite.run() : mailGuard.withNewAddress(ticket.order(), invite);
   }
@@ -175,19 +175,19 @@ public final class TransferService {
   }
 
   /** A recipient's latest email of a kind, dated by its number; null for none. */
-  @Nullable BuyerMail lastMail(StoredRecipient stored, String kind) {
-    Long number = stored.recipient().notified().get(kind);
+  @Nullable BuyerMail lastMail(StoredRecipient record, String kind) {
+    Long number = record.recipient().notified().get(kind);
     if (number == null) {
       return null;
     }
     MailOutbox outbox = new MailOutbox(personalData, time);
-    String subject = stored.recipient().outboxKey();
+    String subject = record.recipient().outboxKey();
     MailState state =
-        outbox.isQueued(stored.workspace(), stored.group(), MAIL + kind, subject)
+        outbox.isQueued(record.workspace(), record.group(), MAIL + kind, subject)
             ? MailState.WAITING
             : outbox
                     .undelivered()
-                    .hasFailed(stored.workspace(), stored.group(), MAIL + kind, subject)
+                    .hasFailed(record.workspace(), record.group(), MAIL + kind, subject)
                 ? MailState.REFUSED
                 : MailState.SENT;
     return new BuyerMail(kind, number, state, Instant.ofEpochMilli(number).toString(), "");
@@ -220,19 +220,19 @@ public final class TransferService {
 
   /** The changes that update a recipient and queue an email, which must be made together. */
   List<PersonalDataChange> notificationChanges(
-      StoredRecipient stored, Recipient next, String kind, long number) {
-    return notificationChanges(stored, next, kind, number, false);
+      StoredRecipient record, Recipient next, String kind, long number) {
+    return notificationChanges(record, next, kind, number, false);
   }
 
   private List<PersonalDataChange> notificationChanges(
-      StoredRecipient stored, Recipient next, String kind, long number, boolean byStaff) {
+      StoredRecipient record, Recipient next, String kind, long number, boolean byStaff) {
     QueuedEmail email =
         new QueuedEmail(
             next.event(), next.outboxKey(), MAIL + kind, number, time.millis(), byStaff);
     return List.of(
-        stored.replaceChange(next.withNotification(kind, number), stored.endsWallMillis()),
+        record.replaceChange(next.withNotification(kind, number), record.endsWallMillis()),
         MailOutbox.enqueueChange(
-            stored.workspace(), stored.group(), email, stored.endsWallMillis()));
+            record.workspace(), record.group(), email, record.endsWallMillis()));
   }
 
   String invitationKey(LoadedOrder order, Recipient recipient) {
@@ -242,19 +242,19 @@ public final class TransferService {
   }
 
   StoredRecipient findInvitation(LoadedOrder order, String ticket, @Nullable String key) {
-    String shown = Objects.requireNonNullElse(key, "");
+    String linkKey = Objects.requireNonNullElse(key, "");
     return recipients
         .findByOrder(order.order().workspace(), order.order().group(), order.order().reference())
         .stream()
-        .filter(each -> each.recipient().ticket().equals(ticket))
-        .filter(each ->
+        .filter(record -> record.recipient().ticket().equals(ticket))
+        .filter(record ->
             order
                 .keys()
                 .isMailCode(
                     order.event().group(),
-                    each.recipient().reference(),
-                    "transfer/" + each.recipient().id(),
-                    shown))
+                    record.recipient().reference(),
+                    "transfer/" + record.recipient().id(),
+                    linkKey))
         .findFirst()
         .orElseThrow(TransferService::unknownTransfer);
   }
@@ -286,9 +286,9 @@ public final class TransferService {
   }
 
   /** The order of a recipient's ticket; null if it is gone. */
-  @Nullable LoadedOrder orderOf(StoredRecipient stored) {
+  @Nullable LoadedOrder orderOf(StoredRecipient record) {
     return orders.findOrNull(
-        stored.workspace(), stored.recipient().event(), stored.recipient().reference());
+        record.workspace(), record.recipient().event(), record.recipient().reference());
   }
 
   /** The valid ticket that a recipient has or is invited to, under its own event; null for none. */
@@ -322,16 +322,16 @@ public final class TransferService {
   }
 
   /** The event of a recipient whose order a restore has dropped; null if it is gone too. */
-  @Nullable EventDescription eventOf(StoredRecipient stored) {
+  @Nullable EventDescription eventOf(StoredRecipient record) {
     EventMetadata event =
         orders
             .events()
-            .findOrNull(WorkspaceScope.of(stored.workspace()), stored.recipient().event());
+            .findOrNull(WorkspaceScope.of(record.workspace()), record.recipient().event());
     return event == null ? null : describeEvent(event, event.number());
   }
 
-  private @Nullable EventDescription describeEvent(EventMetadata near, int event) {
-    return details.describe(near, List.of(event)).stream().findFirst().orElse(null);
+  private @Nullable EventDescription describeEvent(EventMetadata home, int event) {
+    return details.describe(home, List.of(event)).stream().findFirst().orElse(null);
   }
 
   Ticket ticketForEmail(OrderTicket ticket) {

@@ -89,7 +89,7 @@ public final class WaitingContacts {
   static List<PersonalDataChange> emailChanges(
       EventMetadata event,
       long entry,
-      StoredContact stored,
+      StoredContact record,
       Contact next,
       String kind,
       long number,
@@ -97,8 +97,8 @@ public final class WaitingContacts {
     QueuedEmail email =
         new QueuedEmail(event.key(), formatId(entry), kind, number, nowMillis, false);
     return List.of(
-        storeChange(event, entry, stored.revision, stored.endsWallMillis, next),
-        MailOutbox.enqueueChange(event.workspace(), event.group(), email, stored.endsWallMillis));
+        storeChange(event, entry, record.revision, record.endsWallMillis, next),
+        MailOutbox.enqueueChange(event.workspace(), event.group(), email, record.endsWallMillis));
   }
 
   void erase(EventMetadata event, long entry) throws InterruptedException {
@@ -113,9 +113,9 @@ public final class WaitingContacts {
   }
 
   /** The ids of an event's contacts that match. */
-  List<Long> matchingIds(EventMetadata event, Predicate<Contact> wanted) {
+  List<Long> matchingIds(EventMetadata event, Predicate<Contact> filter) {
     return personalData.records(event.workspace(), KIND, event.key() + "/").stream()
-        .filter(record -> wanted.test(KIND.parse(record)))
+        .filter(record -> filter.test(KIND.parse(record)))
         .map(
             record ->
                 HexFormat.fromHexDigitsToLong(record.key().substring(event.key().length() + 1)))

@@ -23,19 +23,19 @@ record WaitingFans(WaitingListService lists, WaitingContacts contacts, TimeSourc
     if (kind.equals(NotificationService.CHANGED)) {
       for (long id : contacts.matchingIds(event, WaitingContacts.Contact::confirmed)) {
         WaitingListEntry entry = lists.findEntry(event, id);
-        StoredContact stored = contacts.find(event, id);
-        if (entry != null && entry.status().isActive() && stored != null) {
-          fans.add(toHolder(event, id, stored));
+        StoredContact record = contacts.find(event, id);
+        if (entry != null && entry.status().isActive() && record != null) {
+          fans.add(toHolder(event, id, record));
         }
       }
     }
     return fans;
   }
 
-  private ContactMails.Holder toHolder(EventMetadata event, long id, StoredContact stored) {
-    Long edition = stored.contact().notifiedEdition();
+  private ContactMails.Holder toHolder(EventMetadata event, long id, StoredContact record) {
+    Long edition = record.contact().notifiedEdition();
     return new ContactMails.Holder(
-        PersonalDataStore.normaliseAddress(stored.contact().mail()),
+        PersonalDataStore.normaliseAddress(record.contact().mail()),
         edition == null
             ? null
             : new BuyerMail(NotificationService.CHANGED, edition, MailState.SENT, "", ""),
@@ -43,8 +43,8 @@ record WaitingFans(WaitingListService lists, WaitingContacts contacts, TimeSourc
             WaitingContacts.emailChanges(
                 event,
                 id,
-                stored,
-                stored.contact().withNotifiedEdition(number),
+                record,
+                record.contact().withNotifiedEdition(number),
                 WaitingListService.CHANGED_MAIL,
                 number,
                 time.millis()));

@@ -31,11 +31,11 @@ record WaitingListEmails(
     EventMetadata event =
         events.findOrNull(WorkspaceScope.of(mail.workspace()), mail.mail().event());
     long id = HexFormat.fromHexDigitsToLong(mail.mail().order());
-    StoredContact stored = event == null ? null : contacts.find(event, id);
-    if (event == null || stored == null) {
+    StoredContact record = event == null ? null : contacts.find(event, id);
+    if (event == null || record == null) {
       return null;
     }
-    EmailTexts words = new EmailTexts(texts, stored.contact().language());
+    EmailTexts words = new EmailTexts(texts, record.contact().language());
     EventDescription details = service.eventDetails(event);
     ResaleTexts resale = new ResaleTexts(words, details.name());
     EmailBody body =
@@ -48,11 +48,11 @@ record WaitingListEmails(
           .button(resale.waitingLinkLabel(), link)
           .paragraph(resale.waitingIgnoreHint());
       return new Draft(
-          stored.contact().mail(),
+          record.contact().mail(),
           words,
           resale.waitingSubject(),
           body,
-          MailAddress.mailbox(stored.contact().mail()));
+          MailAddress.mailbox(record.contact().mail()));
     }
     WaitingListEntry entry = service.findEntry(event, id);
     if (mail.mail().kind().equals(WaitingListService.CHANGED_MAIL)) {
@@ -62,7 +62,7 @@ record WaitingListEmails(
       return entry == null || !entry.status().isActive() || details.cancellation() != null
           ? null
           : new Draft(
-              stored.contact().mail(), words, words.changedSubject(details.name()), body, null);
+              record.contact().mail(), words, words.changedSubject(details.name()), body, null);
     }
     EntryOffer offer = entry == null ? null : service.describeOffer(event, entry, false);
     OfferPrice price = offer == null ? null : offer.price();
@@ -73,7 +73,7 @@ record WaitingListEmails(
             .paragraph(cancellation.note())
             .panel(ContactMails.formatEvent(details, words));
         return new Draft(
-            stored.contact().mail(),
+            record.contact().mail(),
             words,
             words.eventCancelledSubject(details.name()),
             body,
@@ -84,7 +84,7 @@ record WaitingListEmails(
       boolean outdated = price != null || entry.status() == WaitingListEntry.Status.PURCHASED;
       return outdated
           ? null
-          : new Draft(stored.contact().mail(), words, resale.offerEndedSubject(), body, null);
+          : new Draft(record.contact().mail(), words, resale.offerEndedSubject(), body, null);
     }
     if (offer == null || price == null) {
       return null;
@@ -112,6 +112,6 @@ record WaitingListEmails(
                     words.formatAmount(price.total(), price.currency(), price.currencyDigits())))
         .button(resale.offerLinkLabel(), link)
         .paragraph(resale.offerDecline());
-    return new Draft(stored.contact().mail(), words, resale.offerSubject(), body, null);
+    return new Draft(record.contact().mail(), words, resale.offerSubject(), body, null);
   }
 }

@@ -129,7 +129,7 @@ final class WaitingListEndpoints {
             service.maxQuantity(event),
             event.venue().objectCount() > event.venue().areaCount(),
             event.venue().categories().stream()
-                .map(each -> new ListCategory(each.key(), each.label()))
+                .map(category -> new ListCategory(category.key(), category.label()))
                 .toList());
     return ApiResponse.json(200, status).publiclyCacheable(CacheHeaders.CROWDS);
   }
@@ -138,37 +138,37 @@ final class WaitingListEndpoints {
   private ApiResponse requestToJoin(Exchange exchange) throws InterruptedException {
     NewEntry body = exchange.body(NewEntry.class);
     EventMetadata event = events.find(exchange);
-    Contact wanted = validateEntry(event, body);
+    Contact contact = validateEntry(event, body);
     notifications.requireMailServer();
-    mailGuard.admitRequest(exchange, wanted.mail(), event, null);
-    service.requestToJoin(event, wanted, mailGuard.networkOf(exchange) == null);
+    mailGuard.admitRequest(exchange, contact.mail(), event, null);
+    service.requestToJoin(event, contact, mailGuard.networkOf(exchange) == null);
     return ApiResponse.empty(204);
   }
 
   private ApiResponse addEntry(Exchange exchange) throws InterruptedException {
     NewEntry body = exchange.body(NewEntry.class);
     EventMetadata event = events.find(exchange);
-    Contact wanted = validateEntry(event, body);
-    long id = service.entryId(event, wanted.mail());
-    join(event, id, wanted);
+    Contact contact = validateEntry(event, body);
+    long id = service.entryId(event, contact.mail());
+    join(event, id, contact);
     return entryResponse(exchange, event, id, false);
   }
 
-  private void join(EventMetadata event, long id, Contact wanted) throws InterruptedException {
-    if (!checkoutGuard.isWithinLimit(event, wanted.mail(), wanted.demand().quantity())) {
+  private void join(EventMetadata event, long id, Contact contact) throws InterruptedException {
+    if (!checkoutGuard.isWithinLimit(event, contact.mail(), contact.demand().quantity())) {
       throw Problem.of(
               Rejection.PURCHASE_LIMIT_EXCEEDED, Integer.toString(service.maxQuantity(event)))
           .withPointer("/quantity")
           .toException();
     }
-    service.join(event, id, wanted);
+    service.join(event, id, contact);
   }
 
   private Contact validateEntry(EventMetadata event, NewEntry body) {
     if (policy.currentSettings(event).mode() == Mode.CLOSED) {
       throw Problem.of(Rejection.WAITING_LIST_CLOSED, event.key()).toException();
     }
-    Contact wanted =
+    Contact contact =
         new Contact(
             MailAddress.parseRequired(body.mail(), "/mail"), event.key(), body, false, 0, null);
     int max = service.maxQuantity(event);
@@ -177,7 +177,7 @@ final class WaitingListEndpoints {
           .withPointer("/quantity")
           .toException();
     }
-    for (String category : wanted.demand().categories()) {
+    for (String category : contact.demand().categories()) {
       if (event.venue().categoryIndexOf(category) < 0) {
         throw Problem.of(Rejection.CATEGORY_UNKNOWN, category)
             .withPointer("/categories")
@@ -189,7 +189,7 @@ final class WaitingListEndpoints {
       QueueRequests.decodeBase64Url(queue.secret(), "/queue/secret");
       QueueRequests.decodeBase64Url(queue.path(), "/queue/path");
     }
-    return wanted;
+    return contact;
   }
 
   private ApiResponse readEntry(Exchange exchange) {
@@ -211,17 +211,17 @@ final class WaitingListEndpoints {
     EventMetadata event = events.find(exchange);
     long id = authoriseEntry(exchange, event, key);
     service.catchUp(event);
-    StoredContact stored = contacts.find(event, id);
-    if (stored != null && isUnconfirmed(stored, service.findEntry(event, id))) {
-      join(event, id, stored.contact());
-      mailGuard.onAddressConfirmed(mailGuard.networkOf(exchange), stored.contact().mail(), event);
+    StoredContact record = contacts.find(event, id);
+    if (record != null && isUnconfirmed(record, service.findEntry(event, id))) {
+      join(event, id, record.contact());
+      mailGuard.onAddressConfirmed(mailGuard.networkOf(exchange), record.contact().mail(), event);
     }
     return entryResponse(exchange, event, id, false);
   }
 
   /** A contact without an entry was rejected, or joined after the point of a restore. */
-  private static boolean isUnconfirmed(StoredContact stored, @Nullable WaitingListEntry entry) {
-    return entry == null || (!stored.contact().confirmed() && !entry.status().isActive());
+  private static boolean isUnconfirmed(StoredContact record, @Nullable WaitingListEntry entry) {
+    return entry == null || (!record.contact().confirmed() && !entry.status().isActive());
   }
 
   private ApiResponse claimOffer(Exchange exchange) throws InterruptedException {
@@ -266,13 +266,13 @@ final class WaitingListEndpoints {
 
   private ApiResponse entryResponse(
       Exchange exchange, EventMetadata event, long id, boolean withToken) {
-    StoredContact stored = contacts.find(event, id);
+    StoredContact record = contacts.find(event, id);
     WaitingListEntry entry = service.findEntry(event, id);
     String url = exchange.buyersOrigin() + service.entryLink(event, id);
-    Entry described;
-    if (stored != null && isUnconfirmed(stored, entry)) {
-      Demand demand = stored.contact().demand();
-      described =
+    Entry response;
+    if (record != null && isUnconfirmed(record, entry)) {
+      Demand demand = record.contact().demand();
+      response =
           new Entry(
               WaitingContacts.formatId(id),
               "unconfirmed",
@@ -286,9 +286,9 @@ final class WaitingListEndpoints {
       Demand demand = entry.demand();
       Integer position =
           entry.status() == Status.WAITING
-              ? service.readEvent(event, (_, seen) -> seen.waitingList().position(entry))
+              ? service.readEvent(event, (_, view) -> view.waitingList().position(entry))
               : null;
-      described =
+      response =
           new Entry(
               WaitingContacts.formatId(id),
               entry.status().name().toLowerCase(Locale.ROOT),
@@ -301,7 +301,7 @@ final class WaitingListEndpoints {
     } else {
       throw unknownEntry();
     }
-    return ApiResponse.json(200, described);
+    return ApiResponse.json(200, response);
   }
 
   private static ProblemException unknownEntry() {

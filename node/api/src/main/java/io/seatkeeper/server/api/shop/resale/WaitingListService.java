@@ -131,16 +131,16 @@ final class WaitingListService {
       EventMetadata event, BiFunction<ShardView, EventView, T> reading) {
     for (int attempt = 0; attempt < 2; attempt++) {
       EventMetadata home = attempt == 0 ? event : events.reload(event);
-      List<T> read =
+      List<T> result =
           home.shard()
               .read(view -> {
-                EventView seen = view.event(home.number());
-                return seen == null
+                EventView eventView = view.event(home.number());
+                return eventView == null
                     ? List.<T>of()
-                    : Collections.singletonList(reading.apply(view, seen));
+                    : Collections.singletonList(reading.apply(view, eventView));
               });
-      if (!read.isEmpty()) {
-        return read.getFirst();
+      if (!result.isEmpty()) {
+        return result.getFirst();
       }
     }
     throw Problems.eventUnknown(event.key()).toException();
@@ -148,7 +148,7 @@ final class WaitingListService {
 
   @Nullable WaitingListEntry findEntry(EventMetadata event, long id) {
     return this.<@Nullable WaitingListEntry>readEvent(
-        event, (_, seen) -> seen.waitingList().entry(id));
+        event, (_, view) -> view.waitingList().entry(id));
   }
 
   EventDescription eventDetails(EventMetadata event) {
@@ -172,7 +172,7 @@ final class WaitingListService {
 
   /** Makes the offers that have become possible without a command. */
   void reallocate(EventMetadata event) throws InterruptedException {
-    if (readEvent(event, (_, seen) -> seen.waitingList().count(Status.WAITING) > 0)) {
+    if (readEvent(event, (_, eventView) -> eventView.waitingList().count(Status.WAITING) > 0)) {
       submit(
           event, new WaitingListCommand.HideTicketTypes(event.number(), codes.get(event).hidden()));
     }
@@ -199,7 +199,7 @@ final class WaitingListService {
   @Nullable Quote quoteOffer(EventMetadata event, WaitingListEntry entry) {
     return canBePaid(event)
         ? this.<@Nullable Quote>readEvent(
-            event, (view, seen) -> new OfferQuotes(view, seen, entry.token()).quote())
+            event, (view, eventView) -> new OfferQuotes(view, eventView, entry.token()).quote())
         : null;
   }
 
@@ -209,7 +209,7 @@ final class WaitingListService {
   }
 
   int maxQuantity(EventMetadata event) {
-    int limit = readEvent(event, (_, seen) -> seen.settings().purchaseLimit());
+    int limit = readEvent(event, (_, view) -> view.settings().purchaseLimit());
     return limit == 0 ? Limits.PARTY_SIZE : Math.min(limit, Limits.PARTY_SIZE);
   }
 
@@ -249,15 +249,15 @@ final class WaitingListService {
   /**
    * Emails a confirmation link. An active entry stays as it is, and its owner gets the link again.
    */
-  void requestToJoin(EventMetadata event, Contact wanted, boolean byStaff)
+  void requestToJoin(EventMetadata event, Contact contact, boolean byStaff)
       throws InterruptedException {
-    long id = entryId(event, wanted.mail());
+    long id = entryId(event, contact.mail());
     long now = time.millis();
     long ends = retention.endWallMillis(event.workspace(), event.key(), false);
     List<PersonalDataChange> changes = new ArrayList<>();
     if (!isActive(event, id) || contacts.find(event, id) == null) {
       changes.add(
-          WaitingContacts.storeChange(event, id, PersonalDataChange.ANY_REVISION, ends, wanted));
+          WaitingContacts.storeChange(event, id, PersonalDataChange.ANY_REVISION, ends, contact));
     }
     changes.add(
         MailOutbox.enqueueChange(
@@ -278,26 +278,26 @@ final class WaitingListService {
    * Joins the list with a confirmed address. The address is stored first, so an offer always finds
    * it.
    */
-  void join(EventMetadata event, long id, Contact wanted) throws InterruptedException {
+  void join(EventMetadata event, long id, Contact contact) throws InterruptedException {
     if (isActive(event, id) && contacts.find(event, id) != null) {
       return;
     }
     applySettings(event);
     long ends = retention.endWallMillis(event.workspace(), event.key(), true);
-    Contact confirmed = new Contact(wanted.mail(), event.key(), wanted.request(), true, 0, null);
+    Contact confirmed = new Contact(contact.mail(), event.key(), contact.request(), true, 0, null);
     personalData.apply(
         List.of(
             WaitingContacts.storeChange(
                 event, id, PersonalDataChange.ANY_REVISION, ends, confirmed)));
-    QueuePlace queue = wanted.request().queue();
+    QueuePlace queue = contact.request().queue();
     submit(
         event,
         queue == null
-            ? new JoinWaitingList(event.number(), id, wanted.demand())
+            ? new JoinWaitingList(event.number(), id, contact.demand())
             : new JoinWaitingList(
                 event.number(),
                 id,
-                wanted.demand(),
+                contact.demand(),
                 Bytes.copyOf(
                     new QueueDrawHasher()
                         .entryHash(
@@ -334,9 +334,9 @@ final class WaitingListService {
         Math.max(Limits.AFTER_ORDER_MILLIS, offerDeadline(event).toEpochMilli() - time.millis());
     return buildAndSubmit(
         event,
-        where ->
+        target ->
             new StartOffer(
-                where.number(), entry.id(), entry.token(), where.shard().logMillis() + millis));
+                target.number(), entry.id(), entry.token(), target.shard().logMillis() + millis));
   }
 
   /** The places of an entry's offer; null without one. */
@@ -348,16 +348,16 @@ final class WaitingListService {
       return null;
     }
     List<OfferedPlace> places = new ArrayList<>();
-    for (OrderItem held :
+    for (OrderItem item :
         readEvent(event, (view, seen) -> new OfferQuotes(view, seen, entry.token()).heldItems())) {
-      Venue venue = event.venueContaining(held.object());
-      VenueObject object = venue.object(held.object());
+      Venue venue = event.venueContaining(item.object());
+      VenueObject object = venue.object(item.object());
       places.add(
           new OfferedPlace(
               object.label(),
               SeatLabelRowSplitter.displayedLabel(object),
               venue.categories().get(object.category()).label(),
-              held.quantity()));
+              item.quantity()));
     }
     Quote quote = quoteOffer(event, entry);
     WaitingContacts.StoredContact fan = withToken ? contacts.find(event, entry.id()) : null;
@@ -393,6 +393,6 @@ final class WaitingListService {
   private Reply buildAndSubmit(
       EventMetadata event, Function<EventMetadata, WaitingListCommand> command)
       throws InterruptedException {
-    return dispatcher.submit(event, where -> Request.unkeyed(command.apply(where)));
+    return dispatcher.submit(event, target -> Request.unkeyed(command.apply(target)));
   }
 }

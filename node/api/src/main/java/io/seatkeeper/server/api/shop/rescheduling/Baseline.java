@@ -62,8 +62,8 @@ public record Baseline(
     return withdrawn == null ? show : withdrawn.applyTo(show);
   }
 
-  Baseline withDeadlines(List<String> starts, List<Extension> granted) {
-    return new Baseline(withdrawn, tiers, starts, granted);
+  Baseline withDeadlines(List<String> starts, List<Extension> newExtensions) {
+    return new Baseline(withdrawn, tiers, starts, newExtensions);
   }
 
   /** When all of the values have passed, so that there is nothing left to give back. */

@@ -53,7 +53,7 @@ record DeadlineMover(
    */
   Plan plan(EventMetadata event, Baseline baseline, Instant to) {
     List<Instant> starts = baseline.deadlineStarts().stream().map(Instant::parse).toList();
-    Map<String, Extension> known =
+    Map<String, Extension> byOrder =
         baseline.extensions().stream().collect(Collectors.toMap(Extension::order, each -> each));
     List<Move> moves = new ArrayList<>();
     List<Extension> extensions = new ArrayList<>();
@@ -65,22 +65,22 @@ record DeadlineMover(
         continue;
       }
       Reservation reservation = new Reservation(event, order, payment);
-      Extension granted = known.get(order.reference());
-      Instant due = reservation.due();
-      Instant moved = follow(reservation, starts, to);
-      if (granted != null) {
-        moved = Collections.max(List.of(moved, extended(reservation, granted, to)));
+      Extension grant = byOrder.get(order.reference());
+      Instant deadline = reservation.due();
+      Instant newDeadline = follow(reservation, starts, to);
+      if (grant != null) {
+        newDeadline = Collections.max(List.of(newDeadline, extended(reservation, grant, to)));
       }
-      if (!moved.equals(due)) {
-        moves.add(new Move(order.reference(), due.toEpochMilli(), moved.toEpochMilli()));
+      if (!newDeadline.equals(deadline)) {
+        moves.add(new Move(order.reference(), deadline.toEpochMilli(), newDeadline.toEpochMilli()));
       }
-      if ((granted == null || granted.untilMillis() < due.toEpochMilli())
+      if ((grant == null || grant.untilMillis() < deadline.toEpochMilli())
           && isExtended(reservation, starts)) {
-        granted =
-            new Extension(order.reference(), starts.getFirst().toString(), due.toEpochMilli());
+        grant =
+            new Extension(order.reference(), starts.getFirst().toString(), deadline.toEpochMilli());
       }
-      if (granted != null && extensions.size() < MAX_EXTENSIONS) {
-        extensions.add(granted);
+      if (grant != null && extensions.size() < MAX_EXTENSIONS) {
+        extensions.add(grant);
       }
     }
     return new Plan(moves, extensions);
@@ -112,35 +112,35 @@ record DeadlineMover(
    */
   private Instant follow(Reservation reservation, List<Instant> starts, Instant to) {
     Instant due = reservation.due();
-    Instant moved = due;
+    Instant newDeadline = due;
     if (starts.stream().anyMatch(to::isAfter)) {
-      moved = Collections.max(List.of(moved, offered(reservation, to)));
+      newDeadline = Collections.max(List.of(newDeadline, offered(reservation, to)));
     }
     // Unfinished work has left its mark on the deadlines that it has reached.
-    Instant followed =
+    Instant followedStart =
         starts.stream()
             .filter(start -> offered(reservation, start).equals(due))
             .reduce(starts.getFirst(), BinaryOperator.maxBy(Comparator.naturalOrder()));
     boolean outlasts =
         due.isAfter(to) && due.toEpochMilli() == reservation.payment().originalDeadlineMillis();
-    return to.isBefore(followed) || outlasts
-        ? Collections.min(List.of(moved, advanced(reservation, to)))
-        : moved;
+    return to.isBefore(followedStart) || outlasts
+        ? Collections.min(List.of(newDeadline, advanced(reservation, to)))
+        : newDeadline;
   }
 
   /** Whether the deadline is later than any that the order can have been given without staff. */
   private boolean isExtended(Reservation reservation, List<Instant> starts) {
-    Instant due = reservation.due();
-    return due.toEpochMilli() > reservation.payment().originalDeadlineMillis()
-        && due.isAfter(offered(reservation, starts.getFirst()))
-        && starts.stream().noneMatch(start -> offered(reservation, start).equals(due));
+    Instant deadline = reservation.due();
+    return deadline.toEpochMilli() > reservation.payment().originalDeadlineMillis()
+        && deadline.isAfter(offered(reservation, starts.getFirst()))
+        && starts.stream().noneMatch(start -> offered(reservation, start).equals(deadline));
   }
 
   /** What a direct move to a start would have left of an extension. */
-  private Instant extended(Reservation reservation, Extension granted, Instant to) {
+  private Instant extended(Reservation reservation, Extension grant, Instant to) {
     List<Instant> limits = new ArrayList<>(otherStarts(reservation));
-    limits.add(Instant.ofEpochMilli(granted.untilMillis()));
-    if (to.isBefore(Instant.parse(granted.start()))) {
+    limits.add(Instant.ofEpochMilli(grant.untilMillis()));
+    if (to.isBefore(Instant.parse(grant.start()))) {
       limits.add(advanced(reservation, to));
     }
     return Collections.min(limits);
@@ -153,19 +153,19 @@ record DeadlineMover(
 
   /** The deadline that the order would have been given, but none after another of its events. */
   private Instant offered(Reservation reservation, Instant starts) {
-    Instant offered =
+    Instant deadline =
         methods.paymentDeadline(
             reservation.event(),
             reservation.payment().method(),
             Instant.ofEpochMilli(reservation.order().openedWallMillis()),
             starts);
-    if (offered == null) {
+    if (deadline == null) {
       return Instant.MIN;
     }
     Stream<Instant> limits =
         Stream.concat(Stream.of(starts), otherStarts(reservation).stream())
             .map(start -> latestDeadline(reservation, start));
-    return Collections.min(Stream.concat(Stream.of(offered), limits).toList());
+    return Collections.min(Stream.concat(Stream.of(deadline), limits).toList());
   }
 
   private Instant latestDeadline(Reservation reservation, Instant starts) {

@@ -62,26 +62,26 @@ public final class EventRescheduler {
       EventMetadata event, UnaryOperator<Show> edit, Rescheduling options)
       throws InterruptedException {
     moveTiers(event);
-    UpdateResult<Show> stored =
+    UpdateResult<Show> result =
         details.update(
             event.workspace(),
             event.key(),
             before -> {
-              Show wanted = edit.apply(before);
-              Show after = validate(event, before, wanted, options);
-              recordFollowUp(new Change(event, before, wanted, after, options));
+              Show show = edit.apply(before);
+              Show after = validate(event, before, show, options);
+              recordFollowUp(new Change(event, before, show, after, options));
               return after;
             });
     moveTiers(event);
-    return stored;
+    return result;
   }
 
   /** Returns the details that a change would store. */
-  public Show validate(EventMetadata event, Show before, Show wanted, Rescheduling options) {
+  public Show validate(EventMetadata event, Show before, Show show, Rescheduling options) {
     Baseline baseline = followUps.get(event.workspace(), event.key()).record().baselineFor(before);
-    Show after = EventTimeRules.followStart(before, baseline.lastDated(before), wanted, options);
+    Show after = EventTimeRules.followStart(before, baseline.lastDated(before), show, options);
     EventTimeRules.requireConsistent(
-        before, after, event.read((_, seen) -> seen.sale().withEnded(false).opensAtWallMillis()));
+        before, after, event.read((_, view) -> view.sale().withEnded(false).opensAtWallMillis()));
     Instant starts = ShowTimeParser.of(after).starts();
     if (starts != null
         && !starts.equals(ShowTimeParser.of(before).starts())
@@ -152,9 +152,9 @@ public final class EventRescheduler {
   }
 
   /** Adds to the work that an earlier change has left. */
-  private PendingFollowUp followUp(Change change, PendingFollowUp stored) {
+  private PendingFollowUp followUp(Change change, PendingFollowUp current) {
     Show before = change.before();
-    Baseline previous = stored.baselineFor(before);
+    Baseline previous = current.baselineFor(before);
     Baseline next = previous;
     List<TierMove> moves = List.of();
     if (!Objects.equals(
@@ -170,7 +170,7 @@ public final class EventRescheduler {
               deadlines.extensions());
     }
     List<String> facts = PendingFollowUp.factsOf(change.after());
-    boolean isEmailPending = stored.appliesTo(before) && stored.notifiesBuyers();
+    boolean isEmailPending = current.appliesTo(before) && current.notifiesBuyers();
     // Even a change that is undone at once is announced: somebody may have bought in between.
     boolean notifies = isEmailPending || isAnnounced(change, previous);
     return new PendingFollowUp(facts, moves, null, notifies, null, next, previous);
@@ -212,15 +212,15 @@ public final class EventRescheduler {
   /** A time that the request itself removes does not come back with the next start. */
   private static @Nullable WithdrawnTimes withdrawnBy(Change change) {
     String starts = change.before().startsAt();
-    Show wanted = change.wanted();
+    Show show = change.wanted();
     Show after = change.after();
     return starts == null || after.startsAt() != null
         ? null
         : new WithdrawnTimes(
             starts,
-            after.endsAt() == null ? wanted.endsAt() : null,
-            after.doorsAt() == null ? wanted.doorsAt() : null,
-            after.saleEndsAt() == null ? wanted.saleEndsAt() : null);
+            after.endsAt() == null ? show.endsAt() : null,
+            after.doorsAt() == null ? show.doorsAt() : null,
+            after.saleEndsAt() == null ? show.saleEndsAt() : null);
   }
 
   private static boolean isAnnounced(Change change, Baseline previous) {
@@ -238,15 +238,15 @@ public final class EventRescheduler {
 
   /** Moves the tiers that a stored change has left. */
   void moveTiers(EventMetadata event) throws InterruptedException {
-    Versioned<PendingFollowUp> stored = followUps.get(event.workspace(), event.key());
-    PendingFollowUp pending = stored.record();
-    if (!pending.tiers().isEmpty()
-        && pending.appliesTo(details.get(event.workspace(), event.key()).record())) {
-      tiers.apply(event, pending.tiers());
+    Versioned<PendingFollowUp> document = followUps.get(event.workspace(), event.key());
+    PendingFollowUp followUp = document.record();
+    if (!followUp.tiers().isEmpty()
+        && followUp.appliesTo(details.get(event.workspace(), event.key()).record())) {
+      tiers.apply(event, followUp.tiers());
       CommandDispatcher.tryRun(
           () ->
               followUps.store(
-                  event.workspace(), event.key(), stored.revision(), pending.withoutTiers()),
+                  event.workspace(), event.key(), document.revision(), followUp.withoutTiers()),
           Rejection.PAPER_CHANGED);
     }
   }

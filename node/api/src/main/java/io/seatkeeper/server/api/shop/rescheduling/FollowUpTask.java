@@ -37,13 +37,13 @@ record FollowUpTask(
     if (followUps.findResident(visit.workspace(), visit.key()).isEmpty()) {
       return;
     }
-    Versioned<PendingFollowUp> stored = followUps.get(visit.workspace(), visit.key());
+    Versioned<PendingFollowUp> document = followUps.get(visit.workspace(), visit.key());
     Versioned<Show> show = details.get(visit.workspace(), visit.key());
-    boolean applies = stored.record().appliesTo(show.record());
-    long due = stored.storedWallMillis() + (applies ? SETTLING : ABANDONED).toMillis();
-    if (time.millis() < due) {
-      visit.repeatAt(due);
-    } else if (applies && !stored.record().tiers().isEmpty()) {
+    boolean applies = document.record().appliesTo(show.record());
+    long dueMillis = document.storedWallMillis() + (applies ? SETTLING : ABANDONED).toMillis();
+    if (time.millis() < dueMillis) {
+      visit.repeatAt(dueMillis);
+    } else if (applies && !document.record().tiers().isEmpty()) {
       // That changes the document, which causes another visit.
       rescheduler.moveTiers(visit.findIn(events));
     } else {
@@ -51,7 +51,7 @@ record FollowUpTask(
       // visit.
       CommandDispatcher.tryRun(
           () -> {
-            finish(visit, stored, show);
+            finish(visit, document, show);
             return true;
           },
           Rejection.PAPER_CHANGED);
@@ -59,12 +59,12 @@ record FollowUpTask(
   }
 
   /** Does the remaining work, and keeps the baseline for as long as a change may need it. */
-  private void finish(EventVisit visit, Versioned<PendingFollowUp> stored, Versioned<Show> show)
+  private void finish(EventVisit visit, Versioned<PendingFollowUp> document, Versioned<Show> show)
       throws InterruptedException {
-    PendingFollowUp pending = stored.record();
-    Baseline baseline = pending.baselineFor(show.record());
-    long revision = stored.revision();
-    if (pending.appliesTo(show.record())
+    PendingFollowUp followUp = document.record();
+    Baseline baseline = followUp.baselineFor(show.record());
+    long revision = document.revision();
+    if (followUp.appliesTo(show.record())
         && cancellations.find(visit.workspace(), visit.key()) == null) {
       EventMetadata event = visit.findIn(events);
       // Deadlines wait for a start in the future, because no other may end reservations.
@@ -77,28 +77,28 @@ record FollowUpTask(
         baseline = baseline.withDeadlines(baseline.deadlineStarts(), plan.extensions());
       }
       // The extensions are stored before the deadlines lose them.
-      PendingFollowUp begun = pending.withBaseline(baseline);
-      if (!begun.equals(pending)) {
+      PendingFollowUp startedFollowUp = followUp.withBaseline(baseline);
+      if (!startedFollowUp.equals(followUp)) {
         revision =
             DocumentStore.revisionOf(
-                followUps.store(visit.workspace(), visit.key(), revision, begun));
+                followUps.store(visit.workspace(), visit.key(), revision, startedFollowUp));
       }
       if (plan != null) {
         deadlines.apply(event, plan.moves());
         baseline = baseline.withDeadlines(List.of(), plan.extensions());
       }
-      if (pending.notifiesBuyers()
+      if (followUp.notifiesBuyers()
           && notifications.isMailEnabled()
           && EventSchedule.endTime(show.record()).isAfter(time.instant())) {
         notifications.announceChange(event, details.editionOf(show));
       }
     }
-    PendingFollowUp done = PendingFollowUp.keeping(show.record(), baseline);
+    PendingFollowUp finishedFollowUp = PendingFollowUp.keeping(show.record(), baseline);
     long neededUntil = baseline.neededUntilMillis();
     if (neededUntil <= time.millis()) {
       followUps.delete(visit.workspace(), visit.key(), revision);
-    } else if (!done.equals(pending)) {
-      followUps.store(visit.workspace(), visit.key(), revision, done);
+    } else if (!finishedFollowUp.equals(followUp)) {
+      followUps.store(visit.workspace(), visit.key(), revision, finishedFollowUp);
     } else if (neededUntil != Long.MAX_VALUE) {
       visit.repeatAt(neededUntil);
     }

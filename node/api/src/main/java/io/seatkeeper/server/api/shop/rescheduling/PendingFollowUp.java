@@ -77,7 +77,7 @@ public record PendingFollowUp(
   /** Whether a change takes back a fact that buyers may rely on, rather than only adding one. */
   static boolean contradicts(List<String> before, List<String> after) {
     return IntStream.range(0, before.size())
-        .anyMatch(at -> !before.get(at).isEmpty() && !before.get(at).equals(after.get(at)));
+        .anyMatch(i -> !before.get(i).isEmpty() && !before.get(i).equals(after.get(i)));
   }
 
   boolean appliesTo(Show show) {
@@ -86,17 +86,17 @@ public record PendingFollowUp(
 
   /** Returns the baseline that belongs to an event's stored details. */
   Baseline baselineFor(Show show) {
-    Baseline stored = appliesTo(show) ? baseline : previousBaseline;
-    if (stored != null) {
-      return stored;
+    Baseline storedBaseline = appliesTo(show) ? baseline : previousBaseline;
+    if (storedBaseline != null) {
+      return storedBaseline;
     }
     // A document without a baseline has left the other times of a withdrawn start in the details.
-    String withdrawn = show.startsAt() == null ? lastStart : null;
-    String followed = appliesTo(show) && deadlinesFrom != null ? deadlinesFrom : withdrawn;
+    String withdrawnStart = show.startsAt() == null ? lastStart : null;
+    String followed = appliesTo(show) && deadlinesFrom != null ? deadlinesFrom : withdrawnStart;
     return new Baseline(
-        withdrawn == null
+        withdrawnStart == null
             ? null
-            : new WithdrawnTimes(withdrawn, show.endsAt(), show.doorsAt(), show.saleEndsAt()),
+            : new WithdrawnTimes(withdrawnStart, show.endsAt(), show.doorsAt(), show.saleEndsAt()),
         List.of(),
         Stream.ofNullable(followed).toList(),
         List.of());

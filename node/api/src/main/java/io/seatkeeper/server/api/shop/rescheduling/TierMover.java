@@ -40,13 +40,13 @@ record TierMover(CommandDispatcher dispatcher, TimeSource time) {
       @Nullable Instant oldStart,
       @Nullable Instant starts,
       ZoneId zone,
-      List<TierOrigin> known) {
+      List<TierOrigin> knownOrigins) {
     List<TierMove> moves = new ArrayList<>();
     List<TierOrigin> origins = new ArrayList<>();
     for (TicketType type : timedTypes(latestPrices(event))) {
       TierOrigin origin =
-          known.stream()
-              .filter(each -> hasLedTo(each.move(), type))
+          knownOrigins.stream()
+              .filter(candidate -> hasLedTo(candidate.move(), type))
               .findFirst()
               .orElse(oldStart == null ? null : originOf(type, oldStart, false));
       if (origin == null) {
@@ -56,19 +56,19 @@ record TierMover(CommandDispatcher dispatcher, TimeSource time) {
         origins.add(origin);
         continue;
       }
-      TierMove whole = follow(origin, starts, zone);
-      if (!hasLedTo(whole, type)) {
+      TierMove fullMove = follow(origin, starts, zone);
+      if (!hasLedTo(fullMove, type)) {
         Tier tier = type.tier();
         moves.add(
             new TierMove(
                 type.key(),
                 tier.fromWallMillis(),
                 tier.untilWallMillis(),
-                whole.newFrom(),
-                whole.newUntil()));
+                fullMove.newFrom(),
+                fullMove.newUntil()));
       }
       if (starts.isBefore(Instant.parse(origin.start()))) {
-        origins.add(new TierOrigin(origin.start(), whole, false));
+        origins.add(new TierOrigin(origin.start(), fullMove, false));
       }
     }
     return new Plan(moves, origins);
@@ -94,13 +94,13 @@ record TierMover(CommandDispatcher dispatcher, TimeSource time) {
 
   private TierMove follow(TierOrigin origin, Instant starts, ZoneId zone) {
     TierMove last = origin.move();
-    long passed = origin.bornPast() ? 0 : time.millis();
+    long cutoff = origin.bornPast() ? 0 : time.millis();
     ShowTimeParser first =
         new ShowTimeParser(Instant.parse(origin.start()), null, null, null, zone);
     long from =
-        last.from() > passed ? Math.max(0, first.shiftMillis(last.from(), starts)) : last.newFrom();
+        last.from() > cutoff ? Math.max(0, first.shiftMillis(last.from(), starts)) : last.newFrom();
     long until =
-        last.until() > passed
+        last.until() > cutoff
             ? Math.max(from + 1, first.shiftMillis(last.until(), starts))
             : last.newUntil();
     return new TierMove(last.ticketType(), last.from(), last.until(), from, until);
@@ -116,17 +116,17 @@ record TierMover(CommandDispatcher dispatcher, TimeSource time) {
   /** Safe to repeat: a tier that no longer has its old times stays as it is. */
   void apply(EventMetadata event, List<TierMove> moves) throws InterruptedException {
     Prices prices = latestPrices(event);
-    Prices moved =
+    Prices newPrices =
         prices.withTicketTypes(
             prices.ticketTypes().stream().map(type -> move(type, moves)).toList());
-    if (!moved.equals(prices)) {
-      dispatcher.submit(event, found -> Request.unkeyed(new SetPrices(found.number(), moved)));
+    if (!newPrices.equals(prices)) {
+      dispatcher.submit(event, found -> Request.unkeyed(new SetPrices(found.number(), newPrices)));
     }
   }
 
   private static Prices latestPrices(EventMetadata event) {
     ShardReads.catchUp(List.of(event.shard()), CATCH_UP);
-    return event.read((_, seen) -> seen.prices());
+    return event.read((_, view) -> view.prices());
   }
 
   private static TicketType move(TicketType type, List<TierMove> moves) {
@@ -138,7 +138,7 @@ record TierMover(CommandDispatcher dispatcher, TimeSource time) {
                 && move.until() == tier.untilWallMillis())
         .findFirst()
         .map(move -> new Tier(tier.quantity(), move.newFrom(), move.newUntil(), tier.after()))
-        .map(moved -> new TicketType(type.key(), type.name(), moved))
+        .map(newTier -> new TicketType(type.key(), type.name(), newTier))
         .orElse(type);
   }
 }

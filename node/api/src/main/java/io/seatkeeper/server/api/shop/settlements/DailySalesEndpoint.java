@@ -57,7 +57,7 @@ final class DailySalesEndpoint {
           LocalDate.ofInstant(Instant.ofEpochMilli(order.openedWallMillis()), zone).toString();
       for (OrderLine line : order.lines()) {
         if (order.state().isBooked() && line.event() == event.number()) {
-          DayOfSales sold =
+          DayOfSales sales =
               new DayOfSales(
                   day,
                   line.quantity(),
@@ -65,16 +65,16 @@ final class DailySalesEndpoint {
                   order.currency(),
                   Currencies.decimals(order.currency()));
           sources.add(order, line);
-          days.merge(day + order.currency(), sold, DailySalesEndpoint::sum);
+          days.merge(day + order.currency(), sales, DailySalesEndpoint::sum);
           types.merge(
               line.ticketType() + " " + order.currency(),
               new TicketTypeSales(
                   line.ticketType(),
                   nameOf(line, prices),
-                  sold.tickets(),
-                  sold.amount(),
-                  sold.currency(),
-                  sold.currencyDigits()),
+                  sales.tickets(),
+                  sales.amount(),
+                  sales.currency(),
+                  sales.currencyDigits()),
               DailySalesEndpoint::sum);
         }
       }
@@ -94,22 +94,22 @@ final class DailySalesEndpoint {
     return current == null ? line.typeNameIn(prices) : current.name();
   }
 
-  private static TicketTypeSales sum(TicketTypeSales one, TicketTypeSales other) {
+  private static TicketTypeSales sum(TicketTypeSales first, TicketTypeSales other) {
     return new TicketTypeSales(
-        one.ticketType(),
-        one.name(),
-        one.tickets() + other.tickets(),
-        one.amount() + other.amount(),
-        one.currency(),
-        one.currencyDigits());
+        first.ticketType(),
+        first.name(),
+        first.tickets() + other.tickets(),
+        first.amount() + other.amount(),
+        first.currency(),
+        first.currencyDigits());
   }
 
-  private static DayOfSales sum(DayOfSales one, DayOfSales other) {
+  private static DayOfSales sum(DayOfSales first, DayOfSales other) {
     return new DayOfSales(
-        one.day(),
-        one.tickets() + other.tickets(),
-        one.amount() + other.amount(),
-        one.currency(),
-        one.currencyDigits());
+        first.day(),
+        first.tickets() + other.tickets(),
+        first.amount() + other.amount(),
+        first.currency(),
+        first.currencyDigits());
   }
 }

@@ -34,11 +34,11 @@ final class OrderCashFlow {
       OrderView order, List<ReceiptAmounts> changes, String paidBy) {
     Deque<Movement> in = new ArrayDeque<>();
     in.add(new Movement(paidBy, order.wasCaptured() ? order.charged() : 0));
-    for (FurtherPayment further : order.corrections().payments()) {
+    for (FurtherPayment furtherPayment : order.corrections().payments()) {
       in.add(
           new Movement(
-              paymentMethod(order, paidBy, further.payment(), further.payment()),
-              further.amount()));
+              paymentMethod(order, paidBy, furtherPayment.payment(), furtherPayment.payment()),
+              furtherPayment.amount()));
     }
     for (String second : order.ledger().secondPayments()) {
       in.add(new Movement(paymentMethod(order, paidBy, second, second), order.charged()));
@@ -59,19 +59,19 @@ final class OrderCashFlow {
     return moves;
   }
 
-  private static List<Movement> takeAmount(Deque<Movement> waiting, long amount) {
-    List<Movement> taken = new ArrayList<>();
+  private static List<Movement> takeAmount(Deque<Movement> queue, long amount) {
+    List<Movement> movements = new ArrayList<>();
     long left = amount;
-    while (left != 0 && !waiting.isEmpty()) {
-      Movement next = waiting.remove();
+    while (left != 0 && !queue.isEmpty()) {
+      Movement next = queue.remove();
       long part = Math.abs(next.amount) <= Math.abs(left) ? next.amount : left;
-      taken.add(new Movement(next.method, part));
+      movements.add(new Movement(next.method, part));
       left -= part;
       if (part != next.amount) {
-        waiting.addFirst(new Movement(next.method, next.amount - part));
+        queue.addFirst(new Movement(next.method, next.amount - part));
       }
     }
-    return taken;
+    return movements;
   }
 
   /**
@@ -86,11 +86,11 @@ final class OrderCashFlow {
     if (transaction != null) {
       return transaction.way().apiName();
     }
-    String came =
+    String method =
         payment.equals(order.payment())
             ? paidBy
             : PaymentMethodName.ofOnlinePayment(order, payment);
     // No till has counted it, so it is not to stand with their money.
-    return came.equals("cash") || came.equals("terminal") ? "shop" : came;
+    return method.equals("cash") || method.equals("terminal") ? "shop" : method;
   }
 }

@@ -72,7 +72,7 @@ final class SettlementEndpoints {
             .allowing(READER, BOX_OFFICE)
             .with(BACKGROUND)
             .returning(200, Books.class)
-            .handle(each -> jsonResponse(eventSettlement(each))),
+            .handle(request -> jsonResponse(eventSettlement(request))),
         Route.read(OF_EVENT + ".xlsx", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
             .query(LANGUAGE)
@@ -85,7 +85,7 @@ final class SettlementEndpoints {
             .requiredQuery(FROM, UNTIL)
             .query(ZONE)
             .returning(200, Books.class)
-            .handle(each -> jsonResponse(dateRangeSettlement(each))),
+            .handle(request -> jsonResponse(dateRangeSettlement(request))),
         Route.read(OF_DAYS + ".xlsx", WORKSPACE, SECRET)
             .routedTo(
                 new CellRouting.Merged(
@@ -145,7 +145,7 @@ final class SettlementEndpoints {
   private Books dateRangeSettlement(Exchange exchange) throws InterruptedException {
     LocalDate from = parseDate(exchange, FROM);
     LocalDate until = parseDate(exchange, UNTIL);
-    Optional<ZoneId> chosen = parseTimeZone(exchange);
+    Optional<ZoneId> chosenZone = parseTimeZone(exchange);
     if (until.isBefore(from)) {
       throw Problems.invalidQuery(UNTIL, "The end date is before the start date. Swap them.");
     }
@@ -156,7 +156,7 @@ final class SettlementEndpoints {
           LongPredicate days =
               wallMillis -> {
                 LocalDate day =
-                    chosen
+                    chosenZone
                         .map(zone -> LocalDate.ofInstant(Instant.ofEpochMilli(wallMillis), zone))
                         .orElseGet(() -> account.receiptDates().apply(wallMillis));
                 return !day.isBefore(from) && !day.isAfter(until);
@@ -166,7 +166,7 @@ final class SettlementEndpoints {
     runWithPermit(() -> paidOrders.forEachInDateRange(workspace, from, until, count));
     List<BooksSheet> sheets = toSheets(counts);
     List<ZoneId> zones = tillZones(exchange, sheets);
-    List<Till> open =
+    List<Till> openTills =
         tills.openBetween(
             workspace,
             Collections.min(
@@ -175,7 +175,7 @@ final class SettlementEndpoints {
                 zones.stream()
                     .map(zone -> until.atTime(LocalTime.MAX).atZone(zone).toInstant())
                     .toList()));
-    return new Books(sheets, open);
+    return new Books(sheets, openTills);
   }
 
   /** A till has no time zone of its own, so it follows the events that were sold. Never empty. */

@@ -91,26 +91,26 @@ final class SettlementTotals {
   void add(Account account, String paidBy, LongPredicate times, IntPredicate events) {
     OrderView order = account.order();
     List<List<Movement>> moves = OrderCashFlow.movementsByChange(order, account.changes(), paidBy);
-    long open = 0;
-    for (int at = 0; at < moves.size(); at++) {
-      ReceiptAmounts change = account.changes().get(at);
+    long openAmount = 0;
+    for (int i = 0; i < moves.size(); i++) {
+      ReceiptAmounts change = account.changes().get(i);
       if (times.test(change.wallMillis())) {
         add(account, change, order.isFree() ? "" : paidBy, events);
-        open += events.test(order.event()) ? change.gross() - addMovements(moves.get(at)) : 0;
+        openAmount += events.test(order.event()) ? change.gross() - addMovements(moves.get(i)) : 0;
       }
     }
-    toPay += Math.max(0, open);
-    toReturn += Math.max(0, -open);
+    toPay += Math.max(0, openAmount);
+    toReturn += Math.max(0, -openAmount);
   }
 
   /**
    * Nets the charges first, so that an exchange for an equivalent seat does not count as a return.
    */
   private void add(Account account, ReceiptAmounts change, String paidBy, IntPredicate events) {
-    Map<RowKey, RowDelta> changed = new HashMap<>();
+    Map<RowKey, RowDelta> deltas = new HashMap<>();
     long[] tax = change.taxOfCharges();
-    for (int at = 0; at < tax.length; at++) {
-      TaxedPriceComponent charge = change.charges().get(at);
+    for (int i = 0; i < tax.length; i++) {
+      TaxedPriceComponent charge = change.charges().get(i);
       OrderLine line = charge.line() == null ? charge.feeOf() : charge.line();
       int event = line == null ? account.order().event() : line.event();
       if (events.test(event)) {
@@ -120,21 +120,21 @@ final class SettlementTotals {
                 charge.line() == null ? 0 : charge.quantity(),
                 fee ? 0 : charge.amount(),
                 fee ? charge.amount() : 0,
-                tax[at]);
-        changed.merge(rowKey(account, charge, line, paidBy), net, RowDelta::plus);
+                tax[i]);
+        deltas.merge(rowKey(account, charge, line, paidBy), net, RowDelta::plus);
         taxes.merge(new BigDecimal(charge.rate().percent()), net.toSums(), BooksSums::plus);
         byEvent.merge(account.shows().apply(event), net.toSums(), BooksSums::plus);
       }
     }
-    changed.forEach((key, net) -> rows.merge(key, net.toSums(), BooksSums::plus));
+    deltas.forEach((key, net) -> rows.merge(key, net.toSums(), BooksSums::plus));
   }
 
   private static RowKey rowKey(
       Account account, TaxedPriceComponent charge, @Nullable OrderLine line, String paidBy) {
     if (line != null) {
-      Line named = account.lines().apply(line);
+      Line accountLine = account.lines().apply(line);
       return new RowKey(
-          "ticket", named.categoryName(), named.ticketTypeName(), paidBy, line.price());
+          "ticket", accountLine.categoryName(), accountLine.ticketTypeName(), paidBy, line.price());
     }
     String kind =
         switch (charge.kind()) {
@@ -162,16 +162,16 @@ final class SettlementTotals {
     return sum;
   }
 
-  private void addMoney(BooksMoney more) {
+  private void addMoney(BooksMoney delta) {
     money.merge(
-        PaymentMethodName.join(more.way(), more.paymentMethod()),
-        more,
-        (one, other) ->
+        PaymentMethodName.join(delta.way(), delta.paymentMethod()),
+        delta,
+        (first, other) ->
             new BooksMoney(
-                one.way(),
-                one.taken() + other.taken(),
-                one.returned() + other.returned(),
-                one.paymentMethod()));
+                first.way(),
+                first.taken() + other.taken(),
+                first.returned() + other.returned(),
+                first.paymentMethod()));
   }
 
   /** Adds the totals of one cell. */
@@ -205,7 +205,7 @@ final class SettlementTotals {
 
   BooksSheet toSheet() {
     BooksSums sums = rows.values().stream().reduce(BooksSums.NONE, BooksSums::plus);
-    long moved = money.values().stream().mapToLong(each -> each.taken() - each.returned()).sum();
+    long moved = money.values().stream().mapToLong(entry -> entry.taken() - entry.returned()).sum();
     return new BooksSheet(
         currency,
         Math.max(0, Currencies.decimals(currency)),

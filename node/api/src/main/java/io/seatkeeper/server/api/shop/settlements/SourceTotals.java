@@ -36,20 +36,20 @@ final class SourceTotals {
 
   /** The best-selling sources, then all others, then the sales without one. */
   List<SourceSales> toList() {
-    List<SourceSales> ranked = new ArrayList<>(totals.values());
-    ranked.sort(
+    List<SourceSales> ranking = new ArrayList<>(totals.values());
+    ranking.sort(
         Comparator.comparingInt(SourceSales::tickets)
             .reversed()
             .thenComparing(SourceSales::source)
             .thenComparing(SourceSales::currency));
-    List<SourceSales> named = new ArrayList<>();
+    List<SourceSales> namedSources = new ArrayList<>();
     Map<String, SourceSales> others = new TreeMap<>();
     List<SourceSales> direct = new ArrayList<>();
-    for (SourceSales each : ranked) {
+    for (SourceSales each : ranking) {
       if (each.source().isEmpty()) {
         direct.add(each);
-      } else if (named.size() < MAX_NAMED) {
-        named.add(each);
+      } else if (namedSources.size() < MAX_NAMED) {
+        namedSources.add(each);
       } else {
         others.merge(
             each.currency(),
@@ -58,16 +58,16 @@ final class SourceTotals {
             SourceTotals::sum);
       }
     }
-    return Stream.of(named, others.values(), direct).flatMap(Collection::stream).toList();
+    return Stream.of(namedSources, others.values(), direct).flatMap(Collection::stream).toList();
   }
 
-  private static SourceSales sum(SourceSales one, SourceSales other) {
+  private static SourceSales sum(SourceSales first, SourceSales other) {
     return new SourceSales(
-        one.kind(),
-        one.source(),
-        one.tickets() + other.tickets(),
-        one.amount() + other.amount(),
-        one.currency(),
-        one.currencyDigits());
+        first.kind(),
+        first.source(),
+        first.tickets() + other.tickets(),
+        first.amount() + other.amount(),
+        first.currency(),
+        first.currencyDigits());
   }
 }

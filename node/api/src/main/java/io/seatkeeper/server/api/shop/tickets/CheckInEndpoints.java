@@ -147,7 +147,7 @@ public final class CheckInEndpoints {
     // The URL fragment stays in the browser, so no server logs it.
     String link = "/door#" + token.text();
     TicketQrCode code = TicketQrCode.of(exchange.origin() + link);
-    MadeDoorPass made =
+    MadeDoorPass response =
         new MadeDoorPass(
             token.text(),
             token.entrance(),
@@ -156,7 +156,7 @@ public final class CheckInEndpoints {
             exchange.origin() + link,
             code.svgPath(),
             code.size());
-    return ApiResponse.json(201, made);
+    return ApiResponse.json(201, response);
   }
 
   private ApiResponse revokeTokens(Exchange exchange) throws InterruptedException {
@@ -167,7 +167,7 @@ public final class CheckInEndpoints {
 
   private ApiResponse startCheckIn(Exchange exchange) throws InterruptedException {
     ScannerToken token = keys.verifyToken(exchange.body(OpenDoor.class).pass());
-    List<DoorEvent> found = scannerEvents.list(token);
+    List<DoorEvent> doorEvents = scannerEvents.list(token);
     List<TicketBodies.VerificationKey> ticketKeys = keys.ticketKeys(token.workspace());
     OpenedDoor door =
         new OpenedDoor(
@@ -177,7 +177,7 @@ public final class CheckInEndpoints {
             ticketKeys.getFirst().publicKey(),
             ticketKeys,
             keys.endedTicketKeys(token.workspace()),
-            found);
+            doorEvents);
     return ApiResponse.json(200, door);
   }
 
@@ -242,7 +242,7 @@ public final class CheckInEndpoints {
       }
       scans.add(scan);
     }
-    int kept =
+    int keptCount =
         store.append(
             metadata.workspace(),
             metadata.key(),
@@ -252,7 +252,7 @@ public final class CheckInEndpoints {
             scans);
     List<OtherScans> others = scansOfOtherScanners(metadata, body);
     return CompressedResponse.of(
-        exchange, Json.type(Scans.class).toJsonBytes(new Scans(time.millis(), kept, others)));
+        exchange, Json.type(Scans.class).toJsonBytes(new Scans(time.millis(), keptCount, others)));
   }
 
   private List<OtherScans> scansOfOtherScanners(EventMetadata metadata, SendScans body) {
@@ -264,9 +264,9 @@ public final class CheckInEndpoints {
     List<OtherScans> others = new ArrayList<>();
     for (PhoneScans phone : store.scansAfter(metadata.workspace(), metadata.key(), knownCounts)) {
       if (!phone.scans().isEmpty()) {
-        List<String> more = phone.scans().stream().map(Scan::toBase64).toList();
+        List<String> newScans = phone.scans().stream().map(Scan::toBase64).toList();
         int from = knownCounts.getOrDefault(phone.phone(), 0);
-        others.add(new OtherScans(phone.phone(), phone.entrance(), from, more));
+        others.add(new OtherScans(phone.phone(), phone.entrance(), from, newScans));
       }
     }
     return others;
@@ -280,26 +280,26 @@ public final class CheckInEndpoints {
     List<EntranceFigures> entrances =
         tally.entrances().stream()
             .map(
-                each ->
+                entrance ->
                     new EntranceFigures(
-                        each.name(),
-                        each.phones(),
-                        each.in(),
-                        each.out(),
-                        each.byHand(),
-                        each.seconds() == 0 ? null : formatTime(each.seconds())))
+                        entrance.name(),
+                        entrance.phones(),
+                        entrance.in(),
+                        entrance.out(),
+                        entrance.byHand(),
+                        entrance.seconds() == 0 ? null : formatTime(entrance.seconds())))
             .toList();
-    List<TwiceIn> twice =
+    List<TwiceIn> duplicates =
         tally.duplicates().stream()
             .map(
-                each ->
+                duplicate ->
                     new TwiceIn(
-                        objectLabel(metadata, each.ticket().object()),
-                        toEntryBody(each.first()),
-                        toEntryBody(each.second())))
+                        objectLabel(metadata, duplicate.ticket().object()),
+                        toEntryBody(duplicate.first()),
+                        toEntryBody(duplicate.second())))
             .toList();
     int expected = list.people();
-    return ApiResponse.json(200, new DoorFigures(expected, tally.inside(), entrances, twice));
+    return ApiResponse.json(200, new DoorFigures(expected, tally.inside(), entrances, duplicates));
   }
 
   private static String objectLabel(EventMetadata metadata, int object) {

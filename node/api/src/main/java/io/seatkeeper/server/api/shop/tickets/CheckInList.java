@@ -105,31 +105,31 @@ record CheckInList(
         return null;
       }
       List<TicketRun> places = new ArrayList<>();
-      List<OrderView> changed = new ArrayList<>();
-      List<ResoldTicket> resold = new ArrayList<>();
-      List<ReissuedOrder> reissued = new ArrayList<>();
+      List<OrderView> changedOrders = new ArrayList<>();
+      List<ResoldTicket> resoldTickets = new ArrayList<>();
+      List<ReissuedOrder> reissuedOrders = new ArrayList<>();
       Set<String> orders = new HashSet<>();
       Map<String, Integer> types = new HashMap<>();
-      List<TicketType> known = new ArrayList<>(event.prices().ticketTypes());
-      known.forEach(type -> types.putIfAbsent(type.key(), types.size()));
+      List<TicketType> knownTypes = new ArrayList<>(event.prices().ticketTypes());
+      knownTypes.forEach(type -> types.putIfAbsent(type.key(), types.size()));
       for (OrderView order : view.orders(number)) {
         orders.add(order.reference());
         for (TicketChange resale : order.annotations().tickets().changesOf(TicketAction.RESELL)) {
           if (resale.event() == number) {
-            resold.add(
+            resoldTickets.add(
                 new ResoldTicket(
                     TicketCode.orderNumber(order.reference()), resale.object(), resale.ordinal()));
           }
         }
         if (TicketEligibility.hasTickets(order)) {
           if (order.link().codesFromSeconds() > 0) {
-            reissued.add(
+            reissuedOrders.add(
                 new ReissuedOrder(
                     TicketCode.orderNumber(order.reference()), order.link().codesFromSeconds()));
           }
-          addRemovedTypes(order, number, known, types);
+          addRemovedTypes(order, number, knownTypes, types);
           if (TicketPlaceLookup.isChanged(order)) {
-            changed.add(order);
+            changedOrders.add(order);
           } else {
             for (OrderLine line : order.lines()) {
               if (line.event() == number) {
@@ -146,23 +146,23 @@ record CheckInList(
       return new Snapshot(
           number,
           view.wallMillis(),
-          known.stream().map(TicketType::name).toList(),
+          knownTypes.stream().map(TicketType::name).toList(),
           types,
           places,
-          changed,
-          resold,
-          reissued);
+          changedOrders,
+          resoldTickets,
+          reissuedOrders);
     }
 
     /** Tickets keep their type after the organiser has removed it from the prices. */
     private static void addRemovedTypes(
-        OrderView order, int event, List<TicketType> known, Map<String, Integer> types) {
+        OrderView order, int event, List<TicketType> knownTypes, Map<String, Integer> types) {
       for (OrderLine line : order.lines()) {
         if (line.event() == event
             && !line.typeName().isEmpty()
-            && known.size() < TicketCode.NO_TICKET_TYPE
-            && types.putIfAbsent(line.ticketType(), known.size()) == null) {
-          known.add(new TicketType(line.ticketType(), line.typeName()));
+            && knownTypes.size() < TicketCode.NO_TICKET_TYPE
+            && types.putIfAbsent(line.ticketType(), knownTypes.size()) == null) {
+          knownTypes.add(new TicketType(line.ticketType(), line.typeName()));
         }
       }
     }
@@ -209,10 +209,10 @@ record CheckInList(
           people.put(event.order(object), 1);
         }
         people.keySet().removeAll(orders);
-        for (Map.Entry<String, Integer> each : people.entrySet()) {
+        for (Map.Entry<String, Integer> entry : people.entrySet()) {
           places.add(
               TicketRun.withImplicitOrdinals(
-                  each.getKey(), object, each.getValue(), TicketCode.NO_TICKET_TYPE));
+                  entry.getKey(), object, entry.getValue(), TicketCode.NO_TICKET_TYPE));
         }
       }
     }
@@ -243,7 +243,7 @@ record CheckInList(
       parts.add(new PartBuilder());
     }
     List<TicketRun> places = new ArrayList<>(snapshot.places);
-    Map<PhoneScans.Ticket, PhoneScans.Ticket> moved = new HashMap<>();
+    Map<PhoneScans.Ticket, PhoneScans.Ticket> moves = new HashMap<>();
     for (OrderView order : snapshot.changed) {
       TicketPlaces its = changed.getOrDefault(order.reference(), TicketPlaces.of(order.lines()));
       places.addAll(snapshot.ticketRunsOf(order, tickets.apply(order)));
@@ -254,7 +254,7 @@ record CheckInList(
               .get((int) (number % PARTS))
               .add(number, former, snapshot.event, order.annotations().tickets());
           if (former.replacement().event() == snapshot.event) {
-            moved.putIfAbsent(
+            moves.putIfAbsent(
                 ticketId(number, former.ticket()), ticketId(number, former.replacement()));
           }
         }
@@ -276,8 +276,8 @@ record CheckInList(
       people += place.quantity;
     }
     barcodes.forEach(
-        (its, entries) -> {
-          long number = TicketCode.orderNumber(its);
+        (orderReference, entries) -> {
+          long number = TicketCode.orderNumber(orderReference);
           entries.forEach(
               entry ->
                   parts
@@ -287,13 +287,13 @@ record CheckInList(
                               entry.hash(), number, entry.object(), entry.ordinal())));
         });
     snapshot.resold.forEach(ticket -> parts.get((int) (ticket.order() % PARTS)).add(ticket));
-    snapshot.reissued.forEach(each -> parts.get((int) (each.order() % PARTS)).add(each));
-    List<PlacePart> described = new ArrayList<>();
+    snapshot.reissued.forEach(reissue -> parts.get((int) (reissue.order() % PARTS)).add(reissue));
+    List<PlacePart> placeParts = new ArrayList<>();
     for (int part = 0; part < PARTS; part++) {
-      described.add(parts.get(part).build(part));
+      placeParts.add(parts.get(part).build(part));
     }
     return new CheckInList(
-        snapshot.wallMillis / 1000, people, snapshot.ticketTypes, described, names.until, moved);
+        snapshot.wallMillis / 1000, people, snapshot.ticketTypes, placeParts, names.until, moves);
   }
 
   private static PhoneScans.Ticket ticketId(long order, TicketPlace place) {
@@ -348,7 +348,7 @@ record CheckInList(
 
     void add(long order, TicketPlaces.FormerTicket ticket, int event, TicketHistory history) {
       boolean here = ticket.replacement().event() == event;
-      FormerTicket added =
+      FormerTicket formerTicket =
           new FormerTicket(
               order,
               ticket.ticket().object(),
@@ -357,8 +357,8 @@ record CheckInList(
               here ? ticket.replacement().ordinal() : null,
               ticket.reusedWallMillis() / 1000,
               ticket.isTransferred(history) ? true : null);
-      former.add(added);
-      digest.update(added.toString().getBytes(UTF_8));
+      former.add(formerTicket);
+      digest.update(formerTicket.toString().getBytes(UTF_8));
     }
 
     void add(ResoldTicket ticket) {

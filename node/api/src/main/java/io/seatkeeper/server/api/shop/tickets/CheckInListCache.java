@@ -24,8 +24,8 @@ final class CheckInListCache {
   private final Map<String, CachedList> cache = new ConcurrentHashMap<>();
 
   private record CachedList(int event, long nanos, CheckInList list) {
-    boolean isFresh(EventMetadata known, long nowNanos) {
-      return event == known.number() && nowNanos - nanos < FRESH_NANOS;
+    boolean isFresh(EventMetadata metadata, long nowNanos) {
+      return event == metadata.number() && nowNanos - nanos < FRESH_NANOS;
     }
   }
 
@@ -50,7 +50,7 @@ final class CheckInListCache {
    * @throws io.seatkeeper.server.problem.ProblemException when there is no such event
    */
   CheckInList get(EventMetadata event) {
-    cache.values().removeIf(each -> time.nanos() - each.nanos > 10 * FRESH_NANOS);
+    cache.values().removeIf(entry -> time.nanos() - entry.nanos > 10 * FRESH_NANOS);
     return cache.compute(
             event.key(),
             (_, before) ->

@@ -28,7 +28,7 @@ public record DirectBookings(EventAuditLog auditLog) {
 
   /** Returns the places booked under a reference, in index order. */
   public static List<TicketPlace> findPlaces(EventMetadata event, String order) {
-    return event.readOr(List.of(), (_, seen) -> collectPlaces(seen, order));
+    return event.readOr(List.of(), (_, view) -> collectPlaces(view, order));
   }
 
   private static List<TicketPlace> collectPlaces(EventView event, String order) {
@@ -50,22 +50,22 @@ public record DirectBookings(EventAuditLog auditLog) {
   /** Returns the known booking times of these places by object, in Unix milliseconds. */
   public Map<Integer, Long> bookingTimes(
       EventMetadata event, String order, List<TicketPlace> places) {
-    Set<Integer> wanted = new HashSet<>();
-    places.forEach(place -> wanted.add(place.object()));
+    Set<Integer> objects = new HashSet<>();
+    places.forEach(place -> objects.add(place.object()));
     Map<Integer, Long> times = new HashMap<>();
     AuditQuery query =
         new AuditQuery(event.number(), Direction.NEWEST_FIRST, 0, 0, new OneOrder(order), PAGE);
-    boolean more = !wanted.isEmpty();
+    boolean more = !objects.isEmpty();
     while (more) {
       AuditPage page = auditLog.read(query);
       for (AuditRecord entry : page.records()) {
         if (entry.change() instanceof ObjectChanged change
             && change.reason() == ObjectChanged.Reason.BOOKED
-            && wanted.remove(change.object())) {
+            && objects.remove(change.object())) {
           times.put(change.object(), entry.wallMillis());
         }
       }
-      more = page.next() != 0 && !wanted.isEmpty();
+      more = page.next() != 0 && !objects.isEmpty();
       query = query.nextPage(page);
     }
     return times;

@@ -55,6 +55,6 @@ public record HeldTicket(
   /** Whether a transfer has given it to its holder, or invites somebody to it. */
   public boolean isOfTransfer(String id) {
     return Stream.concat(Stream.ofNullable(recipient), invitations.stream())
-        .anyMatch(each -> each.recipient().id().equals(id));
+        .anyMatch(record -> record.recipient().id().equals(id));
   }
 }

@@ -104,39 +104,39 @@ public final class ImportedBarcodeStore {
 
   /** An event's entries by order. */
   Map<String, List<Entry>> entriesByOrder(EventMetadata event) {
-    Map<String, List<Entry>> all = new TreeMap<>();
+    Map<String, List<Entry>> result = new TreeMap<>();
     for (int part = 0; part < PARTS; part++) {
       documents
           .get(event.workspace(), documentName(event, part))
           .record()
           .orders
-          .forEach((order, texts) -> all.put(order, texts.stream().map(Entry::parse).toList()));
+          .forEach((order, texts) -> result.put(order, texts.stream().map(Entry::parse).toList()));
     }
-    return all;
+    return result;
   }
 
   /** Adds barcodes, and removes those of cancelled rows and of their previous orders. */
-  public void update(EventMetadata event, List<BarcodeRequest> wanted, Set<String> ended)
+  public void update(EventMetadata event, List<BarcodeRequest> requests, Set<String> endedBarcodes)
       throws InterruptedException {
     Set<String> listed =
-        ended.stream()
+        endedBarcodes.stream()
             .map(ImportedBarcodeStore::hash)
             .collect(Collectors.toCollection(HashSet::new));
     Map<String, List<BarcodeRequest>> byOrder =
-        wanted.stream().collect(Collectors.groupingBy(BarcodeRequest::order));
-    Set<String> kept = new HashSet<>();
-    for (BarcodeRequest each : wanted) {
-      listed.add(hash(each.barcode));
-      kept.add(each.order + " " + hash(each.barcode));
+        requests.stream().collect(Collectors.groupingBy(BarcodeRequest::order));
+    Set<String> keptKeys = new HashSet<>();
+    for (BarcodeRequest request : requests) {
+      listed.add(hash(request.barcode));
+      keptKeys.add(request.order + " " + hash(request.barcode));
     }
     for (int part = 0; part < PARTS && !listed.isEmpty(); part++) {
       DocumentStore.Versioned<Part> before =
           documents.get(event.workspace(), documentName(event, part));
       Map<String, List<String>> next = new TreeMap<>();
       Set<String> orders = new TreeSet<>(before.record().orders.keySet());
-      int its = part;
+      int partIndex = part;
       byOrder.keySet().stream()
-          .filter(order -> Math.floorMod(order.hashCode(), PARTS) == its)
+          .filter(order -> Math.floorMod(order.hashCode(), PARTS) == partIndex)
           .forEach(orders::add);
       for (String order : orders) {
         List<Entry> entries =
@@ -144,7 +144,7 @@ public final class ImportedBarcodeStore {
                 .map(Entry::parse)
                 .filter(
                     entry ->
-                        !listed.contains(entry.hash) || kept.contains(order + " " + entry.hash))
+                        !listed.contains(entry.hash) || keptKeys.contains(order + " " + entry.hash))
                 .collect(Collectors.toCollection(ArrayList::new));
         assignToTickets(event, order, byOrder.getOrDefault(order, List.of()), entries);
         if (!entries.isEmpty()) {
@@ -166,12 +166,12 @@ public final class ImportedBarcodeStore {
     if (order == null) {
       return;
     }
-    TicketPlaces all = places.placesOf(event.shard(), order);
+    TicketPlaces orderPlaces = places.placesOf(event.shard(), order);
     TicketHistory history = order.annotations().tickets();
     // A transferred or resold ticket keeps its barcode, which is void with it.
     List<TicketPlace> tickets =
         Stream.concat(
-                all.places().stream(),
+                orderPlaces.places().stream(),
                 history.changes().stream()
                     .filter(
                         change ->
@@ -193,26 +193,26 @@ public final class ImportedBarcodeStore {
         entries.stream()
             .filter(entry -> tickets.stream().anyMatch(entry::isForTicket))
             .collect(Collectors.toCollection(ArrayList::new));
-    List<BarcodeRequest> fresh = new ArrayList<>();
-    for (BarcodeRequest each : wanted) {
-      String hash = hash(each.barcode);
-      Optional<Entry> known =
+    List<BarcodeRequest> newRequests = new ArrayList<>();
+    for (BarcodeRequest request : wanted) {
+      String hash = hash(request.barcode);
+      Optional<Entry> match =
           unclaimed.stream()
-              .filter(entry -> entry.hash.equals(hash) && entry.object == each.object)
+              .filter(entry -> entry.hash.equals(hash) && entry.object == request.object)
               .findFirst();
-      known.ifPresentOrElse(unclaimed::remove, () -> fresh.add(each));
+      match.ifPresentOrElse(unclaimed::remove, () -> newRequests.add(request));
     }
-    for (BarcodeRequest each : fresh) {
-      String hash = hash(each.barcode);
-      List<TicketPlace> there =
-          tickets.stream().filter(ticket -> ticket.object() == each.object).toList();
+    for (BarcodeRequest request : newRequests) {
+      String hash = hash(request.barcode);
+      List<TicketPlace> candidates =
+          tickets.stream().filter(ticket -> ticket.object() == request.object).toList();
       // The old system has issued a new barcode if every ticket has one that the list lacks.
-      there.stream()
+      candidates.stream()
           .filter(ticket -> entries.stream().noneMatch(entry -> entry.isForTicket(ticket)))
           .findFirst()
           .or(
               () ->
-                  there.stream()
+                  candidates.stream()
                       .filter(
                           ticket -> unclaimed.stream().anyMatch(entry -> entry.isForTicket(ticket)))
                       .findFirst())

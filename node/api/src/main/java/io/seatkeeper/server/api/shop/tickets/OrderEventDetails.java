@@ -42,22 +42,22 @@ public record OrderEventDetails(
   }
 
   /** Omits events that no longer exist. */
-  public List<EventDescription> describe(EventMetadata near, Collection<Integer> events) {
+  public List<EventDescription> describe(EventMetadata home, Collection<Integer> events) {
     return events.stream()
         .distinct()
-        .map(event -> archive.readUnpurged(near.shard(), event, TicketEventDetails::of))
+        .map(event -> archive.readUnpurged(home.shard(), event, TicketEventDetails::of))
         .filter(Objects::nonNull)
-        .map(event -> describe(near.workspace(), event))
+        .map(event -> describe(home.workspace(), event))
         .toList();
   }
 
   private EventDescription describe(String workspace, TicketEventDetails event) {
-    DocumentStore.Versioned<Show> stored = eventDetails.get(workspace, event.key());
+    DocumentStore.Versioned<Show> document = eventDetails.get(workspace, event.key());
     return new EventDescription(
         event.key(),
         event.name(),
-        event.toTicketShow(stored.record()),
-        eventDetails.documents().editionOf(stored),
+        event.toTicketShow(document.record()),
+        eventDetails.documents().editionOf(document),
         cancellations.find(workspace, event.key()),
         event.venue());
   }

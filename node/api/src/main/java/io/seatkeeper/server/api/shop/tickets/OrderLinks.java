@@ -44,35 +44,35 @@ public final class OrderLinks {
    * Withdraws an order's links, codes and open invitations from before a generation, unless that is
    * done. The buyer's record must name the generation first.
    */
-  public LoadedOrder advanceTo(LoadedOrder found, int generation) throws InterruptedException {
-    return advance(found, generation, found.event().shard().read(ShardView::wallMillis) / 1000);
+  public LoadedOrder advanceTo(LoadedOrder order, int generation) throws InterruptedException {
+    return advance(order, generation, order.event().shard().read(ShardView::wallMillis) / 1000);
   }
 
   /**
    * The same for an order whose signing key has ended. That has withdrawn its earlier codes
    * already, and those that staff have printed since must stay valid.
    */
-  public void replaceKeys(LoadedOrder found, int generation) throws InterruptedException {
-    var _ = advance(found, generation, AdvanceOrderLink.KEEP_CODES);
+  public void replaceKeys(LoadedOrder order, int generation) throws InterruptedException {
+    var _ = advance(order, generation, AdvanceOrderLink.KEEP_CODES);
   }
 
-  private LoadedOrder advance(LoadedOrder found, int generation, long codesFromSeconds)
+  private LoadedOrder advance(LoadedOrder loadedOrder, int generation, long codesFromSeconds)
       throws InterruptedException {
-    OrderView order = found.order();
+    OrderView order = loadedOrder.order();
     if (order.link().generation() >= generation) {
-      return found;
+      return loadedOrder;
     }
     // Before, so that an interrupted reissue leaves none; after, for one that was sent meanwhile.
     endInvitations(order);
-    submit(found, found.keys().reissuedLink(order, generation, codesFromSeconds));
-    LoadedOrder reissued = orders.findLatest(found.event(), order.reference());
-    endInvitations(reissued.order());
-    return reissued;
+    submit(loadedOrder, loadedOrder.keys().reissuedLink(order, generation, codesFromSeconds));
+    LoadedOrder reissuedOrder = orders.findLatest(loadedOrder.event(), order.reference());
+    endInvitations(reissuedOrder.order());
+    return reissuedOrder;
   }
 
   /** Notes that an address which is about to be erased has the order's link. */
-  public void noteErasedRecipient(LoadedOrder found) throws InterruptedException {
-    submit(found, found.order().link().withRecipientErased());
+  public void noteErasedRecipient(LoadedOrder loadedOrder) throws InterruptedException {
+    submit(loadedOrder, loadedOrder.order().link().withRecipientErased());
   }
 
   /** Whether an order's link may go to a buyer that was read from a log which can be behind. */
@@ -86,26 +86,26 @@ public final class OrderLinks {
     return latest != null && latest.buyer().mail().equals(buyer.mail());
   }
 
-  private void submit(LoadedOrder found, OrderLink link) throws InterruptedException {
-    String reference = found.order().reference();
+  private void submit(LoadedOrder loadedOrder, OrderLink link) throws InterruptedException {
+    String reference = loadedOrder.order().reference();
     Reply reply =
         orders.submit(
-            found.event(),
+            loadedOrder.event(),
             reference,
             null,
             event -> new AdvanceOrderLink(event.number(), reference, link));
-    if (reply.outcome() instanceof Refused rejected) {
-      throw Problem.of(rejected).toException();
+    if (reply.outcome() instanceof Refused rejection) {
+      throw Problem.of(rejection).toException();
     }
   }
 
   /** Whoever had the old link may have invited themselves. */
   private void endInvitations(OrderView order) throws InterruptedException {
-    List<StoredRecipient> open =
+    List<StoredRecipient> invitations =
         recipients.findByOrder(order.workspace(), order.group(), order.reference()).stream()
-            .filter(each -> isOpenInvitationOfBuyer(order, each.recipient()))
+            .filter(record -> isOpenInvitationOfBuyer(order, record.recipient()))
             .toList();
-    personalData.apply(recipients.erasureChanges(open, time));
+    personalData.apply(recipients.erasureChanges(invitations, time));
   }
 
   private boolean isOpenInvitationOfBuyer(OrderView order, Recipient recipient) {

@@ -83,8 +83,8 @@ public final class ScanStore implements MoveParticipant {
       StoredDocument last = documents.isEmpty() ? null : documents.getLast();
       ScanChunk chunk = last == null ? new ScanChunk(entrance, List.of()) : readForAppend(last);
       int kept = Math.max(0, documents.size() - 1) * ScanChunk.MAX_SCANS + chunk.scans().size();
-      int known = kept - from;
-      if (known < 0 || known >= scans.size()) {
+      int knownCount = kept - from;
+      if (knownCount < 0 || knownCount >= scans.size()) {
         return kept;
       }
       boolean full = chunk.scans().size() == ScanChunk.MAX_SCANS;
@@ -93,7 +93,7 @@ public final class ScanStore implements MoveParticipant {
       }
       ScanChunk next =
           (full ? new ScanChunk(entrance, List.of()) : chunk)
-              .withScans(scans.subList(known, scans.size()));
+              .withScans(scans.subList(knownCount, scans.size()));
       String name = prefix + "%04d".formatted(kept / ScanChunk.MAX_SCANS);
       storeChunk(workspace, name, full || last == null ? 0 : last.revision(), next);
     }
@@ -123,14 +123,14 @@ public final class ScanStore implements MoveParticipant {
     int first = Integer.parseInt(name.substring(dot + 1)) * ScanChunk.MAX_SCANS;
     ScanChunk chunk = ScanChunk.read(document.bytes().toArray());
     return IntStream.range(0, chunk.scans().size())
-        .mapToObj(at ->
+        .mapToObj(i ->
             new StoredScan(
                 event,
                 phone,
                 chunk.entrance(),
-                first + at,
-                chunk.revisionOf(at, document.revision()),
-                chunk.scans().get(at)))
+                first + i,
+                chunk.revisionOf(i, document.revision()),
+                chunk.scans().get(i)))
         .toList();
   }
 
@@ -165,10 +165,10 @@ public final class ScanStore implements MoveParticipant {
       dispatcher.submit(
           catalogue,
           Request.unkeyed(new StorePaper(workspace, name, revision, Bytes.copyOf(chunk.write()))));
-    } catch (ProblemException rejected) {
+    } catch (ProblemException e) {
       // The scanner has also uploaded to another node; the caller reads the document again.
-      if (!rejected.problem().is(Rejection.PAPER_CHANGED)) {
-        throw rejected;
+      if (!e.problem().is(Rejection.PAPER_CHANGED)) {
+        throw e;
       }
     }
   }
@@ -200,14 +200,14 @@ public final class ScanStore implements MoveParticipant {
       int dot = document.name().lastIndexOf('.');
       String phone = document.name().substring(prefix.length(), dot);
       int first = Integer.parseInt(document.name().substring(dot + 1)) * ScanChunk.MAX_SCANS;
-      int known = knownCounts.getOrDefault(phone, 0) - first;
-      if (known < ScanChunk.MAX_SCANS) {
+      int knownCount = knownCounts.getOrDefault(phone, 0) - first;
+      if (knownCount < ScanChunk.MAX_SCANS) {
         ScanChunk chunk = ScanChunk.read(document.bytes().toArray());
         List<Scan> scans = chunk.scans();
         phones
             .computeIfAbsent(phone, _ -> new PhoneScans(phone, chunk.entrance(), new ArrayList<>()))
             .scans()
-            .addAll(scans.subList(Math.clamp(known, 0, scans.size()), scans.size()));
+            .addAll(scans.subList(Math.clamp(knownCount, 0, scans.size()), scans.size()));
       }
     }
     return List.copyOf(phones.values());

@@ -57,12 +57,12 @@ final class ScannerEvents {
   }
 
   List<DoorEvent> list(ScannerToken token) throws InterruptedException {
-    List<DoorEvent> all = new ArrayList<>();
+    List<DoorEvent> doorEvents = new ArrayList<>();
     for (String key : token.events()) {
       Description found = describeAtHome(new Query(token.workspace(), null, key));
-      all.add(new DoorEvent(key, found.name, TicketCode.eventNumber(key), found.startsAt));
+      doorEvents.add(new DoorEvent(key, found.name, TicketCode.eventNumber(key), found.startsAt));
     }
-    return all;
+    return doorEvents;
   }
 
   private Description describeAtHome(Query query) throws InterruptedException {
@@ -80,7 +80,7 @@ final class ScannerEvents {
     var details = eventDetails.get(event.workspace(), event.key()).record();
     Instant end = ScannerTokenExpiry.checkInEnd(ShowTimeParser.of(details));
     return new Description(
-        event.readOr("", (_, seen) -> seen.name()),
+        event.readOr("", (_, view) -> view.name()),
         details.startsAt(),
         end == null ? null : end.toEpochMilli());
   }

@@ -107,11 +107,11 @@ public final class ScannerKeys {
     CellDirectory cells = CellDirectory.readFrom(later);
     String name =
         ScannerRevocations.issuedKind(cells.isPrimary()).prefix() + ScannerRevocations.ISSUED;
-    IssuedTokens issued = DocumentStore.read(later, workspace, name, IssuedTokens.class);
+    IssuedTokens tokens = DocumentStore.read(later, workspace, name, IssuedTokens.class);
     long count =
-        issued == null
+        tokens == null
             ? 0
-            : issued.tokens.stream().filter(token -> token.wallMillis > pointMillis).count();
+            : tokens.tokens.stream().filter(token -> token.wallMillis > pointMillis).count();
     return count >= (cells.isDivided() ? 1 : ScannerRevocations.MAX_ENTRIES);
   }
 
@@ -147,15 +147,15 @@ public final class ScannerKeys {
 
   /** The hashes of the API keys and staff accounts that can be revoked. */
   private List<String> revocableKeyHashes(String workspace) {
-    WorkspaceView found =
+    WorkspaceView workspaceView =
         catalogue.read(ShardView::workspaces).stream()
-            .filter(each -> each.workspace().equals(workspace))
+            .filter(other -> other.workspace().equals(workspace))
             .findFirst()
             .orElseThrow();
     return Stream.concat(
-            found.keys().stream().map(WorkspaceKey::hash),
+            workspaceView.keys().stream().map(WorkspaceKey::hash),
             staff.get(workspace, StaffGrants.NAME).record().grants().stream()
-                .map(grant -> grant.keyHash(found)))
+                .map(grant -> grant.keyHash(workspaceView)))
         .toList();
   }
 

@@ -186,7 +186,7 @@ final class ScannerRevocations {
 
   private Optional<Issued> findIssue(Query query) {
     return issued.get(query.workspace, ISSUED).record().tokens().stream()
-        .filter(each -> each.hash().equals(query.token))
+        .filter(issue -> issue.hash().equals(query.token))
         .findFirst();
   }
 
@@ -201,7 +201,7 @@ final class ScannerRevocations {
 
   private int reportedSeries(String workspace, String event) {
     return reported.get(workspace, REPORTED).record().revocations.stream()
-        .filter(each -> each.event.equals(event))
+        .filter(revocation -> revocation.event.equals(event))
         .mapToInt(Revocation::series)
         .max()
         .orElse(0);
@@ -213,7 +213,7 @@ final class ScannerRevocations {
           reported,
           revocation.workspace,
           REPORTED,
-          known -> new Reported(prepend(revocation, known.revocations)));
+          current -> new Reported(prepend(revocation, current.revocations)));
     }
     return new Empty();
   }
@@ -228,8 +228,8 @@ final class ScannerRevocations {
     }
   }
 
-  private static <T> List<T> prepend(T latest, List<T> earlier) {
-    return Stream.concat(Stream.of(latest), earlier.stream()).limit(MAX_ENTRIES).toList();
+  private static <T> List<T> prepend(T latest, List<T> rest) {
+    return Stream.concat(Stream.of(latest), rest.stream()).limit(MAX_ENTRIES).toList();
   }
 
   private static Query queryFor(ScannerToken token) {

@@ -24,15 +24,15 @@ public final class ScannerTokenExpiry {
   /**
    * Returns a token's expiry.
    *
-   * @param wanted null for some hours after the last event, or one day if no event has a date
+   * @param requestedEnd null for some hours after the last event, or one day if no event has a date
    * @throws io.seatkeeper.server.problem.ProblemException if it is past, or too far ahead
    */
-  static Instant compute(@Nullable String wanted, List<Instant> checkInEnds, Instant now) {
-    if (wanted == null) {
+  static Instant compute(@Nullable String requestedEnd, List<Instant> checkInEnds, Instant now) {
+    if (requestedEnd == null) {
       Instant last = checkInEnds.stream().max(Instant::compareTo).orElse(now);
       return last.isAfter(now) ? last : now.plus(DEFAULT_LIFETIME);
     }
-    Instant until = Instant.ofEpochMilli(ApiTimes.parseMillis(wanted, "/until"));
+    Instant until = Instant.ofEpochMilli(ApiTimes.parseMillis(requestedEnd, "/until"));
     if (!until.isAfter(now) || until.isAfter(now.plus(MAX_LIFETIME))) {
       throw Problems.invalidValue(
           "/until", "A scanner token must expire in the future, within two years.");
@@ -48,7 +48,7 @@ public final class ScannerTokenExpiry {
         .orElse(null);
   }
 
-  private static @Nullable Instant plusOrNull(@Nullable Instant time, Duration later) {
-    return time == null ? null : time.plus(later);
+  private static @Nullable Instant plusOrNull(@Nullable Instant time, Duration delay) {
+    return time == null ? null : time.plus(delay);
   }
 }

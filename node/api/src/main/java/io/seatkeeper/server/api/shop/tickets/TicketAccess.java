@@ -74,22 +74,22 @@ public final class TicketAccess {
 
   /** The path of a ticket's page, with its key. */
   public String ticketLink(
-      EventMetadata near,
+      EventMetadata home,
       String reference,
       @Nullable OrderView order,
       String event,
       TicketPlace place) {
-    OrderKeys.Subject subject = OrderKeys.Subject.of(near.group(), reference, order);
+    OrderKeys.Subject subject = OrderKeys.Subject.of(home.group(), reference, order);
     String key =
         orders
-            .keysOf(near)
+            .keysOf(home)
             .ticketKey(
                 transferOf(order, place) == null ? subject : subject.inGeneration(0),
                 keySubject(order, event, place));
     return KeyedLinks.withKey(
         OrderMapper.pagePath(event, reference) + "/" + place.name(),
         Secret.TICKET.redactIfHidden(key),
-        KeyedLinks.isUpgraded(near.shard()));
+        KeyedLinks.isUpgraded(home.shard()));
   }
 
   /**
@@ -159,7 +159,7 @@ public final class TicketAccess {
   /** The reason why a ticket is void; null if it was simply cancelled. */
   static @Nullable TicketResale voidStatus(@Nullable OrderView order, TicketPlace place) {
     return Stream.ofNullable(order)
-        .flatMap(each -> each.annotations().tickets().changes().reversed().stream())
+        .flatMap(view -> view.annotations().tickets().changes().reversed().stream())
         .filter(change ->
             (change.action() == TicketAction.RESELL || change.action() == TicketAction.TRANSFER)
                 && change.isForTicket(place.event(), place.object(), place.ordinal()))

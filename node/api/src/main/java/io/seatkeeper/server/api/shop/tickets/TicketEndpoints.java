@@ -69,11 +69,11 @@ public final class TicketEndpoints {
       throw Problem.of(Rejection.TICKET_TRANSFERRED, tickets.order()).toException();
     }
     String language = Objects.requireNonNullElse(exchange.query("lang"), "en");
-    byte[] paper =
+    byte[] pdf =
         new TicketPdf(
                 new TicketTexts(texts, language), service.letterhead(exchange), service::poster)
             .print(tickets.tickets(), service.buyerName(exchange, tickets), isRollPaper(exchange));
-    return ApiResponse.of(200, "application/pdf", paper)
+    return ApiResponse.of(200, "application/pdf", pdf)
         .withHeader("content-disposition", "inline; filename=\"tickets.pdf\"");
   }
 

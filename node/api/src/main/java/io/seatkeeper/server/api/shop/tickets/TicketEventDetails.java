@@ -42,14 +42,14 @@ record TicketEventDetails(
       String label, String kind, String entrance, String section, String row, String seat) {}
 
   PlaceLabels labelsOf(int object) {
-    VenueObject drawn = venue.object(object);
-    Section section = venue.sections().get(drawn.section());
+    VenueObject venueObject = venue.object(object);
+    Section section = venue.sections().get(venueObject.section());
     String sectionName = SeatLabelRowSplitter.displayedLabel(section);
     String row = rows.rowOf(object);
-    String seat = stripPrefix(sectionName, SeatLabelRowSplitter.displayedLabel(drawn));
+    String seat = stripPrefix(sectionName, SeatLabelRowSplitter.displayedLabel(venueObject));
     return new PlaceLabels(
-        drawn.label(),
-        drawn.kind().name().toLowerCase(Locale.ROOT),
+        venueObject.label(),
+        venueObject.kind().name().toLowerCase(Locale.ROOT),
         section.entrance(),
         sectionName,
         row,
@@ -61,8 +61,8 @@ record TicketEventDetails(
     return begins ? label.substring(beginning.length() + 1) : label;
   }
 
-  static @Nullable String accessibilityOf(VenueObject drawn) {
-    return drawn.accessible() ? "wheelchair" : drawn.companion() ? "companion" : null;
+  static @Nullable String accessibilityOf(VenueObject venueObject) {
+    return venueObject.accessible() ? "wheelchair" : venueObject.companion() ? "companion" : null;
   }
 
   String categoryName(int object) {

@@ -57,8 +57,8 @@ record TicketHolderEndpoint(
 
   private ApiResponse list(Exchange exchange) {
     String reference = OrderAccess.pathReference(exchange);
-    LoadedOrder found = orders.find(orders.findEvent(exchange, reference), reference);
-    return ApiResponse.json(200, new ListBuilder(found).build());
+    LoadedOrder order = orders.find(orders.findEvent(exchange, reference), reference);
+    return ApiResponse.json(200, new ListBuilder(order).build());
   }
 
   private final class ListBuilder {
@@ -70,9 +70,9 @@ record TicketHolderEndpoint(
         new HashMap<>();
     private final long orderNumber;
 
-    ListBuilder(LoadedOrder found) {
-      home = found.event().shard();
-      order = found.order();
+    ListBuilder(LoadedOrder loadedOrder) {
+      home = loadedOrder.event().shard();
+      order = loadedOrder.order();
       all = places.placesOf(home, order);
       orderNumber = TicketCode.orderNumber(order.reference());
     }
@@ -80,14 +80,14 @@ record TicketHolderEndpoint(
     TicketHolderList build() {
       boolean valid = TicketEligibility.hasTickets(order);
       List<TicketHolder> items = new ArrayList<>();
-      List<TicketHolder> cancelled = new ArrayList<>();
+      List<TicketHolder> cancelledHolders = new ArrayList<>();
       if (valid
           || order.wasCaptured()
           || (order.isFree() && order.state() == OrderState.CANCELLED)) {
         all.returned()
             .forEach((number, place) ->
-                toBody(place, number, ResaleStatus.NONE, null).ifPresent(cancelled::add));
-        List<TicketHolder> current = valid ? items : cancelled;
+                toBody(place, number, ResaleStatus.NONE, null).ifPresent(cancelledHolders::add));
+        List<TicketHolder> current = valid ? items : cancelledHolders;
         for (HeldTicket ticket : holders.ticketsOf(home, order)) {
           toBody(
                   ticket.place(),
@@ -107,25 +107,25 @@ record TicketHolderEndpoint(
         toBody(place, number, ResaleStatus.RESOLD, null).ifPresent(items::add);
       }
       Set<String> listed = items.stream().map(TicketHolder::number).collect(Collectors.toSet());
-      cancelled.removeIf(ticket -> listed.contains(ticket.number()));
-      return new TicketHolderList(items, cancelled);
+      cancelledHolders.removeIf(ticket -> listed.contains(ticket.number()));
+      return new TicketHolderList(items, cancelledHolders);
     }
 
     /**
      * Empty if the ticket's event was purged.
      *
-     * @param held null if the ticket has left the order
+     * @param heldTicket null if the ticket has left the order
      */
     private Optional<TicketHolder> toBody(
-        TicketPlace place, int number, ResaleStatus state, @Nullable HeldTicket held) {
+        TicketPlace place, int number, ResaleStatus state, @Nullable HeldTicket heldTicket) {
       TicketEventDetails event =
           details.computeIfAbsent(place.event(), this::findEvent).orElse(null);
       if (event == null) {
         return Optional.empty();
       }
       TicketResale resale =
-          held != null && TicketEligibility.hasTickets(order)
-              ? access.resaleStatus(order, event.key(), held, TicketAccess.Holder.STAFF)
+          heldTicket != null && TicketEligibility.hasTickets(order)
+              ? access.resaleStatus(order, event.key(), heldTicket, TicketAccess.Holder.STAFF)
               : null;
       TicketChange transfer = TicketAccess.transferOf(order, place);
       return Optional.of(
@@ -135,11 +135,11 @@ record TicketHolderEndpoint(
               event.key(),
               event.labelsOf(place.object()).label(),
               resale == null ? new TicketResale(state, false, false, null) : resale,
-              held == null ? "" : held.recipientName(),
-              held == null ? "" : held.recipientMail(),
-              held == null || held.invitations().isEmpty()
+              heldTicket == null ? "" : heldTicket.recipientName(),
+              heldTicket == null ? "" : heldTicket.recipientMail(),
+              heldTicket == null || heldTicket.invitations().isEmpty()
                   ? ""
-                  : held.invitations().getFirst().recipient().mail(),
+                  : heldTicket.invitations().getFirst().recipient().mail(),
               place.ticketType(),
               transfer == null ? null : OrderMapper.formatTime(transfer.wallMillis()),
               scansOf(event.key(), place)));

@@ -59,16 +59,16 @@ public final class TicketHolders {
     TicketHistory history = order.annotations().tickets();
     Map<Integer, StoredRecipient> byOrdinal = new HashMap<>();
     Map<Integer, List<StoredRecipient>> invitedByNumber = new HashMap<>();
-    for (StoredRecipient stored : recipients) {
-      int ordinal = history.ordinalAfter(stored.recipient().transferId());
+    for (StoredRecipient record : recipients) {
+      int ordinal = history.ordinalAfter(record.recipient().transferId());
       if (ordinal >= 0) {
-        byOrdinal.put(ordinal, stored);
+        byOrdinal.put(ordinal, record);
       } else {
         invitedByNumber
             .computeIfAbsent(
-                invitedTicketNumber(stored.recipient(), home, places, history),
+                invitedTicketNumber(record.recipient(), home, places, history),
                 _ -> new ArrayList<>())
-            .add(stored);
+            .add(record);
       }
     }
     List<HeldTicket> tickets = new ArrayList<>();
@@ -96,14 +96,14 @@ public final class TicketHolders {
     if (invited.number() != null) {
       return invited.number();
     }
-    Predicate<TicketPlace> named =
+    Predicate<TicketPlace> isInvited =
         place ->
             place.name().equals(invited.ticket())
                 && invited.event().equals(events.readUnpurged(home, place.event(), EventView::key));
     return Stream.concat(
-            places.places().stream().filter(named),
+            places.places().stream().filter(isInvited),
             places.former().stream()
-                .filter(former -> named.test(former.ticket()) && !former.isTransferred(history))
+                .filter(former -> isInvited.test(former.ticket()) && !former.isTransferred(history))
                 .map(TicketPlaces.FormerTicket::replacement))
         .mapToInt(places.places()::indexOf)
         .filter(at -> at >= 0)

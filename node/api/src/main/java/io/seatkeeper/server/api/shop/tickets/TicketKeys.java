@@ -29,13 +29,13 @@ final class TicketKeys {
   SigningKey keyAt(String workspace, long issuedMillis) {
     List<SigningKeys.Version> versions =
         versionsOf(workspace).filter(SigningKeys.Version::active).toList();
-    int then = 0;
-    while (then + 1 < versions.size() && versions.get(then + 1).fromMillis() <= issuedMillis) {
-      then++;
+    int index = 0;
+    while (index + 1 < versions.size() && versions.get(index + 1).fromMillis() <= issuedMillis) {
+      index++;
     }
     return keyPair(
         SigningKeys.firstThatSigns(
-            Stream.concat(versions.stream().skip(then), versions.reversed().stream())));
+            Stream.concat(versions.stream().skip(index), versions.reversed().stream())));
   }
 
   /** The keys that scanners accept, the current one first. */
@@ -43,10 +43,10 @@ final class TicketKeys {
     List<VerificationKey> current = new ArrayList<>();
     List<VerificationKey> others = new ArrayList<>();
     for (SigningKeys.Version version :
-        versionsOf(workspace).filter(each -> !each.ended()).toList().reversed()) {
+        versionsOf(workspace).filter(candidate -> !candidate.ended()).toList().reversed()) {
       boolean isCurrent = current.isEmpty() && version.active();
-      VerificationKey accepted = new VerificationKey(publicKey(version), !current.isEmpty());
-      (isCurrent ? current : others).add(accepted);
+      VerificationKey key = new VerificationKey(publicKey(version), !current.isEmpty());
+      (isCurrent ? current : others).add(key);
     }
     return Stream.concat(current.stream(), others.stream()).toList();
   }

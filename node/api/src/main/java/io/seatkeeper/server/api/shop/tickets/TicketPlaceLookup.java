@@ -58,20 +58,20 @@ public final class TicketPlaceLookup {
   }
 
   /** Returns the places of many changed orders by reference, reading each audit log once. */
-  public Map<String, TicketPlaces> placesOf(Shard home, List<OrderView> changed) {
+  public Map<String, TicketPlaces> placesOf(Shard home, List<OrderView> changedOrders) {
     Map<String, TicketPlaces> places = new HashMap<>();
-    List<OrderView> unknown = new ArrayList<>();
-    for (OrderView order : changed) {
-      TicketPlaces its = cache.get(Version.of(order));
-      if (its == null) {
-        unknown.add(order);
+    List<OrderView> uncachedOrders = new ArrayList<>();
+    for (OrderView order : changedOrders) {
+      TicketPlaces orderPlaces = cache.get(Version.of(order));
+      if (orderPlaces == null) {
+        uncachedOrders.add(order);
       } else {
-        places.put(order.reference(), its);
+        places.put(order.reference(), orderPlaces);
       }
     }
-    if (!unknown.isEmpty()) {
-      Map<String, List<OrderRevision>> revisions = history.revisionsOf(unknown);
-      for (OrderView order : unknown) {
+    if (!uncachedOrders.isEmpty()) {
+      Map<String, List<OrderRevision>> revisions = history.revisionsOf(uncachedOrders);
+      for (OrderView order : uncachedOrders) {
         places.put(
             order.reference(),
             computeAndCache(home, order, revisions.getOrDefault(order.reference(), List.of())));
@@ -92,12 +92,12 @@ public final class TicketPlaceLookup {
   }
 
   private TicketPlaces computePlaces(Shard home, OrderView order, List<OrderRevision> revisions) {
-    OrderRevisions its =
+    OrderRevisions orderRevisions =
         revisions.isEmpty()
             ? new OrderRevisions(0, order.lines(), 0, List.of())
             : OrderRevisions.of(order, revisions);
     List<Exchange> exchanges =
-        its.corrections().stream()
+        orderRevisions.corrections().stream()
             .map(each -> new Exchange(each.wallMillis(), each.returned(), each.taken()))
             .toList();
     Areas areas =
@@ -107,7 +107,7 @@ public final class TicketPlaceLookup {
     // The correction that ends an order is no exchange.
     int corrections = order.state().isBooked() ? order.corrections().count() : exchanges.size();
     return TicketPlaces.of(
-        its.originalLines(),
+        orderRevisions.originalLines(),
         exchanges,
         order.lines(),
         areas,

@@ -130,12 +130,12 @@ public final class TicketService {
     EventMetadata event = orders.events().find(exchange);
     String reference = resolveReference(event, exchange.param("order"));
     String name = exchange.query("ticket");
-    String shown = exchange.linkKey();
-    Holder holder = access.authorise(exchange, event, reference, name, shown);
-    Booking booking = findBooking(event, reference, shown != null);
-    TicketPlace named = name == null ? null : TicketPlace.parse(event.number(), name);
-    if (named != null && holder == Holder.ORDER_KEY && booking.isTransferred(named)) {
-      throw unknownTicket(named.name());
+    String linkKey = exchange.linkKey();
+    Holder holder = access.authorise(exchange, event, reference, name, linkKey);
+    Booking booking = findBooking(event, reference, linkKey != null);
+    TicketPlace namedPlace = name == null ? null : TicketPlace.parse(event.number(), name);
+    if (namedPlace != null && holder == Holder.ORDER_KEY && booking.isTransferred(namedPlace)) {
+      throw unknownTicket(namedPlace.name());
     }
     int after = (int) exchange.query("after", 0, Integer.MAX_VALUE, 0);
     return KeyedLinks.forCaller(
@@ -175,7 +175,7 @@ public final class TicketService {
         name != null && booking.state == TicketsState.VALID && !booking.hasTicket(name)
             ? TicketsState.CANCELLED
             : booking.state;
-    int transferred =
+    int transferCount =
         holder == Holder.TICKET_KEY
             ? 0
             : (int) booking.places.stream().filter(booking::isTransferred).count();
@@ -194,7 +194,7 @@ public final class TicketService {
                 OrderMapper.pagePath(event.key(), booking.reference),
                 key,
                 KeyedLinks.isUpgraded(event.shard()));
-    int resold =
+    int resaleCount =
         key == null || booking.order == null
             ? 0
             : booking.order.annotations().tickets().changesOf(TicketAction.RESELL).size();
@@ -211,8 +211,8 @@ public final class TicketService {
         more ? Integer.toString(after + MAX_TICKETS) : null,
         letterhead.name().isEmpty() ? null : letterhead.name(),
         letterhead.logo().isEmpty() ? null : letterhead.logo(),
-        transferred == 0 ? null : transferred,
-        resold == 0 ? null : resold);
+        transferCount == 0 ? null : transferCount,
+        resaleCount == 0 ? null : resaleCount);
   }
 
   /** One ticket, for an email to the recipient of its transfer. Its URL is only a path. */
@@ -234,11 +234,11 @@ public final class TicketService {
   String buyerName(Exchange exchange, Tickets tickets) {
     EventMetadata event =
         orders.events().findIncludingDeleted(WorkspaceScope.of(exchange), exchange.param("event"));
-    PersonalDataStore.StoredBuyer kept =
+    PersonalDataStore.StoredBuyer record =
         tickets.key() == null || !personalData.isOpen()
             ? null
             : personalData.buyer(event.workspace(), event.group(), tickets.order());
-    return kept == null ? "" : kept.buyer().name();
+    return record == null ? "" : record.buyer().name();
   }
 
   Letterhead letterhead(Exchange exchange) {
@@ -247,49 +247,49 @@ public final class TicketService {
   }
 
   /** Normalises the reference of an order; that of a direct booking stays as typed. */
-  private static String resolveReference(EventMetadata event, String typed) {
-    String folded = OrderKeys.normaliseReference(typed);
-    return event.shard().read(view -> view.order(event.number(), folded) != null) ? folded : typed;
+  private static String resolveReference(EventMetadata event, String input) {
+    String folded = OrderKeys.normaliseReference(input);
+    return event.shard().read(view -> view.order(event.number(), folded) != null) ? folded : input;
   }
 
   private Booking findBooking(EventMetadata event, String reference, boolean keyed) {
     try {
-      OrderService.LoadedOrder found = orders.find(event, reference);
-      OrderView order = found.order();
+      OrderService.LoadedOrder loadedOrder = orders.find(event, reference);
+      OrderView order = loadedOrder.order();
       TicketsState state =
           TicketEligibility.hasTickets(order)
               ? TicketsState.VALID
               : TicketEligibility.awaitsPayment(order)
                   ? TicketsState.UNPAID
                   : TicketsState.CANCELLED;
-      if (EventDirectory.isDeleted(found.event())) {
+      if (EventDirectory.isDeleted(loadedOrder.event())) {
         // Another event may have its key by now.
         state = TicketsState.CANCELLED;
       }
-      List<HeldTicket> held = holders.ticketsBestEffort(found.event().shard(), order);
+      List<HeldTicket> heldTickets = holders.ticketsBestEffort(loadedOrder.event().shard(), order);
       return new Booking(
-          found.event(),
+          loadedOrder.event(),
           reference,
           state,
           order,
-          held.stream().map(HeldTicket::place).toList(),
-          held);
+          heldTickets.stream().map(HeldTicket::place).toList(),
+          heldTickets);
     } catch (ProblemException e) {
       if (!e.problem().is(Rejection.ORDER_UNKNOWN)) {
         throw e;
       }
-      List<TicketPlace> there = DirectBookings.findPlaces(event, reference);
-      if (there.isEmpty() && !keyed) {
+      List<TicketPlace> directPlaces = DirectBookings.findPlaces(event, reference);
+      if (directPlaces.isEmpty() && !keyed) {
         throw e;
       }
       // A key is given out with tickets only.
-      TicketsState state = there.isEmpty() ? TicketsState.CANCELLED : TicketsState.VALID;
-      return new Booking(event, reference, state, null, there, List.of());
+      TicketsState state = directPlaces.isEmpty() ? TicketsState.CANCELLED : TicketsState.VALID;
+      return new Booking(event, reference, state, null, directPlaces, List.of());
     }
   }
 
-  private Optional<TicketEventDetails> findEventDetails(EventMetadata near, int event) {
-    return Optional.ofNullable(archive.readUnpurged(near.shard(), event, TicketEventDetails::of));
+  private Optional<TicketEventDetails> findEventDetails(EventMetadata home, int event) {
+    return Optional.ofNullable(archive.readUnpurged(home.shard(), event, TicketEventDetails::of));
   }
 
   public static ProblemException unknownTicket(String name) {
@@ -363,9 +363,9 @@ public final class TicketService {
     private Ticket buildTicket(
         TicketEventDetails event, TicketPlace place, int count, boolean valid) {
       String code = valid && Secret.TICKET.isVisible() ? signedCode(event, place) : null;
-      PlaceLabels named = event.labelsOf(place.object());
-      HeldTicket held = valid && booking.order != null ? booking.held.get(count - 1) : null;
-      OrderLine line = held == null ? null : held.line();
+      PlaceLabels labels = event.labelsOf(place.object());
+      HeldTicket heldTicket = valid && booking.order != null ? booking.held.get(count - 1) : null;
+      OrderLine line = heldTicket == null ? null : heldTicket.line();
       EventMetadata about = booking.event;
       OrderView order = booking.order;
       String link = access.ticketLink(about, booking.reference, order, event.key(), place);
@@ -373,18 +373,18 @@ public final class TicketService {
           place.name(),
           count == 0
               ? booking.reference
-              : booking.reference + "-" + (held == null ? count : held.number()),
+              : booking.reference + "-" + (heldTicket == null ? count : heldTicket.number()),
           event.key(),
           event.name(),
           showsByEvent.computeIfAbsent(
               event.key(),
               show -> event.toTicketShow(eventDetails.get(about.workspace(), show).record())),
-          named.label(),
-          named.kind(),
-          named.entrance(),
-          named.section(),
-          named.row(),
-          named.seat(),
+          labels.label(),
+          labels.kind(),
+          labels.entrance(),
+          labels.section(),
+          labels.row(),
+          labels.seat(),
           event.categoryName(place.object()),
           place.ticketType(),
           line == null ? event.ticketTypeName(place.ticketType()) : line.typeNameIn(event.prices()),
@@ -394,8 +394,8 @@ public final class TicketService {
           link,
           origin + link,
           priceOf(line),
-          held != null && order != null
-              ? access.resaleStatus(order, event.key(), held, holder)
+          heldTicket != null && order != null
+              ? access.resaleStatus(order, event.key(), heldTicket, holder)
               : TicketAccess.voidStatus(order, place),
           TicketEventDetails.accessibilityOf(event.venue().object(place.object())));
     }

@@ -43,7 +43,7 @@ record BundledFiles(Map<String, PageFile> standalone, Map<String, PageFile> chun
    *
    * @param contents a line for each bundle, then one for each module with its SHA-256
    */
-  static List<String> currentNames(String contents, Map<String, PageFile> own) {
+  static List<String> currentNames(String contents, Map<String, PageFile> ownFiles) {
     List<String> names = new ArrayList<>();
     for (String line : contents.lines().toList()) {
       int end = line.indexOf(' ');
@@ -51,7 +51,7 @@ record BundledFiles(Map<String, PageFile> standalone, Map<String, PageFile> chun
         names.add(line);
         continue;
       }
-      PageFile module = own.get(StaticFiles.PAGE + line.substring(0, end));
+      PageFile module = ownFiles.get(StaticFiles.PAGE + line.substring(0, end));
       if (module == null || !module.hasDigest(line.substring(end + 1))) {
         LOG.info(
             "The bundles were built from a different version of {}; browsers will load the modules"

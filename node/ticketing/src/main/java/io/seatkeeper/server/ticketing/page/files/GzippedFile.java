@@ -20,17 +20,17 @@ public final class GzippedFile {
     this.gzip = plain.length() > SMALL_BYTES ? compress(plain) : null;
   }
 
-  private static Buffer compress(Buffer plain) {
-    return Buffer.buffer(Gzip.compress(plain.getBytes()));
+  private static Buffer compress(Buffer content) {
+    return Buffer.buffer(Gzip.compress(content.getBytes()));
   }
 
   /** Concurrent first calls may each compress the file. */
   public Buffer bytes() {
-    Buffer known = gzip;
-    if (known == null) {
-      known = compress(plain);
-      gzip = known;
+    Buffer result = gzip;
+    if (result == null) {
+      result = compress(plain);
+      gzip = result;
     }
-    return known;
+    return result;
   }
 }

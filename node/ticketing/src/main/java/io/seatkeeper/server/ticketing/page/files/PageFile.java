@@ -23,8 +23,8 @@ public record PageFile(
 
   public static PageFile of(String contentType, byte[] content, boolean forever) {
     String digest = Base64.getUrlEncoder().withoutPadding().encodeToString(sha256(content));
-    Buffer plain = Buffer.buffer(content);
-    return new PageFile(contentType, plain, new GzippedFile(plain), etagOf(digest), forever);
+    Buffer buffer = Buffer.buffer(content);
+    return new PageFile(contentType, buffer, new GzippedFile(buffer), etagOf(digest), forever);
   }
 
   /** A short content hash for URLs. */

@@ -67,8 +67,8 @@ public final class PageResponses {
     request
         .response()
         .putHeader(HttpHeaders.VARY, (others == null ? "" : others + ", ") + "accept-encoding");
-    String accepted = request.getHeader(HttpHeaders.ACCEPT_ENCODING);
-    boolean compressed = Gzip.isAccepted(accepted);
+    String acceptEncoding = request.getHeader(HttpHeaders.ACCEPT_ENCODING);
+    boolean compressed = Gzip.isAccepted(acceptEncoding);
     if (compressed) {
       request.response().putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
     }

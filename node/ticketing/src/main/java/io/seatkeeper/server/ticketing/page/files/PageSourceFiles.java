@@ -67,8 +67,8 @@ public final class PageSourceFiles {
       files.put("/page/" + name, PageFile.of(PageFile.typeOf(name), content, false));
     }
     for (String folder : FOLDERS) {
-      try (Stream<Path> found = Files.list(classes.resolve("page").resolve(folder))) {
-        for (Path file : found.filter(PageSourceFiles::isServed).toList()) {
+      try (Stream<Path> paths = Files.list(classes.resolve("page").resolve(folder))) {
+        for (Path file : paths.filter(PageSourceFiles::isServed).toList()) {
           String name = String.valueOf(file.getFileName());
           String path = "/page/" + name;
           if (files.put(path, PageFile.of(PageFile.typeOf(name), Files.readAllBytes(file), false))

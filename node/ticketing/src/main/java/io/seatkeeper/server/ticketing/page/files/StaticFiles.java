@@ -29,16 +29,16 @@ public record StaticFiles(String folder, Map<String, PageFile> files) {
   public static final StaticFiles BUILT_IN = read();
 
   private static StaticFiles read() {
-    Map<String, PageFile> own = PageSourceFiles.readAll();
-    return of(own, BundledFiles.of(own));
+    Map<String, PageFile> ownFiles = PageSourceFiles.readAll();
+    return of(ownFiles, BundledFiles.of(ownFiles));
   }
 
   /** With these files of the pages, by their paths below {@code /page/}. */
-  static StaticFiles of(Map<String, PageFile> own, BundledFiles bundled) {
-    Map<String, PageFile> files = new HashMap<>(own);
-    files.putAll(bundled.standalone());
+  static StaticFiles of(Map<String, PageFile> ownFiles, BundledFiles bundledFiles) {
+    Map<String, PageFile> files = new HashMap<>(ownFiles);
+    files.putAll(bundledFiles.standalone());
     Map<String, PageFile> release = new TreeMap<>(files);
-    release.putAll(bundled.chunks());
+    release.putAll(bundledFiles.chunks());
     String folder = PAGE + contentHash(release) + "/";
     release.forEach(
         (path, file) -> files.put(folder + path.substring(PAGE.length()), file.asImmutable()));
@@ -48,9 +48,9 @@ public record StaticFiles(String folder, Map<String, PageFile> files) {
     return new StaticFiles(folder, Map.copyOf(files));
   }
 
-  private static String contentHash(Map<String, PageFile> sorted) {
+  private static String contentHash(Map<String, PageFile> sortedFiles) {
     StringBuilder all = new StringBuilder();
-    sorted.forEach((path, file) -> all.append(path).append(file.etag()));
+    sortedFiles.forEach((path, file) -> all.append(path).append(file.etag()));
     return HexFormat.of().formatHex(PageFile.sha256(all.toString().getBytes(UTF_8)), 0, NAME_BYTES);
   }
 }
