@@ -73,7 +73,8 @@ final class DisputeIndex {
             return disputes.isEmpty() ? null : disputes;
           });
     }
-    KeptDispute dispute = record.orElse(null);
+    // A document that cannot be read is no open dispute.
+    KeptDispute dispute = record.filter(stored -> !stored.equals(KeptDispute.NONE)).orElse(null);
     if (dispute != null) {
       Group group = new Group(key.workspace(), EventDirectory.groupOf(dispute.event()));
       groups.put(key, group);
