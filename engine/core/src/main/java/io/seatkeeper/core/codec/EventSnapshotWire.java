@@ -199,8 +199,7 @@ final class EventSnapshotWire {
       requireObject(object, venue);
       cells[2 * object] ^= message.getProperties(i);
       cells[2 * object + 1] =
-          ((long) message.getOwnersHigh(i) << 32)
-              | Integer.toUnsignedLong(message.getOwnersLow(i));
+          ((long) message.getOwnersHigh(i) << 32) | Integer.toUnsignedLong(message.getOwnersLow(i));
     }
     return cells;
   }

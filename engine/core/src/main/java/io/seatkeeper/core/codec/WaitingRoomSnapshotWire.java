@@ -127,8 +127,7 @@ final class WaitingRoomSnapshotWire {
         "roots", roots.size(), message.getPeopleCount() * QueueDrawHasher.BYTES);
     List<JoinBatch> batches = new ArrayList<>(message.getPeopleCount());
     for (int i = 0; i < message.getPeopleCount(); i++) {
-      ByteString root =
-          roots.substring(i * QueueDrawHasher.BYTES, (i + 1) * QueueDrawHasher.BYTES);
+      ByteString root = roots.substring(i * QueueDrawHasher.BYTES, (i + 1) * QueueDrawHasher.BYTES);
       batches.add(new JoinBatch(CommandReader.readBytes(root), message.getPeople(i)));
     }
     return batches;

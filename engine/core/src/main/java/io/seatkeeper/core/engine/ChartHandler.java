@@ -136,11 +136,10 @@ final class ChartHandler {
 
     private boolean isUsed(StoredChart chart) {
       return Stream.concat(state.view().events().stream(), state.view().deletedEvents().stream())
-          .anyMatch(
-              event ->
-                  event.chartVersion() == chart.version()
-                      && event.chart().equals(chart.chart())
-                      && event.workspace().equals(chart.workspace()));
+          .anyMatch(event ->
+              event.chartVersion() == chart.version()
+                  && event.chart().equals(chart.chart())
+                  && event.workspace().equals(chart.workspace()));
     }
   }
 
@@ -195,8 +194,7 @@ final class ChartHandler {
     try {
       newVenue = VenueCodec.decode(bytes);
     } catch (UnknownFormatException e) {
-      throw new UpgradeNeededException(
-          "a chart was written by a newer build: " + e.getMessage());
+      throw new UpgradeNeededException("a chart was written by a newer build: " + e.getMessage());
     } catch (UnreadableException e) {
       return new Refused(Rejection.CHART_UNREADABLE, last.chart());
     }

@@ -154,8 +154,7 @@ final class PlacementGroupActivationHandler {
       }
       return rejection;
     } catch (UnknownFormatException e) {
-      throw new UpgradeNeededException(
-          "a group was exported by a newer build: " + e.getMessage());
+      throw new UpgradeNeededException("a group was exported by a newer build: " + e.getMessage());
     } catch (RuntimeException e) {
       // A group that cannot be restored on its own cannot be restored among others.
       return new Refused(Rejection.GROUP_UNREADABLE, command.group());

@@ -84,17 +84,14 @@ public final class OutcomeHash {
           StateHash.fold(
               hashGroupOutcome(20, move.group(), move.fromShard(), move.epoch()),
               StateHash.of(move.toShard()));
-      case MoveFinished move ->
-          hashGroupOutcome(21, move.group(), move.shard(), move.epoch());
-      case MoveAbandoned move ->
-          hashGroupOutcome(22, move.group(), "", move.epoch());
+      case MoveFinished move -> hashGroupOutcome(21, move.group(), move.shard(), move.epoch());
+      case MoveAbandoned move -> hashGroupOutcome(22, move.group(), "", move.epoch());
       case GroupFrozen freeze -> hashGroupOutcome(23, freeze.group(), "", freeze.epoch());
       case GroupUnfrozen unfrozen -> hashGroupOutcome(24, unfrozen.group(), "", unfrozen.epoch());
       case GroupChunkStored chunk -> hashGroupOutcome(25, chunk.group(), "", chunk.chunk());
       case GroupActivated activation ->
           hashGroupOutcome(26, activation.group(), "", activation.epoch());
-      case GroupForgotten erasure ->
-          hashGroupOutcome(27, erasure.group(), "", erasure.epoch());
+      case GroupForgotten erasure -> hashGroupOutcome(27, erasure.group(), "", erasure.epoch());
       case TokenExtended extension -> hash(28, extension.token(), extension.deadlineLogMillis());
       case PricesSet set -> hash(29, set.event(), 0);
       case SaleScheduled schedule -> hash(30, schedule.event(), stateNumber(schedule.state()));
@@ -132,11 +129,9 @@ public final class OutcomeHash {
       case RoomSet set -> hash(41, set.event(), 0);
       case SlipsLogged slips ->
           StateHash.fold(
-              hash(42, slips.event(), slips.batch()),
-              2 * slips.before() + (slips.late() ? 1 : 0));
+              hash(42, slips.event(), slips.batch()), 2 * slips.before() + (slips.late() ? 1 : 0));
       case SeedRecorded seed -> hash(43, seed.event(), 0);
-      case DoorMoved move ->
-          StateHash.fold(hash(44, move.event(), move.called()), move.admitted());
+      case DoorMoved move -> StateHash.fold(hash(44, move.event(), move.called()), move.admitted());
       case Entered entry ->
           StateHash.fold(hash(45, entry.event(), entry.token()), entry.deadlineLogMillis());
       case ChartChanged change -> hash(60, change.event(), change.chartVersion());

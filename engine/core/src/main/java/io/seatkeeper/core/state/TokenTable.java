@@ -334,10 +334,7 @@ public final class TokenTable {
     for (int i = 0; i < image.tokens().length; i++) {
       int slot =
           register(
-              image.tokens()[i],
-              image.workspaces()[i],
-              image.buyers()[i],
-              image.deadlines()[i]);
+              image.tokens()[i], image.workspaces()[i], image.buyers()[i], image.deadlines()[i]);
       int length = HOLDING * image.holdingCounts()[i];
       holdings[slot] = Arrays.copyOfRange(image.holdings(), from, from + length);
       holdingCounts[slot] = image.holdingCounts()[i];

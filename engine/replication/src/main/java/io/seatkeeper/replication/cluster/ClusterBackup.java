@@ -206,8 +206,8 @@ public final class ClusterBackup {
    * Copies a single-node cluster that runs on this machine.
    *
    * @param data its data directory
-   * @param manifest a manifest with the node's identity and the result of {@link #takeSnapshots}, but
-   *     no files
+   * @param manifest a manifest with the node's identity and the result of {@link #takeSnapshots},
+   *     but no files
    * @param target an empty directory, or none yet
    */
   public static BackupManifest copyDirectory(

@@ -201,8 +201,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
           for (Map.Entry<String, List<Copy>> log : copies.entrySet()) {
             for (int i = 0; i < survivors.size(); i++) {
               if (log.getValue().get(i).chosen()) {
-                replay(survivors.get(i), log.getKey())
-                    .writeTo(directory.group(log.getKey()), next);
+                replay(survivors.get(i), log.getKey()).writeTo(directory.group(log.getKey()), next);
               }
             }
           }

@@ -54,8 +54,6 @@ public final class PersonalDataSizing {
       return Optional.empty();
     }
     long minHeap = heaps.get().min().orElse(UNKNOWN);
-    return minHeap == UNKNOWN
-        ? Optional.empty()
-        : Optional.of(PersonalDataLimits.forHeap(minHeap));
+    return minHeap == UNKNOWN ? Optional.empty() : Optional.of(PersonalDataLimits.forHeap(minHeap));
   }
 }

@@ -86,8 +86,7 @@ public final class SeatOrder {
   }
 
   private boolean isMonotonic(int from, int to, int way) {
-    return IntStream.range(from + 1, to)
-        .allMatch(i -> way * (numbered[i] - numbered[i - 1]) >= 0);
+    return IntStream.range(from + 1, to).allMatch(i -> way * (numbered[i] - numbered[i - 1]) >= 0);
   }
 
   private boolean hasSingleParity(int from, int to) {

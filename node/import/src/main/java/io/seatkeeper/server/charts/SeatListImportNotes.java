@@ -111,12 +111,11 @@ final class SeatListImportNotes {
     strange.report(errors::addNote, "Each of these was read as the name of one seat");
     unread.entrySet().stream()
         .limit(MAX_LISTED_COLUMNS)
-        .forEach(
-            column ->
-                errors.addNote(
-                    column.getKey()
-                        + " was not read."
-                        + describeMarkings(column.getKey(), column.getValue())));
+        .forEach(column ->
+            errors.addNote(
+                column.getKey()
+                    + " was not read."
+                    + describeMarkings(column.getKey(), column.getValue())));
     if (unread.size() > MAX_LISTED_COLUMNS) {
       errors.addNote(
           "Further columns that were not read: " + (unread.size() - MAX_LISTED_COLUMNS) + ".");
@@ -142,7 +141,8 @@ final class SeatListImportNotes {
       boolean isTaken = TakenSeatWords.is(text.getKey());
       hasTaken |= isTaken;
       if (isMark || isTaken) {
-        result.append(" It says \"")
+        result
+            .append(" It says \"")
             .append(text.getKey())
             .append("\" in ")
             .append(text.getValue())

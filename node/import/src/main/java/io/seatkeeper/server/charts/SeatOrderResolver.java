@@ -43,15 +43,11 @@ final class SeatOrderResolver {
   SeatOrderResolver(
       Map<String, SeatListDrawingBuilder.Section> sections, @Nullable Order requestedOrder) {
     this.requestedOrder = requestedOrder == Order.TOTALLED ? Order.LISTED : requestedOrder;
-    sections.forEach(
-        (section, content) ->
-            content.rows.forEach(
-                (name, row) -> {
-                  SeatOrder numbers = row.numbers();
-                  rows.put(
-                      row,
-                      new RowInfo((section + " " + name).strip(), row, numbers, numbers.kind()));
-                }));
+    sections.forEach((section, content) ->
+        content.rows.forEach((name, row) -> {
+          SeatOrder numbers = row.numbers();
+          rows.put(row, new RowInfo((section + " " + name).strip(), row, numbers, numbers.kind()));
+        }));
     List<RowInfo> telling =
         rows.values().stream()
             .filter(info -> info.row().seats.size() >= MIN_SEATS_FOR_ORDER)
@@ -72,9 +68,7 @@ final class SeatOrderResolver {
 
   private RowLayout layOut(RowInfo info, Order order) {
     boolean isOneSide = info.numbers().hasSingleParity() && (hasSides || info.row().namesSides);
-    return info
-        .row()
-        .layOut(info.numbers(), order, isOneSide || hasOddAndEvenSides(info, order));
+    return info.row().layOut(info.numbers(), order, isOneSide || hasOddAndEvenSides(info, order));
   }
 
   private static boolean hasOddAndEvenSides(RowInfo info, Order order) {

@@ -94,8 +94,7 @@ final class PlanBlocks {
       boolean mayBeSide = isLast && startsWithLabel;
       boolean isTwoBlocks =
           left.isNumbered() == right.isNumbered()
-              && (!Objects.equals(sections.getFirst(), sections.getLast())
-                  || repeatsSeats(groups));
+              && (!Objects.equals(sections.getFirst(), sections.getLast()) || repeatsSeats(groups));
       if (!mayBeSide || isTwoBlocks) {
         splitIndex = widestGap(groups, left, right, startsWithLabel, isTwoBlocks && isLast);
       }

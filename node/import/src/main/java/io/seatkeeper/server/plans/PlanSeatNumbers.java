@@ -89,9 +89,7 @@ final class PlanSeatNumbers {
         end++;
       }
       Part after =
-          end + 1 < parts.size() && parts.get(end + 1).ruler() != null
-              ? parts.get(end + 1)
-              : null;
+          end + 1 < parts.size() && parts.get(end + 1).ruler() != null ? parts.get(end + 1) : null;
       // A ruler with rows behind it is theirs.
       boolean isSpare = end + 2 >= parts.size() || parts.get(end + 2).ruler() != null;
       // One amid a section's rows serves both sides, unless the section has another before them.
@@ -115,12 +113,11 @@ final class PlanSeatNumbers {
         Part choice = takesAfter ? after : before;
         Part other = takesAfter ? before : isSpare ? after : null;
         rows.rows()
-            .forEach(
-                row ->
-                    label(
-                        row,
-                        choice == null ? null : choice.ruler(),
-                        other == null ? null : other.ruler()));
+            .forEach(row ->
+                label(
+                    row,
+                    choice == null ? null : choice.ruler(),
+                    other == null ? null : other.ruler()));
       }
       i = end;
     }

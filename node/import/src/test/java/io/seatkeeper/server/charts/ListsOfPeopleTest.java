@@ -249,7 +249,8 @@ class ListsOfPeopleTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("lists")
-  void shouldImportOrAskOrExplainEachList(String kind, String list, Charset charset, String expected) {
+  void shouldImportOrAskOrExplainEachList(
+      String kind, String list, Charset charset, String expected) {
     byte[] bytes = list.getBytes(charset);
 
     assertThat(outcome(SeatListImporter.read(() -> new ByteArrayInputStream(bytes), ASKING)))

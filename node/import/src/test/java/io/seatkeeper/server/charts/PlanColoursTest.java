@@ -73,7 +73,8 @@ class PlanColoursTest {
           A#y,1#y,2#y,3#y,4#y/B#b,1#b,2#b,3#b,4#n : Yellow | Blue | Blue 2
           A,1#g,2#g,3#g,4#g/B,1#g,2#g,3#g,4#g : Seats | Seats | Seats
           """)
-  void shouldMapColoursToTheCategoriesOfTheLegend(String plan, String categories) throws IOException {
+  void shouldMapColoursToTheCategoriesOfTheLegend(String plan, String categories)
+      throws IOException {
     Success imported = imported(plan.replace("%s", ROWS));
 
     assertThat(Lists.neighbours(imported)).isEqualTo("A 1 2 3 4 | B 1 2 3 4");

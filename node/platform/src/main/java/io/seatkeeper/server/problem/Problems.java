@@ -51,8 +51,7 @@ public final class Problems {
           overloaded((int) Math.ceilDiv(e.retryAfterMillis(), 1000L));
       case ShardUnavailableException e ->
           Problem.of(
-              ProblemCode.UNAVAILABLE,
-              e.getMessage() + " Nothing was executed: retry shortly.");
+              ProblemCode.UNAVAILABLE, e.getMessage() + " Nothing was executed: retry shortly.");
       case LapsedException _ -> Problem.of(Rejection.TOKEN_EXPIRED, "");
       case CommandTooLargeException e ->
           Problem.of(ProblemCode.REQUEST_TOO_LARGE, String.valueOf(e.getMessage()));

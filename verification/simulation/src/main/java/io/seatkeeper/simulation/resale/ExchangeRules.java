@@ -69,8 +69,7 @@ public record ExchangeRules(
     for (int i = 0; i < tickets.size(); i++) {
       Ticket ticket = tickets.get(i);
       typed.set(
-          i,
-          ticket.kept == null ? pricer.apply(ticket.place, typed).withQuantity(1) : ticket.kept);
+          i, ticket.kept == null ? pricer.apply(ticket.place, typed).withQuantity(1) : ticket.kept);
       typed.get(i).appendTo(takenLines);
     }
     return takenLines;

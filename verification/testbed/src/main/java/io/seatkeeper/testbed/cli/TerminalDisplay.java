@@ -27,7 +27,9 @@ final class TerminalDisplay {
     this.terminal = terminal;
   }
 
-  /** On a terminal, replaces the previous progress lines, and shows {@code extraLines} below them. */
+  /**
+   * On a terminal, replaces the previous progress lines, and shows {@code extraLines} below them.
+   */
   void showProgress(SaleProgress progress, int fans, List<String> extraLines, String keys) {
     if (!terminal) {
       if (progress.elapsedMillis() - lastPlainMillis >= PLAIN_EVERY_MILLIS) {

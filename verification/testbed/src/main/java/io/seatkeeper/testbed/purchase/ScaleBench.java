@@ -63,8 +63,8 @@ public record ScaleBench(int shards, int warmPurchases, int purchases, int turns
 
   private double[] millisAboveIdle(List<CpuMeter> selling, double[] idle) {
     return IntStream.range(0, idle.length)
-        .mapToDouble(i ->
-            selling.get(i).microsEach(purchases) - idle[i] * selling.get(i).elapsedSeconds())
+        .mapToDouble(
+            i -> selling.get(i).microsEach(purchases) - idle[i] * selling.get(i).elapsedSeconds())
         .map(micros -> micros / MICROS_PER_MILLI)
         .toArray();
   }

@@ -142,8 +142,7 @@ public final class FakeStripeServer implements AutoCloseable {
   }
 
   /** The same with the page to which the bank returns the buyer. */
-  public String token(
-      String method, List<String> methods, FakeStripeCard card, String returnUrl) {
+  public String token(String method, List<String> methods, FakeStripeCard card, String returnUrl) {
     List<String> types = new ArrayList<>(methods);
     types.addFirst("card");
     return account.createToken(

@@ -148,7 +148,8 @@ class StripeProviderTest {
   @EnumSource(
       value = FailureMode.class,
       names = {"CUT_LINE", "BROKEN"})
-  void shouldResolveTheOutcomeOfACallWithoutAResponse(FailureMode mood) throws InterruptedException {
+  void shouldResolveTheOutcomeOfACallWithoutAResponse(FailureMode mood)
+      throws InterruptedException {
     String payment = reserved();
     // A call whose line is cut is repeated once by the JDK itself.
     fakeStripeServer.failNextCalls(mood, mood);

@@ -96,11 +96,8 @@ public final class SessionEndpoints {
         Route.postUnkeyed(PATH, WORKSPACE, OPEN)
             // Every cell has the keys, but only the primary cell has the staff accounts.
             .routedTo(
-                new CellRouting.Conditional(
-                    exchange ->
-                        exchange.body(KeyRequests.LogIn.class).secretKey() == null
-                            ? PRIMARY
-                            : LOCAL))
+                new CellRouting.Conditional(exchange ->
+                    exchange.body(KeyRequests.LogIn.class).secretKey() == null ? PRIMARY : LOCAL))
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(KeyRequests.LogIn.class)
             .returning(200, LoggedIn.class)
@@ -225,8 +222,7 @@ public final class SessionEndpoints {
         done = !e.problem().is(Rejection.PAPER_CHANGED);
         if (done) {
           LOG.warn(
-              "Could not revoke a session; copies of its cookie stay valid until it expires",
-              e);
+              "Could not revoke a session; copies of its cookie stay valid until it expires", e);
         }
       }
     }

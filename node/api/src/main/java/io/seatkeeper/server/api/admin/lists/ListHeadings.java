@@ -25,9 +25,7 @@ final class ListHeadings {
       Set<ImportColumnKind> kinds = kindsOf(row, form);
       // Below unknown headers, a guest's row may contain a word such as Member.
       boolean isGuest =
-          kinds.size() < 3
-              && widestAbove >= Math.max(2, row.filledCellCount())
-              && isData(sheet, i);
+          kinds.size() < 3 && widestAbove >= Math.max(2, row.filledCellCount()) && isData(sheet, i);
       if (kinds.size() > max && !isGuest && form.needed().stream().anyMatch(kinds::contains)) {
         header = i;
         max = kinds.size();
@@ -65,10 +63,9 @@ final class ListHeadings {
             .toList();
     return IntStream.range(0, row.width())
             .filter(column -> !row.cell(column).isEmpty())
-            .anyMatch(
-                column ->
-                    rowsBelow.stream()
-                        .anyMatch(other -> areAlike(row.cell(column), other.cell(column))))
+            .anyMatch(column ->
+                rowsBelow.stream()
+                    .anyMatch(other -> areAlike(row.cell(column), other.cell(column))))
         || (rowsBelow.isEmpty() && row.cells().stream().anyMatch(ListHeadings::hasDigitOrAt))
         || row.cells().stream().anyMatch(cell -> ValueShape.of(cell) == ValueShape.CONTACT);
   }

@@ -41,8 +41,7 @@ record GroupEraser(
           || shard.read(view -> view.group(group).state()) == GroupState.FROZEN) {
         // A restored cell may have a copy that is not frozen.
         log.send(
-            shard,
-            new Command.FreezeGroup(group, move.epoch(), Cell.placementName(move.peer())));
+            shard, new Command.FreezeGroup(group, move.epoch(), Cell.placementName(move.peer())));
         List<StoredDocument> left =
             participants.stream()
                 .flatMap(participant -> participant.documentsLeftBehind(movingGroup, move).stream())
@@ -82,10 +81,9 @@ record GroupEraser(
     log.requireCurrent(move);
     for (List<PersonalDataChange> batch :
         records.stream()
-            .map(
-                record ->
-                    PersonalDataChange.erase(
-                        record.workspace(), record.kind(), record.key(), record.revision()))
+            .map(record ->
+                PersonalDataChange.erase(
+                    record.workspace(), record.kind(), record.key(), record.revision()))
             .gather(Gatherers.windowFixed(BATCH))
             .toList()) {
       if (!fences.replace(move.group(), Optional::isPresent, fence, batch)) {

@@ -325,8 +325,7 @@ record PendingEventChanges(
           ? "%s would have fewer places than are sold, held or allocated to channels. Free some, reduce an allocation, or %s this change."
               .formatted(
                   String.join(
-                      ", ",
-                      Objects.requireNonNullElse(e.problem().objects(), wanted.keySet())),
+                      ", ", Objects.requireNonNullElse(e.problem().objects(), wanted.keySet())),
                   alternative)
           : e.problem().detail();
     }

@@ -184,8 +184,7 @@ record Revocations(OfflineCluster cluster, ShardView later) {
     for (Map.Entry<String, String> entry :
         RestoredConnections.withdrawnSecrets(cluster.catalogue(), later, workspace, sealing)
             .entrySet()) {
-      cluster.storeDocument(
-          new RemovePaper(workspace, entry.getKey(), PaperCommand.ANY_REVISION));
+      cluster.storeDocument(new RemovePaper(workspace, entry.getKey(), PaperCommand.ANY_REVISION));
       cluster.notices.add(
           ("The secret for the %s was removed or replaced after the restore point. Set up the %1$s"
                   + " in the box office again.")

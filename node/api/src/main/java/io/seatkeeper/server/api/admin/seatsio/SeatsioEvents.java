@@ -125,9 +125,7 @@ public final class SeatsioEvents {
         HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(outer.getBytes(UTF_8)), 0, 6);
     return workspace
         + "."
-        + (slug.isEmpty()
-            ? ""
-            : slug.substring(0, Math.min(slug.length(), KEPT_CHARACTERS)) + "-")
+        + (slug.isEmpty() ? "" : slug.substring(0, Math.min(slug.length(), KEPT_CHARACTERS)) + "-")
         + hash;
   }
 

@@ -211,7 +211,8 @@ public final class EventArchive {
   /**
    * Reads an event that is not purged; null if there is none.
    *
-   * @param likelyShard the shard to try first, because each read waits for that shard's apply thread
+   * @param likelyShard the shard to try first, because each read waits for that shard's apply
+   *     thread
    */
   public <T> @Nullable T readUnpurged(
       @Nullable Shard likelyShard, int event, Function<EventView, T> query) {
@@ -227,11 +228,10 @@ public final class EventArchive {
   }
 
   private static <T> @Nullable T readUnpurged(Shard shard, int event, Reader<T> reader) {
-    return shard.read(
-        view -> {
-          EventView seen = view.event(event);
-          return seen == null ? null : reader.read(seen, () -> view.orders(event).stream());
-        });
+    return shard.read(view -> {
+      EventView seen = view.event(event);
+      return seen == null ? null : reader.read(seen, () -> view.orders(event).stream());
+    });
   }
 
   /** Reads a purged event; null if nothing was retained of it. */

@@ -39,8 +39,7 @@ public final class SaleRequestSupport {
   }
 
   /** Begins a request for specific objects. */
-  public SaleRequest begin(
-      Exchange exchange, RequestedObjects objects, @Nullable HoldToken token) {
+  public SaleRequest begin(Exchange exchange, RequestedObjects objects, @Nullable HoldToken token) {
     objects.checkCount();
     return begin(exchange, objects.eventKeys(), token);
   }

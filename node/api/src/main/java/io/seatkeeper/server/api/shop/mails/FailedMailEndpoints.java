@@ -83,8 +83,7 @@ final class FailedMailEndpoints {
         others.subList(0, Math.clamp((long) MAX_LISTED - all.size(), 0, others.size()))) {
       QueuedEmail email = failure.queued();
       all.add(
-          new FailedMail(
-              email == null ? "" : email.event(), "", failure.mail(), failure.result()));
+          new FailedMail(email == null ? "" : email.event(), "", failure.mail(), failure.result()));
     }
 
     int total =
@@ -125,10 +124,9 @@ final class FailedMailEndpoints {
     while (!outbox.requeueFailed(workspace, current)) {
       current =
           current.stream()
-              .flatMap(
-                  kept ->
-                      Stream.ofNullable(
-                          personalData.buyer(workspace, kept.group(), kept.buyer().order())))
+              .flatMap(kept ->
+                  Stream.ofNullable(
+                      personalData.buyer(workspace, kept.group(), kept.buyer().order())))
               .toList();
     }
   }

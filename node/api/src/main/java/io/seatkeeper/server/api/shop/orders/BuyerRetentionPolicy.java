@@ -71,9 +71,7 @@ public final class BuyerRetentionPolicy {
         record == null
             ? new KeepingRule(DEFAULT_DAYS, null)
             : PersonalDataStore.RULES.parse(record);
-    return rule.invoiceYears() == null
-        ? new KeepingRule(rule.days(), DEFAULT_INVOICE_YEARS)
-        : rule;
+    return rule.invoiceYears() == null ? new KeepingRule(rule.days(), DEFAULT_INVOICE_YEARS) : rule;
   }
 
   public int invoiceYears(String workspace) {

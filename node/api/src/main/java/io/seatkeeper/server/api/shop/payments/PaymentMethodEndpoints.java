@@ -110,9 +110,7 @@ public final class PaymentMethodEndpoints {
       throw Problems.invalidValue("/card", "At least one payment method must be enabled.");
     }
     BankTransfer transfer = ways.transfer();
-    return transfer == null
-        ? ways
-        : new Ways(ways.card(), validate(transfer), ways.counter());
+    return transfer == null ? ways : new Ways(ways.card(), validate(transfer), ways.counter());
   }
 
   private static BankTransfer validate(BankTransfer transfer) {

@@ -145,7 +145,8 @@ final class RecipientNotifications implements ContactMails.Audience {
   /**
    * Follows an event once its group has recipients.
    *
-   * @param waitingOrders the orders in which an erasure waits for its email; the result replaces them
+   * @param waitingOrders the orders in which an erasure waits for its email; the result replaces
+   *     them
    */
   @Nullable Set<String> updateRecipients(EventVisit visit, @Nullable Set<String> waitingOrders)
       throws InterruptedException {

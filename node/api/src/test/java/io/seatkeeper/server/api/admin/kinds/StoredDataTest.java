@@ -46,7 +46,8 @@ class StoredDataTest {
     "staff/grants, grants, false",
     "taxes/1984, 1984, false"
   })
-  void shouldDistinguishAnEventsDocumentsFromSimilarlyNamedOnes(String document, String event, boolean own) {
+  void shouldDistinguishAnEventsDocumentsFromSimilarlyNamedOnes(
+      String document, String event, boolean own) {
     assertThat(StoredData.KINDS.belongsToEvent(document, event)).isEqualTo(own);
   }
 
@@ -59,9 +60,8 @@ class StoredDataTest {
       declaration
           .matcher(Files.readString(source))
           .results()
-          .map(
-              each ->
-                  each.group(1) != null ? each.group(1) : each.group(2).toLowerCase(Locale.ROOT))
+          .map(each ->
+              each.group(1) != null ? each.group(1) : each.group(2).toLowerCase(Locale.ROOT))
           .forEach(names::add);
     }
     return names;

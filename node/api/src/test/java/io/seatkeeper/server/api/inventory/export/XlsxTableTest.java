@@ -84,8 +84,7 @@ class XlsxTableTest {
   }
 
   @Test
-  void shouldFreezeTheHeaderAndFitColumnsToTheirTexts(@TempDir Path folder)
-      throws IOException {
+  void shouldFreezeTheHeaderAndFitColumnsToTheirTexts(@TempDir Path folder) throws IOException {
     XlsxTable table = utc().headerRow("place").cell("Block 104, row 12, seat 14").endRow();
     Path file = Files.write(folder.resolve("orders.xlsx"), table.finish());
 
