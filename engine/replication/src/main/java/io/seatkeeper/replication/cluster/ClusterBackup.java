@@ -192,13 +192,23 @@ public final class ClusterBackup {
     Replica catalogue = replicas.getFirst();
     List<ShardPlacementView> before = catalogue.shard().read(ShardView::placements);
     requireNoMoves(before, before);
+    Map<String, SnapshotId> snapshots = takeSnapshotsAtRest(replicas);
+    requireConsistent(before, catalogue.shard().read(ShardView::placements), snapshots.keySet());
+    return snapshots;
+  }
+
+  /**
+   * The same on a node that does not move groups yet. An unfinished move then stands still, so the
+   * snapshots show it as a crash would leave it, and a restored node finishes it.
+   */
+  public static Map<String, SnapshotId> takeSnapshotsAtRest(List<Replica> replicas)
+      throws IOException, InterruptedException {
     Map<String, SnapshotId> snapshots = new TreeMap<>();
     for (Replica replica : replicas.reversed()) {
       if (replica.hasLog()) {
         snapshots.put(replica.group(), replica.snapshotNow());
       }
     }
-    requireConsistent(before, catalogue.shard().read(ShardView::placements), snapshots.keySet());
     return snapshots;
   }
 

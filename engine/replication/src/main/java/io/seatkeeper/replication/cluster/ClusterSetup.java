@@ -387,7 +387,12 @@ public final class ClusterSetup implements AutoCloseable {
    * @throws PeerRefusedException naming a member that is unreachable or does not support it
    */
   public void switchBehaviour(String shard, int version) {
-    for (PeerStatus node : hellos()) {
+    switchBehaviour(hellos(), shard, version);
+  }
+
+  /** The same through the shard's leader among the given nodes. */
+  public void switchBehaviour(List<PeerStatus> nodes, String shard, int version) {
+    for (PeerStatus node : nodes) {
       for (PeerStatus.Log log : node.groups()) {
         if (log.group().equals(shard) && log.leads()) {
           if (!node.build().supportsVersion(version)) {

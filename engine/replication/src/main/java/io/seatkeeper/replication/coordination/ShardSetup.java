@@ -44,15 +44,20 @@ public final class ShardSetup {
    */
   public static void initialise(Shard shard, int ordinal, Shard catalogue)
       throws InterruptedException {
-    int version = catalogue.read(ShardView::behaviourVersion);
-    if (shard.read(ShardView::behaviourVersion) < version) {
-      submit(shard, List.of(new Command.SwitchBehaviour(version)));
-    }
+    adoptFeatureVersion(shard, catalogue);
     int series = catalogue.read(view -> view.indexes().receiptSeries());
     if (series > 0) {
       submit(shard, List.of(new Command.StartReceiptSeries(series)));
     }
     submit(shard, List.of(eventNumbers(cellOf(catalogue), ordinal)));
+  }
+
+  /** Gives an added shard the catalogue's feature version, which every member supports. */
+  public static void adoptFeatureVersion(Shard shard, Shard catalogue) throws InterruptedException {
+    int version = catalogue.read(ShardView::behaviourVersion);
+    if (shard.read(ShardView::behaviourVersion) < version) {
+      submit(shard, List.of(new Command.SwitchBehaviour(version)));
+    }
   }
 
   /**

@@ -2,6 +2,7 @@ package io.seatkeeper.replication.node;
 
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
@@ -121,12 +122,22 @@ final class ShardLoader implements AutoCloseable {
     if (shard.isLedHere() && !ShardSetup.isInitialised(shard)) {
       ShardSetup.initialise(shard, ordinal, logs.catalogue().shard());
     }
-    if (logs.router().shards().size() == ordinal
-        && (!addedShards.awaitsActivation(shard.name())
-            || (shard.status().ready() && ShardSetup.isInitialised(shard)))) {
+    boolean active = !addedShards.awaitsActivation(shard.name());
+    if (shard.isLedHere() && !active) {
+      // The catalogue may have been switched since the shard was initialised.
+      ShardSetup.adoptFeatureVersion(shard, logs.catalogue().shard());
+    }
+    if (logs.router().shards().size() == ordinal && (active || isUsable(shard))) {
       logs.router().add(shard);
       replica.markServed();
     }
+  }
+
+  /** A starting node waits for the minimum version only on the shards that it already serves. */
+  private static boolean isUsable(Shard shard) {
+    return shard.status().ready()
+        && ShardSetup.isInitialised(shard)
+        && shard.read(ShardView::behaviourVersion) >= NodeBuildInfo.MINIMUM_VERSION;
   }
 
   @Override

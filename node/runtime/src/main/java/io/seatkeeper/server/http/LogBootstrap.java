@@ -17,7 +17,6 @@ import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.api.admin.setup.NewWorkspace;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.keys.Keyring;
-import io.seatkeeper.server.upgrade.MinimumVersionGate;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;

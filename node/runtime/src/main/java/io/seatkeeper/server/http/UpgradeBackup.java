@@ -18,7 +18,6 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.scheduling.PeriodicTask;
-import io.seatkeeper.server.upgrade.MinimumVersionGate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -81,7 +80,7 @@ record UpgradeBackup(Path dataDirectory, TimeSource time) {
         throw new IOException("its personal data did not open in time");
       }
     }
-    Map<String, SnapshotId> snapshots = ClusterBackup.takeSnapshots(node.logs());
+    Map<String, SnapshotId> snapshots = ClusterBackup.takeSnapshotsAtRest(node.logs());
     requireSpace(snapshots);
     NodeIdentity own = node.identity();
     var _ =

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.upgrade;
+package io.seatkeeper.server.http;
 
 import static io.seatkeeper.replication.NodeBuildInfo.MINIMUM_VERSION;
 
@@ -6,11 +6,14 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
+import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.storage.Stop;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,19 +23,18 @@ import org.slf4j.LoggerFactory;
  * switches them to it (ADR 0023).
  *
  * <p>The API and the background tasks assume every feature up to that version, so none of them may
- * start before. The node already takes part in its logs and responds to its peers meanwhile. It
- * asks for the switch as an operator would, so the same checks apply: every member of every cell
- * must respond and support the version. It never goes beyond the minimum, because that would rule
- * out a rollback to the previous release.
+ * start before. The node already takes part in its logs and responds to its peers meanwhile. Each
+ * shard's leader switches only if every member responds and supports the version. The gate never
+ * goes beyond the minimum, because that would rule out a rollback to the previous release.
  */
-public final class MinimumVersionGate {
+final class MinimumVersionGate {
   private static final Logger LOG = LoggerFactory.getLogger(MinimumVersionGate.class);
   private static final Duration RETRY = Duration.ofMillis(500);
 
   private MinimumVersionGate() {}
 
   /** Whether every shard of a node has the minimum version. */
-  public static boolean isReached(Node node) {
+  static boolean isReached(Node node) {
     return node.shards().stream()
         .allMatch(shard -> shard.read(ShardView::behaviourVersion) >= MINIMUM_VERSION);
   }
@@ -42,7 +44,7 @@ public final class MinimumVersionGate {
    *
    * @throws NodeStartException when the node fails meanwhile
    */
-  public static void await(Node node, NodeConfig config) throws InterruptedException {
+  static void await(Node node, NodeConfig config) throws InterruptedException {
     if (isReached(node)) {
       return;
     }
@@ -55,7 +57,8 @@ public final class MinimumVersionGate {
           throw new NodeStartException(failure.get().line());
         }
         try {
-          ShardVersions.switchAll(operator, MINIMUM_VERSION, LOG::debug);
+          rejectOldBuildsInOtherCells(node, operator);
+          switchLogs(node, operator);
         } catch (PeerRefusedException | PeerUnreachableException e) {
           String obstacle = String.valueOf(e.getMessage());
           if (!obstacle.equals(loggedObstacle)) {
@@ -64,6 +67,31 @@ public final class MinimumVersionGate {
           }
         }
         config.time().sleep(RETRY);
+      }
+    }
+  }
+
+  /**
+   * Reading the status of a build without the minimum version throws. A cell that does not respond
+   * is no obstacle: it may have been removed or have moved, which this cell learns only once it
+   * serves.
+   */
+  private static void rejectOldBuildsInOtherCells(Node node, ClusterSetup operator) {
+    for (Cell cell : node.router().cells().others()) {
+      try {
+        var _ = operator.nodesOf(cell);
+      } catch (PeerUnreachableException e) {
+        LOG.debug("The cell {} does not respond", cell.name(), e);
+      }
+    }
+  }
+
+  /** Uses the node's own view of its peers, because a seed may belong to another cluster. */
+  private static void switchLogs(Node node, ClusterSetup operator) {
+    List<PeerStatus> nodes = node.cluster().orElseThrow().adminClient().reachableNodes();
+    for (PeerStatus.Log log : nodes.getFirst().groups()) {
+      if (log.behaviour() < MINIMUM_VERSION) {
+        operator.switchBehaviour(nodes, log.group(), MINIMUM_VERSION);
       }
     }
   }
