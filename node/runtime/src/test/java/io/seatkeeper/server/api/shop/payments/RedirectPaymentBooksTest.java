@@ -99,6 +99,15 @@ class RedirectPaymentBooksTest {
   }
 
   @Test
+  void shouldAskTheProviderWhenABuyerReadsTheOrderBeforeTheWebhook() {
+    pay(ScriptedBank.SLOW);
+    BANK.arriveSilently(name);
+
+    // The clock stands still, so no scheduled check can find the money.
+    Until.holds("the order is paid", () -> shop.state(order).equals("captured"));
+  }
+
+  @Test
   void shouldNameTheMethodOnTheReceipt() throws IOException, InterruptedException {
     pay(ScriptedBank.QUICK);
 
