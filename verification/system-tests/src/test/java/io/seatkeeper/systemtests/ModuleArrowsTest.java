@@ -136,12 +136,13 @@ class ModuleArrowsTest {
 
   static List<Arrow> partsOfTheApi() {
     return IntStream.range(0, PARTS.size() - 1)
-        .mapToObj(at ->
-            new Arrow(
-                partOfTheApi(PARTS.get(at)),
-                PARTS.subList(at + 1, PARTS.size()).stream()
-                    .map(ModuleArrowsTest::partOfTheApi)
-                    .toList()))
+        .mapToObj(
+            at ->
+                new Arrow(
+                    partOfTheApi(PARTS.get(at)),
+                    PARTS.subList(at + 1, PARTS.size()).stream()
+                        .map(ModuleArrowsTest::partOfTheApi)
+                        .toList()))
         .toList();
   }
 

@@ -129,9 +129,11 @@ final class CorrectionHandler {
 
   private static boolean touchesOfferedTickets(CorrectOrder command, OrderView order) {
     return order.annotations().tickets().offeredTickets().stream()
-        .anyMatch(ticket ->
-            Stream.concat(command.returned().stream(), command.taken().stream().map(NewPlace::item))
-                .anyMatch(item -> item.event() == ticket.event()));
+        .anyMatch(
+            ticket ->
+                Stream.concat(
+                        command.returned().stream(), command.taken().stream().map(NewPlace::item))
+                    .anyMatch(item -> item.event() == ticket.event()));
   }
 
   private @Nullable Refused checkCorrectable(CorrectOrder command, OrderView order) {

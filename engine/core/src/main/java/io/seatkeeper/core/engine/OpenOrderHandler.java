@@ -127,8 +127,9 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
         Math.max(tokens.deadline(slot), command.payByLogMillis() + Limits.AFTER_ORDER_MILLIS),
         new TokenLifecycle(use.extensions(), use.extendedMillis(), orders));
     state.orders().put(order);
-    claims.forEach(offer ->
-        ResaleFollowUp.assignClaim(state.orders(), order.group(), offer, order.reference()));
+    claims.forEach(
+        offer ->
+            ResaleFollowUp.assignClaim(state.orders(), order.group(), offer, order.reference()));
     changes.addOrderChange(event, order);
     return openedOutcome(order);
   }

@@ -111,9 +111,10 @@ final class TicketHandler {
     TicketHistory history = order.annotations().tickets();
     boolean transferred =
         history.transfers().stream()
-            .anyMatch(each ->
-                each.corrections() == command.corrections()
-                    && each.isForTicket(command.event(), command.object(), command.ordinal()));
+            .anyMatch(
+                each ->
+                    each.corrections() == command.corrections()
+                        && each.isForTicket(command.event(), command.object(), command.ordinal()));
     if (transferred
         || (command.action() == TicketAction.OFFER_RETURN
             && history.isTransferOrdinal(command.ordinal()))) {
@@ -121,10 +122,11 @@ final class TicketHandler {
     }
     boolean booked =
         history.withoutOffered(order.lines()).stream()
-            .anyMatch(line ->
-                line.event() == command.event()
-                    && line.object() == command.object()
-                    && line.ticketType().equals(command.ticketType()));
+            .anyMatch(
+                line ->
+                    line.event() == command.event()
+                        && line.object() == command.object()
+                        && line.ticketType().equals(command.ticketType()));
     return booked
         ? null
         : new Refused(
@@ -174,9 +176,10 @@ final class TicketHandler {
     return LongStream.concat(
             LongStream.of(list.header().holdToken()),
             list.offers().reversed().stream().mapToLong(WaitingListEntry::token))
-        .filter(token ->
-            allocator.isRevocable(token)
-                && WaitingListAllocator.quantityHeldBy(event, object, token) > 0)
+        .filter(
+            token ->
+                allocator.isRevocable(token)
+                    && WaitingListAllocator.quantityHeldBy(event, object, token) > 0)
         .findFirst()
         .orElseGet(() -> findBasketToken(event, object));
   }

@@ -105,9 +105,10 @@ public final class TierBudget {
         new ArrayList<>(promisedByCategory().keySet().stream().map(this::typesOnSale).toList());
     pools.add(pools.stream().flatMap(List::stream).distinct().toList());
     return pools.stream()
-        .filter(pool ->
-            pool.stream().mapToInt(type -> addedTickets.count(event.event(), type.key())).sum()
-                > spareTickets(pool))
+        .filter(
+            pool ->
+                pool.stream().mapToInt(type -> addedTickets.count(event.event(), type.key())).sum()
+                    > spareTickets(pool))
         .flatMap(List::stream)
         .map(TicketType::key)
         .toList();
@@ -182,12 +183,13 @@ public final class TierBudget {
   private Map<Integer, Integer> promisedByCategory() {
     if (byCategory.isEmpty()) {
       promisedByObject()
-          .forEach((object, places) -> {
-            int unsold = places - event.returnOffers(object, false).size();
-            if (unsold > 0) {
-              byCategory.merge(event.venue().object(object).category(), unsold, Integer::sum);
-            }
-          });
+          .forEach(
+              (object, places) -> {
+                int unsold = places - event.returnOffers(object, false).size();
+                if (unsold > 0) {
+                  byCategory.merge(event.venue().object(object).category(), unsold, Integer::sum);
+                }
+              });
     }
     return byCategory;
   }

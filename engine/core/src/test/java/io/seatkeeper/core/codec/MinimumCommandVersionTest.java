@@ -52,15 +52,16 @@ class MinimumCommandVersionTest {
         MinimumCommandVersionTest.class,
         200,
         random ->
-            Samples.COMMANDS.forEach((_, sample) -> {
-              Command command = sample.apply(random);
-              RequestMessage.Builder message = RequestMessage.newBuilder();
-              CommandWriter.write(command, message);
+            Samples.COMMANDS.forEach(
+                (_, sample) -> {
+                  Command command = sample.apply(random);
+                  RequestMessage.Builder message = RequestMessage.newBuilder();
+                  CommandWriter.write(command, message);
 
-              assertThat(MinimumCommandVersion.of(command))
-                  .as("%s", command)
-                  .isEqualTo(since(message.build()));
-            }));
+                  assertThat(MinimumCommandVersion.of(command))
+                      .as("%s", command)
+                      .isEqualTo(since(message.build()));
+                }));
   }
 
   /** The newest of all fields that a message has. */

@@ -69,10 +69,11 @@ final class ReplyDispatcher implements AutoCloseable {
       command.traceQueued(shard, time.nanos());
       command
           .executor()
-          .execute(() -> {
-            queue.releaseSlots(1);
-            caller.completeExceptionally(failure);
-          });
+          .execute(
+              () -> {
+                queue.releaseSlots(1);
+                caller.completeExceptionally(failure);
+              });
     }
   }
 

@@ -123,8 +123,11 @@ public final class CellRegistry implements AutoCloseable {
   private CellDirectory stored() {
     return catalogue
         .appliedState()
-        .readState(view ->
-            view instanceof ShardView state ? CellDirectory.readFrom(state) : CellDirectory.NONE);
+        .readState(
+            view ->
+                view instanceof ShardView state
+                    ? CellDirectory.readFrom(state)
+                    : CellDirectory.NONE);
   }
 
   /** Publishes the stored directory on this node. */
@@ -161,8 +164,11 @@ public final class CellRegistry implements AutoCloseable {
     // A founder's own entry in its log may predate its address.
     List<String> addresses =
         catalogue.member().peers().stream()
-            .map(peer ->
-                peer.id().equals(identity.node().toString()) ? config.address() : peer.address())
+            .map(
+                peer ->
+                    peer.id().equals(identity.node().toString())
+                        ? config.address()
+                        : peer.address())
             .toList();
     return new Cell(
         router.cells().self(),
@@ -242,14 +248,16 @@ public final class CellRegistry implements AutoCloseable {
       Set<String> removedCells = new ClusterDocuments(catalogue.shard()).read(REMOVED).keySet();
       int number =
           IntStream.range(1, Cell.MAX_CELLS)
-              .filter(candidate ->
-                  directory.find(candidate).isEmpty()
-                      && !hasGroups(candidate)
-                      && !removedCells.contains(Integer.toString(candidate)))
+              .filter(
+                  candidate ->
+                      directory.find(candidate).isEmpty()
+                          && !hasGroups(candidate)
+                          && !removedCells.contains(Integer.toString(candidate)))
               .findFirst()
-              .orElseThrow(() ->
-                  new PeerRefusedException(
-                      "A cluster can have up to " + Cell.MAX_CELLS + " cells."));
+              .orElseThrow(
+                  () ->
+                      new PeerRefusedException(
+                          "A cluster can have up to " + Cell.MAX_CELLS + " cells."));
       NodeIdentity newIdentity = NodeIdentity.founder(identity.shards());
       cell =
           new Cell(
@@ -295,8 +303,9 @@ public final class CellRegistry implements AutoCloseable {
     Cell cell =
         directory
             .find(name)
-            .orElseThrow(() ->
-                new PeerRefusedException("There is no cell " + name + ". See 'admin cells'."));
+            .orElseThrow(
+                () ->
+                    new PeerRefusedException("There is no cell " + name + ". See 'admin cells'."));
     if (cell.number() == Cell.PRIMARY) {
       throw new PeerRefusedException("The primary cell cannot be removed.");
     }

@@ -107,18 +107,20 @@ public final class ClusterBackup {
   private static void notifyFinished(PeerChannels peers, List<PeerStatus> nodes) {
     List<CompletableFuture<byte[]>> calls =
         nodes.stream()
-            .map(node ->
-                peers.call(node.address(), PeerMethod.BACKED_UP, new byte[0], NOTICE_MILLIS))
+            .map(
+                node ->
+                    peers.call(node.address(), PeerMethod.BACKED_UP, new byte[0], NOTICE_MILLIS))
             .toList();
-    calls.forEach(call ->
-        call.exceptionally(
-                failure -> {
-                  LOGGER.warn(
-                      "The backup is complete, but a node could not record it: {}",
-                      NodeHealth.rootMessage(failure));
-                  return new byte[0];
-                })
-            .join());
+    calls.forEach(
+        call ->
+            call.exceptionally(
+                    failure -> {
+                      LOGGER.warn(
+                          "The backup is complete, but a node could not record it: {}",
+                          NodeHealth.rootMessage(failure));
+                      return new byte[0];
+                    })
+                .join());
   }
 
   /**

@@ -62,13 +62,14 @@ final class PeerConnection implements FrameTransport.Listener {
     var _ =
         dialler
             .dial(address, this)
-            .whenComplete((newTransport, failure) -> {
-              if (failure == null) {
-                onConnected(newTransport);
-              } else {
-                onClosed(failure);
-              }
-            });
+            .whenComplete(
+                (newTransport, failure) -> {
+                  if (failure == null) {
+                    onConnected(newTransport);
+                  } else {
+                    onClosed(failure);
+                  }
+                });
   }
 
   private void onConnected(FrameTransport made) {

@@ -262,20 +262,21 @@ final class LogReplicator extends LogAppenderBase {
   /** Queues a call's response or failure, to be handled under the lock. */
   private <A> void handleWhenDone(CompletableFuture<A> call, Consumer<A> answered, Runnable lost) {
     var _ =
-        call.whenComplete((response, failure) -> {
-          if (failure == null) {
-            getFollower().updateLastRpcResponseTime();
-            responses.add(() -> answered.accept(response));
-          } else {
-            LOGGER.debug("{} got no response", this, failure);
-            responses.add(lost);
-          }
-          if (progressLock.isHeldByCurrentThread()) {
-            wakes.release();
-          } else {
-            sendInlineOrWake(true);
-          }
-        });
+        call.whenComplete(
+            (response, failure) -> {
+              if (failure == null) {
+                getFollower().updateLastRpcResponseTime();
+                responses.add(() -> answered.accept(response));
+              } else {
+                LOGGER.debug("{} got no response", this, failure);
+                responses.add(lost);
+              }
+              if (progressLock.isHeldByCurrentThread()) {
+                wakes.release();
+              } else {
+                sendInlineOrWake(true);
+              }
+            });
   }
 
   /**

@@ -25,14 +25,15 @@ class ForwardMessageTest {
   private static void assertNobodyKnows(byte[] message, int commands) {
     assertThat(ForwardMessage.decodeResponses(message, commands))
         .hasSize(commands)
-        .allSatisfy(answer ->
-            assertThat(answer)
-                .isInstanceOfSatisfying(
-                    LeaderForwarder.Failure.class,
-                    refused ->
-                        assertThat(refused.error())
-                            .isInstanceOf(OutcomeUnknownException.class)
-                            .hasMessageContaining("Retry with the same idempotency key.")));
+        .allSatisfy(
+            answer ->
+                assertThat(answer)
+                    .isInstanceOfSatisfying(
+                        LeaderForwarder.Failure.class,
+                        refused ->
+                            assertThat(refused.error())
+                                .isInstanceOf(OutcomeUnknownException.class)
+                                .hasMessageContaining("Retry with the same idempotency key.")));
   }
 
   @Test

@@ -130,9 +130,10 @@ public final class ColumnGuesser {
               Column.ROW,
               free,
               free.stream()
-                  .filter(stats ->
-                      stats.isShort()
-                          && (hasRanges || !stats.isAllDistinct() || stats.hasLetters()))
+                  .filter(
+                      stats ->
+                          stats.isShort()
+                              && (hasRanges || !stats.isAllDistinct() || stats.hasLetters()))
                   .sorted(Comparator.comparingInt(ColumnStats::changes).reversed())
                   .toList());
     }

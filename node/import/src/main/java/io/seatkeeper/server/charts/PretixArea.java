@@ -29,37 +29,40 @@ record PretixArea(
         };
     String place = cursor.jsonPath();
     ShapeReader shape = new ShapeReader(cursor);
-    cursor.readObject(field -> {
-      switch (field) {
-        case "color" -> read.color = cursor.truncatedText();
-        case "text" -> read.text = cursor.isObject() ? nestedText(cursor) : cursor.truncatedText();
-        case "name" -> read.name = cursor.truncatedText();
-        case "category" -> read.category = cursor.truncatedText();
-        case "capacity" -> read.capacity = cursor.number();
-        case "position",
-            "rotation",
-            "rectangle",
-            "circle",
-            "ellipse",
-            "polygon",
-            "width",
-            "height",
-            "radius" ->
-            shape.pretixField(field);
-        default -> onUnknownField.accept(field);
-      }
-    });
+    cursor.readObject(
+        field -> {
+          switch (field) {
+            case "color" -> read.color = cursor.truncatedText();
+            case "text" ->
+                read.text = cursor.isObject() ? nestedText(cursor) : cursor.truncatedText();
+            case "name" -> read.name = cursor.truncatedText();
+            case "category" -> read.category = cursor.truncatedText();
+            case "capacity" -> read.capacity = cursor.number();
+            case "position",
+                "rotation",
+                "rectangle",
+                "circle",
+                "ellipse",
+                "polygon",
+                "width",
+                "height",
+                "radius" ->
+                shape.pretixField(field);
+            default -> onUnknownField.accept(field);
+          }
+        });
     String text = read.text.isEmpty() ? read.name : read.text;
     return new PretixArea(place, text, read.color, shape.shape(), read.capacity, read.category);
   }
 
   private static String nestedText(DrawingCursor cursor) throws IOException {
     String[] text = {""};
-    cursor.readObject(field -> {
-      if (field.equals("text")) {
-        text[0] = cursor.truncatedText();
-      }
-    });
+    cursor.readObject(
+        field -> {
+          if (field.equals("text")) {
+            text[0] = cursor.truncatedText();
+          }
+        });
     return text[0];
   }
 

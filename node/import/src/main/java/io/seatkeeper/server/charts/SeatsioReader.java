@@ -42,20 +42,21 @@ final class SeatsioReader {
 
   Drawing read() throws IOException {
     List<Floor> singleFloor = new ArrayList<>();
-    cursor.readObject(field -> {
-      switch (field) {
-        case "name" -> name = cursor.text();
-        case "categories" -> readWrappedList(() -> categories.add(category()));
-        case "zones" -> readWrappedList(() -> zones.add(zone()));
-        case "subChart" -> {
-          if (cursor.isObject()) {
-            singleFloor.add(floor(false));
+    cursor.readObject(
+        field -> {
+          switch (field) {
+            case "name" -> name = cursor.text();
+            case "categories" -> readWrappedList(() -> categories.add(category()));
+            case "zones" -> readWrappedList(() -> zones.add(zone()));
+            case "subChart" -> {
+              if (cursor.isObject()) {
+                singleFloor.add(floor(false));
+              }
+            }
+            case "subChartFloors" -> cursor.readArray(() -> floors.add(floor(true)));
+            default -> {}
           }
-        }
-        case "subChartFloors" -> cursor.readArray(() -> floors.add(floor(true)));
-        default -> {}
-      }
-    });
+        });
     features.report(errors);
     List<Floor> drawnFloors = floors.isEmpty() ? singleFloor : floors;
     return new Drawing(name, categories, zones, drawnFloors, features.details(drawnFloors));
@@ -63,11 +64,12 @@ final class SeatsioReader {
 
   /** Reads the elements of {@code {"list": [...]}}. */
   private void readWrappedList(DrawingCursor.Reader element) throws IOException {
-    cursor.readObject(field -> {
-      if (field.equals("list")) {
-        cursor.readArray(element);
-      }
-    });
+    cursor.readObject(
+        field -> {
+          if (field.equals("list")) {
+            cursor.readArray(element);
+          }
+        });
   }
 
   private DrawnCategory category() throws IOException {
@@ -79,15 +81,16 @@ final class SeatsioReader {
           boolean accessible;
         };
     String place = cursor.jsonPath();
-    cursor.readObject(field -> {
-      switch (field) {
-        case "key" -> fields.key = cursor.text();
-        case "label" -> fields.label = cursor.text();
-        case "color" -> fields.color = cursor.truncatedText();
-        case "accessible" -> fields.accessible = cursor.flag();
-        default -> {}
-      }
-    });
+    cursor.readObject(
+        field -> {
+          switch (field) {
+            case "key" -> fields.key = cursor.text();
+            case "label" -> fields.label = cursor.text();
+            case "color" -> fields.color = cursor.truncatedText();
+            case "accessible" -> fields.accessible = cursor.flag();
+            default -> {}
+          }
+        });
     return new DrawnCategory(place, fields.key, fields.label, fields.color, fields.accessible);
   }
 
@@ -99,14 +102,15 @@ final class SeatsioReader {
           @Nullable Position focalPoint;
         };
     String place = cursor.jsonPath();
-    cursor.readObject(field -> {
-      switch (field) {
-        case "key" -> fields.key = cursor.text();
-        case "label" -> fields.label = cursor.text();
-        case "focalPoint" -> fields.focalPoint = cursor.isNull() ? null : cursor.position();
-        default -> {}
-      }
-    });
+    cursor.readObject(
+        field -> {
+          switch (field) {
+            case "key" -> fields.key = cursor.text();
+            case "label" -> fields.label = cursor.text();
+            case "focalPoint" -> fields.focalPoint = cursor.isNull() ? null : cursor.position();
+            default -> {}
+          }
+        });
     return new DrawnZone(place, fields.key, fields.label, fields.focalPoint);
   }
 
@@ -130,16 +134,17 @@ final class SeatsioReader {
     SubChart read = subChart(true);
     List<Part> parts = new ArrayList<>();
     parts.add(partOutsideSections(place, "", "", read.rows, read.tables, read.booths, read.areas));
-    read.rowsOfSections.forEach((section, rows) ->
-        parts.add(
-            partOutsideSections(
-                place,
-                section,
-                read.displayedSections.getOrDefault(section, ""),
-                rows,
-                List.of(),
-                List.of(),
-                List.of())));
+    read.rowsOfSections.forEach(
+        (section, rows) ->
+            parts.add(
+                partOutsideSections(
+                    place,
+                    section,
+                    read.displayedSections.getOrDefault(section, ""),
+                    rows,
+                    List.of(),
+                    List.of(),
+                    List.of())));
     parts.addAll(read.sections);
     Floor floor = new Floor(place, read.focalPoint, parts, read.scenery);
     if (oneOfSeveral) {
@@ -174,29 +179,31 @@ final class SeatsioReader {
 
   private SubChart subChart(boolean withSections) throws IOException {
     SubChart subChart = new SubChart();
-    cursor.readObject(field -> {
-      switch (field) {
-        case "focalPoint" -> subChart.focalPoint = cursor.isNull() ? null : cursor.position();
-        case "floorName" -> subChart.floorName = cursor.truncatedText();
-        case "floorDisplayName" -> subChart.floorDisplayName = cursor.truncatedText();
-        case "rows" -> cursor.readArray(() -> row(subChart, withSections));
-        case "tables" -> cursor.readArray(() -> subChart.tables.add(table()));
-        case "booths" -> cursor.readArray(() -> subChart.booths.add(booth()));
-        case "generalAdmissionAreas" -> cursor.readArray(() -> subChart.areas.add(area()));
-        case "shapes", "texts" -> cursor.readArray(() -> subChart.scenery.add(scenery()));
-        case "sections" ->
-            cursor.readArray(() -> {
-              if (withSections) {
-                subChart.sections.add(section());
-              } else {
-                cursor.reportError(
-                    ImportError.Code.NESTED_SECTION,
-                    "A section is nested in another one: draw them side by side.");
-              }
-            });
-        default -> features.recordChartField(field);
-      }
-    });
+    cursor.readObject(
+        field -> {
+          switch (field) {
+            case "focalPoint" -> subChart.focalPoint = cursor.isNull() ? null : cursor.position();
+            case "floorName" -> subChart.floorName = cursor.truncatedText();
+            case "floorDisplayName" -> subChart.floorDisplayName = cursor.truncatedText();
+            case "rows" -> cursor.readArray(() -> row(subChart, withSections));
+            case "tables" -> cursor.readArray(() -> subChart.tables.add(table()));
+            case "booths" -> cursor.readArray(() -> subChart.booths.add(booth()));
+            case "generalAdmissionAreas" -> cursor.readArray(() -> subChart.areas.add(area()));
+            case "shapes", "texts" -> cursor.readArray(() -> subChart.scenery.add(scenery()));
+            case "sections" ->
+                cursor.readArray(
+                    () -> {
+                      if (withSections) {
+                        subChart.sections.add(section());
+                      } else {
+                        cursor.reportError(
+                            ImportError.Code.NESTED_SECTION,
+                            "A section is nested in another one: draw them side by side.");
+                      }
+                    });
+            default -> features.recordChartField(field);
+          }
+        });
     return subChart;
   }
 
@@ -212,18 +219,19 @@ final class SeatsioReader {
           SubChart subChart = new SubChart();
         };
     String place = cursor.jsonPath();
-    cursor.readObject(field -> {
-      switch (field) {
-        case "label" -> read.label = cursor.text();
-        case "displayLabel" -> read.displayed = cursor.text();
-        case "zone" -> read.zone = cursor.text();
-        case "entrance" -> read.entrance = cursor.text();
-        case "categoryKey" -> read.category = cursor.text();
-        case "topLeft" -> read.topLeft = cursor.isNull() ? Position.ORIGIN : cursor.position();
-        case "subChart" -> read.subChart = subChart(false);
-        default -> {}
-      }
-    });
+    cursor.readObject(
+        field -> {
+          switch (field) {
+            case "label" -> read.label = cursor.text();
+            case "displayLabel" -> read.displayed = cursor.text();
+            case "zone" -> read.zone = cursor.text();
+            case "entrance" -> read.entrance = cursor.text();
+            case "categoryKey" -> read.category = cursor.text();
+            case "topLeft" -> read.topLeft = cursor.isNull() ? Position.ORIGIN : cursor.position();
+            case "subChart" -> read.subChart = subChart(false);
+            default -> {}
+          }
+        });
     return new Part(
         place,
         read.label,
@@ -249,16 +257,17 @@ final class SeatsioReader {
         };
     List<Seat> seats = new ArrayList<>();
     String place = cursor.jsonPath();
-    cursor.readObject(field -> {
-      switch (field) {
-        case "label" -> fields.label = cursor.text();
-        case "displayLabel" -> fields.displayed = cursor.text();
-        case "sectionLabel" -> fields.section = cursor.text();
-        case "sectionDisplayedLabel" -> fields.displayedSection = cursor.text();
-        case "seats" -> cursor.readArray(() -> seats.add(seat(place, seats.size())));
-        default -> {}
-      }
-    });
+    cursor.readObject(
+        field -> {
+          switch (field) {
+            case "label" -> fields.label = cursor.text();
+            case "displayLabel" -> fields.displayed = cursor.text();
+            case "sectionLabel" -> fields.section = cursor.text();
+            case "sectionDisplayedLabel" -> fields.displayedSection = cursor.text();
+            case "seats" -> cursor.readArray(() -> seats.add(seat(place, seats.size())));
+            default -> {}
+          }
+        });
     cursor.countObjects(seats.size());
     List<Row> rows = chart.rows;
     if (mayNameSection && !fields.section.isEmpty()) {
@@ -283,19 +292,20 @@ final class SeatsioReader {
           boolean companion;
           boolean restrictedView;
         };
-    cursor.readObject(field -> {
-      switch (field) {
-        case "label" -> fields.label = cursor.text();
-        case "displayLabel" -> fields.displayed = cursor.text();
-        case "categoryKey" -> fields.category = cursor.text();
-        case "x" -> fields.x = cursor.number();
-        case "y" -> fields.y = cursor.number();
-        case "accessible" -> fields.accessible = cursor.flag();
-        case "companionSeat" -> fields.companion = cursor.flag();
-        case "restrictedView" -> fields.restrictedView = cursor.flag();
-        default -> features.recordSeatField(field, marks);
-      }
-    });
+    cursor.readObject(
+        field -> {
+          switch (field) {
+            case "label" -> fields.label = cursor.text();
+            case "displayLabel" -> fields.displayed = cursor.text();
+            case "categoryKey" -> fields.category = cursor.text();
+            case "x" -> fields.x = cursor.number();
+            case "y" -> fields.y = cursor.number();
+            case "accessible" -> fields.accessible = cursor.flag();
+            case "companionSeat" -> fields.companion = cursor.flag();
+            case "restrictedView" -> fields.restrictedView = cursor.flag();
+            default -> features.recordSeatField(field, marks);
+          }
+        });
     Seat seat =
         new Seat(
             parent,
@@ -339,13 +349,14 @@ final class SeatsioReader {
     boolean[] isWhole = {false};
     List<Seat> chairs = new ArrayList<>();
     CommonFields fields = new CommonFields();
-    cursor.readObject(field -> {
-      switch (field) {
-        case "bookAsAWhole" -> isWhole[0] = cursor.flag();
-        case "seats" -> cursor.readArray(() -> chairs.add(seat(fields.place, chairs.size())));
-        default -> fields.readField(field);
-      }
-    });
+    cursor.readObject(
+        field -> {
+          switch (field) {
+            case "bookAsAWhole" -> isWhole[0] = cursor.flag();
+            case "seats" -> cursor.readArray(() -> chairs.add(seat(fields.place, chairs.size())));
+            default -> fields.readField(field);
+          }
+        });
     cursor.countObjects(isWhole[0] ? 1 : chairs.size());
     Shape shape = fields.shape.shape();
     return new Table(
@@ -362,13 +373,14 @@ final class SeatsioReader {
   private Booth booth() throws IOException {
     boolean[] isAccessible = {false};
     CommonFields fields = new CommonFields();
-    cursor.readObject(field -> {
-      if (field.equals("accessible")) {
-        isAccessible[0] = cursor.flag();
-      } else {
-        fields.readField(field);
-      }
-    });
+    cursor.readObject(
+        field -> {
+          if (field.equals("accessible")) {
+            isAccessible[0] = cursor.flag();
+          } else {
+            fields.readField(field);
+          }
+        });
     cursor.countObjects(1);
     return new Booth(
         fields.place,
@@ -387,16 +399,17 @@ final class SeatsioReader {
     boolean[] variable = {false};
     double[] occupancy = {Double.NaN, Double.NaN};
     CommonFields fields = new CommonFields();
-    cursor.readObject(field -> {
-      switch (field) {
-        case "bookAsAWhole" -> isWhole[0] = cursor.flag();
-        case "capacity" -> capacity[0] = cursor.number();
-        case "variableOccupancy" -> variable[0] = cursor.flag();
-        case "minOccupancy" -> occupancy[0] = cursor.number();
-        case "maxOccupancy" -> occupancy[1] = cursor.number();
-        default -> fields.readField(field);
-      }
-    });
+    cursor.readObject(
+        field -> {
+          switch (field) {
+            case "bookAsAWhole" -> isWhole[0] = cursor.flag();
+            case "capacity" -> capacity[0] = cursor.number();
+            case "variableOccupancy" -> variable[0] = cursor.flag();
+            case "minOccupancy" -> occupancy[0] = cursor.number();
+            case "maxOccupancy" -> occupancy[1] = cursor.number();
+            default -> fields.readField(field);
+          }
+        });
     cursor.countObjects(1);
     Shape shape = fields.shape.shape();
     Area area =
@@ -425,15 +438,16 @@ final class SeatsioReader {
           String ofText = "";
         };
     ShapeReader shape = new ShapeReader(cursor);
-    cursor.readObject(field -> {
-      switch (field) {
-        case "text", "label" -> fields.text = cursor.truncatedText();
-        case "icon" -> fields.icon = cursor.isObject() ? "" : cursor.truncatedText();
-        case "fillColor" -> fields.fill = cursor.truncatedText();
-        case "textColor" -> fields.ofText = cursor.truncatedText();
-        default -> shape.seatsioField(field);
-      }
-    });
+    cursor.readObject(
+        field -> {
+          switch (field) {
+            case "text", "label" -> fields.text = cursor.truncatedText();
+            case "icon" -> fields.icon = cursor.isObject() ? "" : cursor.truncatedText();
+            case "fillColor" -> fields.fill = cursor.truncatedText();
+            case "textColor" -> fields.ofText = cursor.truncatedText();
+            default -> shape.seatsioField(field);
+          }
+        });
     return new Scenery(
         fields.text.isEmpty() ? fields.icon : fields.text,
         fields.fill.isEmpty() ? fields.ofText : fields.fill,

@@ -201,9 +201,10 @@ final class PlanLabelSeries {
     for (List<Candidate> column : columns.values()) {
       if (isSeries(column)) {
         IntStream.range(0, column.size())
-            .filter(i ->
-                !column.get(i).fits()
-                    || (!column.get(i).hasRival() && countSequenceNeighbours(column, i) > 0))
+            .filter(
+                i ->
+                    !column.get(i).fits()
+                        || (!column.get(i).hasRival() && countSequenceNeighbours(column, i) > 0))
             .forEach(i -> accept(column.get(i)));
       }
     }

@@ -148,10 +148,11 @@ public final class ApiKeyCache {
   /** The documents with the ended sessions and the staff grants of all workspaces. */
   public static List<StoredDocument> readAuthDocuments(ShardView catalogue) {
     return catalogue.workspaces().stream()
-        .flatMap(workspace ->
-            Stream.of(RevokedSessions.DOCUMENT, StaffGrants.KIND.prefix() + StaffGrants.NAME)
-                .flatMap(
-                    name -> Stream.ofNullable(catalogue.document(workspace.workspace(), name))))
+        .flatMap(
+            workspace ->
+                Stream.of(RevokedSessions.DOCUMENT, StaffGrants.KIND.prefix() + StaffGrants.NAME)
+                    .flatMap(
+                        name -> Stream.ofNullable(catalogue.document(workspace.workspace(), name))))
         .toList();
   }
 

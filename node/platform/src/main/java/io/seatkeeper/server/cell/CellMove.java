@@ -123,9 +123,10 @@ public record CellMove(
   /** Null if the group has never moved from or to this catalogue's cell. */
   public static @Nullable StoredDocument documentOf(ShardView catalogue, String group) {
     return catalogue.workspaces().stream()
-        .flatMap(each ->
-            Stream.ofNullable(
-                catalogue.indexes().residentDocument(each.workspace(), KIND.prefix() + group)))
+        .flatMap(
+            each ->
+                Stream.ofNullable(
+                    catalogue.indexes().residentDocument(each.workspace(), KIND.prefix() + group)))
         .findFirst()
         .orElse(null);
   }

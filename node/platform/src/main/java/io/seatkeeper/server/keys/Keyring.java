@@ -52,11 +52,12 @@ public final class Keyring {
       return new Stored(
           VersionedFeature.SEALED_SECRETS.isEnabledAt(view.behaviourVersion()),
           view.workspaces().stream()
-              .map(workspace ->
-                  new OfWorkspace(
-                      workspace,
-                      StoredSigningKey.listOf(view, workspace.workspace()),
-                      BuyerSecrets.of(view, workspace)))
+              .map(
+                  workspace ->
+                      new OfWorkspace(
+                          workspace,
+                          StoredSigningKey.listOf(view, workspace.workspace()),
+                          BuyerSecrets.of(view, workspace)))
               .toList());
     }
   }
@@ -91,10 +92,11 @@ public final class Keyring {
     Set<String> missingHashes = new HashSet<>();
     for (OfWorkspace each : latest.workspaces) {
       List<String> buyers = new ArrayList<>();
-      each.buyerSecrets.forEach((hash, secret) -> {
-        String plainSecret = secret.isEmpty() ? null : sealing.open(secret);
-        var _ = plainSecret == null ? missingHashes.add(hash) : buyers.add(plainSecret);
-      });
+      each.buyerSecrets.forEach(
+          (hash, secret) -> {
+            String plainSecret = secret.isEmpty() ? null : sealing.open(secret);
+            var _ = plainSecret == null ? missingHashes.add(hash) : buyers.add(plainSecret);
+          });
       workspaces
           .computeIfAbsent(
               each.view.workspace(), _ -> new SigningKeys(each.view.tokenSecret(), time::millis))
@@ -177,11 +179,12 @@ public final class Keyring {
   /** The key that sealed the newest valid signing key which this node can open; null for none. */
   private @Nullable String firstSealingKey(Stream<OfWorkspace> candidates) {
     return candidates
-        .flatMap(candidate -> {
-          Set<String> endedIds = StoredSigningKey.endedIds(candidate.versions);
-          return candidate.versions.reversed().stream()
-              .filter(version -> version.active() && !endedIds.contains(version.id()));
-        })
+        .flatMap(
+            candidate -> {
+              Set<String> endedIds = StoredSigningKey.endedIds(candidate.versions);
+              return candidate.versions.reversed().stream()
+                  .filter(version -> version.active() && !endedIds.contains(version.id()));
+            })
         .map(StoredSigningKey::sealingKeyId)
         .filter(sealing.ids()::contains)
         .findFirst()

@@ -130,25 +130,29 @@ public final class LiveFeed implements AutoCloseable {
       return Future.failedFuture(new TooManyWatchersException(limits.watchers()));
     }
     Promise<Void> start = Promise.promise();
-    executor.execute(() -> {
-      try {
-        ShardFeed feed = feedOf(event);
-        EventSubscribers channel = feed.subscribe(event);
-        context.runOnContext(_ -> {
-          if (channel == null) {
+    executor.execute(
+        () -> {
+          try {
+            ShardFeed feed = feedOf(event);
+            EventSubscribers channel = feed.subscribe(event);
+            context.runOnContext(
+                _ -> {
+                  if (channel == null) {
+                    counters.watching.decrementAndGet();
+                    start.fail(new EventUnknownException(event));
+                  } else {
+                    startStream(
+                        new PendingWatcher(feed, channel, event, lastEventId, context),
+                        request,
+                        opener);
+                    start.complete();
+                  }
+                });
+          } catch (RuntimeException e) {
             counters.watching.decrementAndGet();
-            start.fail(new EventUnknownException(event));
-          } else {
-            startStream(
-                new PendingWatcher(feed, channel, event, lastEventId, context), request, opener);
-            start.complete();
+            context.runOnContext(_ -> start.fail(e));
           }
         });
-      } catch (RuntimeException e) {
-        counters.watching.decrementAndGet();
-        context.runOnContext(_ -> start.fail(e));
-      }
-    });
     return start.future();
   }
 
@@ -192,11 +196,12 @@ public final class LiveFeed implements AutoCloseable {
             time);
     EventSubscribers.Group group = channel.addWatcher(opening.context(), watcher);
     Runnable leave =
-        once(() -> {
-          watcher.onDisconnected();
-          channel.removeWatcher(group, watcher);
-          unsubscribe(opening);
-        });
+        once(
+            () -> {
+              watcher.onDisconnected();
+              channel.removeWatcher(group, watcher);
+              unsubscribe(opening);
+            });
     response.exceptionHandler(_ -> leave.run());
     response.closeHandler(_ -> leave.run());
     response.endHandler(_ -> leave.run());
@@ -210,10 +215,11 @@ public final class LiveFeed implements AutoCloseable {
     if (lastEventId == null) {
       watcher.startWithFullMap();
     } else {
-      executor.execute(() -> {
-        EncodedChanges missed = readMissedChanges(opening.feed().shard(), channel, lastEventId);
-        opening.context().runOnContext(_ -> watcher.resume(missed));
-      });
+      executor.execute(
+          () -> {
+            EncodedChanges missed = readMissedChanges(opening.feed().shard(), channel, lastEventId);
+            opening.context().runOnContext(_ -> watcher.resume(missed));
+          });
     }
   }
 

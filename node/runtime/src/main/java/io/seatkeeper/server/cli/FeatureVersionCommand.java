@@ -46,16 +46,17 @@ public final class FeatureVersionCommand extends AdminCommand.Subcommand {
     int version = to == null ? NodeBuildInfo.current().behaviour() : to;
     NumberBounds.check(
         "--to", version, NodeBuildInfo.MINIMUM_VERSION, NodeBuildInfo.current().behaviour());
-    return runOnCluster(setup -> {
-      if (switches) {
-        ShardVersions.switchAll(setup, version, System.out::println);
-      } else {
-        List<PeerStatus> nodes = setup.hellos();
-        printVersions(nodes);
-        printOtherCells(setup, nodes);
-      }
-      return ExitCode.OK;
-    });
+    return runOnCluster(
+        setup -> {
+          if (switches) {
+            ShardVersions.switchAll(setup, version, System.out::println);
+          } else {
+            List<PeerStatus> nodes = setup.hellos();
+            printVersions(nodes);
+            printOtherCells(setup, nodes);
+          }
+          return ExitCode.OK;
+        });
   }
 
   /** The last part of an upgrade: switches to the newest version that all nodes support. */

@@ -144,20 +144,23 @@ class MinimumVersionTest {
             cell("us", NodeIdentity.founder(1).inCell(1), addressOf(us)));
     CountDownLatch twoAttempts = new CountDownLatch(2);
     PeerService oldBuild = new PeerService();
-    oldBuild.registerBlocking(PeerMethod.HELLO, _ -> {
-      twoAttempts.countDown();
-      return statusOfAnOldBuild();
-    });
+    oldBuild.registerBlocking(
+        PeerMethod.HELLO,
+        _ -> {
+          twoAttempts.countDown();
+          return statusOfAnOldBuild();
+        });
     InetSocketAddress address = new InetSocketAddress(clusterOf(us).host(), clusterOf(us).port());
 
     try (Node node = openOldCell(eu, identity, cells)) {
       Future<?> gate;
       try (PeerPort _ = new PeerPort(address, null, oldBuild)) {
         gate =
-            starter.submit(() -> {
-              MinimumVersionGate.await(node, eu.node());
-              return null;
-            });
+            starter.submit(
+                () -> {
+                  MinimumVersionGate.await(node, eu.node());
+                  return null;
+                });
         twoAttempts.await();
 
         assertThat(versionOf(node.shard())).isEqualTo(OLD_WITH_CELLS);
@@ -185,11 +188,13 @@ class MinimumVersionTest {
   void shouldServeAnAddedShardOnlyOnceItHasTheMinimumVersion() {
     try (Node node = openOldNode(member("eu", List.of()), NodeIdentity.founder(1))) {
       CompletableFuture<Integer> firstServedVersion = new CompletableFuture<>();
-      node.router().onEveryShard(shard -> {
-        if (shard.name().equals("s1")) {
-          firstServedVersion.complete(versionOf(shard));
-        }
-      });
+      node.router()
+          .onEveryShard(
+              shard -> {
+                if (shard.name().equals("s1")) {
+                  firstServedVersion.complete(versionOf(shard));
+                }
+              });
       String voters = InitialVoters.fromCatalogue(node.replica("main"), node.identity()).text();
       new ClusterDocuments(node.shard()).create("log/shard.s1", voters);
       Until.holds(

@@ -236,11 +236,12 @@ public final class SmtpClient implements AutoCloseable {
     }
     List<MailAttachment> images =
         email.body().images().stream()
-            .map(image ->
-                AttachmentStream.attachmentOf(Buffer.buffer(image.content().toArray()))
-                    .setContentType(image.contentType())
-                    .setContentId("<" + image.contentId() + ">")
-                    .setDisposition("inline"))
+            .map(
+                image ->
+                    AttachmentStream.attachmentOf(Buffer.buffer(image.content().toArray()))
+                        .setContentType(image.contentType())
+                        .setContentId("<" + image.contentId() + ">")
+                        .setDisposition("inline"))
             .toList();
     if (!images.isEmpty()) {
       message.setInlineAttachment(images);

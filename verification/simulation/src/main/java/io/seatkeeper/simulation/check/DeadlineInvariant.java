@@ -81,8 +81,10 @@ final class DeadlineInvariant {
           case Command.RestoreBookings restore ->
               restore.orders().stream()
                   .map(restoredOrder -> OrderCodec.decode(restoredOrder.order()))
-                  .anyMatch(order ->
-                      order.reference().equals(reference) && order.state() == OrderState.EXPIRED);
+                  .anyMatch(
+                      order ->
+                          order.reference().equals(reference)
+                              && order.state() == OrderState.EXPIRED);
           default -> false;
         };
   }
@@ -123,13 +125,14 @@ final class DeadlineInvariant {
     }
     Set<Long> expiredTokens = new LinkedHashSet<>();
     earliestDeadline = Long.MAX_VALUE;
-    tokens.forEach((token, deadline) -> {
-      if (deadline <= logMillis) {
-        expiredTokens.add(token);
-      } else {
-        earliestDeadline = Math.min(earliestDeadline, deadline);
-      }
-    });
+    tokens.forEach(
+        (token, deadline) -> {
+          if (deadline <= logMillis) {
+            expiredTokens.add(token);
+          } else {
+            earliestDeadline = Math.min(earliestDeadline, deadline);
+          }
+        });
     for (long token : expiredTokens) {
       Long deadline = tokens.remove(token);
       if (deadline != null && ended.remove(token)) {
@@ -265,11 +268,12 @@ final class DeadlineInvariant {
   /** Removes a group's open orders, and returns each with its remaining time. */
   Map<OpenOrderKey, Long> extractOrders(String group, long logMillis) {
     Map<OpenOrderKey, Long> result = new LinkedHashMap<>();
-    orders.forEach((order, deadline) -> {
-      if (order.group().equals(group)) {
-        result.put(order, deadline - logMillis);
-      }
-    });
+    orders.forEach(
+        (order, deadline) -> {
+          if (order.group().equals(group)) {
+            result.put(order, deadline - logMillis);
+          }
+        });
     orders.keySet().removeAll(result.keySet());
     return result;
   }
@@ -297,13 +301,14 @@ final class DeadlineInvariant {
     Map<Long, Long> latest = new LinkedHashMap<>(expiredTombstones);
     latest.putAll(tombstones());
     List<Tombstone> tombstones = new ArrayList<>();
-    latest.forEach((token, deadline) -> {
-      long frozenDeadline = atFreeze.getOrDefault(token, since);
-      if (deadline > since) {
-        long minMillis = frozenDeadline > logMillis ? frozenDeadline - since : 0;
-        tombstones.add(new Tombstone(token, minMillis, deadline - since));
-      }
-    });
+    latest.forEach(
+        (token, deadline) -> {
+          long frozenDeadline = atFreeze.getOrDefault(token, since);
+          if (deadline > since) {
+            long minMillis = frozenDeadline > logMillis ? frozenDeadline - since : 0;
+            tombstones.add(new Tombstone(token, minMillis, deadline - since));
+          }
+        });
     return tombstones;
   }
 

@@ -182,8 +182,9 @@ final class PurchaseLimitInvariant {
   }
 
   void checkAll(ShardView view, List<String> faults) {
-    quantities.forEach((number, counts) ->
-        counts.keySet().forEach(buyer -> compareBuyerCount(view, number, buyer, faults)));
+    quantities.forEach(
+        (number, counts) ->
+            counts.keySet().forEach(buyer -> compareBuyerCount(view, number, buyer, faults)));
   }
 
   private void compareBuyerCount(ShardView view, int number, String buyer, List<String> faults) {

@@ -35,8 +35,10 @@ public final class NaiveWaitingList implements WaitingListView {
   public List<WaitingListEntry> waitingFor(String category) {
     return entries.stream()
         .filter(entry -> entry.status() == Status.WAITING)
-        .filter(entry ->
-            entry.demand().categories().isEmpty() || entry.demand().categories().contains(category))
+        .filter(
+            entry ->
+                entry.demand().categories().isEmpty()
+                    || entry.demand().categories().contains(category))
         .toList();
   }
 
@@ -75,8 +77,9 @@ public final class NaiveWaitingList implements WaitingListView {
   public List<WaitingListEntry> queueHeads(String category) {
     Set<Demand> seen = new HashSet<>();
     return waitingFor(category).stream()
-        .filter(entry ->
-            seen.add(new Demand(entry.demand().quantity(), List.of(), entry.demand().split())))
+        .filter(
+            entry ->
+                seen.add(new Demand(entry.demand().quantity(), List.of(), entry.demand().split())))
         .toList();
   }
 

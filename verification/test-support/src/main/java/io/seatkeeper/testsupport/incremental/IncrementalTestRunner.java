@@ -104,12 +104,13 @@ final class IncrementalTestRunner {
       try (Stream<Path> files = Files.walk(folder)) {
         files
             .filter(file -> file.toString().endsWith("Test.java"))
-            .forEach(file ->
-                byName
-                    .computeIfAbsent(
-                        String.valueOf(file.getFileName()).replaceFirst("\\.java$", ""),
-                        _ -> new ArrayList<>())
-                    .add(new TestSelection(module, file, "")));
+            .forEach(
+                file ->
+                    byName
+                        .computeIfAbsent(
+                            String.valueOf(file.getFileName()).replaceFirst("\\.java$", ""),
+                            _ -> new ArrayList<>())
+                        .add(new TestSelection(module, file, "")));
       }
     }
     return byName;

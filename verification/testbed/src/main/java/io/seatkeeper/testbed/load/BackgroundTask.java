@@ -13,13 +13,14 @@ public final class BackgroundTask {
     Thread.ofPlatform()
         .name(name)
         .daemon()
-        .start(() -> {
-          try {
-            result.complete(work.call());
-          } catch (Exception e) {
-            result.completeExceptionally(e);
-          }
-        });
+        .start(
+            () -> {
+              try {
+                result.complete(work.call());
+              } catch (Exception e) {
+                result.completeExceptionally(e);
+              }
+            });
     return result;
   }
 }

@@ -131,9 +131,10 @@ public final class EmbedHandler implements Handler<HttpServerRequest> {
   private static Content card(Optional<PricedListing> event, EventListingTexts words) {
     return event
         .map(listing -> new Content(200, Map.of("card", EventCard.of(listing, words))))
-        .orElseGet(() ->
-            Content.notice(
-                404, words.text("shows.embedUnknown"), words.text("shows.embedUnknownHint")));
+        .orElseGet(
+            () ->
+                Content.notice(
+                    404, words.text("shows.embedUnknown"), words.text("shows.embedUnknownHint")));
   }
 
   private static Content list(

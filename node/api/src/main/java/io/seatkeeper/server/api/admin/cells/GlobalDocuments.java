@@ -84,9 +84,10 @@ final class GlobalDocuments implements GlobalData {
     // Pictures are archived, and named by their content.
     return catalogue.read(ShardView::workspaces).stream()
         .map(WorkspaceView::workspace)
-        .flatMap(workspace ->
-            catalogue.read(view -> PictureStore.listNames(view, workspace, "")).stream()
-                .map(name -> new Item(workspace, kind.prefix() + name, 0)));
+        .flatMap(
+            workspace ->
+                catalogue.read(view -> PictureStore.listNames(view, workspace, "")).stream()
+                    .map(name -> new Item(workspace, kind.prefix() + name, 0)));
   }
 
   @Override

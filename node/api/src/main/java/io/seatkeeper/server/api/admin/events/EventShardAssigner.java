@@ -126,12 +126,14 @@ public final class EventShardAssigner {
   /** Archived events cause no load. Placements break ties, because they precede their events. */
   private synchronized String pickLeastLoadedShard(String key) {
     long now = shards.catalogue().logMillis();
-    assigned.removeIf(each ->
-        now - each.logMillis > CREATION_MILLIS || ShardRouter.isActiveOn(each.shard, each.key));
+    assigned.removeIf(
+        each ->
+            now - each.logMillis > CREATION_MILLIS || ShardRouter.isActiveOn(each.shard, each.key));
     Comparator<Shard> load =
         Comparator.comparingLong(this::eventCountOn)
-            .thenComparingInt(shard ->
-                shards.catalogue().read(view -> view.indexes().placementsOn(shard.name())));
+            .thenComparingInt(
+                shard ->
+                    shards.catalogue().read(view -> view.indexes().placementsOn(shard.name())));
     Shard emptiest = Collections.min(AddedShards.acceptingEvents(shards), load);
     assigned.add(new Assignment(key, emptiest, now));
     return emptiest.name();

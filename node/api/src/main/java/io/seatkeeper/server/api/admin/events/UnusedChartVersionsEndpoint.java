@@ -126,11 +126,13 @@ final class UnusedChartVersionsEndpoint {
     Set<Integer> usedVersions = new HashSet<>();
     for (Shard shard : shards.eventShards()) {
       usedVersions.addAll(
-          shard.<List<Integer>>read(view ->
-              Stream.concat(view.events().stream(), view.deletedEvents().stream())
-                  .filter(each -> each.workspace().equals(workspace) && each.chart().equals(chart))
-                  .map(EventView::chartVersion)
-                  .toList()));
+          shard.<List<Integer>>read(
+              view ->
+                  Stream.concat(view.events().stream(), view.deletedEvents().stream())
+                      .filter(
+                          each -> each.workspace().equals(workspace) && each.chart().equals(chart))
+                      .map(EventView::chartVersion)
+                      .toList()));
     }
     ShardReads.catchUp(List.of(shards.catalogue()), CATCH_UP);
     usedVersions.addAll(wordingArchive.chartVersionsInUse(workspace, chart));

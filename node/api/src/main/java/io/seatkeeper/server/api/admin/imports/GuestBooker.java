@@ -241,10 +241,11 @@ final class GuestBooker {
     for (ImportedOrder.Correction each : importedOrder.corrections()) {
       OrderService.LoadedOrder order = orders.find(event, importedOrder.order.reference());
       Problem rejection =
-          rejectionOf(() ->
-              each.taken().isEmpty()
-                  ? operations.removePlaces(order, each.returned())
-                  : operations.exchangeFreeTickets(order, each.returned(), each.taken()));
+          rejectionOf(
+              () ->
+                  each.taken().isEmpty()
+                      ? operations.removePlaces(order, each.returned())
+                      : operations.exchangeFreeTickets(order, each.returned(), each.taken()));
       if (rejection != null) {
         return rejection;
       }

@@ -105,8 +105,10 @@ public final class CellMover {
         cells.directory().active().stream()
             .filter(cell -> cell.name().equals(cellName))
             .findFirst()
-            .orElseThrow(() ->
-                new PeerRefusedException("There is no cell " + cellName + ". See 'admin cells'."));
+            .orElseThrow(
+                () ->
+                    new PeerRefusedException(
+                        "There is no cell " + cellName + ". See 'admin cells'."));
     ShardPlacementView placement = log.placement(group);
     if (placement == null && cells.directory().isPrimary()) {
       throw new PeerRefusedException(

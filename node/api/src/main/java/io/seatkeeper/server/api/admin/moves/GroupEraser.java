@@ -81,9 +81,10 @@ record GroupEraser(
     log.requireCurrent(move);
     for (List<PersonalDataChange> batch :
         records.stream()
-            .map(record ->
-                PersonalDataChange.erase(
-                    record.workspace(), record.kind(), record.key(), record.revision()))
+            .map(
+                record ->
+                    PersonalDataChange.erase(
+                        record.workspace(), record.kind(), record.key(), record.revision()))
             .gather(Gatherers.windowFixed(BATCH))
             .toList()) {
       if (!fences.replace(move.group(), Optional::isPresent, fence, batch)) {

@@ -66,10 +66,11 @@ public record LaterStarts(DocumentStore<LaterEventChanges> undecided, RunSchedul
         .filter(other -> !(isRestored && changes.restoredSameTimeAs().contains(other)))
         .filter(other -> !(isLater && changes.sameTimeAs().contains(other)))
         .findFirst()
-        .map(other ->
-            SAME_TIME.formatted(other)
-                + "Apply this change, or end the quarantine and move or cancel that date"
-                + " first.")
+        .map(
+            other ->
+                SAME_TIME.formatted(other)
+                    + "Apply this change, or end the quarantine and move or cancel that date"
+                    + " first.")
         .orElse("");
   }
 

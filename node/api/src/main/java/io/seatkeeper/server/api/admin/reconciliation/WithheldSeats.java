@@ -121,9 +121,10 @@ public final class WithheldSeats {
   public static List<UpdateObjects> unblock(ShardView shard, List<LaterSale> sales) {
     return blockCommandsByEvent(
         sales.stream()
-            .flatMap(sale ->
-                sale.places().stream()
-                    .filter(place -> isBlockedFor(shard, place, sale.blockReason()))),
+            .flatMap(
+                sale ->
+                    sale.places().stream()
+                        .filter(place -> isBlockedFor(shard, place, sale.blockReason()))),
         "");
   }
 
@@ -190,18 +191,19 @@ public final class WithheldSeats {
     List<RestoredAllocation> allocations = new ArrayList<>();
     place
         .channels()
-        .forEach((channel, quantity) -> {
-          int bookedCount =
-              Stream.of(sale.reference(), reference)
-                  .distinct()
-                  .mapToInt(owner -> event.bookedInAllotment(place.object(), channel, owner))
-                  .sum();
-          if (quantity > bookedCount) {
-            allocations.add(
-                new RestoredAllocation(
-                    place.event(), place.object(), reference, channel, quantity - bookedCount));
-          }
-        });
+        .forEach(
+            (channel, quantity) -> {
+              int bookedCount =
+                  Stream.of(sale.reference(), reference)
+                      .distinct()
+                      .mapToInt(owner -> event.bookedInAllotment(place.object(), channel, owner))
+                      .sum();
+              if (quantity > bookedCount) {
+                allocations.add(
+                    new RestoredAllocation(
+                        place.event(), place.object(), reference, channel, quantity - bookedCount));
+              }
+            });
     return allocations;
   }
 
@@ -209,8 +211,9 @@ public final class WithheldSeats {
   public static List<RestoredBooking> release(ShardView shard, LaterSale sale) {
     return sale.places().stream()
         .filter(place -> bookedQuantity(shard, place, sale.withheldReference()) > 0)
-        .map(place ->
-            new RestoredBooking(place.event(), place.object(), sale.withheldReference(), 0))
+        .map(
+            place ->
+                new RestoredBooking(place.event(), place.object(), sale.withheldReference(), 0))
         .toList();
   }
 }

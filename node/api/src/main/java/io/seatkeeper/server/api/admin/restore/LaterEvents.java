@@ -268,15 +268,16 @@ final class LaterEvents {
 
   private List<OrderLine> renumberEvents(List<OrderLine> lines) {
     return lines.stream()
-        .map(line ->
-            new OrderLine(
-                restoredNumber(line.event()),
-                line.object(),
-                line.quantity(),
-                line.ticketType(),
-                line.price(),
-                line.fee(),
-                line.typeName()))
+        .map(
+            line ->
+                new OrderLine(
+                    restoredNumber(line.event()),
+                    line.object(),
+                    line.quantity(),
+                    line.ticketType(),
+                    line.price(),
+                    line.fee(),
+                    line.typeName()))
         .toList();
   }
 }

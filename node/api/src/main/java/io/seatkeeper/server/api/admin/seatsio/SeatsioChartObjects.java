@@ -112,9 +112,11 @@ final class SeatsioChartObjects {
         if (!wholeTables.equals("true")) {
           table
               .chairs()
-              .forEach(chair ->
-                  objects.add(
-                      tableOrChair(drawn, chair.label(), chair.category(), ObjectKind.SEAT, 1)));
+              .forEach(
+                  chair ->
+                      objects.add(
+                          tableOrChair(
+                              drawn, chair.label(), chair.category(), ObjectKind.SEAT, 1)));
         }
         if (!wholeTables.equals("false")) {
           objects.add(
@@ -231,8 +233,9 @@ final class SeatsioChartObjects {
     if (run >= 0 && spot + 1 < venue.runEnd(run)) {
       info.put("rightNeighbour", venue.objectAtSpot(spot + 1).label());
     }
-    MARKS.forEach((field, mark) ->
-        info.put(field, details.marks.getOrDefault(mark, Set.of()).contains(drawn.label())));
+    MARKS.forEach(
+        (field, mark) ->
+            info.put(field, details.marks.getOrDefault(mark, Set.of()).contains(drawn.label())));
     return info.put("isAccessible", drawn.accessible())
         .put("isCompanionSeat", drawn.companion())
         .put("hasRestrictedView", drawn.restrictedView());

@@ -83,12 +83,13 @@ record SeatsioEventConfig(
         !request.json().containsKey("categories")
             ? categories
             : request.objects("categories").stream()
-                .map(item ->
-                    new OwnCategory(
-                        item.text("key"),
-                        item.text("label"),
-                        item.text("color"),
-                        item.flag("accessible")))
+                .map(
+                    item ->
+                        new OwnCategory(
+                            item.text("key"),
+                            item.text("label"),
+                            item.text("color"),
+                            item.flag("accessible")))
                 .toList();
     Map<String, String> byLabel =
         new LinkedHashMap<>(

@@ -140,8 +140,9 @@ final class SeatsioReport {
     Dimension dimension = Objects.requireNonNull(dimensions.get(dimensionName));
     Map<String, List<Item>> groups = new LinkedHashMap<>();
     dimension.always.forEach(name -> groups.put(name, new ArrayList<>()));
-    items.forEach(item ->
-        groups.computeIfAbsent(dimension.group.apply(item), _ -> new ArrayList<>()).add(item));
+    items.forEach(
+        item ->
+            groups.computeIfAbsent(dimension.group.apply(item), _ -> new ArrayList<>()).add(item));
     return groups;
   }
 
@@ -152,9 +153,10 @@ final class SeatsioReport {
     Map<String, List<Item>> groups = groupBy(items, type);
     groups.keySet().removeIf(name -> onlyGroup != null && !onlyGroup.equals(name));
     Buffer json = Buffer.buffer("{");
-    groups.forEach((name, its) ->
-        appendJsonArray(
-            json.appendString((json.length() == 1 ? "" : ",") + Json.encode(name) + ":"), its));
+    groups.forEach(
+        (name, its) ->
+            appendJsonArray(
+                json.appendString((json.length() == 1 ? "" : ",") + Json.encode(name) + ":"), its));
     return new ApiResponse(200, ApiResponse.JSON, json.appendString("}"), List.of());
   }
 
@@ -193,26 +195,28 @@ final class SeatsioReport {
   private JsonObject summaries(List<Item> items, String dimensionName, boolean deep) {
     JsonObject result = new JsonObject();
     groupBy(items, dimensionName)
-        .forEach((name, its) -> {
-          JsonObject summary = JsonObject.of("count", its.stream().mapToInt(Item::count).sum());
-          dimensions.forEach((other, dimension) -> {
-            if (hasSummary(other)
-                && !isSameDimension(other, dimensionName)
-                && !isSameDimension(other, type)) {
-              summary.put(
-                  other,
-                  deep
-                      ? summaries(its, other, false)
-                      : its.stream()
-                          .collect(
-                              Collectors.groupingBy(
-                                  dimension.group,
-                                  TreeMap::new,
-                                  Collectors.summingInt(Item::count))));
-            }
-          });
-          result.put(name, summary);
-        });
+        .forEach(
+            (name, its) -> {
+              JsonObject summary = JsonObject.of("count", its.stream().mapToInt(Item::count).sum());
+              dimensions.forEach(
+                  (other, dimension) -> {
+                    if (hasSummary(other)
+                        && !isSameDimension(other, dimensionName)
+                        && !isSameDimension(other, type)) {
+                      summary.put(
+                          other,
+                          deep
+                              ? summaries(its, other, false)
+                              : its.stream()
+                                  .collect(
+                                      Collectors.groupingBy(
+                                          dimension.group,
+                                          TreeMap::new,
+                                          Collectors.summingInt(Item::count))));
+                    }
+                  });
+              result.put(name, summary);
+            });
     return result;
   }
 

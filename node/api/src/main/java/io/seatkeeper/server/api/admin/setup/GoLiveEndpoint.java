@@ -230,10 +230,11 @@ public final class GoLiveEndpoint {
       submit(catalogue, create);
     }
     List<WorkspaceKey> keys = new ArrayList<>(find(live).keys());
-    keys.removeIf(key ->
-        key.name().equals("secret")
-            || key.name().equals("public")
-            || KeyReplacementSteps.isStandIn(key));
+    keys.removeIf(
+        key ->
+            key.name().equals("secret")
+                || key.name().equals("public")
+                || KeyReplacementSteps.isStandIn(key));
     keys.add(new WorkspaceKey("secret", true, create.secretKeyHash(), 0));
     keys.add(new WorkspaceKey("public", false, create.publicKeyHash(), 0));
     for (Command step = KeyReplacementSteps.nextStep(find(live), keys);

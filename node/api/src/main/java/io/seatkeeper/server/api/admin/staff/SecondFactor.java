@@ -129,9 +129,10 @@ record SecondFactor(
   }
 
   static List<String> newRecoveryCodes() {
-    return Stream.generate(() ->
-            Base32.toBase32String(StaffSecrets.randomBytes(RECOVERY_CODE_BYTES))
-                .replaceAll("(.{4})(?!$)", "$1-"))
+    return Stream.generate(
+            () ->
+                Base32.toBase32String(StaffSecrets.randomBytes(RECOVERY_CODE_BYTES))
+                    .replaceAll("(.{4})(?!$)", "$1-"))
         .limit(RECOVERY_CODES)
         .toList();
   }

@@ -70,22 +70,24 @@ record StaffAccount(
   }
 
   StaffAccount withGrant(String newRole, int newGeneration, @Nullable String session) {
-    return copyWith(copy -> {
-      copy.role = newRole;
-      copy.generation = newGeneration;
-      copy.keptSession = session;
-    });
+    return copyWith(
+        copy -> {
+          copy.role = newRole;
+          copy.generation = newGeneration;
+          copy.keptSession = session;
+        });
   }
 
   /** A new password ends the account's sessions and its link. */
   StaffAccount withPassword(String hash) {
-    return copyWith(copy -> {
-      copy.generation = generation + 1;
-      copy.password = hash;
-      copy.link = null;
-      copy.keptSession = null;
-      copy.recovered = false;
-    });
+    return copyWith(
+        copy -> {
+          copy.generation = generation + 1;
+          copy.password = hash;
+          copy.link = null;
+          copy.keptSession = null;
+          copy.recovered = false;
+        });
   }
 
   StaffAccount withLink(@Nullable Link other) {
@@ -93,10 +95,11 @@ record StaffAccount(
   }
 
   StaffAccount withSecondFactor(SecondFactor other) {
-    return copyWith(copy -> {
-      copy.secondFactor = other;
-      copy.recovered = recovered && other.enabled();
-    });
+    return copyWith(
+        copy -> {
+          copy.secondFactor = other;
+          copy.recovered = recovered && other.enabled();
+        });
   }
 
   StaffAccount withRecovered(boolean other) {

@@ -150,12 +150,15 @@ public final class ChartEndpoints {
             ImportLimiter.timeoutMillis(0),
             ImportLimiter.estimateMemory(DraftDrawingReader.MAX_BYTES, false))) {
       List<Bytes> pieces =
-          ImportLimiter.runOnOwnThread(() -> {
-            ImportResult read =
-                DrawingImporter.read(
-                    () -> new GZIPInputStream(new ByteArrayInputStream(draft.bytes().toArray())));
-            return splitIntoChunks(VenueCodec.encode(ImportProblems.requireImported(read).venue()));
-          });
+          ImportLimiter.runOnOwnThread(
+              () -> {
+                ImportResult read =
+                    DrawingImporter.read(
+                        () ->
+                            new GZIPInputStream(new ByteArrayInputStream(draft.bytes().toArray())));
+                return splitIntoChunks(
+                    VenueCodec.encode(ImportProblems.requireImported(read).venue()));
+              });
       submitChunks(exchange, chart, pieces);
       return true;
     }
@@ -182,9 +185,12 @@ public final class ChartEndpoints {
         VenueSummary.of(success.venue()),
         success.notes(),
         success.prices().entrySet().stream()
-            .map(price ->
-                new ChartResponses.ListedPrice(
-                    price.getKey(), CellPrice.normaliseAmount(price.getValue()), price.getValue()))
+            .map(
+                price ->
+                    new ChartResponses.ListedPrice(
+                        price.getKey(),
+                        CellPrice.normaliseAmount(price.getValue()),
+                        price.getValue()))
             .toList(),
         success.details(),
         success.openQuestions(),

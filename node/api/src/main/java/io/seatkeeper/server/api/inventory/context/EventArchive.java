@@ -228,10 +228,11 @@ public final class EventArchive {
   }
 
   private static <T> @Nullable T readUnpurged(Shard shard, int event, Reader<T> reader) {
-    return shard.read(view -> {
-      EventView seen = view.event(event);
-      return seen == null ? null : reader.read(seen, () -> view.orders(event).stream());
-    });
+    return shard.read(
+        view -> {
+          EventView seen = view.event(event);
+          return seen == null ? null : reader.read(seen, () -> view.orders(event).stream());
+        });
   }
 
   /** Reads a purged event; null if nothing was retained of it. */

@@ -126,11 +126,12 @@ public final class EventDirectory implements AutoCloseable {
     boolean justLeft =
         shards
             .catalogue()
-            .read(view -> {
-              StoredDocument move = CellMove.documentOf(view, group);
-              return move != null
-                  && view.wallMillis() - move.storedWallMillis() < JUST_LEFT.toMillis();
-            });
+            .read(
+                view -> {
+                  StoredDocument move = CellMove.documentOf(view, group);
+                  return move != null
+                      && view.wallMillis() - move.storedWallMillis() < JUST_LEFT.toMillis();
+                });
     return justLeft ? new DepartedException(group) : Cells.inAnotherCell(group);
   }
 
@@ -165,8 +166,9 @@ public final class EventDirectory implements AutoCloseable {
     String key = keyOf(name);
     return shards.eventShards().stream()
         .flatMap(shard -> shard.read(view -> findDeleted(shard, view, key)).stream())
-        .filter(event ->
-            scope.includes(event.workspace()) && matchesName(name, event.key(), event.number()))
+        .filter(
+            event ->
+                scope.includes(event.workspace()) && matchesName(name, event.key(), event.number()))
         .toList();
   }
 
@@ -328,11 +330,12 @@ public final class EventDirectory implements AutoCloseable {
   }
 
   private List<EventMetadata> loadResident(Shard shard) {
-    return shard.read(view ->
-        view.residentEvents().stream()
-            .filter(event -> view.group(event.group()).state() == GroupState.ACTIVE)
-            .map(event -> toMetadata(shard, event, Workspaces.find(view, event.workspace())))
-            .toList());
+    return shard.read(
+        view ->
+            view.residentEvents().stream()
+                .filter(event -> view.group(event.group()).state() == GroupState.ACTIVE)
+                .map(event -> toMetadata(shard, event, Workspaces.find(view, event.workspace())))
+                .toList());
   }
 
   private @Nullable EventMetadata read(Shard shard, ShardView view, String key) {

@@ -194,10 +194,13 @@ public final class DocumentStore<T> {
   private void sweepCache() {
     cache
         .values()
-        .removeIf(stored ->
-            catalogue.read(view ->
-                view.indexes().residentDocument(stored.workspace, kind.prefix() + stored.name)
-                    == null));
+        .removeIf(
+            stored ->
+                catalogue.read(
+                    view ->
+                        view.indexes()
+                                .residentDocument(stored.workspace, kind.prefix() + stored.name)
+                            == null));
     sweepAbove = Math.max(MIN_SWEEP, 2 * cache.size());
   }
 

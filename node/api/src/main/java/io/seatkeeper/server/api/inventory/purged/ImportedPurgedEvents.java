@@ -105,13 +105,16 @@ public record ImportedPurgedEvents(Shard catalogue) implements DeletedEvents {
   }
 
   private Optional<Header> findHeader(int number) {
-    return catalogue.read(view ->
-        view.workspaces().stream()
-            .flatMap(each ->
-                Stream.ofNullable(
-                    view.indexes().residentDocument(each.workspace(), HEADERS.prefix() + number)))
-            .findFirst()
-            .map(Header::parse));
+    return catalogue.read(
+        view ->
+            view.workspaces().stream()
+                .flatMap(
+                    each ->
+                        Stream.ofNullable(
+                            view.indexes()
+                                .residentDocument(each.workspace(), HEADERS.prefix() + number)))
+                .findFirst()
+                .map(Header::parse));
   }
 
   @Override

@@ -158,9 +158,10 @@ public final class LaterSales implements MoveParticipant {
             .toList();
     Stream<AuditRecord> ownRecords =
         records.stream()
-            .filter(record ->
-                !record.change().by().startsWith(LaterSale.BY_RESTORE)
-                    && appliedRecords.stream().noneMatch(later -> isSameResale(record, later)));
+            .filter(
+                record ->
+                    !record.change().by().startsWith(LaterSale.BY_RESTORE)
+                        && appliedRecords.stream().noneMatch(later -> isSameResale(record, later)));
     return Stream.concat(ownRecords, appliedRecords.stream())
         .sorted(Comparator.comparingLong(AuditRecord::wallMillis))
         .toList();

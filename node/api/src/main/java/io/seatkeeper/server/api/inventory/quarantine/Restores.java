@@ -31,10 +31,11 @@ public final class Restores implements PendingDecisions, Timeline {
   public Restores(Shard catalogue) {
     this.catalogue = catalogue;
     this.laterSales =
-        new LaterSales((workspace, prefix) ->
-            list().isEmpty() && LaterSales.KIND.matches(prefix)
-                ? List.of()
-                : catalogue.read(view -> view.documents(workspace, prefix)));
+        new LaterSales(
+            (workspace, prefix) ->
+                list().isEmpty() && LaterSales.KIND.matches(prefix)
+                    ? List.of()
+                    : catalogue.read(view -> view.documents(workspace, prefix)));
   }
 
   public LaterSales laterSales() {
@@ -118,8 +119,9 @@ public final class Restores implements PendingDecisions, Timeline {
         view.workspaces().stream()
             .flatMap(each -> view.documents(each.workspace(), RestoreRecord.KIND.prefix()).stream())
             .sorted(Comparator.comparingLong(StoredDocument::revision))
-            .map(each ->
-                new StoredRestore(each.workspace(), RECORD.fromJson(each.bytes().toArray())))
+            .map(
+                each ->
+                    new StoredRestore(each.workspace(), RECORD.fromJson(each.bytes().toArray())))
             .toList();
     quarantined = !restores.isEmpty() && restores.getLast().restore.quarantined();
     if (!quarantined && !view.workspaces().isEmpty()) {

@@ -238,16 +238,18 @@ public final class EventListingCache implements EventListingSource {
     boolean closed = onlineSale.isClosed(event);
     return event
         .shard()
-        .read(view -> {
-          EventView seen = view.event(event.number());
-          if (seen == null || seen.sale().isUnannounced()) {
-            return null;
-          }
-          Prices prices = TierAvailability.of(seen, time.millis()).advertisedPrices(hiddenTypes);
-          return new PricedListing(
-              toListing(seen, details, cancellation, closed, prices, listed, letterhead, legal),
-              prices);
-        });
+        .read(
+            view -> {
+              EventView seen = view.event(event.number());
+              if (seen == null || seen.sale().isUnannounced()) {
+                return null;
+              }
+              Prices prices =
+                  TierAvailability.of(seen, time.millis()).advertisedPrices(hiddenTypes);
+              return new PricedListing(
+                  toListing(seen, details, cancellation, closed, prices, listed, letterhead, legal),
+                  prices);
+            });
   }
 
   private static PublicEventListing toListing(

@@ -146,11 +146,12 @@ final class UnusedPictureTask {
   private Pictures usedInCell(String workspace) {
     Set<String> usedNames =
         new HashSet<>(
-            index.query(sql ->
-                sql.list(
-                    "SELECT DISTINCT picture FROM posters WHERE workspace = ?",
-                    row -> row.getString(1),
-                    workspace)));
+            index.query(
+                sql ->
+                    sql.list(
+                        "SELECT DISTINCT picture FROM posters WHERE workspace = ?",
+                        row -> row.getString(1),
+                        workspace)));
     catalogue.read(view -> view.indexes().residentDocuments(workspace, "")).stream()
         .filter(document -> binaryKinds.stream().noneMatch(kind -> kind.matches(document.name())))
         .flatMap(UnusedPictureTask::picturesIn)
@@ -174,8 +175,9 @@ final class UnusedPictureTask {
     try {
       List<Pictures> all = usage.onAll(new Workspace(workspace));
       return pictures.stream()
-          .filter(picture ->
-              all.stream().anyMatch(cell -> !cell.complete || cell.used.contains(picture)))
+          .filter(
+              picture ->
+                  all.stream().anyMatch(cell -> !cell.complete || cell.used.contains(picture)))
           .collect(Collectors.toSet());
     } catch (ProblemException _) {
       return pictures;

@@ -59,11 +59,12 @@ public final class TextEndpoints {
         new PageTextItems(
             language,
             originals.entrySet().stream()
-                .map(text ->
-                    new PageText(
-                        text.getKey(),
-                        CustomTextCheck.toWording(text.getValue()),
-                        texts.get(text.getKey())))
+                .map(
+                    text ->
+                        new PageText(
+                            text.getKey(),
+                            CustomTextCheck.toWording(text.getValue()),
+                            texts.get(text.getKey())))
                 .toList()));
   }
 

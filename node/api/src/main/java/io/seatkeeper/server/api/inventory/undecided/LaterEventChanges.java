@@ -84,10 +84,11 @@ public record LaterEventChanges(
   public static long countIn(ShardView catalogue) {
     return catalogue.workspaces().stream()
         .flatMap(workspace -> catalogue.documents(workspace.workspace(), KIND.prefix()).stream())
-        .flatMap(document ->
-            Stream.ofNullable(
-                DocumentStore.read(
-                    catalogue, document.workspace(), document.name(), LaterEventChanges.class)))
+        .flatMap(
+            document ->
+                Stream.ofNullable(
+                    DocumentStore.read(
+                        catalogue, document.workspace(), document.name(), LaterEventChanges.class)))
         .mapToLong(changes -> changes.pending.size())
         .sum();
   }

@@ -55,8 +55,9 @@ record BasketEndpoints(
             .routedTo(CellRouting.anyCell())
             .allowing(READER, BOX_OFFICE)
             .returning(200, Basket.class)
-            .handle(exchange ->
-                basketResponse(200, dispatcher.retryWhileMoving(() -> findOrders(exchange)))),
+            .handle(
+                exchange ->
+                    basketResponse(200, dispatcher.retryWhileMoving(() -> findOrders(exchange)))),
         stepRoute(
             "confirmation",
             BasketPayment.class,
@@ -89,12 +90,13 @@ record BasketEndpoints(
         .allowing(BOX_OFFICE)
         .accepting(type)
         .returning(200, Basket.class)
-        .handle(exchange -> {
-          T body = exchange.body(type);
-          step.apply(findOrders(exchange), body, exchange);
-          return basketResponse(
-              200, baskets.findCurrent(Requester.of(exchange), exchange.param("basket")));
-        });
+        .handle(
+            exchange -> {
+              T body = exchange.body(type);
+              step.apply(findOrders(exchange), body, exchange);
+              return basketResponse(
+                  200, baskets.findCurrent(Requester.of(exchange), exchange.param("basket")));
+            });
   }
 
   private List<Member> findOrders(Exchange exchange) throws InterruptedException {

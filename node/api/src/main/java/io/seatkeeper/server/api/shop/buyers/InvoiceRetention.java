@@ -48,17 +48,20 @@ public record InvoiceRetention(
     KeptRecipient recipient = recipientRecord.recipient();
     return findOrder(workspace, recipientRecord)
         .filter(order -> order.wasCaptured() && order.totalPaid() > 0)
-        .map(order ->
-            Instant.ofEpochMilli(order.changedWallMillis()).atZone(ZoneOffset.UTC).getYear())
-        .map(year ->
-            new KeptInvoice(recipient.name(), recipient.address(), recipient.vatNumber(), year))
-        .map(invoice ->
-            KeptInvoice.KIND.put(
-                workspace,
-                record.key(),
-                PersonalDataChange.ANY_REVISION,
-                invoice.endWallMillis(years),
-                invoice));
+        .map(
+            order ->
+                Instant.ofEpochMilli(order.changedWallMillis()).atZone(ZoneOffset.UTC).getYear())
+        .map(
+            year ->
+                new KeptInvoice(recipient.name(), recipient.address(), recipient.vatNumber(), year))
+        .map(
+            invoice ->
+                KeptInvoice.KIND.put(
+                    workspace,
+                    record.key(),
+                    PersonalDataChange.ANY_REVISION,
+                    invoice.endWallMillis(years),
+                    invoice));
   }
 
   private Optional<OrderView> findOrder(String workspace, RecipientRecord stored) {
@@ -66,10 +69,13 @@ public record InvoiceRetention(
     return orders.read(List.of(new OrderKey(stored.group(), reference))).stream()
         .map(LocatedOrder::order)
         .findFirst()
-        .or(() ->
-            archive.findDeleted(WorkspaceScope.of(workspace), stored.recipient().event()).stream()
-                .flatMap(event -> Stream.ofNullable(event.order(reference)))
-                .findFirst());
+        .or(
+            () ->
+                archive
+                    .findDeleted(WorkspaceScope.of(workspace), stored.recipient().event())
+                    .stream()
+                    .flatMap(event -> Stream.ofNullable(event.order(reference)))
+                    .findFirst());
   }
 
   /** The changes that apply the workspace's period to the invoices that are kept already. */
@@ -77,15 +83,16 @@ public record InvoiceRetention(
     int years = retention.invoiceYears(workspace);
     long changedMillis = retention.ruleChangedWallMillis(workspace);
     return personalData.scan(workspace, KeptInvoice.KIND, "").stream()
-        .flatMap(record -> {
-          long end =
-              retention.withGrace(
-                  KeptInvoice.KIND.parse(record).endWallMillis(years),
-                  record.endsWallMillis(),
-                  changedMillis);
-          return end == record.endsWallMillis() || personalData.fences().isFenced(record)
-              ? Stream.empty()
-              : Stream.of(record.retainUntil(end));
-        });
+        .flatMap(
+            record -> {
+              long end =
+                  retention.withGrace(
+                      KeptInvoice.KIND.parse(record).endWallMillis(years),
+                      record.endsWallMillis(),
+                      changedMillis);
+              return end == record.endsWallMillis() || personalData.fences().isFenced(record)
+                  ? Stream.empty()
+                  : Stream.of(record.retainUntil(end));
+            });
   }
 }

@@ -305,24 +305,25 @@ final class WebhookEndpoints {
   private static WebhookList mergeLists(List<WebhookList> lists) {
     return new WebhookList(
         lists.getFirst().items().stream()
-            .map(hook ->
-                new Webhook(
-                    hook.name(),
-                    hook.url(),
-                    hook.types(),
-                    hook.events(),
-                    hook.paused(),
-                    hook.secret(),
-                    hook.previousSecretExpiresAt(),
-                    lists.stream()
-                        .flatMap(list -> list.items().stream())
-                        .filter(webhook -> webhook.name().equals(hook.name()))
-                        .flatMap(webhook -> webhook.deliveries().stream())
-                        .sorted(
-                            Comparator.comparing(
-                                    (Delivery each) -> Instant.parse(each.change().timestamp()))
-                                .reversed())
-                        .toList()))
+            .map(
+                hook ->
+                    new Webhook(
+                        hook.name(),
+                        hook.url(),
+                        hook.types(),
+                        hook.events(),
+                        hook.paused(),
+                        hook.secret(),
+                        hook.previousSecretExpiresAt(),
+                        lists.stream()
+                            .flatMap(list -> list.items().stream())
+                            .filter(webhook -> webhook.name().equals(hook.name()))
+                            .flatMap(webhook -> webhook.deliveries().stream())
+                            .sorted(
+                                Comparator.comparing(
+                                        (Delivery each) -> Instant.parse(each.change().timestamp()))
+                                    .reversed())
+                            .toList()))
             .toList());
   }
 
@@ -330,8 +331,9 @@ final class WebhookEndpoints {
   private static CellRouting routeDelivery(Exchange exchange) {
     return exchange.body(Redelivery.class).change() == null
         ? CellRouting.Fixed.PRIMARY
-        : new CellRouting.Merged((_, responses) ->
-            ApiResponse.json(
-                200, responses.parseOnly(Delivery.class, ProblemCode.WEBHOOK_UNKNOWN)));
+        : new CellRouting.Merged(
+            (_, responses) ->
+                ApiResponse.json(
+                    200, responses.parseOnly(Delivery.class, ProblemCode.WEBHOOK_UNKNOWN)));
   }
 }

@@ -145,9 +145,10 @@ public final class CheckoutGuard {
   /** Whether an address could also have the tickets of an order that has ended. */
   boolean isWithinLimit(LoadedOrder order, String mail) {
     return limitedEvents(order).stream()
-        .allMatch(each ->
-            limit.usedQuantity(order.event(), each, mail) + each.orderedIn(order.order())
-                <= each.limit());
+        .allMatch(
+            each ->
+                limit.usedQuantity(order.event(), each, mail) + each.orderedIn(order.order())
+                    <= each.limit());
   }
 
   /** Whether an address can still buy so many tickets for an event. */

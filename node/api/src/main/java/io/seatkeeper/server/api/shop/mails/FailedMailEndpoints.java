@@ -124,9 +124,10 @@ final class FailedMailEndpoints {
     while (!outbox.requeueFailed(workspace, current)) {
       current =
           current.stream()
-              .flatMap(kept ->
-                  Stream.ofNullable(
-                      personalData.buyer(workspace, kept.group(), kept.buyer().order())))
+              .flatMap(
+                  kept ->
+                      Stream.ofNullable(
+                          personalData.buyer(workspace, kept.group(), kept.buyer().order())))
               .toList();
     }
   }

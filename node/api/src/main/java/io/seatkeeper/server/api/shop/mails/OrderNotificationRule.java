@@ -213,9 +213,10 @@ final class OrderNotificationRule {
   static NotifiedState notifiedStateOf(OrderView order) {
     String places =
         order.lines().stream()
-            .map(line ->
-                "%d/%d/%s/%d"
-                    .formatted(line.event(), line.object(), line.ticketType(), line.quantity()))
+            .map(
+                line ->
+                    "%d/%d/%s/%d"
+                        .formatted(line.event(), line.object(), line.ticketType(), line.quantity()))
             .collect(Collectors.joining(" "));
     long extended = order.annotations().extendedUntilWallMillis();
     String terms =

@@ -75,13 +75,14 @@ final class OutboxListing {
     List<Waiting> mails = new ArrayList<>();
     List<Waiting> accepted = new ArrayList<>();
     try (SlicedWork work = budget.beginSliced(BackgroundBudget.MAX_PAUSE, () -> false)) {
-      outbox.forEachOrdered(mail -> {
-        work.checkpoint();
-        mails.add(mail);
-        if (!backoff.isDeferred(mail)) {
-          accepted.add(mail);
-        }
-      });
+      outbox.forEachOrdered(
+          mail -> {
+            work.checkpoint();
+            mails.add(mail);
+            if (!backoff.isDeferred(mail)) {
+              accepted.add(mail);
+            }
+          });
       mails.sort(SENDING_ORDER);
       backoff.evictUnqueued(mails);
     }

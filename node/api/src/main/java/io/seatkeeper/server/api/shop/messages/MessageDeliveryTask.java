@@ -246,8 +246,9 @@ final class MessageDeliveryTask {
   private static LongSummaryStatistics recentMails(Audience audience, Message message, long now) {
     return audience
         .mails(message.mailKind())
-        .mapToLong(mail ->
-            mail.state() == MailState.WAITING ? now : Instant.parse(mail.at()).toEpochMilli())
+        .mapToLong(
+            mail ->
+                mail.state() == MailState.WAITING ? now : Instant.parse(mail.at()).toEpochMilli())
         .filter(at -> at > now - HOUR_MILLIS)
         .summaryStatistics();
   }

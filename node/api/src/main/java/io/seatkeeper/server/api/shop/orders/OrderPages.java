@@ -78,13 +78,14 @@ final class OrderPages {
     OrderMapper mapper = orderService.mapper(null);
     List<Order> items =
         page.values().stream()
-            .map(locatedOrder ->
-                mapper.toBody(
-                    locatedOrder.order(),
-                    keys,
-                    locatedOrder.shard().logMillis(),
-                    true,
-                    exchange.buyersOrigin()))
+            .map(
+                locatedOrder ->
+                    mapper.toBody(
+                        locatedOrder.order(),
+                        keys,
+                        locatedOrder.shard().logMillis(),
+                        true,
+                        exchange.buyersOrigin()))
             .toList();
     return toResponse(
         exchange,
@@ -105,9 +106,10 @@ final class OrderPages {
     }
     List<BuyerName> names =
         orders.stream()
-            .flatMap(order ->
-                Stream.ofNullable(
-                    personalData.buyer(order.workspace(), order.group(), order.reference())))
+            .flatMap(
+                order ->
+                    Stream.ofNullable(
+                        personalData.buyer(order.workspace(), order.group(), order.reference())))
             .map(kept -> new BuyerName(kept.buyer().order(), kept.buyer().name()))
             .filter(buyer -> !buyer.name().isEmpty())
             .toList();

@@ -142,8 +142,9 @@ public final class ImportedBarcodeStore {
         List<Entry> entries =
             before.record().orders.getOrDefault(order, List.of()).stream()
                 .map(Entry::parse)
-                .filter(entry ->
-                    !listed.contains(entry.hash) || keptKeys.contains(order + " " + entry.hash))
+                .filter(
+                    entry ->
+                        !listed.contains(entry.hash) || keptKeys.contains(order + " " + entry.hash))
                 .collect(Collectors.toCollection(ArrayList::new));
         assignToTickets(event, order, byOrder.getOrDefault(order, List.of()), entries);
         if (!entries.isEmpty()) {
@@ -172,17 +173,21 @@ public final class ImportedBarcodeStore {
         Stream.concat(
                 orderPlaces.places().stream(),
                 history.changes().stream()
-                    .filter(change ->
-                        change.action() == TicketAction.TRANSFER
-                            || change.action() == TicketAction.RESELL)
-                    .map(change ->
-                        new TicketPlace(
-                            change.event(),
-                            change.object(),
-                            change.ordinal(),
-                            change.ticketType())))
-            .filter(ticket ->
-                ticket.event() == event.number() && !history.isTransferOrdinal(ticket.ordinal()))
+                    .filter(
+                        change ->
+                            change.action() == TicketAction.TRANSFER
+                                || change.action() == TicketAction.RESELL)
+                    .map(
+                        change ->
+                            new TicketPlace(
+                                change.event(),
+                                change.object(),
+                                change.ordinal(),
+                                change.ticketType())))
+            .filter(
+                ticket ->
+                    ticket.event() == event.number()
+                        && !history.isTransferOrdinal(ticket.ordinal()))
             .toList();
     List<Entry> unclaimed =
         entries.stream()
@@ -205,17 +210,22 @@ public final class ImportedBarcodeStore {
       candidates.stream()
           .filter(ticket -> entries.stream().noneMatch(entry -> entry.isForTicket(ticket)))
           .findFirst()
-          .or(() ->
-              candidates.stream()
-                  .filter(ticket -> unclaimed.stream().anyMatch(entry -> entry.isForTicket(ticket)))
-                  .findFirst())
-          .ifPresent(ticket -> {
-            unclaimed.removeIf(entry -> entry.isForTicket(ticket));
-            entries.removeIf(entry ->
-                entry.isForTicket(ticket)
-                    || (entry.hash.equals(hash) && tickets.stream().noneMatch(entry::isForTicket)));
-            entries.add(new Entry(hash, ticket.object(), ticket.ordinal()));
-          });
+          .or(
+              () ->
+                  candidates.stream()
+                      .filter(
+                          ticket -> unclaimed.stream().anyMatch(entry -> entry.isForTicket(ticket)))
+                      .findFirst())
+          .ifPresent(
+              ticket -> {
+                unclaimed.removeIf(entry -> entry.isForTicket(ticket));
+                entries.removeIf(
+                    entry ->
+                        entry.isForTicket(ticket)
+                            || (entry.hash.equals(hash)
+                                && tickets.stream().noneMatch(entry::isForTicket)));
+                entries.add(new Entry(hash, ticket.object(), ticket.ordinal()));
+              });
     }
   }
 }

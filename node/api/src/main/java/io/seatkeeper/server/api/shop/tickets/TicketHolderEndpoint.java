@@ -85,8 +85,10 @@ record TicketHolderEndpoint(
           || order.wasCaptured()
           || (order.isFree() && order.state() == OrderState.CANCELLED)) {
         all.returned()
-            .forEach((number, place) ->
-                toBody(place, number, ResaleStatus.NONE, null).ifPresent(cancelledHolders::add));
+            .forEach(
+                (number, place) ->
+                    toBody(place, number, ResaleStatus.NONE, null)
+                        .ifPresent(cancelledHolders::add));
         List<TicketHolder> current = valid ? items : cancelledHolders;
         for (HeldTicket ticket : holders.ticketsOf(home, order)) {
           toBody(

@@ -230,11 +230,12 @@ class OwnCodesTest {
     assertThat(
             server
                 .shard()
-                .<List<String>>read(view ->
-                    view.workspaces().stream()
-                        .flatMap(each -> view.documents(each.workspace(), "codes/").stream())
-                        .map(paper -> new String(paper.bytes().toArray(), UTF_8))
-                        .toList()))
+                .<List<String>>read(
+                    view ->
+                        view.workspaces().stream()
+                            .flatMap(each -> view.documents(each.workspace(), "codes/").stream())
+                            .map(paper -> new String(paper.bytes().toArray(), UTF_8))
+                            .toList()))
         .anyMatch(paper -> paper.contains("M-1001"))
         .noneMatch(paper -> paper.contains("Some"));
   }

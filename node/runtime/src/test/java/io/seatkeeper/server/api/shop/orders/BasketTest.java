@@ -199,7 +199,9 @@ class BasketTest {
 
     assertThat(new JsonObject(basket.body()).getJsonArray("orders"))
         .hasSize(3)
-        .allMatch(order ->
-            JsonObject.of("ref", "poster").equals(((JsonObject) order).getJsonObject("source")));
+        .allMatch(
+            order ->
+                JsonObject.of("ref", "poster")
+                    .equals(((JsonObject) order).getJsonObject("source")));
   }
 }

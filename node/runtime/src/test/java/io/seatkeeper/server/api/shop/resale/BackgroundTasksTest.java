@@ -107,9 +107,10 @@ class BackgroundTasksTest {
         () ->
             node.server()
                 .shard()
-                .read(view ->
-                    condition.test(
-                        Objects.requireNonNull(view.eventByKey(resale.shop().event())))));
+                .read(
+                    view ->
+                        condition.test(
+                            Objects.requireNonNull(view.eventByKey(resale.shop().event())))));
   }
 
   @ParameterizedTest
