@@ -44,12 +44,12 @@ class ClientConnectionTest {
   @ValueSource(ints = {1, 2, 3, 7, 64, 100_000})
   void shouldReadResponsesHoweverTheyAreFragmented(int piece) throws Exception {
     String longBody = "x".repeat(20_000);
+    String chunks = "3;x=y\r\nabc\r\nA\r\n0123456789\r\n0\r\n\r\n";
     List<String> answers =
         List.of(
             "HTTP/1.1 201 Created\r\nContent-Length: 6\r\nETag: \"t1\"\r\n\r\nhällo",
             "HTTP/1.1 304 Not Modified\r\nETag: \"t2\"\r\nSeatkeeper-Token: c1\r\n\r\n",
-            "HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n"
-                + "3;x=y\r\nabc\r\nA\r\n0123456789\r\n0\r\n\r\n",
+            "HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n" + chunks,
             "HTTP/1.1 503 Busy\r\nRetry-After: 2\r\ncontent-length: 0\r\n\r\n",
             "HTTP/1.1 200 OK\r\ncontent-length: 20000\r\nconnection: close\r\n\r\n" + longBody);
     try (ClientConnection connection = connectionThatReads(answers, piece)) {

@@ -149,7 +149,7 @@ public final class MailOutbox {
   /**
    * The delivery result of an email.
    *
-   * @param state any but {@link BuyerMail#WAITING}
+   * @param state any but {@link MailState#WAITING}
    * @param notifiedState the order state that it reported; null for none
    */
   public record Result(

@@ -64,10 +64,12 @@ class PageTextsTest {
 
   @BeforeAll
   static void readPages() throws IOException {
-    try (Stream<Path> files = Stream.concat(Files.walk(PAGE), Files.walk(TEMPLATES))) {
-      for (Path file :
-          files.filter(path -> path.toString().matches(".*\\.(js|html|mustache)")).toList()) {
-        SOURCES.put(String.valueOf(file.getFileName()), Files.readString(file, UTF_8));
+    for (Path folder : List.of(PAGE, TEMPLATES)) {
+      try (Stream<Path> files = Files.walk(folder)) {
+        for (Path file :
+            files.filter(path -> path.toString().matches(".*\\.(js|html|mustache)")).toList()) {
+          SOURCES.put(String.valueOf(file.getFileName()), Files.readString(file, UTF_8));
+        }
       }
     }
     try (Stream<Path> files =

@@ -11,6 +11,8 @@ import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.Dispute;
 import io.seatkeeper.server.payment.MadeRefund;
 import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
@@ -99,12 +101,21 @@ class RedirectPaymentBooksTest {
   }
 
   @Test
-  void shouldAskTheProviderWhenABuyerReadsTheOrderBeforeTheWebhook() {
-    pay(ScriptedBank.SLOW);
-    BANK.arriveSilently(name);
+  void shouldAskTheProviderWhenABuyerReadsTheOrderBeforeTheWebhook(@TempDir Path data) {
+    ScriptedBank bank = new ScriptedBank();
+    // No scheduled check comes early enough to find the money.
+    PaymentSettings settings =
+        new PaymentSettings(
+            new Providers(bank, null), 1, Duration.ofSeconds(10), Duration.ofDays(1));
+    try (TestServer node = TestServer.start(TestServer.config(data), settings)) {
+      shop = TestShop.open(node, "gala");
+      order = shop.order(SEAT);
+      pay(ScriptedBank.SLOW);
 
-    // The clock stands still, so no scheduled check can find the money.
-    Until.holds("the order is paid", () -> shop.state(order).equals("captured"));
+      bank.arriveSilently(new OrderName(shop.event(), order.order()));
+
+      Until.holds("the order is paid", () -> shop.state(order).equals("captured"));
+    }
   }
 
   @Test
