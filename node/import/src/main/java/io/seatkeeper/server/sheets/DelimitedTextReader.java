@@ -82,13 +82,15 @@ final class DelimitedTextReader {
     String text = new String(bytes, UTF_8);
     long nonAscii = text.chars().filter(letter -> letter > 0x7F).count();
     long invalid = text.chars().filter(letter -> letter == '\uFFFD').count();
-    if (2 * invalid < nonAscii) {
+    EncodingRanking ranking = new EncodingRanking(bytes);
+    // Many Chinese and Korean characters happen to be valid UTF-8 as well.
+    if (2 * invalid < nonAscii && !ranking.isEastAsian()) {
       throw new TableFile.UnreadableException(
           (int) new String(bytes, 0, invalidByte + 1, UTF_8).lines().count(),
           "A letter in this line is in a different encoding from the rest of the list, which is in"
               + " UTF-8. Type it again.");
     }
-    return EncodingRanking.findLikely(bytes);
+    return ranking.findLikely();
   }
 
   private static List<SheetRow> lines(String text, RowInspector places) throws IOException {

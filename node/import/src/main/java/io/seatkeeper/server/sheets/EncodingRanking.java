@@ -1,20 +1,25 @@
 package io.seatkeeper.server.sheets;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.text.UnicodeText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.tika.detect.CharsetSupersets;
 import org.apache.tika.ml.chardetect.MojibusterEncodingDetector;
@@ -51,47 +56,72 @@ final class EncodingRanking {
    */
   private static final double WESTERN_PRIOR = 20;
 
-  /** The user chooses among the encodings that score within this distance of the best. */
-  private static final double DOUBT_MARGIN = 15;
+  /** The user is asked if a second reading scores within this distance of the best. */
+  private static final double DOUBT_MARGIN = 20;
+
+  /**
+   * Tika has learned from prose, and takes GÉRARD or O’Brien for Chinese, so such words are scored
+   * in lower case. Words with capitals elsewhere are left, because they betray a wrong reading.
+   */
+  private static final Pattern CAPITALISED_WORD =
+      Pattern.compile("(?U)\\b(\\p{Lu}{2,}|\\p{Lu}\\p{Ll}+)\\b");
 
   private static final Pattern CELL = Pattern.compile("[^;,\t\r\n]{1,200}");
   private static final int SAMPLE_CELLS = 500;
-  private static final int SHOWN_CELLS = 3;
-  private static final int SHOWN_CHARACTERS = 60;
 
   private static final NaiveBayesBigramEncodingDetector DETECTOR = loadDetector();
+  private static final List<Charset> SCORED_CHARSETS =
+      Stream.of(DETECTOR.getCharsets()).map(CharsetSupersets::decodeAs).toList();
 
-  private EncodingRanking() {}
+  /** The sample as it reads in one encoding. */
+  private record Reading(Charset charset, List<String> words, double score) {}
+
+  private final byte[] sample;
+
+  /** Best first. Of the encodings in which the sample reads alike, only the best is kept. */
+  private final List<Reading> readings;
+
+  EncodingRanking(byte[] bytes) {
+    sample = sample(bytes);
+    Set<List<String>> seen = new HashSet<>();
+    readings =
+        SUPPORTED.stream()
+            .filter(charset -> UnicodeText.findInvalidByte(bytes, charset).isEmpty())
+            .map(this::read)
+            .sorted(Comparator.comparingDouble(Reading::score).reversed())
+            .filter(reading -> seen.add(reading.words()))
+            .toList();
+  }
+
+  /** Whether the best encoding is Chinese, Japanese or Korean, and scores higher than UTF-8. */
+  boolean isEastAsian() {
+    Reading best = readings.getFirst();
+    return best.charset().newEncoder().maxBytesPerChar() > 1 && best.score() > read(UTF_8).score();
+  }
 
   /**
-   * Returns the likely encodings, best first, each with some cells as they read in it. Of those in
-   * which the cells read alike, only the first is returned.
+   * Returns the best encoding or, if it has no clear lead, all that the user can choose from, best
+   * first. Each comes with the words that tell it from the others.
    */
-  static Map<Charset, String> findLikely(byte[] bytes) {
-    byte[] sample = sample(bytes);
-    double[] scores = DETECTOR.scoreClasses(sample);
-    Charset[] classes = DETECTOR.getCharsets();
-    Map<Charset, Double> scored = new LinkedHashMap<>();
-    for (int index = 0; index < classes.length; index++) {
-      Charset charset = CharsetSupersets.decodeAs(classes[index]);
-      if (SUPPORTED.contains(charset) && UnicodeText.findInvalidByte(bytes, charset).isEmpty()) {
-        scored.put(charset, scores[index] + (charset.equals(WESTERN) ? WESTERN_PRIOR : 0));
-      }
-    }
-    List<Map.Entry<Charset, Double>> ranking =
-        scored.entrySet().stream()
-            .sorted(Map.Entry.<Charset, Double>comparingByValue().reversed())
-            .toList();
-    Map<Charset, String> likely = new LinkedHashMap<>();
-    Set<String> readings = new HashSet<>();
-    for (Map.Entry<Charset, Double> entry : ranking) {
-      String reading = new String(sample, entry.getKey());
-      if (entry.getValue() >= ranking.getFirst().getValue() - DOUBT_MARGIN
-          && readings.add(reading)) {
-        likely.put(entry.getKey(), examples(reading));
-      }
-    }
-    return likely;
+  Map<Charset, String> findLikely() {
+    boolean isClear =
+        readings.size() == 1
+            || readings.getFirst().score() - readings.get(1).score() > DOUBT_MARGIN;
+    return withExamples(isClear ? readings.subList(0, 1) : readings);
+  }
+
+  private Reading read(Charset charset) {
+    String text = new String(sample, charset);
+    String prose =
+        CAPITALISED_WORD.matcher(text).replaceAll(word -> word.group().toLowerCase(Locale.ROOT));
+    // Tika gives no scores to a text that only repeats a few letters.
+    double[] scores = DETECTOR.scoreClasses(prose.getBytes(charset));
+    double score =
+        scores == null ? Double.NEGATIVE_INFINITY : scores[SCORED_CHARSETS.lastIndexOf(charset)];
+    return new Reading(
+        charset,
+        List.of(text.trim().split("[ \n]+")),
+        score + (charset.equals(WESTERN) ? WESTERN_PRIOR : 0));
   }
 
   /**
@@ -110,13 +140,25 @@ final class EncodingRanking {
         .getBytes(ISO_8859_1);
   }
 
-  private static String examples(String cells) {
-    return cells
-        .lines()
-        .map(String::strip)
-        .limit(SHOWN_CELLS)
-        .map(cell -> cell.substring(0, Math.min(cell.length(), SHOWN_CHARACTERS)))
-        .collect(Collectors.joining(", "));
+  /** For each pair of readings, the examples contain the first word in which the two differ. */
+  private static Map<Charset, String> withExamples(List<Reading> choices) {
+    int length = choices.stream().mapToInt(choice -> choice.words().size()).min().orElseThrow();
+    Set<Integer> positions = new TreeSet<>();
+    for (Reading one : choices) {
+      for (Reading other : choices) {
+        IntStream.range(0, length)
+            .filter(position -> !one.words().get(position).equals(other.words().get(position)))
+            .findFirst()
+            .ifPresent(positions::add);
+      }
+    }
+    Map<Charset, String> examples = new LinkedHashMap<>();
+    for (Reading choice : choices) {
+      examples.put(
+          choice.charset(),
+          positions.stream().map(choice.words()::get).collect(Collectors.joining(", ")));
+    }
+    return examples;
   }
 
   private static NaiveBayesBigramEncodingDetector loadDetector() {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * An uploaded table: a workbook, CSV, or cells copied from a spreadsheet.
  *
  * @param sheets those of a workbook that people see and that have lines; one for a text
- * @param guessed the encodings that a text may be in, the one that was taken first, each with some
- *     cells as they read then; none where nothing was guessed
+ * @param guessed the encodings that a text may be in, the one that was taken first, each with the
+ *     words that tell it from the others; none where nothing was guessed
  */
 public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, String> guessed) {
   /** Twice the size of the largest venue's list. */

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,65 @@ class ListEncodingTest {
     assertThat(lastName(list.getBytes(Charset.forName(encoding)), "")).isEqualTo(name);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          windows-1252; PRÉVOST Julie|LEMAÎTRE Eve|GÉRARD Paul|MÉNARD Jean|LEFÈVRE Marc
+          windows-1252; GÉRARD Paul
+          windows-1252; MÜLLER, Hans|SCHÄFER, Eva|KÖHLER, Kai|KRÜGER, Ute|JÄGER, Peter|BÖHM, Anna
+          windows-1252; GARCÍA LÓPEZ|MARTÍNEZ ANA|MUÑOZ PÉREZ|SÁNCHEZ LUIS
+          windows-1252; O’Brien|O’Connor|O’Neill|D’Arcy|O’Sullivan|O’Reilly|D’Angelo|O’Hara
+          windows-1252; „Bühne“ – Süd|Fauteuil d’orchestre…|45 €
+          windows-1250; DVOŘÁK Jiří|ČERNÝ Tomáš|NOVÁKOVÁ Věra
+          windows-1251; ИВАНОВ Иван|ПЕТРОВА Анна
+          windows-1253; ΠΑΠΑΔΟΠΟΥΛΟΣ Γιώργος|ΝΙΚΟΛΑΟΥ Μαρία
+          windows-31j; 佐藤|鈴木
+          """)
+  void shouldReadCapitalsAndPunctuationWithoutAsking(String encoding, String names)
+      throws IOException {
+    assertThat(guesses(names, encoding)).containsOnlyKeys(Charset.forName(encoding));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          GBK; 谢伟|毛强
+          GBK; 陆萍|钱英
+          GBK; 叶平|石英|郑伟
+          x-windows-949; 정찬호|최현철
+          Big5; 陳大文
+          windows-1252; O’Brien
+          windows-1252; MÜLLER, Hans
+          windows-1254; ERDOĞAN Şule
+          windows-1257; BĒRZIŅŠ Jānis
+          """)
+  void shouldProposeTheRightReadingOfAVeryShortList(String encoding, String names)
+      throws IOException {
+    Charset proposal = guesses(names, encoding).keySet().iterator().next();
+
+    assertThat(new String(names.getBytes(Charset.forName(encoding)), proposal)).isEqualTo(names);
+  }
+
+  @Test
+  void shouldOfferTheWesternReadingAndShowWhereTheReadingsDiffer() throws IOException {
+    Map<Charset, String> choices = guesses("Novák|Horváth|Kovács|Szűcs", "windows-1250");
+
+    assertThat(choices.values()).doesNotHaveDuplicates();
+    assertThat(choices.get(Charset.forName("windows-1250"))).contains("Szűcs");
+    assertThat(choices.get(Charset.forName("windows-1252"))).contains("Szûcs");
+  }
+
+  @Test
+  void shouldAskAboutATextThatOnlyRepeatsOneLetter() throws IOException {
+    assertThat(guesses("é".repeat(199), "windows-1252"))
+        .hasSizeGreaterThan(1)
+        .containsKey(Charset.forName("windows-1252"));
+  }
+
   @Test
   void shouldTakeCp949ToMeanTheCodePageOfWindows() throws IOException {
     byte[] list = "Name;Seat\n똠방;A-1\n".getBytes(Charset.forName("x-windows-949"));
@@ -56,6 +116,12 @@ class ListEncodingTest {
         .isThrownBy(() -> lastName(list.toByteArray(), ""))
         .withMessageContaining("different encoding")
         .satisfies(error -> assertThat(error.location()).isEqualTo("line 4"));
+  }
+
+  private static Map<Charset, String> guesses(String names, String encoding) throws IOException {
+    String list = "Name;Seat\n" + names.replace("|", ";A-1\n") + ";A-1\n";
+    return TableFile.read(list.getBytes(Charset.forName(encoding)), "", _ -> RowInspector.NONE)
+        .guessed();
   }
 
   private static String lastName(byte[] list, String encoding) throws IOException {
