@@ -60,11 +60,11 @@ final class EncodingRanking {
   private static final double DOUBT_MARGIN = 20;
 
   /**
-   * Tika has learned from prose, and takes GÉRARD or O’Brien for Chinese, so such words are scored
-   * in lower case. Words with capitals elsewhere are left, because they betray a wrong reading.
+   * Tika has learned from prose, and takes GÉRARD or O’Brien for Chinese, so these capitals are
+   * scored in lower case. Others are left, because misplaced capitals betray a wrong reading.
    */
-  private static final Pattern CAPITALISED_WORD =
-      Pattern.compile("(?U)\\b(\\p{Lu}{2,}|\\p{Lu}\\p{Ll}+)\\b");
+  private static final Pattern NAME_CAPITALS =
+      Pattern.compile("(?U)\\b\\p{Lu}{2,}\\b|\\p{Lu}’\\p{Lu}");
 
   private static final Pattern CELL = Pattern.compile("[^;,\t\r\n]{1,200}");
   private static final int SAMPLE_CELLS = 500;
@@ -111,9 +111,10 @@ final class EncodingRanking {
   }
 
   private Reading read(Charset charset) {
-    String text = new String(sample, charset);
+    // Only UTF-8 is read despite invalid bytes, which would outweigh the rest of a short list.
+    String text = new String(sample, charset).replace("\uFFFD", "");
     String prose =
-        CAPITALISED_WORD.matcher(text).replaceAll(word -> word.group().toLowerCase(Locale.ROOT));
+        NAME_CAPITALS.matcher(text).replaceAll(word -> word.group().toLowerCase(Locale.ROOT));
     // Tika gives no scores to a text that only repeats a few letters.
     double[] scores = DETECTOR.scoreClasses(prose.getBytes(charset));
     double score =

@@ -66,14 +66,14 @@ class ListEncodingTest {
       delimiter = ';',
       textBlock =
           """
-          GBK; 谢伟|毛强
-          GBK; 陆萍|钱英
-          GBK; 叶平|石英|郑伟
+          GBK; 谢伟|毛强|王平
+          GBK; 陆萍|钱英|李强
+          GBK; 叶平|石英|郑伟|王伟
           x-windows-949; 정찬호|최현철
           Big5; 陳大文
           windows-1252; O’Brien
           windows-1252; MÜLLER, Hans
-          windows-1254; ERDOĞAN Şule
+          windows-1254; YILMAZ Ayşe|ŞAHİN Çağrı
           windows-1257; BĒRZIŅŠ Jānis
           """)
   void shouldProposeTheRightReadingOfAVeryShortList(String encoding, String names)
@@ -106,11 +106,12 @@ class ListEncodingTest {
     assertThat(lastName(list, "cp949")).isEqualTo("똠방");
   }
 
-  @Test
-  void shouldNameTheLineThatIsNotInUtf8LikeTheRest() {
+  @ParameterizedTest
+  @CsvSource({"Jürgen Weiß, Käthe Köhler, Émile", "Håkan Ek, Pär Hägg, Jörg"})
+  void shouldNameTheLineThatIsNotInUtf8LikeTheRest(String first, String second, String stray) {
     ByteArrayOutputStream list = new ByteArrayOutputStream();
-    list.writeBytes("Name;Seat\nJürgen Weiß;A-1\nKäthe Köhler;A-2\n".getBytes(UTF_8));
-    list.writeBytes("Émile;A-3\n".getBytes(ISO_8859_1));
+    list.writeBytes(("Name;Seat\n" + first + ";A-1\n" + second + ";A-2\n").getBytes(UTF_8));
+    list.writeBytes((stray + ";A-3\n").getBytes(ISO_8859_1));
 
     assertThatExceptionOfType(TableFile.UnreadableException.class)
         .isThrownBy(() -> lastName(list.toByteArray(), ""))
