@@ -84,7 +84,7 @@ final class DelimitedTextReader {
     long invalid = text.chars().filter(letter -> letter == '\uFFFD').count();
     EncodingRanking ranking = new EncodingRanking(bytes);
     // Many Chinese and Korean characters happen to be valid UTF-8 as well.
-    if (2 * invalid < nonAscii && !ranking.isEastAsian()) {
+    if (2 * invalid < nonAscii && !ranking.favoursEastAsianOverUtf8()) {
       throw new TableFile.UnreadableException(
           (int) new String(bytes, 0, invalidByte + 1, UTF_8).lines().count(),
           "A letter in this line is in a different encoding from the rest of the list, which is in"

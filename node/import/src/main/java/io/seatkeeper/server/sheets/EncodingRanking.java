@@ -59,6 +59,9 @@ final class EncodingRanking {
   /** The user is asked if a second reading scores within this distance of the best. */
   private static final double DOUBT_MARGIN = 20;
 
+  /** An accent and the letter after it often make a common Chinese character, as in Bąk. */
+  private static final double EAST_ASIAN_DOUBT_MARGIN = 40;
+
   /**
    * Tika has learned from prose, and takes GÉRARD or O’Brien for Chinese, so these capitals are
    * scored in lower case. Others are left, because misplaced capitals betray a wrong reading.
@@ -94,9 +97,12 @@ final class EncodingRanking {
   }
 
   /** Whether the best encoding is Chinese, Japanese or Korean, and scores higher than UTF-8. */
-  boolean isEastAsian() {
-    Reading best = readings.getFirst();
-    return best.charset().newEncoder().maxBytesPerChar() > 1 && best.score() > read(UTF_8).score();
+  boolean favoursEastAsianOverUtf8() {
+    return isEastAsian() && readings.getFirst().score() > read(UTF_8).score();
+  }
+
+  private boolean isEastAsian() {
+    return readings.getFirst().charset().newEncoder().maxBytesPerChar() > 1;
   }
 
   /**
@@ -104,9 +110,9 @@ final class EncodingRanking {
    * first. Each comes with the words that tell it from the others.
    */
   Map<Charset, String> findLikely() {
+    double margin = isEastAsian() ? EAST_ASIAN_DOUBT_MARGIN : DOUBT_MARGIN;
     boolean isClear =
-        readings.size() == 1
-            || readings.getFirst().score() - readings.get(1).score() > DOUBT_MARGIN;
+        readings.size() == 1 || readings.getFirst().score() - readings.get(1).score() > margin;
     return withExamples(isClear ? readings.subList(0, 1) : readings);
   }
 

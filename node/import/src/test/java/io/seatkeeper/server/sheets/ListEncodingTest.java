@@ -93,6 +93,12 @@ class ListEncodingTest {
   }
 
   @Test
+  void shouldAskAboutPolishNamesThatAlsoReadAsChinese() throws IOException {
+    assertThat(guesses("Grażyna Bąk|Przemysław Bąk", "windows-1250"))
+        .containsKey(Charset.forName("windows-1250"));
+  }
+
+  @Test
   void shouldAskAboutATextThatOnlyRepeatsOneLetter() throws IOException {
     assertThat(guesses("é".repeat(199), "windows-1252"))
         .hasSizeGreaterThan(1)
