@@ -98,8 +98,8 @@ public final class EmailBody {
 
   /** An organiser's text, with the formatting of event descriptions. */
   public EmailBody markdown(String text) {
-    plain.append(Markdown.toPlainText(text.strip()).strip()).append("\n\n");
-    for (Markdown.Block block : Markdown.parse(text.strip())) {
+    plain.append(Markdown.toPlainText(text).strip()).append("\n\n");
+    for (Markdown.Block block : Markdown.parse(text)) {
       String flag =
           switch (block.kind()) {
             case HEADING -> "isMarkdownHeading";

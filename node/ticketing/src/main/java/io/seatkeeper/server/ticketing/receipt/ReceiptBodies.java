@@ -5,7 +5,6 @@ import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.ApiEnum;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
-import io.seatkeeper.server.payment.method.NamedPaymentMethod;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.ticketing.receipt;
 
-import io.seatkeeper.server.payment.method.NamedPaymentMethod;
 import io.seatkeeper.server.ticketing.page.ReceiptTexts;
 import io.seatkeeper.server.ticketing.pdf.PdfDocument;
 import io.seatkeeper.server.ticketing.pdf.PdfTextWriter.Style;

@@ -153,10 +153,11 @@ final class MessageEndpoints {
 
   private ApiResponse preview(Exchange exchange) throws InterruptedException {
     MessageDraft draft = exchange.body(MessageDraft.class);
-    String subject = validateSubjectAndText(draft.subject(), draft.text());
+    String subject = validateSubjectAndText(draft.subject(), draft.text().strip());
     EventMetadata event = events.find(exchange);
     String language = Objects.requireNonNullElse(draft.language(), "en");
-    EmailBody body = messages.preview(event, draft.text(), language, exchange.buyersOrigin());
+    EmailBody body =
+        messages.preview(event, draft.text().strip(), language, exchange.buyersOrigin());
     if (draft.testTo() != null) {
       MailSettings settings = requireMailServer(event);
       mailServer.requireLinkable(exchange.buyersOrigin());

@@ -2,9 +2,9 @@ package io.seatkeeper.server.api.shop.orders;
 
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.payment.OfflinePayment;
-import io.seatkeeper.server.payment.method.NamedPaymentMethod;
 import io.seatkeeper.server.payment.method.OrderPayment;
 import io.seatkeeper.server.payment.method.PaymentMethod;
+import io.seatkeeper.server.ticketing.receipt.NamedPaymentMethod;
 import org.jspecify.annotations.Nullable;
 
 /** The API's name for an order's payment method. */

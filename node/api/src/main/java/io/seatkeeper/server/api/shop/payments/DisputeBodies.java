@@ -4,7 +4,7 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.payment.Dispute;
-import io.seatkeeper.server.payment.method.NamedPaymentMethod;
+import io.seatkeeper.server.ticketing.receipt.NamedPaymentMethod;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

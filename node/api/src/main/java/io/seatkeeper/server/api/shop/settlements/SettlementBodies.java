@@ -5,7 +5,7 @@ import io.seatkeeper.server.api.shop.payments.TillRequests.Till;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
-import io.seatkeeper.server.payment.method.NamedPaymentMethod;
+import io.seatkeeper.server.ticketing.receipt.NamedPaymentMethod;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

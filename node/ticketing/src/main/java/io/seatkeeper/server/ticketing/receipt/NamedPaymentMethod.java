@@ -1,4 +1,4 @@
-package io.seatkeeper.server.payment.method;
+package io.seatkeeper.server.ticketing.receipt;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
