@@ -156,7 +156,8 @@ class PublicNamesTest {
       names.addAll(
           found(
               source,
-              "\"(?!(?:alone|application|image|n|openapi|schemas|text(?=/[a-z])|server|xl)/)([a-z]+/)[a-z]*\""));
+              "(?<!HtmlTemplate\\.load\\()"
+                  + "\"(?!(?:alone|application|image|n|openapi|schemas|text(?=/[a-z])|server|xl)/)([a-z]+/)[a-z]*\""));
     }
 
     assertKept("documents", names);

@@ -37,7 +37,7 @@ class SourceRulesTest {
           Map.entry("core.state", 85),
           Map.entry("replication", 29),
           Map.entry("replication.cluster", 39),
-          Map.entry("server.charts", 55),
+          Map.entry("server.charts", 56),
           Map.entry("server.cli", 46),
           Map.entry("server.exchange", 41),
           Map.entry("server.payment", 43),

@@ -80,6 +80,8 @@ class ModuleArrowsTest {
   /** The layers of the API and their features, lowest first. */
   private static final List<String> PARTS =
       List.of(
+          "inventory.formats",
+          "inventory.consistency",
           "inventory.export",
           "inventory.quarantine",
           "inventory.index",

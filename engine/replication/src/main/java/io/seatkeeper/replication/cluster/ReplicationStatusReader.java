@@ -1,12 +1,12 @@
 package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.replication.ReplicaStatus;
-import io.seatkeeper.replication.ShardReplicationStatus;
-import io.seatkeeper.replication.ShardReplicationStatus.Lag;
-import io.seatkeeper.replication.ShardReplicationStatus.Leadership;
 import io.seatkeeper.replication.raft.RaftSettings;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.state.AppliedShard;
+import io.seatkeeper.replication.state.ShardReplicationStatus;
+import io.seatkeeper.replication.state.ShardReplicationStatus.Lag;
+import io.seatkeeper.replication.state.ShardReplicationStatus.Leadership;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

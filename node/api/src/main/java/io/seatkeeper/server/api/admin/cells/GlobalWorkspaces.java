@@ -10,7 +10,7 @@ import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerWriter;
-import io.seatkeeper.server.api.inventory.context.KeyReplacementSteps;
+import io.seatkeeper.server.api.inventory.consistency.KeyReplacementSteps;
 import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.rebalance.IdempotentCommandSender;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.events.EventResponses.Money;
-import io.seatkeeper.server.api.inventory.context.Currencies;
+import io.seatkeeper.server.api.inventory.formats.Currencies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

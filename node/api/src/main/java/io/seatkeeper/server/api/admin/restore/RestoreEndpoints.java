@@ -20,7 +20,7 @@ import io.seatkeeper.server.api.admin.restore.RestoreBodies.ReconciliationReques
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.ReconciliationResult;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.RestoreStatus;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
-import io.seatkeeper.server.api.inventory.context.Currencies;
+import io.seatkeeper.server.api.inventory.formats.Currencies;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.admin.runs;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Prices;
-import io.seatkeeper.server.api.inventory.context.Currencies;
+import io.seatkeeper.server.api.inventory.formats.Currencies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.ApiEnum;

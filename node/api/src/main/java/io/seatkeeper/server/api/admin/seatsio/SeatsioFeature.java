@@ -2,8 +2,8 @@ package io.seatkeeper.server.api.admin.seatsio;
 
 import io.seatkeeper.server.api.admin.events.EventsFeature;
 import io.seatkeeper.server.api.inventory.charts.ChartsFeature;
-import io.seatkeeper.server.api.inventory.context.HomeAssignment;
-import io.seatkeeper.server.api.inventory.context.WorkspacePropagation;
+import io.seatkeeper.server.api.inventory.consistency.HomeAssignment;
+import io.seatkeeper.server.api.inventory.consistency.WorkspacePropagation;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 

@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.TestMail;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.TestPayment;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.Tried;
-import io.seatkeeper.server.api.inventory.context.Currencies;
+import io.seatkeeper.server.api.inventory.formats.Currencies;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.admin.setup;
 
 import io.seatkeeper.server.api.admin.events.EventsFeature;
 import io.seatkeeper.server.api.inventory.appearance.AppearanceFeature;
-import io.seatkeeper.server.api.inventory.context.WorkspacePropagation;
+import io.seatkeeper.server.api.inventory.consistency.WorkspacePropagation;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;

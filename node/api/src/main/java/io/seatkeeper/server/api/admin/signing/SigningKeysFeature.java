@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.admin.signing;
 
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.context.WorkspacePropagation;
+import io.seatkeeper.server.api.inventory.consistency.WorkspacePropagation;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;

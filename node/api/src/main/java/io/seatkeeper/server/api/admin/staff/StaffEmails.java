@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.admin.staff;
 
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.staff.StaffStore.StoredAccount;
-import io.seatkeeper.server.api.inventory.context.PendingDecisions;
+import io.seatkeeper.server.api.inventory.consistency.PendingDecisions;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.mail.DirectMail;

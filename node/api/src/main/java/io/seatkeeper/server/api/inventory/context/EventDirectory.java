@@ -13,6 +13,7 @@ import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.placement.Cell;
+import io.seatkeeper.server.api.inventory.consistency.ShardReads;
 import io.seatkeeper.server.auth.PagePublicApiKey;
 import io.seatkeeper.server.cell.CellMove;
 import io.seatkeeper.server.cell.Cells;

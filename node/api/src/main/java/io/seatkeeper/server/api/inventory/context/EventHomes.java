@@ -8,6 +8,7 @@ import io.seatkeeper.core.workspace.PlacementGroupNameCheck;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.consistency.ShardReads;
 import io.seatkeeper.server.cell.CellCall;
 import io.seatkeeper.server.cell.CellMoves;
 import io.seatkeeper.server.cell.Cells;

@@ -2,9 +2,9 @@ package io.seatkeeper.server.api.inventory.prices;
 
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.PromoCodeUsage;
-import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.export.TableExport;
+import io.seatkeeper.server.api.inventory.formats.Currencies;
 import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes;
 import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.KeptList;
 import io.seatkeeper.server.api.inventory.salesrules.ImportedCodes;

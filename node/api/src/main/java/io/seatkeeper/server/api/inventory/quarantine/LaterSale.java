@@ -13,7 +13,7 @@ import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
-import io.seatkeeper.server.api.inventory.context.PendingDecisions;
+import io.seatkeeper.server.api.inventory.consistency.PendingDecisions;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;

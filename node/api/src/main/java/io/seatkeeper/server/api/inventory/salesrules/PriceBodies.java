@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.context.Currencies;
+import io.seatkeeper.server.api.inventory.formats.Currencies;
 import io.seatkeeper.server.api.inventory.salesrules.TierBodies.PriceTier;
 import io.seatkeeper.server.api.inventory.salesrules.TierBodies.TypeAvailability;
 import io.seatkeeper.server.json.ApiDoc;

@@ -6,7 +6,7 @@ import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.state.EventSale;
-import io.seatkeeper.server.api.inventory.context.ApiTimes;
+import io.seatkeeper.server.api.inventory.formats.ApiTimes;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.ResponseSchema;

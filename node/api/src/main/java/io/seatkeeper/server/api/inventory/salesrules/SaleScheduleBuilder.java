@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.inventory.salesrules;
 
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
-import io.seatkeeper.server.api.inventory.context.ApiTimes;
+import io.seatkeeper.server.api.inventory.formats.ApiTimes;
 import io.seatkeeper.server.problem.Problems;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.inventory.shows;
 
-import io.seatkeeper.server.api.inventory.context.ApiTimes;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.formats.ApiTimes;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Copies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.CopyDate;
 import io.seatkeeper.server.problem.Problems;

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.inventory.shows;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.api.inventory.context.ApiTimes;
 import io.seatkeeper.server.api.inventory.context.CommonRequests;
+import io.seatkeeper.server.api.inventory.formats.ApiTimes;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.inventory.shows;
 
 import io.seatkeeper.core.command.Prices;
-import io.seatkeeper.server.api.inventory.context.ApiTimes;
+import io.seatkeeper.server.api.inventory.formats.ApiTimes;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.run.EventSpan;
 import java.time.DateTimeException;

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.inventory.watch;
 
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.context.PendingDecisions;
+import io.seatkeeper.server.api.inventory.consistency.PendingDecisions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.context.ShardReads;
+import io.seatkeeper.server.api.inventory.consistency.ShardReads;
 import io.seatkeeper.server.api.inventory.export.RowBatches;
 import io.seatkeeper.server.cell.Binary;
 import io.seatkeeper.server.cell.CellCall.Empty;

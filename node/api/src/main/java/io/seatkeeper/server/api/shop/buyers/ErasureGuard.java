@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.shop.buyers;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.api.inventory.context.ShardReads;
+import io.seatkeeper.server.api.inventory.consistency.ShardReads;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.cell.CellCall;

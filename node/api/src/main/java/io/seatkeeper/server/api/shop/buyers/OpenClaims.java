@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.shop.buyers;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.context.PendingDecisions;
+import io.seatkeeper.server.api.inventory.consistency.PendingDecisions;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.payments.DisputeStore;
 import java.time.Duration;

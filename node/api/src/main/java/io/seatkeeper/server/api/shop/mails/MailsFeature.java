@@ -7,6 +7,7 @@ import io.seatkeeper.server.api.inventory.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
+import io.seatkeeper.server.api.shop.mailguard.MailHolds;
 import io.seatkeeper.server.api.shop.mailguard.OrderAddressQuota;
 import io.seatkeeper.server.api.shop.orders.OrdersFeature;
 import io.seatkeeper.server.api.shop.payments.PaymentsFeature;

@@ -2,11 +2,12 @@ package io.seatkeeper.server.api.shop.mails;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.consistency.Timeline;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.context.Timeline;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
+import io.seatkeeper.server.api.shop.mailguard.MailHolds;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.payments.PaymentMethods;

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.shop.mails;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.coordination.WorkerPool;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.shop.mailguard.MailHolds;
 import io.seatkeeper.server.api.shop.mails.MailBackoff.Delay;
 import io.seatkeeper.server.cell.CellMove;
 import io.seatkeeper.server.cell.CellMoves;

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.shop.mails;
 
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.api.inventory.context.Currencies;
+import io.seatkeeper.server.api.inventory.formats.Currencies;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.receipts.ReceiptService;

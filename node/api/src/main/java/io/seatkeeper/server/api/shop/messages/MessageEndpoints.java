@@ -153,7 +153,7 @@ final class MessageEndpoints {
 
   private ApiResponse preview(Exchange exchange) throws InterruptedException {
     MessageDraft draft = exchange.body(MessageDraft.class);
-    String subject = validateSubjectAndText(draft.subject(), draft.text().strip());
+    String subject = validateSubjectAndText(draft.subject(), draft.text());
     EventMetadata event = events.find(exchange);
     String language = Objects.requireNonNullElse(draft.language(), "en");
     EmailBody body =

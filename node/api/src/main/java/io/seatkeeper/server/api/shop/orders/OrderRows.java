@@ -2,10 +2,10 @@ package io.seatkeeper.server.api.shop.orders;
 
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.export.StreamedRows;
 import io.seatkeeper.server.api.inventory.export.TableExport;
 import io.seatkeeper.server.api.inventory.export.TableRows;
+import io.seatkeeper.server.api.inventory.formats.Currencies;
 import io.seatkeeper.server.api.inventory.salesrules.ExternallyPaidOrders;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
 import io.seatkeeper.server.auth.Secret;

@@ -8,7 +8,7 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
-import io.seatkeeper.server.api.inventory.context.Currencies;
+import io.seatkeeper.server.api.inventory.formats.Currencies;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
 import io.seatkeeper.server.api.inventory.index.OrderProjection;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.OrderPage;

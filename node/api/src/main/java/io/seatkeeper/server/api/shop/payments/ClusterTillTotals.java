@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.shop.payments;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.context.ShardReads;
+import io.seatkeeper.server.api.inventory.consistency.ShardReads;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.shop.payments.TillRequests.KeptTill;
 import io.seatkeeper.server.api.shop.payments.TillRequests.TillSums;

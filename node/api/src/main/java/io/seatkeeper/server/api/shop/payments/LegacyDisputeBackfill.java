@@ -4,7 +4,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.server.api.inventory.context.PendingDecisions;
+import io.seatkeeper.server.api.inventory.consistency.PendingDecisions;
 import io.seatkeeper.server.api.shop.payments.DisputeStore.LostDispute;
 import io.seatkeeper.server.payment.PaymentNews;
 import io.seatkeeper.server.scheduling.PeriodicTask;

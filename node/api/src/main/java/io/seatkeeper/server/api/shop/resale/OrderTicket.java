@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.shop.resale;
 
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.consistency.PendingDecisions;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.context.PendingDecisions;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.payments.DisputeStore;
 import io.seatkeeper.server.api.shop.tickets.HeldTicket;

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.tickets;
 
-import io.seatkeeper.server.api.inventory.context.ApiTimes;
+import io.seatkeeper.server.api.inventory.formats.ApiTimes;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.server.api.inventory.context.ApiTimes;
+import io.seatkeeper.server.api.inventory.formats.ApiTimes;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Place;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;

@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.workspace.WorkspaceKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
-import io.seatkeeper.server.api.inventory.context.KeyReplacementSteps;
+import io.seatkeeper.server.api.inventory.consistency.KeyReplacementSteps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api.inventory.context;
+package io.seatkeeper.server.api.inventory.formats;
 
 import java.util.Currency;
 

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api.inventory.context;
+package io.seatkeeper.server.api.inventory.formats;
 
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.server.problem.Problems;

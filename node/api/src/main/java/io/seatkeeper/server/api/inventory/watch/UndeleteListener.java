@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api.admin.events;
+package io.seatkeeper.server.api.inventory.watch;
 
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 

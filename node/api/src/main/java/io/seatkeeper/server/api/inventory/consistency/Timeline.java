@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api.inventory.context;
+package io.seatkeeper.server.api.inventory.consistency;
 
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.AuditReader.AuditRecord;

@@ -1,4 +1,4 @@
-package io.seatkeeper.replication;
+package io.seatkeeper.replication.state;
 
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api.shop.mails;
+package io.seatkeeper.server.api.shop.mailguard;
 
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
