@@ -140,6 +140,14 @@ final class VoterPlacementTest {
 
       awaitKnown(cluster, "main", 4);
       moveVote(cluster, "main", 1, 3);
+      Nodes.await(
+          "the replacement has joined the personal data log too",
+          () ->
+              operator.hellos().stream()
+                      .flatMap(node -> node.groups().stream())
+                      .filter(log -> log.group().equals("people") && log.peers().size() == 4)
+                      .count()
+                  == 4);
       cluster.stop(2);
 
       operator.removeNode("n3", "n4");

@@ -1,8 +1,10 @@
 package io.seatkeeper.server.api.shop.mails;
 
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.mailguard.MailHolds;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
@@ -273,13 +275,22 @@ public final class NotificationService {
   /** Returns the number of holders who are not among some buyers, including earlier recipients. */
   private int queueForOtherHolders(EventMetadata event, String kind, long number, List<Buyer> told)
       throws InterruptedException {
-    List<ContactMails.Holder> holders = contacts.nonBuyerHolders(event, kind, told.stream());
-    queueForHolders(
-        holders.stream()
-            .filter(holder -> holder.last() == null || holder.last().number() != number)
-            .toList(),
-        number);
-    return holders.size();
+    // A background task may change a holder's record at the same time, so a conflict reads again.
+    while (true) {
+      List<ContactMails.Holder> holders = contacts.nonBuyerHolders(event, kind, told.stream());
+      List<ContactMails.Holder> due =
+          holders.stream()
+              .filter(holder -> holder.last() == null || holder.last().number() != number)
+              .toList();
+      if (CommandDispatcher.tryRun(
+          () -> {
+            queueForHolders(due, number);
+            return null;
+          },
+          Rejection.PAPER_CHANGED)) {
+        return holders.size();
+      }
+    }
   }
 
   /** Emails an edition of an event's details to everybody whom it concerns, once. */
