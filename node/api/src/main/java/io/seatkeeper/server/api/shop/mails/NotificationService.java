@@ -285,7 +285,7 @@ public final class NotificationService {
       if (CommandDispatcher.tryRun(
           () -> {
             queueForHolders(due, number);
-            return null;
+            return due;
           },
           Rejection.PAPER_CHANGED)) {
         return holders.size();
