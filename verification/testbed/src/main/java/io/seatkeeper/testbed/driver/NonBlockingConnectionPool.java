@@ -63,7 +63,7 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
   }
 
   private Slot<P> openOne() throws IOException {
-    Slot<P> slot = new Slot<>(ClientConnection.open(addresses.get(opened++ % addresses.size()), 0));
+    Slot<P> slot = new Slot<>(LoadConnection.open(addresses.get(opened++ % addresses.size()), 0));
     slot.connection.register(selector, slot);
     return slot;
   }
@@ -148,10 +148,10 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
 
   /** A connection, and the client that waits for its response. */
   private static final class Slot<P> {
-    final ClientConnection connection;
+    final LoadConnection connection;
     @Nullable P client;
 
-    Slot(ClientConnection connection) {
+    Slot(LoadConnection connection) {
       this.connection = connection;
     }
 

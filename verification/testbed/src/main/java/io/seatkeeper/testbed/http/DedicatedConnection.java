@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.http;
 
-import io.seatkeeper.testbed.driver.ClientConnection;
+import io.seatkeeper.testbed.driver.LoadConnection;
 import io.seatkeeper.testbed.driver.NotSentException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -25,7 +25,7 @@ public final class DedicatedConnection implements ClusterTransport, AutoCloseabl
   private final int home;
   private final int connectMillis;
   private final int responseMillis;
-  private @Nullable ClientConnection connection;
+  private @Nullable LoadConnection connection;
   private @Nullable NodeEndpointHealth node;
   private long generation;
   private long usedNanos;
@@ -45,7 +45,7 @@ public final class DedicatedConnection implements ClusterTransport, AutoCloseabl
   @Override
   public TimedResponse exchange(LoadHttpRequest request) throws IOException {
     long sentNanos = System.nanoTime();
-    ClientConnection open = connect();
+    LoadConnection open = connect();
     NodeEndpointHealth to = node();
     RawHttpResponse parser = new RawHttpResponse();
     LoadHttpResponse response = null;
@@ -71,9 +71,9 @@ public final class DedicatedConnection implements ClusterTransport, AutoCloseabl
   }
 
   /** The connection, opened to the first of the nodes that can be reached. */
-  private ClientConnection connect() throws NotSentException {
+  private LoadConnection connect() throws NotSentException {
     List<NodeEndpointHealth> candidates = nodes.inPreferenceOrder(home);
-    ClientConnection open = connection;
+    LoadConnection open = connection;
     if (open != null) {
       boolean right = node == candidates.getFirst() && generation == node().generation();
       if (right && (System.nanoTime() - usedNanos < FRESH_NANOS || open.isStillOpen())) {
@@ -86,7 +86,7 @@ public final class DedicatedConnection implements ClusterTransport, AutoCloseabl
       long current = health.generation();
       long startNanos = System.nanoTime();
       try {
-        ClientConnection opened = ClientConnection.open(health.address(), connectMillis);
+        LoadConnection opened = LoadConnection.open(health.address(), connectMillis);
         connection = opened;
         node = health;
         generation = current;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.testbed.driver.ClientConnection;
+import io.seatkeeper.testbed.driver.LoadConnection;
 import io.seatkeeper.testbed.driver.NotSentException;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
@@ -23,14 +23,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(180)
-class ClientConnectionTest {
+class LoadConnectionTest {
   private final RawHttpResponse parser = new RawHttpResponse();
 
   @Test
   void shouldNoticeThatTheServerHasClosedItMeanwhile() throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        ClientConnection connection =
-            ClientConnection.open((InetSocketAddress) server.getLocalSocketAddress(), 1_000);
+        LoadConnection connection =
+            LoadConnection.open((InetSocketAddress) server.getLocalSocketAddress(), 1_000);
         Socket accepted = server.accept()) {
       assertThat(connection.isStillOpen()).isTrue();
 
@@ -52,7 +52,7 @@ class ClientConnectionTest {
             "HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n" + chunks,
             "HTTP/1.1 503 Busy\r\nRetry-After: 2\r\ncontent-length: 0\r\n\r\n",
             "HTTP/1.1 200 OK\r\ncontent-length: 20000\r\nconnection: close\r\n\r\n" + longBody);
-    try (ClientConnection connection = connectionThatReads(answers, piece)) {
+    try (LoadConnection connection = connectionThatReads(answers, piece)) {
       LoadHttpResponse created = exchange(connection);
       assertThat(created).isEqualTo(new LoadHttpResponse(201, "\"t1\"", "", 0, "hällo"));
       assertThat(parser.closesConnection()).isFalse();
@@ -78,7 +78,7 @@ class ClientConnectionTest {
         "HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n3\r\nabcd\r\n0\r\n\r\n"
       })
   void shouldReportAnIncompleteResponse(String text) throws Exception {
-    try (ClientConnection connection = connectionThatReads(List.of(text), 100_000)) {
+    try (LoadConnection connection = connectionThatReads(List.of(text), 100_000)) {
       assertThatExceptionOfType(IOException.class).isThrownBy(() -> exchange(connection));
     }
   }
@@ -89,16 +89,16 @@ class ClientConnectionTest {
         new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePort.any());
 
     assertThatExceptionOfType(NotSentException.class)
-        .isThrownBy(() -> ClientConnection.open(address, 1_000));
+        .isThrownBy(() -> LoadConnection.open(address, 1_000));
   }
 
-  private LoadHttpResponse exchange(ClientConnection connection) throws IOException {
+  private LoadHttpResponse exchange(LoadConnection connection) throws IOException {
     connection.exchange(ByteBuffer.allocate(1), parser, 10_000);
     return parser.copy();
   }
 
   /** Connects to a server that answers each byte with the next text, in pieces, and hangs up. */
-  private static ClientConnection connectionThatReads(List<String> texts, int piece)
+  private static LoadConnection connectionThatReads(List<String> texts, int piece)
       throws IOException {
     ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     CompletableFuture<Void> said =
@@ -123,7 +123,7 @@ class ClientConnectionTest {
             },
             command -> Thread.ofVirtual().start(command));
     assertThat(said).isNotNull();
-    return ClientConnection.open(
+    return LoadConnection.open(
         new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getLocalPort()), 1_000);
   }
 }

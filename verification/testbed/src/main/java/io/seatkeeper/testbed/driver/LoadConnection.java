@@ -15,28 +15,28 @@ import java.nio.channels.SocketChannel;
  * A keep-alive connection with one request in flight. A thread either blocks on it, or serves
  * thousands through a selector, so that one core can send more requests than another can serve.
  */
-public final class ClientConnection implements AutoCloseable {
+public final class LoadConnection implements AutoCloseable {
   private static final byte[] NOTHING = {};
 
   private final SocketChannel channel;
   private byte[] partialResponse = NOTHING;
 
-  private ClientConnection(SocketChannel channel) {
+  private LoadConnection(SocketChannel channel) {
     this.channel = channel;
   }
 
   /** Connects. A timeout of 0 means none. */
-  public static ClientConnection open(InetSocketAddress to, int timeoutMillis)
+  public static LoadConnection open(InetSocketAddress to, int timeoutMillis)
       throws NotSentException {
     SocketChannel channel = null;
     try {
       channel = SocketChannel.open();
       channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
       channel.socket().connect(to, timeoutMillis);
-      return new ClientConnection(channel);
+      return new LoadConnection(channel);
     } catch (IOException e) {
       if (channel != null) {
-        new ClientConnection(channel).close();
+        new LoadConnection(channel).close();
       }
       throw new NotSentException("no connection to " + to + ": " + e.getMessage(), e);
     }
