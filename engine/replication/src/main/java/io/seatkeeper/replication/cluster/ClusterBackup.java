@@ -200,7 +200,7 @@ public final class ClusterBackup {
   }
 
   /**
-   * The same on a node that does not move groups yet. An unfinished move then stands still, so the
+   * Takes the snapshots on a node whose mover has not started. An unfinished move is paused, so the
    * snapshots show it as a crash would leave it, and a restored node finishes it.
    */
   public static Map<String, SnapshotId> takeSnapshotsAtRest(List<Replica> replicas)

@@ -43,8 +43,4 @@ public record Telemetry(
   public Telemetry metered(boolean whether) {
     return new Telemetry(node, whether, slowRequestMillis, traces, alertmanager);
   }
-
-  public Telemetry withAlertmanager(@Nullable URI other) {
-    return new Telemetry(node, metered, slowRequestMillis, traces, other);
-  }
 }

@@ -2,7 +2,7 @@ package io.seatkeeper.server.ticketing.personaldata;
 
 import io.seatkeeper.server.json.ApiEnum;
 
-/** How far the delivery of an email has come. The names are stored, and shown in the API. */
+/** The delivery status of an email. The names are stored, and shown in the API. */
 @ApiEnum
 public enum MailState {
   WAITING,

@@ -148,7 +148,7 @@ public record TicketPlaces(
             .toList());
   }
 
-  /** How many corrections the order had when it recorded the lines that number its tickets. */
+  /** The order's correction count when it recorded the lines that number its tickets. */
   static OptionalInt numberingCorrection(TicketHistory history) {
     return history.changesOf(TicketAction.NUMBER).stream()
         .mapToInt(TicketChange::corrections)

@@ -140,10 +140,7 @@ public final class EventCopier {
       for (int object = 0; object < event.venue().objectCount(); object++) {
         Boolean forSale = event.forSale(object) ? null : Boolean.FALSE;
         String block = event.blockReason(object);
-        String reason =
-            block.isEmpty() || block.startsWith(PendingDecisions.BLOCK_REASON_PREFIX)
-                ? null
-                : block;
+        String reason = block.isEmpty() || PendingDecisions.isBlockReason(block) ? null : block;
         String channel = event.channel(object).isEmpty() ? null : event.channel(object);
         List<ChannelCapacity> parts =
             event.venue().areaOf(object) < 0 ? null : channelCapacities(event.allotments(object));

@@ -9,6 +9,7 @@ import io.seatkeeper.core.command.ObjectUpdate;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.inventory.consistency.PendingDecisions;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
 import java.util.ArrayList;
@@ -114,7 +115,7 @@ public final class WithheldSeats {
 
   /** False for the reason of a block that staff have made. */
   static boolean isReplaceable(String reason) {
-    return reason.isEmpty() || LaterSale.isBlockReason(reason);
+    return reason.isEmpty() || PendingDecisions.isBlockReason(reason);
   }
 
   /** Ends the blocks that were made for these sales. */

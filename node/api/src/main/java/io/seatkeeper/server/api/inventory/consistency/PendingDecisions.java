@@ -10,6 +10,11 @@ public interface PendingDecisions {
   /** The start of the reason for which a pending order's places are blocked. */
   String BLOCK_REASON_PREFIX = "Sold after the restore point: ";
 
+  /** Whether a block was made for a pending order. */
+  static boolean isBlockReason(String reason) {
+    return reason.startsWith(BLOCK_REASON_PREFIX);
+  }
+
   /** Whether this node may contact buyers, payment providers and other outside services. */
   boolean mayContactOutside();
 

@@ -170,11 +170,6 @@ public record LaterSale(
     return reference.startsWith(WITHHELD);
   }
 
-  /** Whether a block was made for some pending sale. */
-  public static boolean isBlockReason(String reason) {
-    return reason.startsWith(PendingDecisions.BLOCK_REASON_PREFIX);
-  }
-
   /** The reason with which its seats are blocked while it is pending. */
   public String blockReason() {
     return PendingDecisions.BLOCK_REASON_PREFIX + reference;

@@ -103,8 +103,8 @@ public final class Restores implements PendingDecisions, Timeline {
   @Override
   public int seriesAt(long wallMillis) {
     int series = 0;
-    for (StoredRestore restore : list()) {
-      series = restore.restore.restoredMillis() < wallMillis ? restore.restore.series() : series;
+    for (StoredRestore entry : list()) {
+      series = entry.restore.restoredMillis() < wallMillis ? entry.restore.series() : series;
     }
     return series;
   }

@@ -94,7 +94,7 @@ public final class PaymentEndpoints {
       CompletableFuture<Standing> result,
       long timeoutMillis) {}
 
-  /** What a request to pay means for the order as it is now. */
+  /** A payment request, classified by the current state of its order. */
   private sealed interface PaymentRequest {}
 
   /** The order is paid, has ended, or is free and booked. The response only reports its state. */
