@@ -4,18 +4,18 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 
 /** Thrown when a shard rejects a step of a move. */
-final class ShardMoveRejectedException extends RuntimeException {
+public final class ShardMoveRejectedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final Rejection rejection;
 
-  ShardMoveRejectedException(Refused outcome) {
+  public ShardMoveRejectedException(Refused outcome) {
     super(outcome.rejection().explain(outcome.subject()));
     this.rejection = outcome.rejection();
   }
 
   /** Whether the step only conflicted with another driver, and may be retried. */
-  boolean isTransient() {
+  public boolean isTransient() {
     return rejection == Rejection.GROUP_CHUNK_UNEXPECTED;
   }
 }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Finds the aisles that split a row of seats. */
-final class AisleDetector {
+public final class AisleDetector {
   /** A gap this many times the row's usual one is an aisle. */
   private static final double AISLE_FACTOR = 1.75;
 
@@ -19,7 +19,7 @@ final class AisleDetector {
   }
 
   /** The seats of a row, counted from 0, that have an aisle before them. */
-  static List<Integer> find(List<Outline.Point> row) {
+  public static List<Integer> find(List<Outline.Point> row) {
     if (row.size() < 3) {
       return List.of();
     }

@@ -8,13 +8,14 @@ import org.jspecify.annotations.Nullable;
  * The format-independent model of a parsed drawing, not yet validated. Missing strings are empty,
  * missing numbers are {@code NaN}, and lengths are in drawing units.
  */
-record Drawing(
+public record Drawing(
     String name,
     List<DrawnCategory> categories,
     List<DrawnZone> zones,
     List<Floor> floors,
     ChartDetails details) {
-  Drawing(String name, List<DrawnCategory> categories, List<DrawnZone> zones, List<Floor> floors) {
+  public Drawing(
+      String name, List<DrawnCategory> categories, List<DrawnZone> zones, List<Floor> floors) {
     this(name, categories, zones, floors, ChartDetails.NONE);
   }
 
@@ -30,12 +31,13 @@ record Drawing(
         details);
   }
 
-  record DrawnCategory(String place, String key, String label, String color, boolean accessible) {}
+  public record DrawnCategory(
+      String place, String key, String label, String color, boolean accessible) {}
 
-  record DrawnZone(String place, String key, String label, @Nullable Position focalPoint) {}
+  public record DrawnZone(String place, String key, String label, @Nullable Position focalPoint) {}
 
   /** A storey with coordinates of its own; most drawings have one. */
-  record Floor(
+  public record Floor(
       String place, @Nullable Position focalPoint, List<Part> parts, List<Scenery> scenery) {}
 
   /**
@@ -46,7 +48,7 @@ record Drawing(
    * @param prefix what the labels of the objects in it begin with, empty for nothing
    * @param offset is added to the positions of everything in it
    */
-  record Part(
+  public record Part(
       String place,
       String section,
       String displayed,
@@ -67,7 +69,7 @@ record Drawing(
    * @param aisles the seats that have an aisle before them, counted from 0; null where the gaps
    *     between the seats tell
    */
-  record Row(
+  public record Row(
       String place,
       String label,
       String displayed,
@@ -75,7 +77,7 @@ record Drawing(
       List<Seat> seats,
       @Nullable List<Integer> aisles) {
     /** A row whose gaps tell where its aisles are. */
-    Row(String place, String label, String displayed, Position offset, List<Seat> seats) {
+    public Row(String place, String label, String displayed, Position offset, List<Seat> seats) {
       this(place, label, displayed, offset, seats, null);
     }
   }
@@ -86,8 +88,8 @@ record Drawing(
    * @param label empty where the parts make it
    * @param displayed what people read instead; empty where the parts make it
    */
-  record ExplicitLabels(String label, String displayed) {
-    static final ExplicitLabels NOTHING = new ExplicitLabels("", "");
+  public record ExplicitLabels(String label, String displayed) {
+    public static final ExplicitLabels NOTHING = new ExplicitLabels("", "");
   }
 
   /** Something with a label of its own. */
@@ -111,7 +113,7 @@ record Drawing(
    * @param id distinguishes seats with the same label; empty if labels suffice
    * @param companion whether it is for a wheelchair user's companion
    */
-  record Seat(
+  public record Seat(
       String within,
       int order,
       String id,
@@ -125,7 +127,7 @@ record Drawing(
       ExplicitLabels given)
       implements LabelledObject {
     /** A seat with a free view and a label of its parts. */
-    Seat(
+    public Seat(
         String within,
         int order,
         String id,
@@ -150,18 +152,18 @@ record Drawing(
     }
 
     /** The location prefix of a seat from a list, whose order is its line number. */
-    static final String OF_LIST = "line ";
+    public static final String OF_LIST = "line ";
 
     @Override
     public String place() {
       return within.equals(OF_LIST) ? within + order : within + ".seats[" + order + "]";
     }
 
-    Seat withPosition(Position other) {
+    public Seat withPosition(Position other) {
       return copyWith(label, categoryKey, other);
     }
 
-    Seat withLabel(String other) {
+    public Seat withLabel(String other) {
       return copyWith(other, categoryKey, at);
     }
 
@@ -185,7 +187,7 @@ record Drawing(
     }
   }
 
-  record Table(
+  public record Table(
       String place,
       String label,
       String displayed,
@@ -196,7 +198,7 @@ record Drawing(
       ExplicitLabels given)
       implements LabelledObject {}
 
-  record Booth(
+  public record Booth(
       String place,
       String label,
       String displayed,
@@ -212,7 +214,7 @@ record Drawing(
    *
    * @param whole whether one buyer takes all of them
    */
-  record Area(
+  public record Area(
       String place,
       String label,
       String displayed,
@@ -224,7 +226,7 @@ record Drawing(
       ExplicitLabels given)
       implements LabelledObject {
     /** An area with a free view and a label of its parts. */
-    Area(
+    public Area(
         String place,
         String label,
         String displayed,
@@ -246,19 +248,19 @@ record Drawing(
   }
 
   /** Something that is not for sale. */
-  record Scenery(String text, String color, Shape shape) {}
+  public record Scenery(String text, String color, Shape shape) {}
 
   /** A point; either coordinate may be {@code NaN} or absurd. */
-  record Position(double x, double y) {
-    static final Position ORIGIN = new Position(0, 0);
-    static final Position UNKNOWN = new Position(Double.NaN, Double.NaN);
+  public record Position(double x, double y) {
+    public static final Position ORIGIN = new Position(0, 0);
+    public static final Position UNKNOWN = new Position(Double.NaN, Double.NaN);
 
-    Position plus(Position other) {
+    public Position plus(Position other) {
       return new Position(x + other.x, y + other.y);
     }
 
     /** Whether it lies where things can be drawn. */
-    boolean isDrawable() {
+    public boolean isDrawable() {
       return Math.abs(x) <= DrawingLimits.MAX_COORDINATE
           && Math.abs(y) <= DrawingLimits.MAX_COORDINATE;
     }
@@ -269,9 +271,9 @@ record Drawing(
    *
    * @param corners a polygon, or empty for a point
    */
-  record Shape(Position center, List<Position> corners) {
+  public record Shape(Position center, List<Position> corners) {
     /** An upright rectangle that reaches so far from its middle. */
-    static Shape rectangleAround(Position center, Position reach) {
+    public static Shape rectangleAround(Position center, Position reach) {
       return new Shape(
           center,
           List.of(
@@ -283,7 +285,7 @@ record Drawing(
   }
 
   /** The middle of the rectangle around some points. */
-  static Position boundingBoxCentre(List<Position> points) {
+  public static Position boundingBoxCentre(List<Position> points) {
     double left = Double.POSITIVE_INFINITY;
     double upper = Double.POSITIVE_INFINITY;
     double right = Double.NEGATIVE_INFINITY;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Validates, labels and positions the objects of a drawing one by one. An invalid object is
  * reported and skipped.
  */
-final class DrawingObjectPositioner {
+public final class DrawingObjectPositioner {
   /** Seats.io's placeholder for a missing label. */
   private static final String UNLABELLED = "?";
 
@@ -407,7 +407,7 @@ final class DrawingObjectPositioner {
   }
 
   /** The corners of an outline, fewer when there are too many; none when one lies too far. */
-  static List<Outline.Point> corners(Position offset, List<Position> corners) {
+  public static List<Outline.Point> corners(Position offset, List<Position> corners) {
     List<Outline.Point> points = new ArrayList<>();
     int step = Math.ceilDiv(corners.size(), Outline.MAX_POINTS);
     for (int corner = 0; corner < corners.size(); corner += step) {
@@ -420,7 +420,7 @@ final class DrawingObjectPositioner {
     return points;
   }
 
-  static int toTenths(double units) {
+  public static int toTenths(double units) {
     return (int) Math.round(units * 10);
   }
 }

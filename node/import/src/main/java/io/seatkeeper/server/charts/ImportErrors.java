@@ -7,14 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the notes and a limited number of errors from one drawing's import. */
-final class ImportErrors {
+public final class ImportErrors {
   private final List<ImportError> errors = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final List<OpenQuestion> openQuestions = new ArrayList<>();
   private @Nullable SeatListImportQuestion question;
   private long omitted;
 
-  void add(String place, String label, ImportError.Code code, String message) {
+  public void add(String place, String label, ImportError.Code code, String message) {
     if (errors.size() < DrawingLimits.MAX_ERRORS - 1) {
       errors.add(new ImportError(place, label, code, message));
     } else {
@@ -23,38 +23,38 @@ final class ImportErrors {
   }
 
   /** Adds a remark that does not prevent the import: one sentence per kind. */
-  void addNote(String sentence) {
+  public void addNote(String sentence) {
     notes.add(sentence);
   }
 
   /** Sets the question whose answer would resolve an error. Only the first is kept. */
-  void setQuestion(SeatListImportQuestion newQuestion) {
+  public void setQuestion(SeatListImportQuestion newQuestion) {
     question = question == null ? newQuestion : question;
   }
 
-  @Nullable SeatListImportQuestion question() {
+  public @Nullable SeatListImportQuestion question() {
     return question;
   }
 
   /** Records a question that is not asked, because the caller does not want any. */
-  void addOpenQuestion(SeatListImportQuestion newQuestion, String message) {
+  public void addOpenQuestion(SeatListImportQuestion newQuestion, String message) {
     openQuestions.add(OpenQuestion.of(newQuestion, message));
   }
 
-  List<OpenQuestion> openQuestions() {
+  public List<OpenQuestion> openQuestions() {
     return openQuestions;
   }
 
-  List<String> notes() {
+  public List<String> notes() {
     return notes;
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return errors.isEmpty();
   }
 
   /** The faults in the order in which they were found. */
-  List<ImportError> list() {
+  public List<ImportError> list() {
     List<ImportError> result = new ArrayList<>(errors);
     if (omitted > 0) {
       result.add(

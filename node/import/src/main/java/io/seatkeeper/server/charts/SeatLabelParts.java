@@ -13,7 +13,7 @@ import java.util.List;
  * @param label the whole label, empty where section, row and name make it
  * @param labelShown what buyers read instead of the whole label, empty where the parts make it
  */
-record SeatLabelParts(String name, String shown, String label, String labelShown) {
+public record SeatLabelParts(String name, String shown, String label, String labelShown) {
   private static final String NO_NAME = "?";
 
   /**
@@ -22,11 +22,11 @@ record SeatLabelParts(String name, String shown, String label, String labelShown
    * @param name empty for none
    * @param shown what buyers read instead, empty for the same
    */
-  record Group(String name, String shown) {
-    static final Group NONE = new Group("", "");
+  public record Group(String name, String shown) {
+    public static final Group NONE = new Group("", "");
 
     /** Derives the group from the labels of a row's seats or a table's chairs. */
-    static Group of(Section section, List<VenueObject> seats) {
+    public static Group of(Section section, List<VenueObject> seats) {
       String name = commonRowName(section.label(), seats.stream().map(VenueObject::label).toList());
       String displayedName =
           commonRowName(
@@ -64,7 +64,7 @@ record SeatLabelParts(String name, String shown, String label, String labelShown
   }
 
   /** The names of a seat in a row, of a chair at a table, or of what stands alone. */
-  static SeatLabelParts of(Section section, Group group, VenueObject object) {
+  public static SeatLabelParts of(Section section, Group group, VenueObject object) {
     String name = stripPrefix(object.label(), section.label(), group.name());
     boolean made =
         !name.isEmpty()

@@ -9,16 +9,16 @@ import java.io.UncheckedIOException;
 import java.util.List;
 
 /** Writes a drawing in Seats.io's format, in call order, with lengths to one decimal place. */
-final class SeatsioDrawingWriter {
+public final class SeatsioDrawingWriter {
   @FunctionalInterface
-  interface Content {
+  public interface Content {
     void write();
   }
 
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(1 << 21);
   private final JsonGenerator json;
 
-  SeatsioDrawingWriter() {
+  public SeatsioDrawingWriter() {
     try {
       json = new JsonFactory().createGenerator(bytes);
     } catch (IOException e) {
@@ -26,7 +26,7 @@ final class SeatsioDrawingWriter {
     }
   }
 
-  byte[] bytes() {
+  public byte[] bytes() {
     try {
       json.close();
     } catch (IOException e) {
@@ -36,7 +36,7 @@ final class SeatsioDrawingWriter {
   }
 
   /** An object that stands in a list or is the whole. */
-  void object(Content content) {
+  public void object(Content content) {
     try {
       json.writeStartObject();
       content.write();
@@ -46,12 +46,12 @@ final class SeatsioDrawingWriter {
     }
   }
 
-  void objectField(String name, Content content) {
+  public void objectField(String name, Content content) {
     name(name);
     object(content);
   }
 
-  void list(String name, Content content) {
+  public void list(String name, Content content) {
     try {
       json.writeArrayFieldStart(name);
       content.write();
@@ -61,7 +61,7 @@ final class SeatsioDrawingWriter {
     }
   }
 
-  void field(String name, String value) {
+  public void field(String name, String value) {
     try {
       json.writeStringField(name, value);
     } catch (IOException e) {
@@ -69,7 +69,7 @@ final class SeatsioDrawingWriter {
     }
   }
 
-  void field(String name, boolean value) {
+  public void field(String name, boolean value) {
     try {
       json.writeBooleanField(name, value);
     } catch (IOException e) {
@@ -77,7 +77,7 @@ final class SeatsioDrawingWriter {
     }
   }
 
-  void field(String name, double value) {
+  public void field(String name, double value) {
     try {
       json.writeNumberField(name, Math.round(value * 10) / 10.0);
     } catch (IOException e) {
@@ -85,7 +85,7 @@ final class SeatsioDrawingWriter {
     }
   }
 
-  void field(String name, int value) {
+  public void field(String name, int value) {
     try {
       json.writeNumberField(name, value);
     } catch (IOException e) {
@@ -93,16 +93,16 @@ final class SeatsioDrawingWriter {
     }
   }
 
-  void point(String name, Position at) {
+  public void point(String name, Position at) {
     objectField(name, () -> coordinates(at));
   }
 
-  void points(String name, List<Position> points) {
+  public void points(String name, List<Position> points) {
     list(name, () -> points.forEach(at -> object(() -> coordinates(at))));
   }
 
   /** A seat or chair; one without a category takes its section's. */
-  void seat(String label, String category, Position at) {
+  public void seat(String label, String category, Position at) {
     seat(label, category, at, "");
   }
 
@@ -111,7 +111,7 @@ final class SeatsioDrawingWriter {
    *
    * @param mark the name of a field that is true, empty for none
    */
-  void seat(String label, String category, Position at, String mark) {
+  public void seat(String label, String category, Position at, String mark) {
     object(
         () -> {
           field("label", label);

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * floor, else to the centre of the floor's sellable objects. Floors share one map, each drawn below
  * the previous one.
  */
-final class VenueAssembler {
+public final class VenueAssembler {
   private static final Pattern COLOR =
       Pattern.compile("#[0-9a-fA-F]{3,8}|[a-zA-Z]{1,30}|rgba?\\([0-9., %]{1,40}\\)");
   private static final int MAX_DECORATIONS = 10_000;
@@ -49,7 +49,7 @@ final class VenueAssembler {
   private final Map<String, DrawnZone> zones = new HashMap<>();
   private final Map<String, Section> sections = new LinkedHashMap<>();
 
-  VenueAssembler(Drawing drawing, ImportErrors errors) {
+  public VenueAssembler(Drawing drawing, ImportErrors errors) {
     this.drawing = drawing;
     this.errors = errors;
   }
@@ -62,7 +62,7 @@ final class VenueAssembler {
       List<PositionedDrawingObject> alone) {}
 
   /** The venue, or null when the drawing has faults. */
-  @Nullable Venue assemble() {
+  public @Nullable Venue assemble() {
     checkCategories();
     checkZones();
     if (drawing.floors().size() > MAX_FLOORS) {
@@ -87,7 +87,7 @@ final class VenueAssembler {
     return venue;
   }
 
-  ChartDetails details() {
+  public ChartDetails details() {
     return drawing.details();
   }
 

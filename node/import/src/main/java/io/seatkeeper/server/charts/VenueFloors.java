@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Recovers a venue's floors and their focal points. A venue has a single map with each floor below
  * the previous one; only the objects' distances reveal where a floor begins.
  */
-final class VenueFloors {
+public final class VenueFloors {
   private static final int MAX_BORDERS = 200;
 
   /**
@@ -26,7 +26,7 @@ final class VenueFloors {
    * @param upper its upper edge, in tenths
    * @param focus null where none explains its distances
    */
-  record VenueFloor(int start, int upper, @Nullable Position focus) {}
+  public record VenueFloor(int start, int upper, @Nullable Position focus) {}
 
   private final Venue venue;
   private final int[] uppers;
@@ -34,7 +34,7 @@ final class VenueFloors {
   private final Map<String, Position> zones = new HashMap<>();
   private final List<VenueFloor> floors;
 
-  VenueFloors(Venue venue) {
+  public VenueFloors(Venue venue) {
     this.venue = venue;
     this.uppers = new int[venue.objectCount()];
     this.lowers = new int[venue.objectCount()];
@@ -48,12 +48,12 @@ final class VenueFloors {
     }
   }
 
-  List<VenueFloor> floors() {
+  public List<VenueFloor> floors() {
     return floors;
   }
 
   /** Returns null if the zone uses its floor's focal point. */
-  @Nullable Position focusOfZone(String key) {
+  public @Nullable Position focusOfZone(String key) {
     return zones.get(key);
   }
 

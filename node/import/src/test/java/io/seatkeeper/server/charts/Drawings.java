@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.assertj.core.groups.Tuple;
 
 /** Writes small drawings and reads them; single quotes stand for double ones. */
-final class Drawings {
+public final class Drawings {
   static final String CATEGORIES =
       "'categories':{'list':[{'key':1,'label':'Front','color':'#aa0000'},"
           + "{'key':'back','label':'Back','color':'url(x)','accessible':true}]}";
@@ -24,15 +24,15 @@ final class Drawings {
   }
 
   /** A Seats.io drawing with two categories around the content of its sub-chart. */
-  static String seatsio(String subChart) {
+  public static String seatsio(String subChart) {
     return "{'name':'House'," + CATEGORIES + ",'subChart':{" + subChart + "}}";
   }
 
-  static String seat(String label, double x, double y) {
+  public static String seat(String label, double x, double y) {
     return "{'label':'" + label + "','x':" + x + ",'y':" + y + ",'categoryKey':1}";
   }
 
-  static String row(String label, String... seats) {
+  public static String row(String label, String... seats) {
     return "{'label':'" + label + "','seats':[" + String.join(",", seats) + "]}";
   }
 
@@ -46,7 +46,7 @@ final class Drawings {
     return (Success) result;
   }
 
-  static Venue venue(String drawing) {
+  public static Venue venue(String drawing) {
     return imported(drawing).venue();
   }
 

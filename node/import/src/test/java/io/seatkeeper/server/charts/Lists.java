@@ -18,37 +18,38 @@ import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
 /** Reads seat lists, and tells what came of them in a line. */
-final class Lists {
-  static final SeatListImportOptions ASKING = new SeatListImportOptions("", "", List.of(), true);
+public final class Lists {
+  public static final SeatListImportOptions ASKING =
+      new SeatListImportOptions("", "", List.of(), true);
 
   private Lists() {}
 
-  static SeatListImportOptions ordered(SeatListImportOptions.Order order) {
+  public static SeatListImportOptions ordered(SeatListImportOptions.Order order) {
     return new SeatListImportOptions("", "", List.of(), true, order, "");
   }
 
-  static ImportResult read(byte[] list, SeatListImportOptions options) {
+  public static ImportResult read(byte[] list, SeatListImportOptions options) {
     return SeatListImporter.read(() -> new ByteArrayInputStream(list), options);
   }
 
-  static Success imported(String list) {
+  public static Success imported(String list) {
     return imported(list.getBytes(UTF_8), SeatListImportOptions.NONE);
   }
 
-  static Success imported(byte[] list, SeatListImportOptions options) {
+  public static Success imported(byte[] list, SeatListImportOptions options) {
     ImportResult result = read(list, options);
     assertThat(result).isInstanceOf(Success.class);
     return (Success) result;
   }
 
-  static Failure refused(byte[] list, SeatListImportOptions options) {
+  public static Failure refused(byte[] list, SeatListImportOptions options) {
     ImportResult result = read(list, options);
     assertThat(result).isInstanceOf(Failure.class);
     return (Failure) result;
   }
 
   /** The labels of each run of neighbours. */
-  static List<List<String>> runs(Venue venue) {
+  public static List<List<String>> runs(Venue venue) {
     return IntStream.range(0, venue.runCount())
         .mapToObj(
             run ->
@@ -59,7 +60,7 @@ final class Lists {
   }
 
   /** As in {@code A 1 2 | A 3 4}. */
-  static String neighbours(Success imported) {
+  public static String neighbours(Success imported) {
     return runs(imported.venue()).stream()
         .map(
             run ->
@@ -71,7 +72,7 @@ final class Lists {
   }
 
   /** A workbook with a sheet for each table, whose cells are separated by commas. */
-  static byte[] book(String... tables) {
+  public static byte[] book(String... tables) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (Workbook book = new Workbook(bytes, "test", "1.0")) {
       for (int table = 0; table < tables.length; table++) {

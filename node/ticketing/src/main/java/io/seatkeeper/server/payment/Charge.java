@@ -23,7 +23,7 @@ public record Charge(
     long remainingMillis) {
 
   /** The charge for one of the order's payments, each of which has its own idempotency id. */
-  Charge withPayment(String newPayment) {
+  public Charge withPayment(String newPayment) {
     return newPayment.equals(payment)
         ? this
         : new Charge(

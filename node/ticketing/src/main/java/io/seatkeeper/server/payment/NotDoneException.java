@@ -65,7 +65,7 @@ public final class NotDoneException extends RuntimeException {
   }
 
   /** The error response for the caller. */
-  ProblemException toProblem() {
+  public ProblemException toProblem() {
     return Problem.of(code, reason).toException();
   }
 }

@@ -69,7 +69,7 @@ public record OfflinePayment(Way method, String deadlineOrTill, String order) {
   }
 
   /** Parses the reference of any of an order's payments; null unless it is an offline payment. */
-  static @Nullable OfflinePayment of(String payment, String order) {
+  public static @Nullable OfflinePayment of(String payment, String order) {
     Matcher parts = FORM.matcher(payment);
     Way way = parts.matches() ? Way.fromApiName(parts.group(1)) : null;
     if (way == null || !parts.group(3).equals(order)) {

@@ -82,7 +82,7 @@ public final class Providers {
   }
 
   /** The highest rate limit among the providers; 0 if none has one. */
-  int paymentsPerSecond() {
+  public int paymentsPerSecond() {
     return Math.max(paymentsPerSecond(Mode.TEST), paymentsPerSecond(Mode.LIVE));
   }
 
@@ -90,7 +90,7 @@ public final class Providers {
    * The reads a second that the provider's rate limit leaves this node; empty for no limit. The
    * live provider's limit comes first, because a sandbox's keys stay after going live.
    */
-  OptionalInt ownReadsPerSecond() {
+  public OptionalInt ownReadsPerSecond() {
     SharedLimit limit = rateLimit(live() == null ? Mode.TEST : Mode.LIVE);
     return limit == null ? OptionalInt.empty() : OptionalInt.of(limit.ownReadsPerSecond());
   }
@@ -121,7 +121,7 @@ public final class Providers {
   }
 
   /** Listens to all current and future providers. */
-  List<PaymentProvider.Listening> listen(
+  public List<PaymentProvider.Listening> listen(
       Function<PaymentProvider, PaymentProvider.Listening> begin) {
     return Stream.concat(
             configuredProviders().map(begin),
@@ -130,7 +130,7 @@ public final class Providers {
   }
 
   /** The timeout of a call: a chosen provider may need longer than the node's own. */
-  Duration callTimeout(Duration defaultTimeout) {
+  public Duration callTimeout(Duration defaultTimeout) {
     return Stream.of(testChoice.selection(), liveChoice.selection())
         .filter(Objects::nonNull)
         .map(ProviderChoice.Selection::timeout)

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Serves the public event listings: the list at {@code /}, {@code /shows.ics} for calendars, {@code
  * /shows.atom} for feed readers, and {@code /e/{event}/show.ics} for a single event.
  */
-final class EventListingHandler {
+public final class EventListingHandler {
   private static final String LIST = "/";
   private static final String CALENDAR = "/shows.ics";
   private static final String FEED = "/shows.atom";
@@ -35,7 +35,7 @@ final class EventListingHandler {
   private final LostOrderPage lostOrderPage;
   private final EventListingPage page;
 
-  EventListingHandler(
+  public EventListingHandler(
       EventListingSource source,
       PageTexts texts,
       LostOrderPage lostOrderPage,
@@ -46,7 +46,7 @@ final class EventListingHandler {
     this.page = new EventListingPage(liveReload);
   }
 
-  static boolean servesPath(String path) {
+  public static boolean servesPath(String path) {
     return path.equals(LIST) || path.equals(CALENDAR) || path.equals(FEED) || isEventCalendar(path);
   }
 
@@ -56,7 +56,7 @@ final class EventListingHandler {
         && path.length() > EVENT.length() + EVENT_CALENDAR.length();
   }
 
-  void respond(HttpServerRequest request, String path, PageTheme theme) {
+  public void respond(HttpServerRequest request, String path, PageTheme theme) {
     withListings(
         isEventCalendar(path) ? source.listings() : source.listingsOfAllCells(),
         list -> {
@@ -104,7 +104,7 @@ final class EventListingHandler {
   }
 
   /** Passes an event's listing to a callback; null if it has none. */
-  void withListing(String event, Consumer<@Nullable PublicEventListing> callback) {
+  public void withListing(String event, Consumer<@Nullable PublicEventListing> callback) {
     withListings(
         source.listings(),
         shows ->
@@ -116,7 +116,7 @@ final class EventListingHandler {
   }
 
   /** Continues with the seller's legal links, which all events share. */
-  void withLegalLinks(HttpServerRequest request, Consumer<LegalPages> then) {
+  public void withLegalLinks(HttpServerRequest request, Consumer<LegalPages> then) {
     withListings(
         source
             .listings()
@@ -133,7 +133,7 @@ final class EventListingHandler {
   }
 
   /** The metadata for search engines and link previews in the head of an event's page. */
-  Map<String, ?> metadata(HttpServerRequest request, @Nullable PublicEventListing show) {
+  public Map<String, ?> metadata(HttpServerRequest request, @Nullable PublicEventListing show) {
     String origin = OwnOrigin.of(request);
     EventListingTexts showTexts = new EventListingTexts(texts, VisitorLanguage.of(request));
     return show == null

@@ -16,14 +16,14 @@ import org.slf4j.LoggerFactory;
  * Serves the pages' files from a developer's folder, reread for each request so that a reload shows
  * changes. Generated files come from the build. Serves nothing until a folder is set.
  */
-final class LiveReloadFiles {
+public final class LiveReloadFiles {
   private static final Logger LOG = LoggerFactory.getLogger(LiveReloadFiles.class);
   private static final String PATH = "/page/";
 
   private volatile @Nullable Path folder;
   private String textsRead = "";
 
-  void serveFrom(Path sources) {
+  public void serveFrom(Path sources) {
     LOG.warn(
         "Serving pages from {}, reread for each request; this is slow and for development only",
         sources.toAbsolutePath());
@@ -49,7 +49,7 @@ final class LiveReloadFiles {
   }
 
   /** The file served at a URL path; null if the folder does not have it. */
-  @Nullable PageFile file(String path) {
+  public @Nullable PageFile file(String path) {
     Path sources = folder;
     if (sources == null || !path.startsWith(PATH) || path.indexOf('/', PATH.length()) >= 0) {
       return null;
@@ -66,7 +66,7 @@ final class LiveReloadFiles {
   }
 
   /** Has the texts read again when one of their files has changed. */
-  void refreshTexts(PageTexts texts) {
+  public void refreshTexts(PageTexts texts) {
     // Each request asks: without a folder none is to wait for another.
     if (isEnabled()) {
       reloadChangedTexts(texts);

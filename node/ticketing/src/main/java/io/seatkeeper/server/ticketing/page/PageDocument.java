@@ -38,7 +38,7 @@ public final class PageDocument {
   private volatile @Nullable PageDocument lastThemed;
 
   /** A document under {@code /page} whose modules need no texts. */
-  PageDocument(LiveReloadFiles liveReload, String file) {
+  public PageDocument(LiveReloadFiles liveReload, String file) {
     this(liveReload, file, StaticFiles.PAGE, "");
   }
 
@@ -48,7 +48,7 @@ public final class PageDocument {
    * @param liveReload may have a newer one
    * @param bundles the texts that its modules need at once
    */
-  PageDocument(LiveReloadFiles liveReload, String file, PageTextBundles bundles) {
+  public PageDocument(LiveReloadFiles liveReload, String file, PageTextBundles bundles) {
     this(liveReload, file, StaticFiles.PAGE, textsScriptTag(bundles, ""));
   }
 
@@ -85,7 +85,7 @@ public final class PageDocument {
    * A document whose files browsers cache forever. Not for documents that a service worker caches:
    * it would not know the files of the next release.
    */
-  static PageDocument withImmutableFiles(
+  public static PageDocument withImmutableFiles(
       LiveReloadFiles liveReload, String file, PageTextBundles bundles) {
     String version = '?' + PageFile.VERSION + "{{" + VERSION_OF + bundles.fileName() + "}}";
     return new PageDocument(

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The texts that a document's modules need up front, by part, bundled in one file. */
-enum PageTextBundles {
+public enum PageTextBundles {
   SEATS("common map order shop"),
   LINE("common line"),
   ORDER("common map order shop ticket"),
@@ -26,7 +26,7 @@ enum PageTextBundles {
     return List.of(parts.split(" "));
   }
 
-  String fileName() {
+  public String fileName() {
     return "page-" + name().toLowerCase(Locale.ROOT);
   }
 }

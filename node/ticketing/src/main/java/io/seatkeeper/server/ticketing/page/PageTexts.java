@@ -140,7 +140,7 @@ public final class PageTexts {
   }
 
   /** The URL path of a part or bundle in a language. */
-  static String path(String language, String file) {
+  public static String path(String language, String file) {
     return "/page/texts/" + language + "/" + file + ".js";
   }
 
@@ -155,7 +155,7 @@ public final class PageTexts {
     translations = Translations.build(overrides, source);
   }
 
-  synchronized void readFrom(Function<String, byte @Nullable []> edited) {
+  public synchronized void readFrom(Function<String, byte @Nullable []> edited) {
     source =
         language -> {
           byte[] file = edited.apply(TranslationFiles.pathOf(language));
@@ -167,18 +167,18 @@ public final class PageTexts {
   }
 
   /** The file at a path; null for none. */
-  @Nullable PageFile file(String path) {
+  public @Nullable PageFile file(String path) {
     return translations.files().get(path);
   }
 
   /** The current content hash of a text file; empty if there is no such file. */
-  String version(String language, String file) {
+  public String version(String language, String file) {
     PageFile now = file(path(language, file));
     return now == null ? "" : now.version();
   }
 
   /** A text that has one form only. */
-  String text(String language, String name) {
+  public String text(String language, String name) {
     Map<String, String> forms =
         translations.texts().getOrDefault(language, new TreeMap<>()).get(name);
     if (forms == null || !forms.containsKey(TranslationFiles.ONLY)) {

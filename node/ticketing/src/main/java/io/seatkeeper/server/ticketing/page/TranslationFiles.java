@@ -26,7 +26,7 @@ public final class TranslationFiles {
   private TranslationFiles() {}
 
   /** A language's file in the folder of the pages. */
-  static String pathOf(String language) {
+  public static String pathOf(String language) {
     return "text/languages/" + language + ".json";
   }
 

@@ -23,7 +23,7 @@ public final class VisitorLanguage {
   private VisitorLanguage() {}
 
   /** Returns the response's language. One that the link names is saved in a cookie. */
-  static String of(HttpServerRequest request) {
+  public static String of(HttpServerRequest request) {
     String queryLanguage = fromQuery(request.query());
     if (queryLanguage != null) {
       request
@@ -50,7 +50,7 @@ public final class VisitorLanguage {
   }
 
   /** Whether a link or cookie overrides the browser's language preference. */
-  static boolean isChosen(HttpServerRequest request) {
+  public static boolean isChosen(HttpServerRequest request) {
     return fromQuery(request.query()) != null || fromCookie(request) != null;
   }
 

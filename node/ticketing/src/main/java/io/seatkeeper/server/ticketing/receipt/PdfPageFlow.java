@@ -8,7 +8,7 @@ import java.util.List;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
 
 /** Fills PDF pages from the top, starting a new page when one is full. Lengths are in points. */
-final class PdfPageFlow {
+public final class PdfPageFlow {
   private static final float LEFT = 56;
   private static final float RIGHT = PDRectangle.A4.getWidth() - 56;
   private static final float TOP = PDRectangle.A4.getHeight() - 56;
@@ -25,7 +25,7 @@ final class PdfPageFlow {
   private PdfTextWriter writer;
   private float y = TOP;
 
-  PdfPageFlow(PdfDocument document) {
+  public PdfPageFlow(PdfDocument document) {
     this.document = document;
     this.page = document.addPage(PDRectangle.A4);
     this.writer = new PdfTextWriter(page);
@@ -40,7 +40,7 @@ final class PdfPageFlow {
   }
 
   /** Writes lines at the right edge, beside the content that follows. */
-  void writeAtRight(List<String> lines, Style style) {
+  public void writeAtRight(List<String> lines, Style style) {
     float at = y;
     for (String line : lines) {
       at -= style.size() * 1.4f;
@@ -49,7 +49,7 @@ final class PdfPageFlow {
   }
 
   /** A text with its own line breaks; nothing for an empty one. */
-  void writeText(String text, Style style, int maxLines) {
+  public void writeText(String text, Style style, int maxLines) {
     for (String line : text.lines().filter(each -> !each.isBlank()).limit(maxLines).toList()) {
       ensureSpace(2 * style.size() * 1.4f);
       y = writer.wrap(line, LEFT, y, style, width(), 2) - style.size() * 0.15f;
@@ -61,18 +61,18 @@ final class PdfPageFlow {
     return y > TOP - 60 ? (RIGHT - LEFT) / 2 - 10 : RIGHT - LEFT;
   }
 
-  void addSpace(float height) {
+  public void addSpace(float height) {
     y -= height;
   }
 
-  void drawRule() {
+  public void drawRule() {
     y -= 5;
     page.drawRule(LEFT, RIGHT, y, 0.7f, 0);
     y -= 3;
   }
 
   /** A name with up to three columns of figures. */
-  void writeRow(String name, String rate, String price, String amount, Style style) {
+  public void writeRow(String name, String rate, String price, String amount, Style style) {
     ensureSpace(style.size() * 1.6f);
     y -= style.size() * 1.5f;
     writer.write(name, LEFT, y, style, RATE - NUMBER - LEFT);
@@ -81,7 +81,7 @@ final class PdfPageFlow {
     writer.writeRightAligned(amount, RIGHT, y, style, NUMBER);
   }
 
-  void writeTotal(String name, String amount, Style style) {
+  public void writeTotal(String name, String amount, Style style) {
     ensureSpace(style.size() * 1.6f);
     y -= style.size() * 1.5f;
     writer.writeRightAligned(name, PRICE - 10, y, style, PRICE - 10 - LEFT);

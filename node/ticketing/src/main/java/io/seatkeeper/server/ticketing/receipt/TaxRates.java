@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param taxes null if none are set
  */
 public record TaxRates(@Nullable Taxes taxes) {
-  TaxRate ticketRate(String ticketType) {
+  public TaxRate ticketRate(String ticketType) {
     if (taxes == null) {
       return TaxRate.UNSET;
     }
@@ -27,7 +27,7 @@ public record TaxRates(@Nullable Taxes taxes) {
     return rate(taxes.tickets());
   }
 
-  TaxRate feeRate() {
+  public TaxRate feeRate() {
     if (taxes == null) {
       return TaxRate.UNSET;
     }

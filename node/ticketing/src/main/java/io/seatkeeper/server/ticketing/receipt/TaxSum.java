@@ -20,7 +20,7 @@ public record TaxSum(TaxRate rate, long net, long gross) {
    * the sum. If tax is added on top, each price was already rounded and buyers saw the net prices,
    * so those are added up.
    */
-  static List<TaxSum> sumByRate(List<TaxedPriceComponent> charges, boolean included) {
+  public static List<TaxSum> sumByRate(List<TaxedPriceComponent> charges, boolean included) {
     Map<TaxRate, long[]> sums = new TreeMap<>(HIGHEST_FIRST);
     for (TaxedPriceComponent charge : charges) {
       long[] sum = sums.computeIfAbsent(charge.rate(), _ -> new long[2]);
@@ -34,7 +34,7 @@ public record TaxSum(TaxRate rate, long net, long gross) {
   }
 
   /** The difference between two lists of sums, omitting unchanged rates. */
-  static List<TaxSum> difference(List<TaxSum> before, List<TaxSum> after) {
+  public static List<TaxSum> difference(List<TaxSum> before, List<TaxSum> after) {
     Map<TaxRate, TaxSum> changes = new TreeMap<>(HIGHEST_FIRST);
     after.forEach(sum -> changes.put(sum.rate, sum));
     for (TaxSum sum : before) {

@@ -35,7 +35,7 @@ public record TaxedPriceComponent(
     return unitPrice * quantity;
   }
 
-  TaxedPriceComponent negate() {
+  public TaxedPriceComponent negate() {
     return new TaxedPriceComponent(kind, line, feeOf, rate, unitPrice, -quantity);
   }
 }

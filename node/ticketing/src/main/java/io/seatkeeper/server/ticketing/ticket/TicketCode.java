@@ -134,13 +134,13 @@ public record TicketCode(
     }
   }
 
-  static void writeUnsigned(ByteBuffer buffer, long value, int bytes) {
+  public static void writeUnsigned(ByteBuffer buffer, long value, int bytes) {
     for (int i = bytes - 1; i >= 0; i--) {
       buffer.put((byte) (value >>> (i * Byte.SIZE)));
     }
   }
 
-  static long readUnsigned(ByteBuffer buffer, int bytes) {
+  public static long readUnsigned(ByteBuffer buffer, int bytes) {
     long value = 0;
     for (int i = 0; i < bytes; i++) {
       value = (value << Byte.SIZE) | (buffer.get() & 0xFF);

@@ -21,7 +21,7 @@ public record TicketPlace(int event, int object, int ordinal, String ticketType)
   private static final Pattern NAME = Pattern.compile("([0-9]{1,8})-([0-9]{1,5})");
 
   /** The places of an unchanged order's lines. */
-  static List<TicketPlace> of(List<OrderLine> lines) {
+  public static List<TicketPlace> of(List<OrderLine> lines) {
     List<TicketPlace> places = new ArrayList<>();
     Map<Long, Integer> counts = new HashMap<>();
     for (OrderLine line : lines) {
@@ -34,15 +34,15 @@ public record TicketPlace(int event, int object, int ordinal, String ticketType)
     return places;
   }
 
-  TicketPlace withTicketType(String otherType) {
+  public TicketPlace withTicketType(String otherType) {
     return new TicketPlace(event, object, ordinal, otherType);
   }
 
-  TicketPlace withOrdinal(int other) {
+  public TicketPlace withOrdinal(int other) {
     return new TicketPlace(event, object, other, ticketType);
   }
 
-  boolean hasSameName(TicketPlace other) {
+  public boolean hasSameName(TicketPlace other) {
     return event == other.event && object == other.object && ordinal == other.ordinal;
   }
 

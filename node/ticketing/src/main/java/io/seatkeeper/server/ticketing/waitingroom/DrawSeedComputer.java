@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  * Computes the seeds of draws, each on its own thread. Every node computes them independently, so
  * losing a node does not delay a seed.
  */
-final class DrawSeedComputer implements AutoCloseable {
+public final class DrawSeedComputer implements AutoCloseable {
 
   private final Map<Bytes, Chain> chains = new ConcurrentHashMap<>();
   private final DrandClient beacons;
 
-  DrawSeedComputer(DrandClient beacons) {
+  public DrawSeedComputer(DrandClient beacons) {
     this.beacons = beacons;
   }
 
@@ -61,7 +61,7 @@ final class DrawSeedComputer implements AutoCloseable {
   }
 
   /** The command that records a closed draw's seed; null while it is being computed. */
-  @Nullable RecordSeed pollSeed(int event, QueueDraw draw, WaitingRoomSettings settings) {
+  public @Nullable RecordSeed pollSeed(int event, QueueDraw draw, WaitingRoomSettings settings) {
     DrandBeacon beacon = settings.beacon().isEmpty() ? null : DrandBeacon.parse(draw.beacon());
     Chain chain = chains.get(draw.queueHash());
     if (chain != null && Objects.equals(chain.beacon, beacon)) {
@@ -85,7 +85,7 @@ final class DrawSeedComputer implements AutoCloseable {
   }
 
   /** Cancels all other computations: their seeds are known, or their waiting rooms are gone. */
-  void retainOnly(Set<Bytes> lines) {
+  public void retainOnly(Set<Bytes> lines) {
     chains.keySet().stream().filter(line -> !lines.contains(line)).toList().forEach(this::cancel);
   }
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * this node takes only its share. No payment waits for it.
  */
 public final class ProviderLimitExchange implements AutoCloseable {
-  static final String SUBJECT = "provider-demand";
+  public static final String SUBJECT = "provider-demand";
 
   private static final long EVERY_MILLIS = 500;
   private static final long DEADLINE_MILLIS = 1_000;
@@ -153,7 +153,7 @@ public final class ProviderLimitExchange implements AutoCloseable {
     }
   }
 
-  byte[] localReport() {
+  public byte[] localReport() {
     return DEMAND.toJsonBytes(new NodeDemand(sharing.demand()));
   }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Divides the document store, so that what can wait is refused first. Pictures and drawings leave
  * room for check-in and tills; those leave room for deleting events, which frees space.
  */
-record DocumentQuota(DataKinds kinds) implements CommandDispatcher.BeforeCommand {
+public record DocumentQuota(DataKinds kinds) implements CommandDispatcher.BeforeCommand {
 
   private static final long RESERVED_BYTES = 8L << 20;
   private static final int RESERVED_DOCUMENTS = 10_000;

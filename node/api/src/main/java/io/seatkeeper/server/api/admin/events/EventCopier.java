@@ -73,7 +73,7 @@ public final class EventCopier {
   private final TimeSource time;
   private final List<DocumentStore<?>> copiedUnchanged;
 
-  EventCopier(
+  public EventCopier(
       EventShardAssigner assigner,
       CommandDispatcher dispatcher,
       SetupListener setups,

@@ -25,7 +25,8 @@ public final class EventDeleter {
   private final EventDetailsStore eventDetails;
   private final TimeSource time;
 
-  EventDeleter(CommandDispatcher dispatcher, EventDetailsStore eventDetails, TimeSource time) {
+  public EventDeleter(
+      CommandDispatcher dispatcher, EventDetailsStore eventDetails, TimeSource time) {
     this.dispatcher = dispatcher;
     this.eventDetails = eventDetails;
     this.time = time;

@@ -63,7 +63,7 @@ public final class EventDetailsEndpoints {
   private final OnlineSaleGate onlineSale;
   private final SellerEndpoints sellers;
 
-  EventDetailsEndpoints(
+  public EventDetailsEndpoints(
       EventDirectory events,
       EventDetailsStore eventDetails,
       EventCancellationStore cancellations,

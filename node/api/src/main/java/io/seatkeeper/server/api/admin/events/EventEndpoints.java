@@ -181,7 +181,7 @@ public final class EventEndpoints {
   }
 
   /** An event of a key's workspace; empty if it is gone. */
-  Optional<Event> describe(Credential caller, String key) {
+  public Optional<Event> describe(Credential caller, String key) {
     WorkspaceScope scope = WorkspaceScope.of(caller);
     // A moving event is briefly on two shards; the target has the higher version.
     return shards.eventShards().stream()

@@ -147,7 +147,7 @@ public final class EventIndex implements Mirror {
     }
   }
 
-  EventIndex(ShardRouter shards, ReadModel readModel, EventDetailsStore eventDetails) {
+  public EventIndex(ShardRouter shards, ReadModel readModel, EventDetailsStore eventDetails) {
     this.shards = shards;
     this.database = readModel.addDatabase("events");
     DocumentMirror documents = new DocumentMirror(shards.catalogue());

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that list a workspace's events by key or by date, and search them. */
-final class EventListEndpoints {
+public final class EventListEndpoints {
   private static final int DEFAULT_PAGE_SIZE = 100;
   private static final int MAX_PAGE_SIZE = 1000;
   private static final int MAX_TEXT = 200;
@@ -40,13 +40,13 @@ final class EventListEndpoints {
   private final EventEndpoints events;
   private final TimeSource time;
 
-  EventListEndpoints(EventIndex index, EventEndpoints events, TimeSource time) {
+  public EventListEndpoints(EventIndex index, EventEndpoints events, TimeSource time) {
     this.index = index;
     this.events = events;
     this.time = time;
   }
 
-  List<Route> routes() {
+  public List<Route> routes() {
     return List.of(
         Route.read("/v1/events", WORKSPACE, SECRET)
             .routedTo(merging(Event::key, Comparator.naturalOrder()))

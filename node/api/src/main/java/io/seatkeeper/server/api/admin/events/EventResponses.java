@@ -122,7 +122,7 @@ public final class EventResponses {
           boolean refuseLoneSeats,
       @ApiDoc("Whether buyers may omit their email address on the event's own page.")
           boolean mailOptional) {
-    static EventRules of(EventSettings settings, boolean mailOptional) {
+    public static EventRules of(EventSettings settings, boolean mailOptional) {
       return new EventRules(
           settings.purchaseLimit(),
           settings.objectsPerToken(),

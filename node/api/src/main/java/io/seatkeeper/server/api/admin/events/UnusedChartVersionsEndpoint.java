@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Deletes the versions of a chart that nothing needs, which frees the limits on charts. */
-final class UnusedChartVersionsEndpoint {
+public final class UnusedChartVersionsEndpoint {
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
   private final ShardRouter shards;
@@ -49,7 +49,7 @@ final class UnusedChartVersionsEndpoint {
   @Json
   record Removal(Chart chart, int newest, Set<Integer> used) {}
 
-  UnusedChartVersionsEndpoint(
+  public UnusedChartVersionsEndpoint(
       ShardRouter shards,
       CommandDispatcher dispatcher,
       ReceiptWordingArchive wordingArchive,
@@ -67,7 +67,7 @@ final class UnusedChartVersionsEndpoint {
         cells.define("remove-chart-versions", Removal.class, Empty.class, this::removeCopies);
   }
 
-  Route route() {
+  public Route route() {
     return Route.delete("/v1/charts/{chart}/unused-versions", WORKSPACE, SECRET)
         .routedTo(PRIMARY)
         .returning(204)

@@ -30,14 +30,14 @@ import org.jspecify.annotations.Nullable;
  * @param failures wrong codes in a row. It is stored, so that more nodes do not mean more guesses
  */
 @Json
-record SecondFactor(
+public record SecondFactor(
     String secret,
     boolean enabled,
     long lastStep,
     List<String> recoveryCodes,
     int failures,
     long lockedUntilMillis) {
-  static final SecondFactor NONE = new SecondFactor("", false, 0, List.of(), 0, 0);
+  public static final SecondFactor NONE = new SecondFactor("", false, 0, List.of(), 0, 0);
 
   private static final TimeBasedOneTimePasswordGenerator TOTP =
       new TimeBasedOneTimePasswordGenerator();

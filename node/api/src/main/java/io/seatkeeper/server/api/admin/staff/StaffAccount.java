@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param recovered whether a recovery code set the password, and the app has not been used since
  */
 @Json
-record StaffAccount(
+public record StaffAccount(
     String id,
     String name,
     String login,
@@ -41,22 +41,23 @@ record StaffAccount(
    *     and null if an earlier release stored it
    */
   @Json
-  record Link(String tokenHash, long sentMillis, long untilMillis, @Nullable String issuer) {}
+  public record Link(
+      String tokenHash, long sentMillis, long untilMillis, @Nullable String issuer) {}
 
   static StaffAccount invited(String id, String name, String login, String language, KeyRole role) {
     return new StaffAccount(
         id, name, login, language, role.name(), 0, "", null, SecondFactor.NONE, null, 0, false);
   }
 
-  boolean isActive() {
+  public boolean isActive() {
     return !password.isEmpty();
   }
 
-  KeyRole keyRole() {
+  public KeyRole keyRole() {
     return KeyRole.valueOf(role);
   }
 
-  StaffGrants.Grant grant() {
+  public StaffGrants.Grant grant() {
     return new StaffGrants.Grant(id, role, generation, keptSession);
   }
 
@@ -69,7 +70,7 @@ record StaffAccount(
     return withGrant(role, generation + 1, except);
   }
 
-  StaffAccount withGrant(String newRole, int newGeneration, @Nullable String session) {
+  public StaffAccount withGrant(String newRole, int newGeneration, @Nullable String session) {
     return copyWith(
         copy -> {
           copy.role = newRole;
@@ -79,7 +80,7 @@ record StaffAccount(
   }
 
   /** A new password ends the account's sessions and its link. */
-  StaffAccount withPassword(String hash) {
+  public StaffAccount withPassword(String hash) {
     return copyWith(
         copy -> {
           copy.generation = generation + 1;
@@ -90,11 +91,11 @@ record StaffAccount(
         });
   }
 
-  StaffAccount withLink(@Nullable Link other) {
+  public StaffAccount withLink(@Nullable Link other) {
     return copyWith(copy -> copy.link = other);
   }
 
-  StaffAccount withSecondFactor(SecondFactor other) {
+  public StaffAccount withSecondFactor(SecondFactor other) {
     return copyWith(
         copy -> {
           copy.secondFactor = other;
@@ -106,7 +107,7 @@ record StaffAccount(
     return copyWith(copy -> copy.recovered = other);
   }
 
-  StaffAccount withChangeTime(long wallMillis) {
+  public StaffAccount withChangeTime(long wallMillis) {
     return copyWith(copy -> copy.changedMillis = wallMillis);
   }
 

@@ -133,7 +133,7 @@ public final class StaffStore {
   }
 
   /** The changes that erase everything about an account. */
-  static List<PersonalDataChange> erasureChanges(String workspace, String id) {
+  public static List<PersonalDataChange> erasureChanges(String workspace, String id) {
     return Stream.concat(
             Stream.of(KIND, LoginThrottle.KIND).map(kind -> kind.erase(workspace, id)),
             StaffEmails.KINDS.stream()

@@ -114,7 +114,7 @@ public final class EventDirectory implements AutoCloseable {
   }
 
   /** The event is in another cell now, so the request must be routed again. */
-  static final class DepartedException extends ProblemException {
+  public static final class DepartedException extends ProblemException {
     DepartedException(String group) {
       super(Problem.of(Rejection.GROUP_MOVED, group));
     }
@@ -230,7 +230,7 @@ public final class EventDirectory implements AutoCloseable {
   }
 
   /** Whether a move has frozen the event, according to this node's replica. */
-  static boolean isFrozen(EventMetadata event) {
+  public static boolean isFrozen(EventMetadata event) {
     return event.shard().read(view -> view.group(event.group()).state()) == GroupState.FROZEN;
   }
 

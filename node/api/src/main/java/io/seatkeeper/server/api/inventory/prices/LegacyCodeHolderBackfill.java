@@ -16,7 +16,7 @@ import java.util.List;
  * Adds the placement group to the keys under which releases {@code c1721f29} and {@code 566d684f}
  * stored the names of promo codes' holders, so that the names move to another cell with it.
  */
-record LegacyCodeHolderBackfill(
+public record LegacyCodeHolderBackfill(
     DocumentStore<EventPromoCodes> codes, PersonalDataStore personalData)
     implements MoveParticipant {
   @Override

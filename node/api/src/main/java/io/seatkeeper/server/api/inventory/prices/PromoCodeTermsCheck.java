@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Rejects promo codes that would have no effect, or would reduce a price to an amount that cannot
  * be charged.
  */
-final class PromoCodeTermsCheck {
+public final class PromoCodeTermsCheck {
   private final Providers providers;
 
   PromoCodeTermsCheck(Providers providers) {
@@ -82,7 +82,7 @@ final class PromoCodeTermsCheck {
   }
 
   /** Returns the reason why a discounted price cannot be charged; null if all can. */
-  static @Nullable String unchargeableReason(
+  public static @Nullable String unchargeableReason(
       @Nullable PaymentProvider provider, Prices prices, CodeTerms terms) {
     OrderCode code = PromoCodeValidator.toOrderCode(new CodeMatch("", terms, 0, false));
     for (Price price : prices.prices()) {

@@ -94,7 +94,7 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
   }
 
   /** Whether there is no code that anybody could use. */
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return codes.stream().allMatch(KeptCode::ended) && lists.stream().allMatch(KeptList::ended);
   }
 

@@ -55,7 +55,7 @@ public final class PromoCodeStore {
     return get(event.workspace(), event.key());
   }
 
-  EventPromoCodes get(String workspace, String event) {
+  public EventPromoCodes get(String workspace, String event) {
     return documents.get(workspace, event).record();
   }
 

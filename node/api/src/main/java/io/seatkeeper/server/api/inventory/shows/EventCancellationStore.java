@@ -40,7 +40,7 @@ public final class EventCancellationStore {
 
   private final DocumentStore<CalledOff> documents;
 
-  EventCancellationStore(DocumentStores stores) {
+  public EventCancellationStore(DocumentStores stores) {
     this.documents = stores.of(KIND);
   }
 
@@ -72,7 +72,7 @@ public final class EventCancellationStore {
   }
 
   /** Returns the number of cancellations stored through this node. */
-  long writeCount() {
+  public long writeCount() {
     return documents.writeCount();
   }
 }

@@ -192,7 +192,7 @@ public final class EventListingCache implements EventListingSource {
   }
 
   /** Whether a picture is the poster of an announced event that has not ended; may block. */
-  boolean hasPoster(String picture) {
+  public boolean hasPoster(String picture) {
     return Stream.concat(listings().toCompletableFuture().join().stream(), remote.stale().stream())
         .anyMatch(show -> show.picture().equals(picture));
   }

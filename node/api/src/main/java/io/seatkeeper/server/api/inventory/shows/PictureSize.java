@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * A picture's size in pixels, read from its header. Browsers need memory for every pixel, however
  * small the file.
  */
-record PictureSize(int width, int height) {
+public record PictureSize(int width, int height) {
   /** About a hundred megabytes in a phone's memory. */
   private static final long MAX_PIXELS = 25_000_000;
 
@@ -25,14 +25,14 @@ record PictureSize(int width, int height) {
   }
 
   /** Returns null if the header is truncated. */
-  static @Nullable PictureSize ofPng(byte[] bytes) {
+  public static @Nullable PictureSize ofPng(byte[] bytes) {
     return bytes.length < 24
         ? null
         : new PictureSize(bigEndian(bytes).getInt(16), bigEndian(bytes).getInt(20));
   }
 
   /** Reads the first frame header; null if there is none. */
-  static @Nullable PictureSize ofJpeg(byte[] bytes) {
+  public static @Nullable PictureSize ofJpeg(byte[] bytes) {
     int at = 2;
     while (at + 9 <= bytes.length) {
       int marker = bytes[at + 1] & 0xFF;

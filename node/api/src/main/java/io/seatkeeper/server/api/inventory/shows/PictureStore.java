@@ -157,7 +157,7 @@ public final class PictureStore {
   }
 
   /** Returns a picture from any workspace; null if none has it. */
-  @Nullable Bytes readBytes(String picture) {
+  public @Nullable Bytes readBytes(String picture) {
     StoredDocument storedDocument =
         NAME.matcher(picture).matches()
             ? catalogue.read(

@@ -16,7 +16,7 @@ public final class ThumbnailCache {
   private final PictureStore pictures;
   private final Map<String, Optional<Thumbnail>> cache = BoundedCache.of(CAPACITY);
 
-  ThumbnailCache(PictureStore pictures) {
+  public ThumbnailCache(PictureStore pictures) {
     this.pictures = pictures;
   }
 

@@ -48,7 +48,7 @@ public final class EndedKeyTask {
 
   private record Pass(long endedKeys, long repeatAtNanos) {}
 
-  EndedKeyTask(
+  public EndedKeyTask(
       ShardRouter shards,
       OrderService orders,
       OrderReissuer reissuer,
@@ -63,7 +63,7 @@ public final class EndedKeyTask {
     this.time = time;
   }
 
-  ScheduledTask start(Scheduler scheduler) {
+  public ScheduledTask start(Scheduler scheduler) {
     return PeriodicTask.every(scheduler, EVERY_MILLIS, "ended-keys", this::run);
   }
 

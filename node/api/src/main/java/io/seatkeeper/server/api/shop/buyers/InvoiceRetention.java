@@ -30,7 +30,7 @@ public record InvoiceRetention(
     EventArchive archive) {
 
   /** The changes that keep the invoices among some records that are being erased. */
-  List<PersonalDataChange> keepAmong(List<PersonalDataRecord> erasedRecords) {
+  public List<PersonalDataChange> keepAmong(List<PersonalDataRecord> erasedRecords) {
     return erasedRecords.stream()
         .filter(ReceiptRecipientStore.KIND::matches)
         .flatMap(record -> keep(record).stream())

@@ -34,7 +34,7 @@ public final class OrderReissuer {
     void resendTickets(LoadedOrder order) throws InterruptedException;
   }
 
-  OrderReissuer(
+  public OrderReissuer(
       OrderService orders,
       PersonalDataStore personalData,
       NotificationService notifications,
@@ -155,7 +155,7 @@ public final class OrderReissuer {
    * An erased buyer keeps the tickets. The order notes that its link is out, so that the next
    * address causes a reissue.
    */
-  void beforeErasure(String workspace, StoredBuyer buyer) throws InterruptedException {
+  public void beforeErasure(String workspace, StoredBuyer buyer) throws InterruptedException {
     LoadedOrder order =
         orders.findIfReadable(workspace, buyer.buyer().event(), buyer.buyer().order());
     if (order != null && OrderLinks.canChange(order)) {

@@ -13,8 +13,8 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 
 /** Lets staff withdraw an order's link and tickets, for example after they reached a stranger. */
-record ReissueEndpoint(OrderService orders, OrderReissuer reissuer) {
-  Route route() {
+public record ReissueEndpoint(OrderService orders, OrderReissuer reissuer) {
+  public Route route() {
     return Route.post("/v1/events/{event}/orders/{order}/reissue", ORDER, SECRET)
         .allowing(BOX_OFFICE)
         .returning(204)

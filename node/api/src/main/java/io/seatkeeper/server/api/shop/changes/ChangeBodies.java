@@ -48,7 +48,7 @@ public final class ChangeBodies {
       @ApiDoc("True if the order changed because one of its tickets was resold; otherwise absent.")
           @Nullable Boolean resold,
       @ApiDoc("The id of the waiting list entry that changed.") @Nullable String entry) {
-    ChangeData(
+    public ChangeData(
         String event,
         @Nullable Long version,
         @Nullable String by,

@@ -40,7 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Endpoints that serve the change feed: paginated, by long polling, or as a stream. */
-final class ChangeEndpoints implements AutoCloseable {
+public final class ChangeEndpoints implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ChangeEndpoints.class);
   private static final String EVENT_STREAM = "text/event-stream";
   private static final int PAGE = 100;
@@ -60,7 +60,7 @@ final class ChangeEndpoints implements AutoCloseable {
   private final Semaphore waiting = new Semaphore(MAX_WAITING);
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-  ChangeEndpoints(MergedChangeFeed feed, EventDirectory events, TimeSource time) {
+  public ChangeEndpoints(MergedChangeFeed feed, EventDirectory events, TimeSource time) {
     this.feed = feed;
     this.events = events;
     this.time = time;
@@ -77,7 +77,7 @@ final class ChangeEndpoints implements AutoCloseable {
         throws InterruptedException, ExecutionException, TimeoutException;
   }
 
-  List<Route> routes() {
+  public List<Route> routes() {
     return List.of(
         Route.read("/v1/changes", WORKSPACE, SECRET)
             .routedTo(CellRouting.homeOfQueryOr(LOCAL))

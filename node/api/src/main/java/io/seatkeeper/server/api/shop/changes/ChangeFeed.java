@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Reads a workspace's changes after a cursor, on any node. No state is stored per consumer, and a
  * cursor from one node is valid on all others. Reads files: not for event loops.
  */
-final class ChangeFeed implements MoveParticipant {
+public final class ChangeFeed implements MoveParticipant {
   /** The maximum number of records scanned for one page, including those filtered out. */
   private static final int MAX_SCANNED = 50_000;
 
@@ -44,7 +44,7 @@ final class ChangeFeed implements MoveParticipant {
   private final FeedIndex index;
   private final Map<Shard, Map<Integer, AuditChangeSource.Gap>> gaps = new ConcurrentHashMap<>();
 
-  ChangeFeed(
+  public ChangeFeed(
       ShardRouter shards,
       ReadModel readModel,
       DocumentChangeSource.FeedDocuments documents,
@@ -56,13 +56,13 @@ final class ChangeFeed implements MoveParticipant {
   }
 
   /** Returns the cursor before the first change. */
-  ChangeFeedCursor startCursor() {
+  public ChangeFeedCursor startCursor() {
     return new ChangeFeedCursor(
         incarnation(), Collections.nCopies(shards.eventShards().size() + 1, Position.START));
   }
 
   /** Returns the cursor after everything that this node has applied. */
-  ChangeFeedCursor latestCursor() {
+  public ChangeFeedCursor latestCursor() {
     List<Position> positions = new ArrayList<>();
     positions.add(Position.before(shards.catalogue().read(ShardView::documentRevision) + 1));
     shards
@@ -72,7 +72,7 @@ final class ChangeFeed implements MoveParticipant {
   }
 
   /** False for a cursor of another cluster, or from before a restore. */
-  boolean isValidCursor(ChangeFeedCursor cursor) {
+  public boolean isValidCursor(ChangeFeedCursor cursor) {
     return cursor.incarnation() == incarnation();
   }
 
@@ -80,7 +80,7 @@ final class ChangeFeed implements MoveParticipant {
     return shards.catalogue().status().incarnation();
   }
 
-  ChangePage read(ChangeFilter filter, ChangeFeedCursor after, int limit) {
+  public ChangePage read(ChangeFilter filter, ChangeFeedCursor after, int limit) {
     return read(filter, after, limit, _ -> false);
   }
 

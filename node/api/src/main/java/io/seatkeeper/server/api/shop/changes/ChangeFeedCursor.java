@@ -12,10 +12,10 @@ import java.util.stream.Stream;
  *
  * @param incarnation the history that it belongs to; a restored backup begins another
  */
-record ChangeFeedCursor(long incarnation, List<Position> positions) {
+public record ChangeFeedCursor(long incarnation, List<Position> positions) {
   private static final int RADIX = 36;
 
-  ChangeFeedCursor {
+  public ChangeFeedCursor {
     positions = List.copyOf(positions);
   }
 
@@ -65,7 +65,7 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
   }
 
   /** Encodes the cursor with letters, digits, dots and dashes. */
-  String encode() {
+  public String encode() {
     StringBuilder text = new StringBuilder(Long.toUnsignedString(incarnation, RADIX));
     for (Position position : positions) {
       text.append('.').append(Long.toString(position.index, RADIX));
@@ -82,7 +82,7 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if it is malformed
    */
-  static ChangeFeedCursor parse(String text) {
+  public static ChangeFeedCursor parse(String text) {
     String[] parts = text.split("\\.", -1);
     try {
       List<Position> positions =

@@ -9,7 +9,7 @@ import java.util.Set;
  *
  * @param events their keys; none for all of the workspace
  */
-record ChangeFilter(String workspace, Set<String> events, ChangeTypeFilter types) {
+public record ChangeFilter(String workspace, Set<String> events, ChangeTypeFilter types) {
   boolean includesEvent(String ofWorkspace, String event) {
     return workspace.equals(ofWorkspace) && (events.isEmpty() || events.contains(event));
   }
@@ -22,12 +22,12 @@ record ChangeFilter(String workspace, Set<String> events, ChangeTypeFilter types
         && events.stream().anyMatch(key -> EventDirectory.groupOf(key).equals(group));
   }
 
-  ChangeFilter withTypes(Set<String> otherTypes) {
+  public ChangeFilter withTypes(Set<String> otherTypes) {
     return new ChangeFilter(workspace, events, new ChangeTypeFilter(otherTypes));
   }
 
   /** An order's change names only the first of its events. */
-  boolean matches(WorkspaceChange change) {
+  public boolean matches(WorkspaceChange change) {
     if (change.type().equals(ChangeTypeFilter.RESTORED)) {
       return true;
     }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Maps audit records to the changes that shops receive. The mapping is deterministic across nodes.
  */
-final class ChangeMapper {
+public final class ChangeMapper {
   private static final int MAX_CACHED_EVENTS = 16;
   private static final int MAX_CACHED_VENUES = 256;
 
@@ -51,7 +51,7 @@ final class ChangeMapper {
   private final Map<Integer, OrderStateHistory> histories =
       Collections.synchronizedMap(BoundedMap.lru(MAX_CACHED_EVENTS));
 
-  ChangeMapper(EventArchive archive, EventAuditLog auditLog, CellMoves moves) {
+  public ChangeMapper(EventArchive archive, EventAuditLog auditLog, CellMoves moves) {
     this.moves = moves;
     this.archive = archive;
     this.auditLog = auditLog;

@@ -7,12 +7,12 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** The change types that a consumer subscribes to. */
-record ChangeTypeFilter(Set<String> wanted) {
+public record ChangeTypeFilter(Set<String> wanted) {
   /** Sent to every webhook after a restore, whatever it subscribes to. */
-  static final String RESTORED = "workspace.restored";
+  public static final String RESTORED = "workspace.restored";
 
   /** Clients rely on these names: add to them, but change none. */
-  static final List<String> ALL =
+  public static final List<String> ALL =
       List.of(
           "order.opened",
           "order.confirmed",
@@ -55,7 +55,7 @@ record ChangeTypeFilter(Set<String> wanted) {
    *
    * @param rejection creates the problem for an unknown type from its message
    */
-  static ChangeTypeFilter parse(List<String> words, Function<String, Problem> rejection) {
+  public static ChangeTypeFilter parse(List<String> words, Function<String, Problem> rejection) {
     Set<String> types = new HashSet<>();
     for (String word : words.isEmpty() ? List.of("order", "place", "event", "scan") : words) {
       List<String> matches =

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Changes that come from stored documents rather than audit logs: scans, event dates and event
  * cancellations.
  */
-final class DocumentChangeSource implements ChangeSource {
+public final class DocumentChangeSource implements ChangeSource {
   private final FeedDocuments documents;
   private final List<FeedIndex.Spans> unopened = new ArrayList<>();
   private final ChangeFilter filter;
@@ -50,7 +50,7 @@ final class DocumentChangeSource implements ChangeSource {
       new PriorityQueue<>(Comparator.comparing(Entry::position));
   private Position position;
 
-  record FeedDocuments(Shard catalogue, EventDirectory events, CellMoves moves) {
+  public record FeedDocuments(Shard catalogue, EventDirectory events, CellMoves moves) {
     List<String> prefixes() {
       return List.of(
           EventDetailsStore.KIND.prefix(),

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * The change feed of all cells. Its cursor joins theirs, the primary cell's first, so a cursor from
  * before a cell was added stays valid. Each event's changes are in order.
  */
-final class MergedChangeFeed {
+public final class MergedChangeFeed {
   private static final String SEPARATOR = "_";
 
   /** A page follows moved groups from cell to cell, up to this many calls. */
@@ -80,7 +80,7 @@ final class MergedChangeFeed {
   @Json
   record Latest(String cursor) {}
 
-  MergedChangeFeed(Cells cells, ChangeFeed local, EventHomes homes) {
+  public MergedChangeFeed(Cells cells, ChangeFeed local, EventHomes homes) {
     this.homes = homes;
     this.cells = cells;
     this.local = local;

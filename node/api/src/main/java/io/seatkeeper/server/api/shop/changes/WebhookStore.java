@@ -83,7 +83,7 @@ public final class WebhookStore {
    * @param previous the secret before the last rotation; null if there was none
    */
   @io.avaje.jsonb.Json
-  record Hook(
+  public record Hook(
       String url,
       List<String> types,
       List<String> events,

@@ -103,7 +103,7 @@ public final class ContactMails {
     }
   }
 
-  static boolean isToContact(Waiting mail) {
+  public static boolean isToContact(Waiting mail) {
     return mail.mail().kind().startsWith(KIND);
   }
 

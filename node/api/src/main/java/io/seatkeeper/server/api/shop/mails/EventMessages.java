@@ -80,7 +80,7 @@ public final class EventMessages {
   @Json
   public record Delivery(int recipients, int sent, int failed) {}
 
-  EventMessages(DocumentStores stores, EmailBranding branding, PageTexts texts) {
+  public EventMessages(DocumentStores stores, EmailBranding branding, PageTexts texts) {
     this.store = stores.of(MESSAGES);
     this.branding = branding;
     this.texts = texts;

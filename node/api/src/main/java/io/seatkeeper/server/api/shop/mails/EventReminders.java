@@ -139,7 +139,7 @@ public final class EventReminders {
   }
 
   /** Queues reminders for the events that start soon, once per start time. */
-  void queueDueReminders() throws InterruptedException {
+  public void queueDueReminders() throws InterruptedException {
     watcher.resetIfChanged(
         catalogue.read(ShardView::workspaces).stream()
             .map(workspace -> leadHours(workspace.workspace()))
@@ -148,7 +148,7 @@ public final class EventReminders {
   }
 
   /** Stops watching events until reminders are queued again. */
-  void pause() {
+  public void pause() {
     watcher.reset();
   }
 

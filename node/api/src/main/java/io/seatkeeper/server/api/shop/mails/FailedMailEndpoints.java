@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Endpoints that list and resend the emails that did not reach their recipients. */
-final class FailedMailEndpoints {
+public final class FailedMailEndpoints {
   private static final String PATH = "/v1/mails/failures";
   private static final int MAX_LISTED = 1_000;
 
@@ -36,14 +36,14 @@ final class FailedMailEndpoints {
   private final MailOutbox outbox;
   private final NotificationService notifications;
 
-  FailedMailEndpoints(
+  public FailedMailEndpoints(
       PersonalDataStore personalData, MailOutbox outbox, NotificationService notifications) {
     this.personalData = personalData;
     this.outbox = outbox;
     this.notifications = notifications;
   }
 
-  List<Route> routes() {
+  public List<Route> routes() {
     return List.of(
         Route.get(PATH, WORKSPACE, SECRET)
             .routedTo(

@@ -17,11 +17,11 @@ import java.util.stream.Stream;
  * The sending node counts in memory; when it takes over, it recovers most counts from the buyers'
  * records.
  */
-final class MailRateLimiter {
+public final class MailRateLimiter {
   /** Far more than a buyer needs, even one who orders for several groups. */
-  static final int MAX_PER_HOUR = 10;
+  public static final int MAX_PER_HOUR = 10;
 
-  static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
+  public static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
 
   private final Map<String, List<CountedMail>> recentMails = new HashMap<>();
   private long lastEvictionMillis;
@@ -37,12 +37,12 @@ final class MailRateLimiter {
     }
   }
 
-  static String orderKey(String group, String order) {
+  public static String orderKey(String group, String order) {
     return order + "/" + group;
   }
 
   /** Addresses that differ only after a plus sign reach the same person, and share a key. */
-  static String addressKey(String mail) {
+  public static String addressKey(String mail) {
     return MailAddress.mailbox(mail);
   }
 
@@ -52,7 +52,7 @@ final class MailRateLimiter {
    * @param limitKeys the keys of its limits; empty for an unlimited email
    * @return whether it may be sent
    */
-  synchronized boolean tryAcquire(List<String> limitKeys, String mail, long nowWallMillis) {
+  public synchronized boolean tryAcquire(List<String> limitKeys, String mail, long nowWallMillis) {
     evictExpired(nowWallMillis);
     for (String name : limitKeys) {
       List<CountedMail> before = recentMails.getOrDefault(name, List.of());
@@ -68,7 +68,7 @@ final class MailRateLimiter {
   }
 
   /** Takes back the count of a mail that was not sent. */
-  synchronized void release(List<String> limitKeys, String mail) {
+  public synchronized void release(List<String> limitKeys, String mail) {
     limitKeys.stream()
         .flatMap(name -> Stream.ofNullable(recentMails.get(name)))
         .forEach(mails -> mails.removeIf(entry -> entry.mail.equals(mail)));
@@ -78,12 +78,12 @@ final class MailRateLimiter {
     recentMails.computeIfAbsent(name, _ -> new ArrayList<>()).add(mail);
   }
 
-  synchronized void clear() {
+  public synchronized void clear() {
     recentMails.clear();
   }
 
   /** Counts the emails that another node has sent, as far as the buyer's record lists them. */
-  synchronized void recoverCounts(String group, Buyer buyer) {
+  public synchronized void recoverCounts(String group, Buyer buyer) {
     for (BuyerMail mail : buyer.unconfirmed() ? buyer.mails() : List.<BuyerMail>of()) {
       if (mail.state() == MailState.SENT) {
         CountedMail sentMail = new CountedMail("", Instant.parse(mail.at()).toEpochMilli());

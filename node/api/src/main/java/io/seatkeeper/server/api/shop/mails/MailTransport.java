@@ -10,22 +10,22 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The current mail server, and the composers of its emails. */
-final class MailTransport implements AutoCloseable {
+public final class MailTransport implements AutoCloseable {
   private final ActiveMailServer activeMailServer;
   private final Function<MailSettings, OrderEmailComposer> composers;
   private @Nullable Session session;
   private boolean closed;
 
-  record Session(MailSettings settings, OrderEmailComposer composer, SmtpClient server) {}
+  public record Session(MailSettings settings, OrderEmailComposer composer, SmtpClient server) {}
 
-  MailTransport(
+  public MailTransport(
       ActiveMailServer activeMailServer, Function<MailSettings, OrderEmailComposer> composers) {
     this.activeMailServer = activeMailServer;
     this.composers = composers;
   }
 
   /** Returns null without a mail server. An email in flight to a replaced server is sent again. */
-  synchronized @Nullable Session currentSession() {
+  public synchronized @Nullable Session currentSession() {
     MailSettings settings = closed ? null : activeMailServer.settings();
     if (session != null && !session.settings.equals(settings)) {
       disconnect();
@@ -41,12 +41,12 @@ final class MailTransport implements AutoCloseable {
     return !activeMailServer.mayLinkTo(session.settings.pages());
   }
 
-  Optional<SmtpClient> smtpClient() {
+  public Optional<SmtpClient> smtpClient() {
     return Optional.ofNullable(currentSession()).map(Session::server);
   }
 
   /** Composes an email; null if it is no longer needed, or its workspace may not send. */
-  @Nullable EmailMessage compose(Session session, MailOutbox.Waiting mail) {
+  public @Nullable EmailMessage compose(Session session, MailOutbox.Waiting mail) {
     return activeMailServer.isAllowedFor(mail.workspace()) ? session.composer.compose(mail) : null;
   }
 

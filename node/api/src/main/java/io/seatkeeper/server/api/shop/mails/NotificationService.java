@@ -38,15 +38,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Queues emails to the buyers of orders. Not for event loops. */
 public final class NotificationService {
-  static final String TICKETS = "tickets";
-  static final String RESERVATION = "reservation";
-  static final String PAYMENT_REMINDER = "payment-reminder";
+  public static final String TICKETS = "tickets";
+  public static final String RESERVATION = "reservation";
+  public static final String PAYMENT_REMINDER = "payment-reminder";
   public static final String UPDATED = "updated";
-  static final String CANCELLED = "cancelled";
-  static final String DISCARDED = "discarded";
+  public static final String CANCELLED = "cancelled";
+  public static final String DISCARDED = "discarded";
   public static final String CHANGED = BuyerMail.EVENT_CHANGED;
   public static final String REMINDER = "reminder";
-  static final String CONFIRMATION = "confirmation";
+  public static final String CONFIRMATION = "confirmation";
   static final String TRANSFERRED = "transferred";
   static final String NOT_RESOLD = "not-resold";
   public static final String ORDERS = "orders";
@@ -55,7 +55,7 @@ public final class NotificationService {
   public static final Duration MAX_NOTICE_AGE = Duration.ofDays(7);
 
   /** Buyers per log entry. */
-  static final int BATCH = 100;
+  public static final int BATCH = 100;
 
   private final OrderService orders;
   private final PersonalDataStore personalData;
@@ -113,7 +113,7 @@ public final class NotificationService {
   }
 
   /** Handles up to {@link #BATCH} orders in one log entry. */
-  void queueDueMails(List<LoadedOrder> orders) throws InterruptedException {
+  public void queueDueMails(List<LoadedOrder> orders) throws InterruptedException {
     if (!isMailEnabled()) {
       return;
     }

@@ -89,7 +89,7 @@ public final class OrderEmailComposer {
   }
 
   /** Whether an email must wait, because its network or event has caused too many. */
-  boolean isHeldBack(Waiting waiting) {
+  public boolean isHeldBack(Waiting waiting) {
     StoredBuyer record =
         CAUSED_BY_BUYERS.contains(waiting.mail().kind())
             ? personalData.buyer(waiting.workspace(), waiting.group(), waiting.mail().order())
@@ -115,10 +115,10 @@ public final class OrderEmailComposer {
   }
 
   /** The recipient of an email, and the limits that it counts towards. */
-  record Envelope(String to, List<String> limitKeys) {}
+  public record Envelope(String to, List<String> limitKeys) {}
 
   /** The envelope of an email about one order, without composing it; null for any other. */
-  @Nullable Envelope envelope(Waiting waiting) {
+  public @Nullable Envelope envelope(Waiting waiting) {
     if (ContactMails.isToContact(waiting)
         || waiting.mail().kind().equals(NotificationService.ORDERS)) {
       return null;
@@ -132,7 +132,7 @@ public final class OrderEmailComposer {
   }
 
   /** Returns null if the email is no longer needed. */
-  @Nullable EmailMessage compose(Waiting waiting) {
+  public @Nullable EmailMessage compose(Waiting waiting) {
     try {
       return composeBranded(waiting);
     } catch (InterruptedException _) {

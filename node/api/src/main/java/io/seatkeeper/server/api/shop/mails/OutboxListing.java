@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /** The queued emails in their sending order, and their metrics. One thread refreshes it. */
-final class OutboxListing {
+public final class OutboxListing {
   private static final int BACKLOG = 100;
   private static final int MAX_RUSH_CHANGES = 1_000;
 
@@ -103,7 +103,7 @@ final class OutboxListing {
   }
 
   /** Sets the time of the oldest change that a rush has kept out of the outbox; 0 for none. */
-  void setUnqueuedSince(long wallMillis) {
+  public void setUnqueuedSince(long wallMillis) {
     unqueuedWallMillis = wallMillis;
   }
 
@@ -112,17 +112,17 @@ final class OutboxListing {
     return undispatched;
   }
 
-  int queuedCount() {
+  public int queuedCount() {
     return waiting;
   }
 
   /** The emails that the server temporarily rejected while it accepts others. */
-  int deferredCount() {
+  public int deferredCount() {
     return deferred;
   }
 
   /** The age of the oldest email that is not deferred, whether or not it is in the outbox yet. */
-  long oldestAgeSeconds() {
+  public long oldestAgeSeconds() {
     return Math.max(ageSeconds(oldestWallMillis), ageSeconds(unqueuedWallMillis));
   }
 
@@ -136,7 +136,7 @@ final class OutboxListing {
    *
    * @param checkedCount the changes that this round has already checked
    */
-  boolean wantsMore(int checkedCount) {
+  public boolean wantsMore(int checkedCount) {
     return !budget.isLimited() || (checkedCount < MAX_RUSH_CHANGES && !isBacklogged());
   }
 

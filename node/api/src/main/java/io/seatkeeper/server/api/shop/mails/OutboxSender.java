@@ -80,7 +80,7 @@ public final class OutboxSender implements AutoCloseable {
   /**
    * @param handover how long a new leader waits for the previous one, which may still be sending
    */
-  OutboxSender(
+  public OutboxSender(
       MailOutbox mailOutbox,
       MailHolds holds,
       MailTransport transport,
@@ -105,14 +105,14 @@ public final class OutboxSender implements AutoCloseable {
   }
 
   /** Stops sending, because another node has taken over. */
-  void stopSending() throws InterruptedException {
+  public void stopSending() throws InterruptedException {
     leads = false;
     listing.clear();
     results.flush();
   }
 
   /** Begins to send the emails that are due; true if the round ended before all were begun. */
-  boolean runRound(List<String> workspaces) throws InterruptedException {
+  public boolean runRound(List<String> workspaces) throws InterruptedException {
     if (!leads) {
       leads = true;
       leadsSinceNanos = time.nanos();
@@ -355,7 +355,7 @@ public final class OutboxSender implements AutoCloseable {
   }
 
   /** Returns the next sent email, whose order may have changed meanwhile; null if there is none. */
-  @Nullable Waiting pollSentMail() {
+  public @Nullable Waiting pollSentMail() {
     return settled.poll();
   }
 
@@ -363,12 +363,12 @@ public final class OutboxSender implements AutoCloseable {
     return ADDRESS.matcher(reason).replaceAll("(an address)");
   }
 
-  OutboxListing listing() {
+  public OutboxListing listing() {
     return listing;
   }
 
   /** Whether emails wait because the provider's last response was about a sending limit. */
-  boolean isThrottled() {
+  public boolean isThrottled() {
     return throttled && listing.queuedCount() > 0;
   }
 
@@ -386,7 +386,7 @@ public final class OutboxSender implements AutoCloseable {
   }
 
   /** Its counts must be recovered from the buyers' records before this node sends. */
-  MailRateLimiter rateLimiter() {
+  public MailRateLimiter rateLimiter() {
     return limiter;
   }
 

@@ -22,7 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Reminds buyers a day before their reservation expires, and again if it was extended. */
-final class PaymentReminders {
+public final class PaymentReminders {
   private static final long INTERVAL_MILLIS = Duration.ofMinutes(15).toMillis();
   private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
@@ -34,7 +34,7 @@ final class PaymentReminders {
   private final PendingDecisions decisions;
   private final NotificationService notifications;
 
-  PaymentReminders(
+  public PaymentReminders(
       Shard catalogue,
       PersonalDataStore personalData,
       EventDirectory events,
@@ -51,7 +51,7 @@ final class PaymentReminders {
     this.notifications = notifications;
   }
 
-  ScheduledTask start(Scheduler scheduler) {
+  public ScheduledTask start(Scheduler scheduler) {
     return PeriodicTask.every(
         scheduler, INTERVAL_MILLIS, "payment-reminders", this::queueDueReminders);
   }

@@ -145,7 +145,7 @@ public final class BuyerRetentionPolicy {
   }
 
   /** Adjusts the buyer's event and retention period after an exchange. */
-  void updateAfterExchange(LoadedOrder loadedOrder) throws InterruptedException {
+  public void updateAfterExchange(LoadedOrder loadedOrder) throws InterruptedException {
     EventMetadata event = loadedOrder.event();
     StoredBuyer kept =
         personalData.buyer(event.workspace(), event.group(), loadedOrder.order().reference());

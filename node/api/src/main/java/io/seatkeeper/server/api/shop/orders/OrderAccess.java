@@ -113,7 +113,7 @@ public record OrderAccess(OrderService orders) {
    * Authorises the caller and returns the order's response body, even if its event was deleted. Not
    * for event loops.
    */
-  Order readOrderBody(Exchange exchange, String reference) {
+  public Order readOrderBody(Exchange exchange, String reference) {
     AuthorisedOrder order = findAuthorised(exchange, reference);
     return order.mapper.toBody(
         order.order, order.keys, order.logMillis, order.secret, exchange.buyersOrigin());

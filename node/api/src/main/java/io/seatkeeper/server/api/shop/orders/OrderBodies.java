@@ -410,7 +410,7 @@ public final class OrderBodies {
   /** What a return token shows of an order. */
   @Json
   @ResponseSchema
-  record PaymentResult(
+  public record PaymentResult(
       @ApiDoc("The order's reference.") String order,
       @ApiDoc("The event's key.") String event,
       @ApiDoc("The event's name.") String eventName,

@@ -185,7 +185,7 @@ public final class OrderMapper {
             : null);
   }
 
-  Map<String, String> metadataOf(OrderView order) {
+  public Map<String, String> metadataOf(OrderView order) {
     return Objects.requireNonNull(metadata, "not a mapper for the shop's view").read(order);
   }
 

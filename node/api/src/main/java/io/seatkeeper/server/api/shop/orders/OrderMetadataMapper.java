@@ -44,11 +44,11 @@ public final class OrderMetadataMapper {
   }
 
   /** Metadata as JSON; empty for none. */
-  static String encode(Map<String, String> metadata) {
+  public static String encode(Map<String, String> metadata) {
     return metadata.isEmpty() ? "" : new JsonObject(new LinkedHashMap<>(metadata)).encode();
   }
 
-  static Map<String, String> parseMetadata(ShopNote note) {
+  public static Map<String, String> parseMetadata(ShopNote note) {
     Map<String, String> metadata = new LinkedHashMap<>();
     if (!note.metadata().isEmpty()) {
       new JsonObject(note.metadata())

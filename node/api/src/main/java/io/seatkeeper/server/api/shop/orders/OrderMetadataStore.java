@@ -19,7 +19,7 @@ import java.util.Map;
  * Keeps orders' metadata in the personal data log, where it can be erased (ADR 0081). Orders from
  * before feature version 31 have theirs in the sales log. Not for event loops.
  */
-final class OrderMetadataStore {
+public final class OrderMetadataStore {
   /** Stands for the metadata in the sales log. Metadata without values is logged as no text. */
   private static final String MARKER = "{}";
 
@@ -33,7 +33,7 @@ final class OrderMetadataStore {
   private final PersonalDataStore personalData;
   private final TimeSource time;
 
-  OrderMetadataStore(Shard catalogue, PersonalDataStore personalData, TimeSource time) {
+  public OrderMetadataStore(Shard catalogue, PersonalDataStore personalData, TimeSource time) {
     this.catalogue = catalogue;
     this.personalData = personalData;
     this.time = time;
@@ -74,7 +74,7 @@ final class OrderMetadataStore {
   }
 
   /** The orders whose metadata has a value, as a JSON array of {@code reference/group}. */
-  String findOrders(String workspace, Map.Entry<String, String> pair) {
+  public String findOrders(String workspace, Map.Entry<String, String> pair) {
     return isInUse()
         ? new JsonArray(
                 personalData.index().ordersWithMetadata(workspace, pair.getKey(), pair.getValue()))

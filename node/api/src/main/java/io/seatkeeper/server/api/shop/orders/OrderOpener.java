@@ -44,7 +44,7 @@ public final class OrderOpener {
   private final OrderService orderService;
   private final PromoCodeValidator codes;
 
-  OrderOpener(OrderService orderService, PromoCodeValidator codes) {
+  public OrderOpener(OrderService orderService, PromoCodeValidator codes) {
     this.orderService = orderService;
     this.codes = codes;
   }
@@ -71,7 +71,7 @@ public final class OrderOpener {
    * @param named the key from which its reference is derived
    * @throws io.seatkeeper.server.problem.ProblemException if it is rejected
    */
-  Reply open(
+  public Reply open(
       Exchange exchange, EventMetadata event, HoldToken token, OrderSpec spec, RequestKey named)
       throws InterruptedException {
     return submit(
@@ -95,7 +95,7 @@ public final class OrderOpener {
    *
    * @param tickets the quantities and types, which decide about promo codes
    */
-  Reply openWithHold(
+  public Reply openWithHold(
       SaleRequest request,
       HoldToken token,
       OrderSpec spec,

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Answers with a page of the orders that a query of the read model selects. */
-final class OrderPages {
+public final class OrderPages {
   private final OrderIndex orderIndex;
   private final PersonalDataStore personalData;
   private final OrderService orderService;
@@ -49,7 +49,8 @@ final class OrderPages {
     }
   }
 
-  OrderPages(OrderIndex orderIndex, PersonalDataStore personalData, OrderService orderService) {
+  public OrderPages(
+      OrderIndex orderIndex, PersonalDataStore personalData, OrderService orderService) {
     this.orderIndex = orderIndex;
     this.personalData = personalData;
     this.orderService = orderService;

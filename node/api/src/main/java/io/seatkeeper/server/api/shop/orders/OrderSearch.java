@@ -67,7 +67,7 @@ public final class OrderSearch implements OrderProjection {
   private final OrderPages pages;
   private final OrderMetadataStore metadataStore;
 
-  OrderSearch(
+  public OrderSearch(
       OrderIndex index, EventDirectory events, OrderPages pages, OrderMetadataStore metadataStore) {
     this.metadataStore = metadataStore;
     this.index = index;
@@ -109,7 +109,7 @@ public final class OrderSearch implements OrderProjection {
     return order.changedWallMillis() + "/" + order.group() + "/" + order.reference();
   }
 
-  List<Route> routes() {
+  public List<Route> routes() {
     return List.of(
         Route.read("/v1/orders", WORKSPACE, SECRET)
             .routedTo(CellRouting.homeOfQueryOr(OrderPages.merging()))

@@ -54,7 +54,7 @@ public final class OrderService {
   private final OrderHooks hooks = new OrderHooks();
   private final Map<String, OrderKeys> keys = new ConcurrentHashMap<>();
 
-  OrderService(
+  public OrderService(
       EventDirectory events,
       EventArchive archive,
       CommandDispatcher dispatcher,
@@ -130,7 +130,7 @@ public final class OrderService {
     return archive;
   }
 
-  OrderMetadataStore metadata() {
+  public OrderMetadataStore metadata() {
     return metadata;
   }
 
@@ -139,7 +139,7 @@ public final class OrderService {
    *
    * @param home the shard of the orders' events, unless they were deleted; null if unknown
    */
-  OrderMapper mapper(@Nullable Shard home) {
+  public OrderMapper mapper(@Nullable Shard home) {
     return new OrderMapper(archive, home, metadata);
   }
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of the requests that open an order. */
-interface OrderTerms {
+public interface OrderTerms {
   @Nullable List<Ticket> items();
 
   @Nullable String presaleCode();

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the payment state machine access to orders. */
-record PaymentOrderAdapter(
+public record PaymentOrderAdapter(
     OrderService orders,
     PendingDecisions decisions,
     Timeline timeline,

@@ -60,7 +60,7 @@ public final class UnpaidOrderSearch implements OrderProjection {
   private final OrderIndex index;
   private final OrderPages pages;
 
-  UnpaidOrderSearch(OrderIndex index, OrderPages pages) {
+  public UnpaidOrderSearch(OrderIndex index, OrderPages pages) {
     this.index = index;
     this.pages = pages;
   }
@@ -119,7 +119,7 @@ public final class UnpaidOrderSearch implements OrderProjection {
         .toList();
   }
 
-  Route route() {
+  public Route route() {
     return Route.read("/v1/payments-due", WORKSPACE, SECRET)
         .routedTo(OrderPages.merging())
         .allowing(READER, BOX_OFFICE)

@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Issues the refunds that need no decision by staff: of resold tickets and of cancelled events. */
-final class AutomaticRefunds {
+public final class AutomaticRefunds {
   private static final Logger LOG = LoggerFactory.getLogger(AutomaticRefunds.class);
 
   private static final int MAX_REFUNDS = 64;
@@ -62,7 +62,7 @@ final class AutomaticRefunds {
    */
   private record Retry(long total, @Nullable Long atNanos) {}
 
-  AutomaticRefunds(
+  public AutomaticRefunds(
       ShardRouter shards,
       PaymentProcessor payments,
       PendingSaleFilter pendingSales,
@@ -74,7 +74,7 @@ final class AutomaticRefunds {
   }
 
   /** Refunds the sellers of resold tickets, on each shard's leader. */
-  ScheduledTask start(Scheduler scheduler) {
+  public ScheduledTask start(Scheduler scheduler) {
     return EventWatcher.onShardLeaders(
             "resale-refunds", shards, time, Triggers.of().withOrders(), this::refundSellers)
         .start(scheduler);
@@ -102,7 +102,7 @@ final class AutomaticRefunds {
   /**
    * Starts any refund that is due, and has the order visited again until that succeeds or cannot.
    */
-  void issue(EventVisit visit, OrderView dueOrder) throws InterruptedException {
+  public void issue(EventVisit visit, OrderView dueOrder) throws InterruptedException {
     OrderKey key = OrderKey.of(dueOrder);
     if (!OrderOperations.isRefundable(dueOrder)) {
       retries.remove(key);

@@ -207,7 +207,7 @@ public final class DisputeStore implements DisputeSink {
   }
 
   /** Counts the disputes that await a response, in all workspaces. */
-  long countOpen() {
+  public long countOpen() {
     return index.countOpen();
   }
 

@@ -35,7 +35,7 @@ public final class EventCancellationTask {
   private final AutomaticRefunds refunds;
   private final PendingSaleFilter pendingSales;
 
-  EventCancellationTask(
+  public EventCancellationTask(
       ShardRouter shards,
       EventCancellationStore store,
       AutomaticRefunds refunds,

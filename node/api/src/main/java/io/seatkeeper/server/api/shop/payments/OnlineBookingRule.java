@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Decides when online booking for an event has closed. */
-final class OnlineBookingRule {
+public final class OnlineBookingRule {
   /** A buyer who holds seats now must still find a payment method at the checkout. */
   private static final Duration TIME_TO_CHECK_OUT = Duration.ofMinutes(10);
 
@@ -21,7 +21,7 @@ final class OnlineBookingRule {
   private final EventDetailsStore eventDetails;
   private final PaymentMethods methods;
 
-  OnlineBookingRule(
+  public OnlineBookingRule(
       DocumentStore<CheckoutSettings> settings,
       EventDetailsStore eventDetails,
       PaymentMethods methods) {
@@ -30,7 +30,7 @@ final class OnlineBookingRule {
     this.methods = methods;
   }
 
-  Closure closureAt(EventMetadata event, Instant now) {
+  public Closure closureAt(EventMetadata event, Instant now) {
     CheckoutSettings checkout =
         settings.get(event.workspace(), event.key()).record().withDefaultsOf(event.mode());
     if (Boolean.TRUE.equals(checkout.closesAfterEvent())
@@ -55,7 +55,7 @@ final class OnlineBookingRule {
     return !prices.isFree() && prices.prices().stream().allMatch(price -> price.amount() > 0);
   }
 
-  long changeCount() {
+  public long changeCount() {
     return settings.writeCount()
         + eventDetails.documents().writeCount()
         + methods.store().writeCount();

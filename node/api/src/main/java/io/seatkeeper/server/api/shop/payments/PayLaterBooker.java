@@ -26,13 +26,13 @@ import java.util.stream.Stream;
  * Books orders that are paid later, by bank transfer or at the counter. The payment deadline is
  * derived from the order's opening time in the log, so every node produces the same payment.
  */
-final class PayLaterBooker {
+public final class PayLaterBooker {
   private final OrderOperations operations;
   private final PaymentMethods methods;
   private final PaymentProcessor payments;
   private final ResalePolicy resale;
 
-  PayLaterBooker(
+  public PayLaterBooker(
       OrderOperations operations,
       PaymentMethods methods,
       PaymentProcessor payments,
@@ -48,7 +48,8 @@ final class PayLaterBooker {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when it cannot be paid that way
    */
-  void book(OrderService.LoadedOrder found, Way way, RequestKey key) throws InterruptedException {
+  public void book(OrderService.LoadedOrder found, Way way, RequestKey key)
+      throws InterruptedException {
     EventMetadata metadata = found.event();
     OrderView order = found.order();
     if (order.state() != OrderState.OPEN) {

@@ -27,7 +27,7 @@ public final class PaymentMethodRequests {
     /** Cards alone. */
     public static final Ways NONE = new Ways(null, null, null);
 
-    boolean hasCard() {
+    public boolean hasCard() {
       return !Boolean.FALSE.equals(card);
     }
   }

@@ -83,7 +83,7 @@ public final class PaymentMethods {
     return store;
   }
 
-  Ways settingsOf(EventMetadata metadata) {
+  public Ways settingsOf(EventMetadata metadata) {
     return store.get(metadata.workspace(), metadata.key()).record();
   }
 
@@ -100,7 +100,7 @@ public final class PaymentMethods {
   }
 
   /** Whether the event accepts bank transfers or payment at the counter. */
-  boolean allowsPayLater(EventMetadata metadata) {
+  public boolean allowsPayLater(EventMetadata metadata) {
     Ways ways = settingsOf(metadata);
     return ways.transfer() != null || ways.counter() != null;
   }
@@ -154,7 +154,8 @@ public final class PaymentMethods {
   }
 
   /** Resolves the methods of a buyer's form. The provider requires exactly that list. */
-  List<PaymentMethod> requireOffered(EventMetadata event, OrderView order, List<String> names) {
+  public List<PaymentMethod> requireOffered(
+      EventMetadata event, OrderView order, List<String> names) {
     List<PaymentMethod> methods =
         onlineMethods(event).stream()
             .filter(

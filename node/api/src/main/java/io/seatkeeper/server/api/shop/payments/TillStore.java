@@ -86,7 +86,7 @@ public final class TillStore {
   @Json
   record TillId(String workspace, String id) {}
 
-  TillStore(
+  public TillStore(
       ShardRouter shards,
       Cells cells,
       OrderIndex orderIndex,

@@ -73,7 +73,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
           Archiving.WITH_EVENT,
           QuotaClass.ESSENTIAL);
 
-  static final String SELLER = "seller";
+  public static final String SELLER = "seller";
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
@@ -253,9 +253,9 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
   }
 
   /** An event's identity and current wording, from the engine's state. */
-  record WordingSnapshot(
+  public record WordingSnapshot(
       String workspace, String key, String chart, boolean deleted, EventWording wording) {
-    static WordingSnapshot of(EventView event) {
+    public static WordingSnapshot of(EventView event) {
       Map<String, String> types = new TreeMap<>();
       event.prices().ticketTypes().forEach(type -> types.put(type.key(), type.name()));
       String zone = ApiTimes.timeZoneOf(event.sale().schedule());
@@ -285,7 +285,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
     return eventWording(event, eventDetails.get(event.workspace, event.key).record());
   }
 
-  static EventWording eventWording(WordingSnapshot event, Show ofKey) {
+  public static EventWording eventWording(WordingSnapshot event, Show ofKey) {
     Show show = event.deleted ? Show.NONE : ofKey;
     EventWording wording = event.wording;
     String zone = ApiTimes.parseTimeZone(show.timeZone());
@@ -363,7 +363,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
     return sellerWording(sellers.sellerOf(workspace));
   }
 
-  static ReceiptSeller sellerWording(Seller seller) {
+  public static ReceiptSeller sellerWording(Seller seller) {
     return new ReceiptSeller(
         orEmpty(seller.name()),
         orEmpty(seller.address()),

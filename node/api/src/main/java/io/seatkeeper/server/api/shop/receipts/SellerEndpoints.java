@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class SellerEndpoints {
   private static final String PATH = "/v1/seller";
   private static final String NAME = "workspace";
-  static final String DOCUMENT = SellerRequests.SELLER.prefix() + NAME;
+  public static final String DOCUMENT = SellerRequests.SELLER.prefix() + NAME;
 
   private final DocumentStore<Seller> store;
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The tax rates that events have had, so that an export's columns need no archive. */
-final class TaxRateIndex {
+public final class TaxRateIndex {
   private static final String SCHEMA =
       """
       CREATE TABLE tax_rates (
@@ -23,7 +23,7 @@ final class TaxRateIndex {
 
   private final OrderIndex index;
 
-  TaxRateIndex(OrderIndex index, DocumentStore<TaxHistory> documents) {
+  public TaxRateIndex(OrderIndex index, DocumentStore<TaxHistory> documents) {
     this.index = index;
     index.register(
         new DocumentProjection(
@@ -44,7 +44,7 @@ final class TaxRateIndex {
   }
 
   /** Every rate that some events have had. Not for event loops. */
-  List<BigDecimal> ratesOf(String workspace, Set<Integer> events) {
+  public List<BigDecimal> ratesOf(String workspace, Set<Integer> events) {
     // The text of a list of numbers is a JSON array.
     String numbers = List.copyOf(events).toString();
     return index.query(

@@ -53,11 +53,11 @@ public final class TaxStore {
     this.time = time;
   }
 
-  DocumentStore<TaxHistory> documents() {
+  public DocumentStore<TaxHistory> documents() {
     return documents;
   }
 
-  TaxHistory historyOf(String workspace, int event) {
+  public TaxHistory historyOf(String workspace, int event) {
     return documents.get(workspace, Integer.toString(event)).record();
   }
 
@@ -109,7 +109,7 @@ public final class TaxStore {
   }
 
   /** Returns an upper bound for the time of an event's receipts; 0 if it has none. */
-  static long lastIssuedMillis(Shard shard, int event) {
+  public static long lastIssuedMillis(Shard shard, int event) {
     ShardReads.catchUp(List.of(shard), CATCH_UP_TIMEOUT);
     return shard.read(view -> view.orders(event)).stream()
         .filter(OrderView::wasCaptured)

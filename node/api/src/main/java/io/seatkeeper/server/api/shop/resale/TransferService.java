@@ -219,7 +219,7 @@ public final class TransferService {
   }
 
   /** The changes that update a recipient and queue an email, which must be made together. */
-  List<PersonalDataChange> notificationChanges(
+  public List<PersonalDataChange> notificationChanges(
       StoredRecipient record, Recipient next, String kind, long number) {
     return notificationChanges(record, next, kind, number, false);
   }
@@ -282,12 +282,12 @@ public final class TransferService {
     operations.changeTicket(order, TicketAction.TRANSFER, ticket.place(), recipient.transferId());
   }
 
-  static boolean isAccepted(LoadedOrder order, Recipient recipient) {
+  public static boolean isAccepted(LoadedOrder order, Recipient recipient) {
     return order.order().annotations().tickets().ordinalAfter(recipient.transferId()) >= 0;
   }
 
   /** The order of a recipient's ticket; null if it is gone. */
-  @Nullable LoadedOrder orderOf(StoredRecipient record) {
+  public @Nullable LoadedOrder orderOf(StoredRecipient record) {
     return orders.findOrNull(
         record.workspace(), record.recipient().event(), record.recipient().reference());
   }

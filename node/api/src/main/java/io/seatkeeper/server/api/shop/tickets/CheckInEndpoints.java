@@ -70,7 +70,7 @@ public final class CheckInEndpoints {
   private final ScannerKeys keys;
   private final CheckInListCache cache;
 
-  CheckInEndpoints(
+  public CheckInEndpoints(
       ScannerKeys keys,
       EventDirectory events,
       ScannerEvents scannerEvents,

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Caches the check-in lists of events. Building a list reads all of an event's orders and many
  * scanners request it, so it is rebuilt only occasionally and shared.
  */
-final class CheckInListCache {
+public final class CheckInListCache {
   private static final long FRESH_NANOS = Duration.ofSeconds(2).toNanos();
 
   private final TimeSource time;
@@ -29,7 +29,7 @@ final class CheckInListCache {
     }
   }
 
-  CheckInListCache(
+  public CheckInListCache(
       EventDirectory events,
       CheckInNames names,
       TicketPlaceLookup places,

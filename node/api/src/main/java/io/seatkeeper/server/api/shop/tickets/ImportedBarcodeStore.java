@@ -85,7 +85,7 @@ public final class ImportedBarcodeStore {
     }
   }
 
-  ImportedBarcodeStore(DocumentStores stores, TicketPlaceLookup places) {
+  public ImportedBarcodeStore(DocumentStores stores, TicketPlaceLookup places) {
     this.documents = stores.of(KIND);
     this.places = places;
   }

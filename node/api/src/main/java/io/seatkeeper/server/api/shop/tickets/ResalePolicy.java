@@ -51,7 +51,7 @@ public final class ResalePolicy {
   private final EventCancellationStore cancellations;
   private final TimeSource time;
 
-  ResalePolicy(
+  public ResalePolicy(
       DocumentStores stores,
       TimeSource time,
       EventDetailsStore eventDetails,

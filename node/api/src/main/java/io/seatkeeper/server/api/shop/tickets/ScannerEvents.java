@@ -19,7 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Describes a scanner token's events, which may be in several cells. */
-final class ScannerEvents {
+public final class ScannerEvents {
   private final HomeCalls calls;
   private final EventDirectory events;
   private final EventDetailsStore eventDetails;
@@ -34,7 +34,7 @@ final class ScannerEvents {
   @Json
   record Description(String name, @Nullable String startsAt, @Nullable Long checkInEndMillis) {}
 
-  ScannerEvents(HomeCalls calls, EventDirectory events, EventDetailsStore eventDetails) {
+  public ScannerEvents(HomeCalls calls, EventDirectory events, EventDetailsStore eventDetails) {
     this.calls = calls;
     this.events = events;
     this.eventDetails = eventDetails;

@@ -83,7 +83,7 @@ public final class ScannerKeys {
   @Json
   record Issued(String hash, long wallMillis) {}
 
-  ScannerKeys(
+  public ScannerKeys(
       Shard catalogue,
       DocumentStores stores,
       Keyring keyring,

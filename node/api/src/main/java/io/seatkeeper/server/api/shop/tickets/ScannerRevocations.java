@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * cell has the answer. While that cell is unreachable, the last revocation that it reported
  * applies.
  */
-final class ScannerRevocations {
+public final class ScannerRevocations {
   static final String ISSUED = "scanners";
   private static final String REPORTED = "revocations";
   static final int MAX_ENTRIES = 1_000;
@@ -76,7 +76,7 @@ final class ScannerRevocations {
   @Json
   record Reported(List<Revocation> revocations) {}
 
-  ScannerRevocations(
+  public ScannerRevocations(
       HomeCalls calls,
       DocumentStores stores,
       Timeline timeline,

@@ -29,7 +29,7 @@ public final class TicketAccess {
   private final OrderAccess orderAccess;
   private final ResalePolicy policy;
 
-  TicketAccess(OrderService orders, ResalePolicy policy) {
+  public TicketAccess(OrderService orders, ResalePolicy policy) {
     this.orders = orders;
     this.orderAccess = new OrderAccess(orders);
     this.policy = policy;
@@ -119,7 +119,7 @@ public final class TicketAccess {
   }
 
   /** The state of a valid ticket; null if there is nothing to say or do. */
-  @Nullable TicketResale resaleStatus(
+  public @Nullable TicketResale resaleStatus(
       OrderView order, String event, HeldTicket ticket, Holder holder) {
     ResalePolicy.EffectiveSettings current = policy.currentSettings(order.workspace(), event);
     boolean buyer = holder != Holder.TICKET_KEY;

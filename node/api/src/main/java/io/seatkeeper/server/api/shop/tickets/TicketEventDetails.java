@@ -19,14 +19,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A copy of the event's details that tickets show. */
-record TicketEventDetails(
+public record TicketEventDetails(
     String key,
     String name,
     Venue venue,
     SeatLabelRowSplitter rows,
     Prices prices,
     String timeZone) {
-  static TicketEventDetails of(EventView event) {
+  public static TicketEventDetails of(EventView event) {
     Venue venue = event.venue();
     return new TicketEventDetails(
         event.key(),
@@ -38,10 +38,10 @@ record TicketEventDetails(
   }
 
   /** An object's display names and entrance. */
-  record PlaceLabels(
+  public record PlaceLabels(
       String label, String kind, String entrance, String section, String row, String seat) {}
 
-  PlaceLabels labelsOf(int object) {
+  public PlaceLabels labelsOf(int object) {
     VenueObject venueObject = venue.object(object);
     Section section = venue.sections().get(venueObject.section());
     String sectionName = SeatLabelRowSplitter.displayedLabel(section);

@@ -29,7 +29,8 @@ public final class TicketHolders {
   private final EventArchive events;
   private final PersonalDataStore personalData;
 
-  TicketHolders(TicketPlaceLookup lookup, EventArchive events, PersonalDataStore personalData) {
+  public TicketHolders(
+      TicketPlaceLookup lookup, EventArchive events, PersonalDataStore personalData) {
     this.lookup = lookup;
     this.events = events;
     this.personalData = personalData;
@@ -44,7 +45,7 @@ public final class TicketHolders {
    * Omits recipients while personal data is unavailable, because tickets and check-in work without
    * names.
    */
-  List<HeldTicket> ticketsBestEffort(Shard home, OrderView order) {
+  public List<HeldTicket> ticketsBestEffort(Shard home, OrderView order) {
     return ticketsOf(home, order, personalData.isOpen() ? recipients(order) : List.of());
   }
 

@@ -11,14 +11,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** The key pairs that sign each workspace's tickets. Not for event loops. */
-final class TicketKeys {
+public final class TicketKeys {
   /** A scanner tries every key on a code that it cannot verify. */
   private static final int MAX_ENDED = 50;
 
   private final Keyring keyring;
   private final Map<SigningKeys.Version, SigningKey> keyPairs = new ConcurrentHashMap<>();
 
-  TicketKeys(Keyring keyring) {
+  public TicketKeys(Keyring keyring) {
     this.keyring = keyring;
   }
 
@@ -39,7 +39,7 @@ final class TicketKeys {
   }
 
   /** The keys that scanners accept, the current one first. */
-  List<VerificationKey> accepted(String workspace) {
+  public List<VerificationKey> accepted(String workspace) {
     List<VerificationKey> current = new ArrayList<>();
     List<VerificationKey> others = new ArrayList<>();
     for (SigningKeys.Version version :
@@ -52,7 +52,7 @@ final class TicketKeys {
   }
 
   /** The latest ended keys, with which a scanner tells a replaced ticket from a foreign one. */
-  List<String> ended(String workspace) {
+  public List<String> ended(String workspace) {
     return versionsOf(workspace).filter(SigningKeys.Version::ended).toList().reversed().stream()
         .limit(MAX_ENDED)
         .map(this::publicKey)

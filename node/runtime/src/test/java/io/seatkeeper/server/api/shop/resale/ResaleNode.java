@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with adjustable time, and its mail server. */
-record ResaleNode(TestServer server, TestMailServer post) implements AutoCloseable {
+public record ResaleNode(TestServer server, TestMailServer post) implements AutoCloseable {
   static ResaleNode start(@TempDir Path directory) {
     TestMailServer post = TestMailServer.open();
     return new ResaleNode(
@@ -30,7 +30,7 @@ record ResaleNode(TestServer server, TestMailServer post) implements AutoCloseab
         post);
   }
 
-  TestResale open(String event, int seats) {
+  public TestResale open(String event, int seats) {
     return TestResale.open(server, event, seats);
   }
 
@@ -39,7 +39,7 @@ record ResaleNode(TestServer server, TestMailServer post) implements AutoCloseab
   }
 
   /** Waits for an email whose subject begins with some words, and returns its text. */
-  String mail(String address, String subject) {
+  public String mail(String address, String subject) {
     await(address + " gets " + subject, () -> find(address, subject).isPresent());
     return find(address, subject).orElseThrow().text("text/plain");
   }
@@ -51,7 +51,7 @@ record ResaleNode(TestServer server, TestMailServer post) implements AutoCloseab
   }
 
   /** The types of an event's changes, of the given families. */
-  List<String> changes(String event, String types) {
+  public List<String> changes(String event, String types) {
     return new JsonObject(
             succeeded(server.get("/v1/changes?limit=1000&types=" + types + "&event=" + event))
                 .body())
