@@ -30,7 +30,6 @@
     <module>node/platform</module>
     <module>node/gateway</module>
     <module>node/ticketing</module>
-    <module>node/api</module>
     <module>node/runtime</module>
     <module>verification/testbed</module>
     <module>server</module>
@@ -264,11 +263,6 @@
         <artifactId>seatkeeper-ticketing</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>io.seatkeeper</groupId>
-        <artifactId>seatkeeper-api</artifactId>
-        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.seatkeeper</groupId>

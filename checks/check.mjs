@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 process.chdir(dirname(dirname(fileURLToPath(import.meta.url))));
 
 const older = new Set(readFileSync('checks/older-modules.txt', 'utf8').split('\n').filter(Boolean));
-const modules = [...find('web/pages/src/main/resources'), ...find('node/api/src/main/resources')];
+const modules = [...find('web/pages/src/main/resources'), ...find('node/ticketing/src/main/resources')];
 const complaints = [...older].filter((file) => !modules.includes(file))
   .map((file) => `${file} is gone: take it out of checks/older-modules.txt.`);
 const fresh = modules.filter((file) => !older.has(file));

@@ -140,7 +140,7 @@
       <dependencies>
         <dependency>
           <groupId>io.seatkeeper</groupId>
-          <artifactId>seatkeeper-node</artifactId>
+          <artifactId>seatkeeper-ticketing</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

@@ -53,7 +53,7 @@ export const PATH_RULES = [
   [/^engine\/replication\//, /^engine\/replication\/|RunningCluster/],
   [/^node\/gateway\//, /Gateway\w*Test\.java/],
   [/^node\/import\//, /^node\/import\/|(Import\w*|Lists?)Test\.java/],
-  [/^node\/(base|platform|ticketing|api|runtime)\//, /^node\//],
+  [/^node\/(base|platform|ticketing|runtime)\//, /^node\//],
   [/^(server|verification\/testbed)\//, /^(server|verification\/testbed)\/|\/Serve\w*Test\.java/],
   [/^verification\/testbed\/.*Demo/, /DemoTest\.java/],
   [/^web\/pages\/.*\/office\//, /system-tests\/.*(Office|Till|ManagersTasks)\w*Test\.java/],
@@ -84,7 +84,7 @@ export const PATH_RULES = [
 export const SEED_BLOCKS = [
   { name: 'seeds/engine-model', of: 'simulation/EngineModelTest', method: 'shouldAgreeWithTheModelAndKeepEveryInvariant', option: '-Dseatkeeper.seeds=100' },
   { name: 'seeds/moving-group', of: 'simulation/MovingGroupTest', method: 'shouldAnswerAsIfTheGroupHadNeverMoved', option: '-Dseatkeeper.seeds=100' },
-  { name: 'seeds/backup-damage', of: 'runtime/BackupDamageTest', method: 'shouldRestoreEverythingOrReportTheLoss', option: '-Dseatkeeper.seeds=2000' },
+  { name: 'seeds/backup-damage', of: 'ticketing/BackupDamageTest', method: 'shouldRestoreEverythingOrReportTheLoss', option: '-Dseatkeeper.seeds=2000' },
   { name: 'seeds/api-model-1', of: 'runtime/ApiModelTest', method: 'shouldAgreeWithTheLedger', option: '-Dseatkeeper.model.seeds=25' },
   { name: 'seeds/cell-model', of: 'system-tests/CellModelTest', method: 'shouldGiveTheSameAnswersAsOneCell', option: '-Dseatkeeper.model.seeds=10' },
   { name: 'seeds/payment-model', of: 'system-tests/PaymentModelTest', method: 'shouldEndEveryCapturedPaymentInTicketsOrARefund', option: '-Dseatkeeper.model.seeds=300' },

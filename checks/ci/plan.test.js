@@ -9,7 +9,7 @@ import { testClasses, tiers } from '../../.ci/lib/sources.mjs';
 
 process.chdir(fileURLToPath(new URL('../..', import.meta.url)));
 const CLASSES = testClasses();
-const API = 'node/api/src/main/java/Api.java';
+const API = 'node/ticketing/src/main/java/Api.java';
 
 /** The project's own classes, some times over, after a change to some files. */
 function rowsAfter(files, copies = 1) {

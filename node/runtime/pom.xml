@@ -11,7 +11,7 @@
 
   <artifactId>seatkeeper-node</artifactId>
   <name>Seatkeeper runtime</name>
-  <description>Wires the modules into a running node, and has the commands of operators.</description>
+  <description>Configures, warms up and supervises a node, and has the commands of operators.</description>
 
   <properties>
     <seatkeeper.tests.at-once>6</seatkeeper.tests.at-once>
@@ -20,7 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>io.seatkeeper</groupId>
-      <artifactId>seatkeeper-api</artifactId>
+      <artifactId>seatkeeper-ticketing</artifactId>
     </dependency>
     <dependency>
       <groupId>io.seatkeeper</groupId>

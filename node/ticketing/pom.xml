@@ -11,7 +11,7 @@
 
   <artifactId>seatkeeper-ticketing</artifactId>
   <name>Seatkeeper ticketing</name>
-  <description>Payments, tickets, receipts, email, personal data, waiting rooms and the serving of pages.</description>
+  <description>Every feature with its rules, routes, tasks and stored data, and the server that assembles them.</description>
 
   <properties>
     <seatkeeper.tests.at-once>6</seatkeeper.tests.at-once>
@@ -21,6 +21,14 @@
     <dependency>
       <groupId>io.seatkeeper</groupId>
       <artifactId>seatkeeper-platform</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.seatkeeper</groupId>
+      <artifactId>seatkeeper-gateway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.seatkeeper</groupId>
+      <artifactId>seatkeeper-import</artifactId>
     </dependency>
     <dependency>
       <groupId>io.seatkeeper</groupId>
@@ -52,9 +60,38 @@
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.dhatim</groupId>
+      <artifactId>fastexcel</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.eatthepath</groupId>
+      <artifactId>java-otp</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.nulab-inc</groupId>
+      <artifactId>zxcvbn</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The API serves the schema from examples/. -->
+      <resource>
+        <directory>../../examples</directory>
+        <includes>
+          <include>drawing.schema.json</include>
+        </includes>
+        <targetPath>io/seatkeeper/server/api</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <!-- Fixtures for the tests of other modules. -->
       <plugin>
@@ -97,6 +134,23 @@
         <dependency>
           <groupId>io.seatkeeper</groupId>
           <artifactId>seatkeeper-test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.seatkeeper</groupId>
+          <artifactId>seatkeeper-platform</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.seatkeeper</groupId>
+          <artifactId>seatkeeper-gateway</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.networknt</groupId>
+          <artifactId>json-schema-validator</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -7,7 +7,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.translations.PageTexts;
 import io.seatkeeper.testsupport.GeneratedFiles;
 import io.seatkeeper.testsupport.Repository;
 import io.vertx.core.json.JsonArray;

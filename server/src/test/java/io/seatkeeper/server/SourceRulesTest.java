@@ -37,10 +37,8 @@ class SourceRulesTest {
           Map.entry("core.state", 85),
           Map.entry("replication", 29),
           Map.entry("replication.cluster", 39),
-          Map.entry("server.charts", 56),
           Map.entry("server.cli", 46),
-          Map.entry("server.exchange", 41),
-          Map.entry("server.payment", 43),
+          Map.entry("server.pipeline", 41),
           Map.entry("simulation.model", 32),
           Map.entry("testbed.load", 52));
 

@@ -5,7 +5,7 @@ import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.charts.DemoArena;
+import io.seatkeeper.server.charts.demo.DemoArena;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Chromium;

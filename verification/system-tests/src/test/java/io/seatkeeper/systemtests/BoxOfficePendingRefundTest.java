@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.api.shop.payments.ScriptedBank;
 import io.seatkeeper.server.payment.MadeRefund;
 import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.routes.ScriptedBank;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;

@@ -7,7 +7,7 @@ import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.SelectOption;
 import io.seatkeeper.core.chart.Category;
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.server.charts.DemoArena;
+import io.seatkeeper.server.charts.demo.DemoArena;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.replication.personaldata.PersonalDataView;
-import io.seatkeeper.server.cell.CellMove;
-import io.seatkeeper.server.cell.CellMove.Phase;
+import io.seatkeeper.server.cellcalls.CellMove;
+import io.seatkeeper.server.cellcalls.CellMove.Phase;
 import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.server.http.Pages;
 import io.seatkeeper.server.http.TestServer;

@@ -46,7 +46,7 @@ class FormatScriptTest {
     Files.writeString(project.resolve("core/src/main/java/Edited.java"), "class Edited { int a; }");
     write("core/src/main/java/Staged.java");
     run("git", "add", "core");
-    write("node/api/src/test/java/New.java");
+    write("node/ticketing/src/test/java/New.java");
     Files.delete(project.resolve("core/src/main/java/Gone.java"));
 
     run("sh", "format");
@@ -56,7 +56,7 @@ class FormatScriptTest {
         .asString()
         .contains(
             "-Dformat.files=core/src/main/java/Edited.java,core/src/main/java/Staged.java,"
-                + "node/api/src/test/java/New.java ");
+                + "node/ticketing/src/test/java/New.java ");
   }
 
   @Test

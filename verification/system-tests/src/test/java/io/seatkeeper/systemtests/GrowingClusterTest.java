@@ -10,7 +10,7 @@ import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.cluster.TopologyReader;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.placement.PlacementPlanner;
-import io.seatkeeper.server.charts.BenchmarkVenue;
+import io.seatkeeper.server.charts.demo.BenchmarkVenue;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.ProgramClasspath;

@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.ticketing.page.files.StaticFiles;
+import io.seatkeeper.server.pages.files.StaticFiles;
 import io.seatkeeper.systemtests.lab.Haproxy;
 import io.vertx.core.Vertx;
 import java.net.URI;

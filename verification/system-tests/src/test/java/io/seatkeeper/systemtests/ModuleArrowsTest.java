@@ -14,11 +14,11 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
-import io.seatkeeper.server.api.inventory.wiring.ApiContext;
-import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.api.feature.ApiContext;
+import io.seatkeeper.server.api.feature.ApiFeature;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -77,104 +77,34 @@ class ModuleArrowsTest {
     arrow.rule().check(SEATKEEPER);
   }
 
-  /** The layers of the API and their features, lowest first. */
-  private static final List<String> PARTS =
-      List.of(
-          "inventory.formats",
-          "inventory.consistency",
-          "inventory.export",
-          "inventory.quarantine",
-          "inventory.index",
-          "inventory.purged",
-          "inventory.context",
-          "inventory.documents",
-          "inventory.watch",
-          "inventory.wiring",
-          "inventory.salesrules",
-          "inventory.prices",
-          "inventory.seats",
-          "inventory.charts",
-          "inventory.shows",
-          "inventory.undecided",
-          "inventory.texts",
-          "inventory.appearance",
-          "inventory.waitingroom",
-          "shop.orders",
-          "shop.baskets",
-          "shop.receipts",
-          "shop.tickets",
-          "shop.checkout",
-          "shop.payments",
-          "shop.settlements",
-          "shop.changes",
-          "shop.mailguard",
-          "shop.mails",
-          "shop.messages",
-          "shop.rescheduling",
-          "shop.resale",
-          "shop.buyers",
-          "admin.cells",
-          "admin.moves",
-          "admin.cluster",
-          "admin.health",
-          "admin.lists",
-          "admin.imports",
-          "admin.reconciliation",
-          "admin.events",
-          "admin.overview",
-          "admin.drafts",
-          "admin.runs",
-          "admin.archive",
-          "admin.analytics",
-          "admin.seatsio",
-          "admin.idempotency",
-          "admin.setup",
-          "admin.staff",
-          "admin.access",
-          "admin.signing",
-          "admin.kinds",
-          "admin.restore",
-          "admin.openapi");
-
-  static List<Arrow> partsOfTheApi() {
-    return IntStream.range(0, PARTS.size() - 1)
-        .mapToObj(
-            at ->
-                new Arrow(
-                    partOfTheApi(PARTS.get(at)),
-                    PARTS.subList(at + 1, PARTS.size()).stream()
-                        .map(ModuleArrowsTest::partOfTheApi)
-                        .toList()))
-        .toList();
-  }
-
-  private static String partOfTheApi(String name) {
-    return "io.seatkeeper.server.api." + name;
-  }
-
-  @ParameterizedTest
-  @MethodSource("partsOfTheApi")
-  void shouldUseOnlyLowerPartsOfTheApi(Arrow arrow) {
-    arrow.rule().check(SEATKEEPER);
-  }
-
+  /**
+   * A feature must work alike in a restored cluster and in one with cells, without code of its own
+   * for either. It sees them only through interfaces such as {@code PendingDecisions}.
+   */
   @Test
-  void shouldPlaceEveryFeatureInALayer() {
-    assertThat(
-            SEATKEEPER.stream()
-                .filter(type -> !isGenerated(type))
-                .map(JavaClass::getPackageName)
-                .filter(name -> name.startsWith(partOfTheApi("")))
-                .distinct())
-        .containsExactlyInAnyOrderElementsOf(
-            PARTS.stream().map(ModuleArrowsTest::partOfTheApi).toList());
+  void shouldKeepRestoresCellsAndMovesOutOfOrdinaryFeatures() {
+    noClasses()
+        .that()
+        .resideInAPackage(NODE)
+        .and()
+        .resideOutsideOfPackages(groups("restore", "cells", "moves", "cluster", "http", "cli"))
+        .and()
+        .resideOutsideOfPackages(PROGRAM + ".api", PROGRAM + ".api.kinds")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(groups("restore", "cells", "moves"))
+        .check(SEATKEEPER);
+  }
+
+  private static String[] groups(String... names) {
+    return Stream.of(names).map(name -> PROGRAM + "." + name + "..").toArray(String[]::new);
   }
 
   @Test
   void shouldGiveServicesTheirCollaboratorsInsteadOfFeaturesOrTheContext() {
     noClasses()
         .that()
-        .resideInAPackage(partOfTheApi("*.."))
+        .resideOutsideOfPackages(PROGRAM + ".api", PROGRAM + ".http")
         .and()
         .areNotAssignableTo(ApiFeature.class)
         .and()

@@ -6,7 +6,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.tls.TlsFiles;
-import io.seatkeeper.server.charts.DemoArena;
+import io.seatkeeper.server.charts.demo.DemoArena;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.server.http.ApiClient;

@@ -2,11 +2,11 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.exchange.HttpBounds;
-import io.seatkeeper.server.exchange.Rate;
-import io.seatkeeper.server.exchange.RateLimits;
-import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.pipeline.HttpBounds;
+import io.seatkeeper.server.pipeline.Rate;
+import io.seatkeeper.server.pipeline.RateLimits;
+import io.seatkeeper.server.pipeline.TrustedProxies;
 import io.seatkeeper.systemtests.lab.Balancer;
 import io.seatkeeper.testbed.faults.SlowLink;
 import io.seatkeeper.testsupport.Until;

@@ -17,7 +17,7 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
-import io.seatkeeper.server.readmodel.Sql;
+import io.seatkeeper.server.state.readmodel.Sql;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;

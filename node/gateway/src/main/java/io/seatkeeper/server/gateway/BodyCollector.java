@@ -1,9 +1,9 @@
 package io.seatkeeper.server.gateway;
 
 import io.seatkeeper.server.budget.BodyBudget;
-import io.seatkeeper.server.exchange.BodyBuffer;
-import io.seatkeeper.server.exchange.BodyHeaders;
 import io.seatkeeper.server.network.UploadLimits;
+import io.seatkeeper.server.pipeline.BodyBuffer;
+import io.seatkeeper.server.pipeline.BodyHeaders;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.route.RequestBody;

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.gateway;
 
-import io.seatkeeper.server.exchange.ClientConnection;
-import io.seatkeeper.server.exchange.ResponseWriter;
-import io.seatkeeper.server.exchange.SessionCookie;
-import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.pipeline.ClientConnection;
+import io.seatkeeper.server.pipeline.ResponseWriter;
+import io.seatkeeper.server.pipeline.SessionCookie;
+import io.seatkeeper.server.pipeline.TrustedProxies;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpServerRequest;

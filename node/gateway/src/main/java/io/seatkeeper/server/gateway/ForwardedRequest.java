@@ -2,9 +2,9 @@ package io.seatkeeper.server.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.exchange.EventLoopMailbox;
-import io.seatkeeper.server.exchange.RequestAborter;
-import io.seatkeeper.server.exchange.ResponseWriter;
+import io.seatkeeper.server.pipeline.EventLoopMailbox;
+import io.seatkeeper.server.pipeline.RequestAborter;
+import io.seatkeeper.server.pipeline.ResponseWriter;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;

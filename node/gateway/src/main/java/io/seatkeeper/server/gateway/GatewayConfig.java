@@ -2,11 +2,11 @@ package io.seatkeeper.server.gateway;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.seatkeeper.replication.tls.TlsFiles;
-import io.seatkeeper.server.exchange.AllowedOrigins;
-import io.seatkeeper.server.exchange.HttpBounds;
-import io.seatkeeper.server.exchange.Rate;
-import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.listener.HttpsSource;
+import io.seatkeeper.server.pipeline.AllowedOrigins;
+import io.seatkeeper.server.pipeline.HttpBounds;
+import io.seatkeeper.server.pipeline.Rate;
+import io.seatkeeper.server.pipeline.TrustedProxies;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.gateway;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.live.LiveFeedLimits;
+import io.seatkeeper.server.livefeed.LiveFeedLimits;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;

@@ -3,12 +3,12 @@ package io.seatkeeper.server.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.exchange.AllowedOrigins;
-import io.seatkeeper.server.exchange.EventLoopMailbox;
-import io.seatkeeper.server.exchange.HttpBounds;
-import io.seatkeeper.server.exchange.Rate;
-import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.pipeline.AllowedOrigins;
+import io.seatkeeper.server.pipeline.EventLoopMailbox;
+import io.seatkeeper.server.pipeline.HttpBounds;
+import io.seatkeeper.server.pipeline.Rate;
+import io.seatkeeper.server.pipeline.TrustedProxies;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.Context;
 import io.vertx.core.Promise;

@@ -1,14 +1,14 @@
 package io.seatkeeper.server.listener;
 
-import io.seatkeeper.server.exchange.AdmissionQueue;
-import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.EventLoopMailbox;
-import io.seatkeeper.server.exchange.OwnOrigin;
-import io.seatkeeper.server.exchange.RequestListener;
-import io.seatkeeper.server.exchange.RequestValidator;
-import io.seatkeeper.server.exchange.ResponseWriter;
-import io.seatkeeper.server.exchange.SessionCookie;
-import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.pipeline.AdmissionQueue;
+import io.seatkeeper.server.pipeline.ApiResponse;
+import io.seatkeeper.server.pipeline.EventLoopMailbox;
+import io.seatkeeper.server.pipeline.OwnOrigin;
+import io.seatkeeper.server.pipeline.RequestListener;
+import io.seatkeeper.server.pipeline.RequestValidator;
+import io.seatkeeper.server.pipeline.ResponseWriter;
+import io.seatkeeper.server.pipeline.SessionCookie;
+import io.seatkeeper.server.pipeline.TrustedProxies;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.seatsio.SeatsioWire;

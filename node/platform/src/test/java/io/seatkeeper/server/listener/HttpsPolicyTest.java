@@ -3,12 +3,12 @@ package io.seatkeeper.server.listener;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.exchange.AdmissionQueue;
-import io.seatkeeper.server.exchange.AllowedOrigins;
-import io.seatkeeper.server.exchange.EventLoopMailbox;
-import io.seatkeeper.server.exchange.RequestListener;
-import io.seatkeeper.server.exchange.ResponseWriter;
-import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.pipeline.AdmissionQueue;
+import io.seatkeeper.server.pipeline.AllowedOrigins;
+import io.seatkeeper.server.pipeline.EventLoopMailbox;
+import io.seatkeeper.server.pipeline.RequestListener;
+import io.seatkeeper.server.pipeline.ResponseWriter;
+import io.seatkeeper.server.pipeline.TrustedProxies;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;

@@ -9,7 +9,7 @@ import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.formats.Currencies;
+import io.seatkeeper.server.api.bodies.Currencies;
 import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeSandboxCheck;

@@ -6,7 +6,7 @@ import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.admin.cluster.ClusterEndpoints;
+import io.seatkeeper.server.cluster.status.ClusterEndpoints;
 import io.seatkeeper.server.upgrade.RequestCounts;
 import io.seatkeeper.server.upgrade.UpgradeTarget;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.seatkeeper.server.cli;
 
 import io.seatkeeper.replication.tls.TlsFiles;
-import io.seatkeeper.server.exchange.AllowedOrigins;
-import io.seatkeeper.server.exchange.HttpBounds;
-import io.seatkeeper.server.exchange.RateLimits;
 import io.seatkeeper.server.gateway.GatewayConfig;
 import io.seatkeeper.server.http.HttpsSettings;
+import io.seatkeeper.server.pipeline.AllowedOrigins;
+import io.seatkeeper.server.pipeline.HttpBounds;
+import io.seatkeeper.server.pipeline.RateLimits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.server.api.admin.access.KeyRequests.NewKey;
-import io.seatkeeper.server.api.admin.access.KeyResponses.AccessKey;
-import io.seatkeeper.server.api.admin.access.KeyResponses.AccessKeys;
-import io.seatkeeper.server.api.admin.access.KeyResponses.NewAccessKey;
-import io.seatkeeper.server.api.admin.signing.SigningKeyBodies.SigningKeyList;
-import io.seatkeeper.server.api.admin.signing.SigningKeyBodies.SigningKeyRotation;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.workspace.apikeys.KeyRequests.NewKey;
+import io.seatkeeper.server.workspace.apikeys.KeyResponses.AccessKey;
+import io.seatkeeper.server.workspace.apikeys.KeyResponses.AccessKeys;
+import io.seatkeeper.server.workspace.apikeys.KeyResponses.NewAccessKey;
+import io.seatkeeper.server.workspace.signingkeys.SigningKeyBodies.SigningKeyList;
+import io.seatkeeper.server.workspace.signingkeys.SigningKeyBodies.SigningKeyRotation;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

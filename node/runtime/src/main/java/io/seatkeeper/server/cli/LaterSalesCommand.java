@@ -1,10 +1,10 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.server.api.admin.restore.LaterSalesReport;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.server.payment.stripe.StripeStatement;
 import io.seatkeeper.server.payment.stripe.StripeStatement.ProviderPayment;
+import io.seatkeeper.server.restore.offline.LaterSalesReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

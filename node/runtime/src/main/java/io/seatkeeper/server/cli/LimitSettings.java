@@ -1,8 +1,8 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.server.exchange.Rate;
-import io.seatkeeper.server.exchange.RateLimits;
-import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.pipeline.Rate;
+import io.seatkeeper.server.pipeline.RateLimits;
+import io.seatkeeper.server.pipeline.TrustedProxies;
 
 /** The rate limits of a configuration file. */
 final class LimitSettings {

@@ -2,8 +2,8 @@ package io.seatkeeper.server.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.mail.MailSettings;
-import io.seatkeeper.server.mail.MailSettings.Security;
+import io.seatkeeper.server.mail.smtp.MailSettings;
+import io.seatkeeper.server.mail.smtp.MailSettings.Security;
 import io.seatkeeper.server.text.UrlInput;
 import java.io.IOException;
 import java.nio.file.Files;

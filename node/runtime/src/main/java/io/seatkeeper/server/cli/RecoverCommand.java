@@ -5,7 +5,7 @@ import io.seatkeeper.replication.backup.ClusterBackupFolder;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.node.QuorumLossRecovery;
 import io.seatkeeper.replication.state.LogReplay.Extent;
-import io.seatkeeper.server.api.admin.restore.ClusterRestore;
+import io.seatkeeper.server.restore.offline.ClusterRestore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

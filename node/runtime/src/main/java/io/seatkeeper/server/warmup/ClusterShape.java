@@ -4,9 +4,9 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.server.api.shop.changes.WebhookStore;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.webhooks.WebhookStore;
 import java.util.EnumSet;
 import java.util.Set;
 

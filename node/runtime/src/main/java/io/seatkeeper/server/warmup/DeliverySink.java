@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.replication.thread.Threads;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.http.ServerConfig;
-import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.mail.smtp.MailSettings;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;

@@ -6,7 +6,7 @@ import io.seatkeeper.core.state.WaitingRoomView;
 import io.seatkeeper.replication.ChangeListener;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.admin.cluster.SaleOpenings;
+import io.seatkeeper.server.cluster.status.SaleOpenings;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.warmup;
 
-import io.seatkeeper.server.api.admin.cluster.SaleOpenings;
-import io.seatkeeper.server.api.admin.cluster.WarmUpControl;
+import io.seatkeeper.server.cluster.status.SaleOpenings;
+import io.seatkeeper.server.cluster.status.WarmUpControl;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;

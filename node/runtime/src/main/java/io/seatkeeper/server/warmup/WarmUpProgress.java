@@ -1,9 +1,9 @@
 package io.seatkeeper.server.warmup;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.admin.cluster.WarmUpControl.State;
-import io.seatkeeper.server.api.admin.cluster.WarmUpEndpoints;
-import io.seatkeeper.server.api.admin.cluster.WarmUpEndpoints.WarmUpStatus;
+import io.seatkeeper.server.cluster.status.WarmUpControl.State;
+import io.seatkeeper.server.cluster.status.WarmUpEndpoints;
+import io.seatkeeper.server.cluster.status.WarmUpEndpoints.WarmUpStatus;
 import io.seatkeeper.server.json.Json;
 import java.time.Duration;
 import java.util.function.Consumer;

@@ -4,7 +4,7 @@ import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.admin.cluster.WarmUpControl;
+import io.seatkeeper.server.cluster.status.WarmUpControl;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.metrics.HeapUsage;
 import java.io.File;

@@ -3,8 +3,8 @@ package io.seatkeeper.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.seatkeeper.server.mail.MailSettings;
-import io.seatkeeper.server.mail.MailSettings.Security;
+import io.seatkeeper.server.mail.smtp.MailSettings;
+import io.seatkeeper.server.mail.smtp.MailSettings.Security;
 import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package io.seatkeeper.server.fuzz;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.charts.DraftDrawingReader;
-import io.seatkeeper.server.charts.DrawingImporter;
-import io.seatkeeper.server.charts.ImportResult.Success;
-import io.seatkeeper.server.charts.NativeDrawingWriter;
+import io.seatkeeper.server.charts.drawing.ImportResult.Success;
+import io.seatkeeper.server.charts.jsonformats.DraftDrawingReader;
+import io.seatkeeper.server.charts.jsonformats.DrawingImporter;
+import io.seatkeeper.server.charts.jsonformats.NativeDrawingWriter;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 

@@ -3,11 +3,11 @@ package io.seatkeeper.server.fuzz;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.codec.VenueCodec;
-import io.seatkeeper.server.charts.DrawingImporter;
-import io.seatkeeper.server.charts.ImportResult;
-import io.seatkeeper.server.charts.ImportResult.Failure;
-import io.seatkeeper.server.charts.ImportResult.Success;
-import io.seatkeeper.server.charts.VenueJson;
+import io.seatkeeper.server.charts.drawing.ImportResult;
+import io.seatkeeper.server.charts.drawing.ImportResult.Failure;
+import io.seatkeeper.server.charts.drawing.ImportResult.Success;
+import io.seatkeeper.server.charts.drawing.VenueJson;
+import io.seatkeeper.server.charts.jsonformats.DrawingImporter;
 import java.util.List;
 
 /** Drawings of Seats.io: refused in words, or a venue that the log and the map can carry. */

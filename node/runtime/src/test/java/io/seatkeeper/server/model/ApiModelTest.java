@@ -2,9 +2,9 @@ package io.seatkeeper.server.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.model.Scenario.Operation;
 import io.seatkeeper.server.model.Scenario.Step;
+import io.seatkeeper.server.pipeline.Route;
 import io.seatkeeper.testsupport.TestSeed;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;

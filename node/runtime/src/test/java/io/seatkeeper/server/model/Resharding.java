@@ -1,8 +1,8 @@
 package io.seatkeeper.server.model;
 
 import io.seatkeeper.replication.state.ClusterDocuments;
-import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.state.events.EventDirectory;
 import java.time.Duration;
 
 /** Shards are added and groups move. Neither changes the ledger. */

@@ -2,7 +2,7 @@ package io.seatkeeper.server.warmup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.api.admin.cluster.WarmUpControl.State;
+import io.seatkeeper.server.cluster.status.WarmUpControl.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

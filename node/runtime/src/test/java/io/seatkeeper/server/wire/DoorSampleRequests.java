@@ -1,7 +1,7 @@
 package io.seatkeeper.server.wire;
 
 import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.ticketing.ticket.Scan;
+import io.seatkeeper.server.tickets.checkin.Scan;
 import io.seatkeeper.server.wire.RoomSampleRequests.Change;
 import java.time.Duration;
 import java.time.Instant;

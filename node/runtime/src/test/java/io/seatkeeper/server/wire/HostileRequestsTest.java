@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.http.TestArchives;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.pipeline.Route;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.wire.Connection.Reply;
 import io.seatkeeper.testsupport.TestSeed;

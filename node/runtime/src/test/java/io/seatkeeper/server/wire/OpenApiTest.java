@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.server.api.admin.openapi.OpenApiDocument;
-import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.api.openapi.OpenApiDocument;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.pipeline.Route;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.route.RouteAccess;

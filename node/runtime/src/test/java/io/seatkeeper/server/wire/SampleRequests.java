@@ -2,12 +2,12 @@ package io.seatkeeper.server.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestStaff;
 import io.seatkeeper.server.http.TestVenue;
 import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.pipeline.Route;
 import io.seatkeeper.server.route.RouteAccess;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;

@@ -1,4 +1,4 @@
-/** Email to buyers: the messages and their delivery to the mail server. */
+/** Wires emails to buyers, and queues those that changed orders need. */
 @NullMarked
 package io.seatkeeper.server.mail;
 

@@ -1,4 +1,7 @@
-/** Order payments: authorised, captured or voided, refunded, and never left unfinished. */
+/**
+ * The interface between Seatkeeper and a payment provider. Shops compile their own providers
+ * against it.
+ */
 @NullMarked
 package io.seatkeeper.server.payment;
 

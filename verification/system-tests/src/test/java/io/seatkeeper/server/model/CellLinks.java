@@ -2,10 +2,10 @@ package io.seatkeeper.server.model;
 
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.peer.PeerRefusedException;
-import io.seatkeeper.server.api.inventory.context.EventDirectory;
-import io.seatkeeper.server.cell.CellMove;
-import io.seatkeeper.server.cell.CellMove.Phase;
+import io.seatkeeper.server.cellcalls.CellMove;
+import io.seatkeeper.server.cellcalls.CellMove.Phase;
 import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.state.events.EventDirectory;
 import io.seatkeeper.testbed.faults.SlowLink;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;

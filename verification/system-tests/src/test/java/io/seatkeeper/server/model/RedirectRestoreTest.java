@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.backup.FullBackup;
-import io.seatkeeper.server.api.admin.restore.LaterSalesReport;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.stripe.StripeStatement;
+import io.seatkeeper.server.restore.offline.LaterSalesReport;
 import io.seatkeeper.testbed.stripe.FakeStripeCard;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;

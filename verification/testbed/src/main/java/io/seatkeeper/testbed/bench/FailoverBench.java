@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.bench;
 
-import io.seatkeeper.server.charts.BenchmarkVenue;
+import io.seatkeeper.server.charts.demo.BenchmarkVenue;
 import io.seatkeeper.server.cli.NodeReadiness;
 import io.seatkeeper.server.cli.ProcessSupervisor;
 import io.seatkeeper.testbed.cluster.LocalCluster;

@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.bench;
 
-import io.seatkeeper.server.charts.BenchmarkVenue;
+import io.seatkeeper.server.charts.demo.BenchmarkVenue;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.testbed.bench.OverloadReport.Phase;
 import io.seatkeeper.testbed.cluster.KeysFile;

@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.bench;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.charts.DemoArena;
+import io.seatkeeper.server.charts.demo.DemoArena;
 import io.seatkeeper.testbed.cluster.AttachedProcess;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.comparison.BaselineHttpPeer;

@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.bench;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.charts.DemoArena;
+import io.seatkeeper.server.charts.demo.DemoArena;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.ProgramClasspath;

@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.cli;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.charts.DemoArena;
+import io.seatkeeper.server.charts.demo.DemoArena;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;

@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.draw;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.waitingroom.JoinBatch;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
-import io.seatkeeper.server.ticketing.waitingroom.JoinBatchReceipt;
+import io.seatkeeper.server.sales.waitingroom.JoinBatchReceipt;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -8,7 +8,7 @@ import static io.seatkeeper.testbed.draw.QueueDrawResponseFields.number;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.waitingroom.JoinBatch;
-import io.seatkeeper.server.ticketing.waitingroom.JoinBatchReceipt;
+import io.seatkeeper.server.sales.waitingroom.JoinBatchReceipt;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;

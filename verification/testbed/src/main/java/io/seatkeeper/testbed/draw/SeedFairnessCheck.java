@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.draw;
 
-import io.seatkeeper.server.ticketing.waitingroom.DrandBeacon;
+import io.seatkeeper.server.sales.waitingroom.draw.DrandBeacon;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.payments;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.charts.BenchmarkVenue;
+import io.seatkeeper.server.charts.demo.BenchmarkVenue;
 import io.seatkeeper.testbed.harness.CpuMeter;
 import io.seatkeeper.testbed.http.BlockingApiClient;
 import io.seatkeeper.testbed.http.LoadHttpRequest;

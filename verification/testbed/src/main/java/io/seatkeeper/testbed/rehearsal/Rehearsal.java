@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.rehearsal;
 
-import io.seatkeeper.server.charts.BenchmarkVenue;
+import io.seatkeeper.server.charts.demo.BenchmarkVenue;
 import io.seatkeeper.testbed.load.CardPaymentAudit;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.LoadReport;

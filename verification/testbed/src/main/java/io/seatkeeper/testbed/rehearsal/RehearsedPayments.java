@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.rehearsal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.charts.BenchmarkVenue;
+import io.seatkeeper.server.charts.demo.BenchmarkVenue;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.load.CardPaymentAudit;
 import io.seatkeeper.testbed.load.CardPaymentAudit.Money;

@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.report;
 
-import io.seatkeeper.server.charts.BenchmarkVenue;
-import io.seatkeeper.server.charts.DemoArena;
+import io.seatkeeper.server.charts.demo.BenchmarkVenue;
+import io.seatkeeper.server.charts.demo.DemoArena;
 import io.seatkeeper.testbed.bench.SellOutBench;
 import io.seatkeeper.testbed.load.LoadReport;
 import io.seatkeeper.testbed.load.OnSaleException;

@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.waits;
 
-import io.seatkeeper.server.ticketing.ticket.Scan;
+import io.seatkeeper.server.tickets.checkin.Scan;
 import io.seatkeeper.testbed.http.BlockingApiClient;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

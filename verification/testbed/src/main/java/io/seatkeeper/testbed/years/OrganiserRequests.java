@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.years;
 
-import io.seatkeeper.server.charts.BenchmarkVenue;
+import io.seatkeeper.server.charts.demo.BenchmarkVenue;
 import io.seatkeeper.testbed.http.BlockingApiClient;
 import io.seatkeeper.testbed.years.HistoryPlan.PlannedEvent;
 import io.vertx.core.json.JsonArray;

@@ -7,7 +7,7 @@ import io.seatkeeper.core.waitingroom.DrawSeedChain;
 import io.seatkeeper.core.waitingroom.JoinBatch;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.server.json.Base64Url;
-import io.seatkeeper.server.ticketing.waitingroom.TestBeacon;
+import io.seatkeeper.server.sales.waitingroom.draw.TestBeacon;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonArray;

@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
-import io.seatkeeper.server.charts.BenchmarkVenue;
+import io.seatkeeper.server.charts.demo.BenchmarkVenue;
 import io.seatkeeper.testbed.cli.LoadReportFormatter;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.seatkeeper.testbed.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.seatkeeper.server.charts.BenchmarkVenue;
-import io.seatkeeper.server.exchange.HttpBounds;
+import io.seatkeeper.server.charts.demo.BenchmarkVenue;
 import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.pipeline.HttpBounds;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

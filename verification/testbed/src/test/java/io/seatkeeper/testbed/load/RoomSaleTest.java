@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.charts.BenchmarkVenue;
+import io.seatkeeper.server.charts.demo.BenchmarkVenue;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.testbed.history.LinearizabilityChecker;

@@ -5,7 +5,7 @@ import com.stripe.model.StripeError;
 import com.stripe.net.RequestOptions;
 import com.stripe.net.StripeResponse;
 import io.seatkeeper.server.cache.BoundedMap;
-import io.seatkeeper.server.payment.PaymentClock;
+import io.seatkeeper.server.payment.processing.PaymentClock;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

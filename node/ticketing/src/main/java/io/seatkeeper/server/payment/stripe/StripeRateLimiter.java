@@ -1,6 +1,6 @@
 package io.seatkeeper.server.payment.stripe;
 
-import io.seatkeeper.server.payment.PaymentClock;
+import io.seatkeeper.server.payment.processing.PaymentClock;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 

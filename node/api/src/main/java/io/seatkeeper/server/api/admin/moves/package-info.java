@@ -1,5 +1,0 @@
-/** Moves of placement groups between cells, and the balancing and retirement of cells. */
-@NullMarked
-package io.seatkeeper.server.api.admin.moves;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Generates the OpenAPI document from the routes, and serves it. */
-@NullMarked
-package io.seatkeeper.server.api.admin.openapi;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Withholds, applies and discards the sales and changes of events that followed a restore point.
- */
-@NullMarked
-package io.seatkeeper.server.api.admin.reconciliation;
-
-import org.jspecify.annotations.NullMarked;

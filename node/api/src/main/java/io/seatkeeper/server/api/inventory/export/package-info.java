@@ -1,5 +1,0 @@
-/** Table downloads: lists, CSV and spreadsheets. */
-@NullMarked
-package io.seatkeeper.server.api.inventory.export;
-
-import org.jspecify.annotations.NullMarked;

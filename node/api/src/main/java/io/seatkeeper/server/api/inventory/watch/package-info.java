@@ -1,5 +1,0 @@
-/** Runs background work on the events that have changed, or whose deadlines have passed. */
-@NullMarked
-package io.seatkeeper.server.api.inventory.watch;
-
-import org.jspecify.annotations.NullMarked;

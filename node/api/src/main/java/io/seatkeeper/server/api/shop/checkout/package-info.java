@@ -1,8 +1,0 @@
-/**
- * What the checkout asks of buyers and records: terms, questions, consent, and the limit by
- * address.
- */
-@NullMarked
-package io.seatkeeper.server.api.shop.checkout;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package io.seatkeeper.server.api.shop.receipts;
-
-import java.time.ZoneId;
-import org.jspecify.annotations.Nullable;
-
-/** An event's key, name and start, as receipts and settlements print them. */
-public record ReceiptEventDetails(
-    String key, String name, @Nullable String startsAt, ZoneId zone) {}

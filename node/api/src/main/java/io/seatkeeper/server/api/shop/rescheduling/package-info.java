@@ -1,5 +1,0 @@
-/** Changes of an event's times or venue, and what follows them: tiers, deadlines and emails. */
-@NullMarked
-package io.seatkeeper.server.api.shop.rescheduling;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Moves placement groups between shards while their events are on sale. */
-@NullMarked
-package io.seatkeeper.server.rebalance;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Details of an imported chart that are stored beside the venue. */
-@NullMarked
-package io.seatkeeper.server.chartdetails;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,117 @@
+package io.seatkeeper.server.charts.drawing;
+
+import io.seatkeeper.core.chart.Section;
+import io.seatkeeper.core.chart.VenueObject;
+import java.util.List;
+
+/**
+ * The names of a seat or standing place in Seatkeeper's own format, derived from its labels in a
+ * venue.
+ *
+ * @param name what it is called in its row, at its table, or in its section
+ * @param shown what buyers read instead of the name, empty for the same
+ * @param label the whole label, empty where section, row and name make it
+ * @param labelShown what buyers read instead of the whole label, empty where the parts make it
+ */
+public record SeatLabelParts(String name, String shown, String label, String labelShown) {
+  private static final String NO_NAME = "?";
+
+  /**
+   * A row or table.
+   *
+   * @param name empty for none
+   * @param shown what buyers read instead, empty for the same
+   */
+  public record Group(String name, String shown) {
+    public static final Group NONE = new Group("", "");
+
+    /** Derives the group from the labels of a row's seats or a table's chairs. */
+    public static Group of(Section section, List<VenueObject> seats) {
+      String name = commonRowName(section.label(), seats.stream().map(VenueObject::label).toList());
+      String displayedName =
+          commonRowName(
+              SeatLabelRowSplitter.displayedLabel(section),
+              seats.stream().map(SeatLabelRowSplitter::displayedLabel).toList());
+      return name.equals(NO_NAME)
+          ? NONE
+          : new Group(name, displayedName.equals(name) || name.isEmpty() ? "" : displayedName);
+    }
+
+    /** Returns the text between the section and the last dash before the labels differ. */
+    private static String commonRowName(String section, List<String> labels) {
+      String first = labels.getFirst();
+      int start = section.isEmpty() ? 0 : section.length() + 1;
+      int prefixLength = first.length();
+      for (String label : labels) {
+        if (!isPrefixOf(section, label)) {
+          return "";
+        }
+        prefixLength = Math.min(prefixLength, commonPrefixLength(first, label));
+      }
+      // A number of one seat may be how another one begins: 1 and 12.
+      int end = first.lastIndexOf('-', labels.size() > 1 ? prefixLength - 1 : prefixLength);
+      return end > start ? first.substring(start, end) : "";
+    }
+
+    private static int commonPrefixLength(String first, String other) {
+      int limit = Math.min(first.length(), other.length());
+      int length = 0;
+      while (length < limit && first.charAt(length) == other.charAt(length)) {
+        length++;
+      }
+      return length;
+    }
+  }
+
+  /** The names of a seat in a row, of a chair at a table, or of what stands alone. */
+  public static SeatLabelParts of(Section section, Group group, VenueObject object) {
+    String name = stripPrefix(object.label(), section.label(), group.name());
+    boolean made =
+        !name.isEmpty()
+            && !name.equals(NO_NAME)
+            && join(section.label(), group.name(), name).equals(object.label());
+    String ownName = name.isEmpty() || name.equals(NO_NAME) ? object.label() : name;
+    String read = SeatLabelRowSplitter.displayedLabel(object);
+    String groupShown = group.shown().isEmpty() ? group.name() : group.shown();
+    String shown = stripPrefix(read, SeatLabelRowSplitter.displayedLabel(section), groupShown);
+    shown = shown.equals(ownName) ? "" : shown;
+    boolean nothingShown =
+        section.displayedLabel().isEmpty() && group.shown().isEmpty() && shown.isEmpty();
+    String shownByParts =
+        nothingShown
+            ? object.label()
+            : join(
+                SeatLabelRowSplitter.displayedLabel(section),
+                groupShown,
+                shown.isEmpty() ? ownName : shown);
+    return shownByParts.equals(read)
+        ? new SeatLabelParts(ownName, shown, made ? "" : object.label(), "")
+        : new SeatLabelParts(ownName, "", made ? "" : object.label(), read);
+  }
+
+  /** Returns the label without its section and row; the whole label if they do not match. */
+  private static String stripPrefix(String label, String section, String group) {
+    String before = join(section, group);
+    return isPrefixOf(before, label)
+        ? label.substring(before.isEmpty() ? 0 : before.length() + 1)
+        : label;
+  }
+
+  private static boolean isPrefixOf(String before, String label) {
+    return before.isEmpty()
+        || (label.length() > before.length()
+            && label.startsWith(before)
+            && label.charAt(before.length()) == '-');
+  }
+
+  /** The parts of a label that are not empty, with dashes between them. */
+  static String join(String... parts) {
+    StringBuilder label = new StringBuilder();
+    for (String part : parts) {
+      if (!part.isEmpty()) {
+        label.append(label.isEmpty() ? "" : "-").append(part);
+      }
+    }
+    return label.toString();
+  }
+}

@@ -1,9 +1,0 @@
-/**
- * Finds the columns and values of a list that need a person's answer. Lists of seats, guests and
- * codes share this logic, and differ only in their {@link
- * io.seatkeeper.server.columns.ColumnVocabulary}.
- */
-@NullMarked
-package io.seatkeeper.server.columns;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The columns of a seat list: their keywords, their ambiguities, and what their cells mean. */
-@NullMarked
-package io.seatkeeper.server.seatcolumns;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads spreadsheet files: their rows and cell colours. */
-@NullMarked
-package io.seatkeeper.server.sheets;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The handling of a single HTTP request: routing, keys, bodies, limits and the response. */
-@NullMarked
-package io.seatkeeper.server.exchange;
-
-import org.jspecify.annotations.NullMarked;

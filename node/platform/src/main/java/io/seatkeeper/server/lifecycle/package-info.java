@@ -1,5 +1,0 @@
-/** Declarations of stored data: the type, owner and life cycle of each kind. */
-@NullMarked
-package io.seatkeeper.server.lifecycle;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The live state of events for all watchers: full maps, and changes as they happen. */
-@NullMarked
-package io.seatkeeper.server.live;
-
-import org.jspecify.annotations.NullMarked;

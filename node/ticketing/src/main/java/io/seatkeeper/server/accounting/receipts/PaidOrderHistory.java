@@ -1,0 +1,164 @@
+package io.seatkeeper.server.accounting.receipts;
+
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Change.OrderChanged;
+import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.AuditReader.About;
+import io.seatkeeper.replication.AuditReader.AuditPage;
+import io.seatkeeper.replication.AuditReader.AuditQuery;
+import io.seatkeeper.replication.AuditReader.AuditRecord;
+import io.seatkeeper.replication.AuditReader.Direction;
+import io.seatkeeper.server.accounting.receipts.OrderRevision.AddedTickets;
+import io.seatkeeper.server.state.auditlog.EventAuditLog;
+import io.seatkeeper.server.state.auditlog.Timeline;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The revisions of orders since they were paid. Most orders are unchanged and need no lookup; for
+ * the rest, their events' audit logs are read. Not for event loops.
+ *
+ * @param bookedStates the states in which an order has its places: when it comes into one of them,
+ *     its past begins
+ */
+public record PaidOrderHistory(
+    EventAuditLog auditLog, Timeline timeline, Set<OrderState> bookedStates) {
+  public PaidOrderHistory(EventAuditLog auditLog, Timeline timeline, OrderState... bookedStates) {
+    this(auditLog, timeline, Set.of(bookedStates));
+  }
+
+  /**
+   * By time first, because log indexes start over when a group moves. Within an entry, an order
+   * follows its places.
+   */
+  private static final Comparator<AuditRecord> CHRONOLOGICAL =
+      Comparator.comparingLong(AuditRecord::wallMillis)
+          .thenComparingLong(AuditRecord::index)
+          .thenComparing(record -> record.change() instanceof OrderChanged);
+
+  /** Returns an order's revisions, oldest first; empty if its places were never paid. */
+  public List<OrderRevision> revisionsOf(OrderView order) {
+    if (isUnchangedSincePayment(order)) {
+      return List.of(initialRevision(order));
+    }
+    List<AuditRecord> records = new ArrayList<>();
+    for (int event : order.events()) {
+      readAuditLog(event, new About.OneOrder(order.reference()), records::add);
+    }
+    return buildRevisions(order, records);
+  }
+
+  /** Returns the revisions of many orders by reference, reading each audit log once. */
+  public Map<String, List<OrderRevision>> revisionsOf(List<OrderView> orders) {
+    Map<String, List<AuditRecord>> records = new HashMap<>();
+    Set<Integer> events = new TreeSet<>();
+    Set<String> correctedOrders = new TreeSet<>();
+    for (OrderView order : orders) {
+      if (!isUnchangedSincePayment(order)) {
+        records.put(order.reference(), new ArrayList<>());
+        events.addAll(order.events());
+      }
+      if (order.isCorrected()) {
+        correctedOrders.add(order.reference());
+      }
+    }
+    for (int event : events) {
+      readAuditLog(
+          event,
+          new About.Everything(),
+          record -> {
+            String reference = orderReference(record, correctedOrders);
+            List<AuditRecord> orderRecords = reference.isEmpty() ? null : records.get(reference);
+            if (orderRecords != null) {
+              orderRecords.add(record);
+            }
+          });
+    }
+    Map<String, List<OrderRevision>> revisions = new HashMap<>();
+    for (OrderView order : orders) {
+      List<AuditRecord> its = records.get(order.reference());
+      revisions.put(
+          order.reference(),
+          its == null ? List.of(initialRevision(order)) : buildRevisions(order, its));
+    }
+    return revisions;
+  }
+
+  private static boolean isUnchangedSincePayment(OrderView order) {
+    return order.state() == OrderState.CAPTURED && order.ledger().isEmpty();
+  }
+
+  private static OrderRevision initialRevision(OrderView order) {
+    return new OrderRevision(order.changedWallMillis(), true, order.total(), 0, List.of());
+  }
+
+  /** The order that a record matters to; empty for none. */
+  private static String orderReference(AuditRecord record, Set<String> correctedOrders) {
+    return switch (record.change()) {
+      case OrderChanged order -> order.order();
+      case ObjectChanged object when correctedOrders.contains(object.order()) -> object.order();
+      default -> "";
+    };
+  }
+
+  private interface RecordConsumer {
+    void accept(AuditRecord record);
+  }
+
+  private void readAuditLog(int event, About subject, RecordConsumer consumer) {
+    AuditQuery query =
+        new AuditQuery(event, Direction.OLDEST_FIRST, 0, 0, subject, AuditQuery.MAX_LIMIT);
+    while (true) {
+      AuditPage page = auditLog.read(query);
+      page.records().forEach(consumer::accept);
+      if (page.next() == 0) {
+        return;
+      }
+      query = query.nextPage(page);
+    }
+  }
+
+  private List<OrderRevision> buildRevisions(OrderView order, List<AuditRecord> records) {
+    if (order.events().size() > 1) {
+      records.sort(CHRONOLOGICAL);
+    }
+    List<OrderRevision> revisions = new ArrayList<>();
+    List<AddedTickets> addedTickets = new ArrayList<>();
+    int returned = 0;
+    for (AuditRecord record : timeline.historyOf(order, records)) {
+      // The audit log may be ahead of the order that was read.
+      if (record.wallMillis() > order.changedWallMillis()) {
+        break;
+      }
+      if (record.change() instanceof ObjectChanged object) {
+        returned += object.reason() == Reason.RELEASED ? 1 : 0;
+        if (object.reason() == Reason.BOOKED) {
+          addedTickets.add(new AddedTickets(object.event(), object.object(), object.quantity()));
+        }
+      } else if (record.change() instanceof OrderChanged turned) {
+        // A reservation that lost all that cost something counts from when it became free.
+        boolean unpaid = turned.state() == OrderState.CONFIRMED && turned.total() > 0;
+        boolean has = bookedStates.contains(turned.state()) && !unpaid;
+        if (turned.action() == TicketAction.RESELL) {
+          // Its place was released when the ticket was offered.
+          revisions.add(new OrderRevision(record.wallMillis(), has, turned.total(), 1, List.of()));
+        } else if (turned.action() == TicketAction.NONE && (has || !revisions.isEmpty())) {
+          revisions.add(
+              new OrderRevision(record.wallMillis(), has, turned.total(), returned, addedTickets));
+        }
+        returned = 0;
+        addedTickets.clear();
+      }
+    }
+    // Another node's audit log may begin later than the order.
+    return revisions.isEmpty() && order.isPaid() ? List.of(initialRevision(order)) : revisions;
+  }
+}

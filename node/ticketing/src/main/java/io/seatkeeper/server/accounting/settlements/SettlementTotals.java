@@ -1,0 +1,264 @@
+package io.seatkeeper.server.accounting.settlements;
+
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.accounting.receipts.PaidOrders.Account;
+import io.seatkeeper.server.accounting.receipts.ReceiptAmounts;
+import io.seatkeeper.server.accounting.receipts.ReceiptEventDetails;
+import io.seatkeeper.server.accounting.settlements.OrderCashFlow.Movement;
+import io.seatkeeper.server.accounting.settlements.SettlementBodies.BooksEvening;
+import io.seatkeeper.server.accounting.settlements.SettlementBodies.BooksMoney;
+import io.seatkeeper.server.accounting.settlements.SettlementBodies.BooksRow;
+import io.seatkeeper.server.accounting.settlements.SettlementBodies.BooksSheet;
+import io.seatkeeper.server.accounting.settlements.SettlementBodies.BooksSums;
+import io.seatkeeper.server.accounting.settlements.SettlementBodies.BooksTax;
+import io.seatkeeper.server.accounting.taxes.TaxedPriceComponent;
+import io.seatkeeper.server.api.bodies.Currencies;
+import io.seatkeeper.server.orders.OrderBodies.Line;
+import io.seatkeeper.server.payment.method.PaymentMethodName;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Sums the receipts of one currency for a settlement, so that the two match to the cent. */
+final class SettlementTotals {
+  private static final List<String> KINDS = List.of("ticket", "order-fee", "kept", "allowance");
+  private static final List<String> METHODS =
+      List.of("cash", "terminal", "card", "transfer", "counter", "shop", "");
+
+  private static final Comparator<String> METHOD_ORDER =
+      Comparator.comparingInt((String method) -> METHODS.indexOf(PaymentMethodName.wayOf(method)))
+          .thenComparing(method -> METHODS.contains(method) ? "" : method);
+  private static final Comparator<RowKey> ROW_ORDER =
+      Comparator.comparingInt((RowKey key) -> KINDS.indexOf(key.kind))
+          .thenComparing(RowKey::category)
+          .thenComparing(Comparator.comparingLong(RowKey::price).reversed())
+          .thenComparing(RowKey::ticketType)
+          .thenComparing(RowKey::paidBy, METHOD_ORDER);
+
+  private final String currency;
+  private final Map<RowKey, BooksSums> rows = new TreeMap<>(ROW_ORDER);
+  private final Map<BigDecimal, BooksSums> taxes = new TreeMap<>(Comparator.reverseOrder());
+  private final Map<String, BooksMoney> money = new TreeMap<>(METHOD_ORDER);
+  private final Map<ReceiptEventDetails, BooksSums> byEvent = new HashMap<>();
+  private final List<BooksEvening> eventsOfSheets = new ArrayList<>();
+  private long toPay;
+  private long toReturn;
+
+  SettlementTotals(String currency) {
+    this.currency = currency;
+  }
+
+  private record RowKey(
+      String kind, String category, String ticketType, String paidBy, long price) {}
+
+  /** The signed effect of one change on one row. */
+  private record RowDelta(long tickets, long prices, long fees, long tax) {
+    RowDelta plus(RowDelta other) {
+      return new RowDelta(
+          tickets + other.tickets, prices + other.prices, fees + other.fees, tax + other.tax);
+    }
+
+    BooksSums toSums() {
+      return new BooksSums(
+          Math.max(0, tickets),
+          Math.max(0, -tickets),
+          Math.max(0, prices),
+          Math.max(0, fees),
+          Math.max(0, -prices) + Math.max(0, -fees),
+          prices + fees,
+          tax);
+    }
+  }
+
+  /**
+   * Adds the selected parts of an order. Its payments and order-level amounts belong to its first
+   * event.
+   *
+   * @param times selects changes by wall time
+   * @param events selects tickets by event
+   */
+  void add(Account account, String paidBy, LongPredicate times, IntPredicate events) {
+    OrderView order = account.order();
+    List<List<Movement>> moves = OrderCashFlow.movementsByChange(order, account.changes(), paidBy);
+    long openAmount = 0;
+    for (int i = 0; i < moves.size(); i++) {
+      ReceiptAmounts change = account.changes().get(i);
+      if (times.test(change.wallMillis())) {
+        add(account, change, order.isFree() ? "" : paidBy, events);
+        openAmount += events.test(order.event()) ? change.gross() - addMovements(moves.get(i)) : 0;
+      }
+    }
+    toPay += Math.max(0, openAmount);
+    toReturn += Math.max(0, -openAmount);
+  }
+
+  /**
+   * Nets the charges first, so that an exchange for an equivalent seat does not count as a return.
+   */
+  private void add(Account account, ReceiptAmounts change, String paidBy, IntPredicate events) {
+    Map<RowKey, RowDelta> deltas = new HashMap<>();
+    long[] tax = change.taxOfCharges();
+    for (int i = 0; i < tax.length; i++) {
+      TaxedPriceComponent charge = change.charges().get(i);
+      OrderLine line = charge.line() == null ? charge.feeOf() : charge.line();
+      int event = line == null ? account.order().event() : line.event();
+      if (events.test(event)) {
+        boolean fee = charge.kind() == TaxedPriceComponent.Kind.FEE;
+        RowDelta net =
+            new RowDelta(
+                charge.line() == null ? 0 : charge.quantity(),
+                fee ? 0 : charge.amount(),
+                fee ? charge.amount() : 0,
+                tax[i]);
+        deltas.merge(rowKey(account, charge, line, paidBy), net, RowDelta::plus);
+        taxes.merge(new BigDecimal(charge.rate().percent()), net.toSums(), BooksSums::plus);
+        byEvent.merge(account.shows().apply(event), net.toSums(), BooksSums::plus);
+      }
+    }
+    deltas.forEach((key, net) -> rows.merge(key, net.toSums(), BooksSums::plus));
+  }
+
+  private static RowKey rowKey(
+      Account account, TaxedPriceComponent charge, @Nullable OrderLine line, String paidBy) {
+    if (line != null) {
+      Line accountLine = account.lines().apply(line);
+      return new RowKey(
+          "ticket", accountLine.categoryName(), accountLine.ticketTypeName(), paidBy, line.price());
+    }
+    String kind =
+        switch (charge.kind()) {
+          case TICKET, FEE -> "order-fee";
+          case KEPT -> "kept";
+          case ALLOWANCE -> "allowance";
+        };
+    return new RowKey(kind, "", "", paidBy, 0);
+  }
+
+  /** Returns their net amount. */
+  private long addMovements(List<Movement> moves) {
+    long sum = 0;
+    for (Movement move : moves) {
+      if (move.amount() != 0) {
+        addMoney(
+            new BooksMoney(
+                PaymentMethodName.wayOf(move.method()),
+                Math.max(0, move.amount()),
+                Math.max(0, -move.amount()),
+                PaymentMethodName.detailOf(move.method())));
+      }
+      sum += move.amount();
+    }
+    return sum;
+  }
+
+  private void addMoney(BooksMoney delta) {
+    money.merge(
+        PaymentMethodName.join(delta.way(), delta.paymentMethod()),
+        delta,
+        (first, other) ->
+            new BooksMoney(
+                first.way(),
+                first.taken() + other.taken(),
+                first.returned() + other.returned(),
+                first.paymentMethod()));
+  }
+
+  /** Adds the totals of one cell. */
+  void addSheet(BooksSheet sheet) {
+    for (BooksRow row : sheet.rows()) {
+      rows.merge(
+          new RowKey(
+              row.kind(),
+              row.category(),
+              row.ticketType(),
+              PaymentMethodName.join(row.paidBy(), row.paymentMethod()),
+              row.price()),
+          row.sums(),
+          BooksSums::plus);
+    }
+    for (BooksTax tax : sheet.taxes()) {
+      taxes.merge(
+          new BigDecimal(tax.percent()),
+          new BooksSums(0, 0, 0, 0, 0, tax.total(), tax.tax()),
+          BooksSums::plus);
+    }
+    sheet.money().forEach(this::addMoney);
+    eventsOfSheets.addAll(sheet.evenings());
+    toPay += sheet.toPay();
+    toReturn += sheet.toReturn();
+  }
+
+  boolean isEmpty() {
+    return rows.isEmpty() && money.isEmpty();
+  }
+
+  BooksSheet toSheet() {
+    BooksSums sums = rows.values().stream().reduce(BooksSums.NONE, BooksSums::plus);
+    long moved = money.values().stream().mapToLong(entry -> entry.taken() - entry.returned()).sum();
+    return new BooksSheet(
+        currency,
+        Math.max(0, Currencies.decimals(currency)),
+        rows.entrySet().stream()
+            .filter(row -> !row.getValue().equals(BooksSums.NONE))
+            .map(row -> toRow(row.getKey(), row.getValue()))
+            .toList(),
+        sums,
+        taxes.entrySet().stream()
+            .filter(rate -> rate.getValue().total() != 0 || rate.getValue().tax() != 0)
+            .map(rate -> toTaxRow(rate.getKey(), rate.getValue()))
+            .toList(),
+        List.copyOf(money.values()),
+        toPay,
+        toReturn,
+        sums.total() - moved - toPay + toReturn,
+        Stream.concat(
+                eventsOfSheets.stream(),
+                byEvent.entrySet().stream()
+                    .map(evening -> toEventRow(evening.getKey(), evening.getValue())))
+            .sorted(
+                Comparator.comparing(SettlementTotals::startOf).thenComparing(BooksEvening::event))
+            .toList());
+  }
+
+  private static BooksRow toRow(RowKey key, BooksSums sums) {
+    return new BooksRow(
+        key.kind,
+        key.category,
+        key.ticketType,
+        PaymentMethodName.wayOf(key.paidBy),
+        key.price,
+        sums,
+        PaymentMethodName.detailOf(key.paidBy));
+  }
+
+  private static BooksTax toTaxRow(BigDecimal percent, BooksSums sums) {
+    return new BooksTax(
+        percent.toPlainString(), sums.total() - sums.tax(), sums.tax(), sums.total());
+  }
+
+  private static BooksEvening toEventRow(ReceiptEventDetails show, BooksSums sums) {
+    return new BooksEvening(
+        show.key(),
+        show.name(),
+        show.startsAt(),
+        show.zone().getId(),
+        sums.sold() - sums.returned(),
+        sums.total());
+  }
+
+  private static Instant startOf(BooksEvening evening) {
+    String startsAt = evening.startsAt();
+    return startsAt == null ? Instant.MAX : OffsetDateTime.parse(startsAt).toInstant();
+  }
+}

@@ -1,0 +1,33 @@
+package io.seatkeeper.server.accounting.settlements;
+
+import io.seatkeeper.server.accounting.receipts.ReceiptLists;
+import io.seatkeeper.server.accounting.receipts.ReceiptsFeature;
+import io.seatkeeper.server.api.feature.ApiContext;
+import io.seatkeeper.server.api.feature.ApiFeature;
+import io.seatkeeper.server.appearance.AppearanceFeature;
+import io.seatkeeper.server.payment.routes.PaymentsFeature;
+import io.seatkeeper.server.translations.custom.CustomTextsFeature;
+import java.util.List;
+
+/** The routes for settlements. */
+public final class SettlementsFeature extends ApiFeature {
+  public SettlementsFeature(
+      ApiContext context,
+      CustomTextsFeature texts,
+      AppearanceFeature appearance,
+      ReceiptsFeature receipts,
+      PaymentsFeature payments) {
+    addRoutes(
+        new ReceiptLists(
+                receipts.paidOrders(),
+                receipts.service(),
+                payments.tills()::paymentMethodOf,
+                exportsOf(context))
+            .routes());
+    addRoutes(
+        new SettlementEndpoints(
+                receipts.paidOrders(), payments.tills(), appearance.profiles(), texts.pageTexts())
+            .routes());
+    addRoutes(List.of(new DailySalesEndpoint(context.events(), receipts.paidOrders()).route()));
+  }
+}

@@ -1,0 +1,5 @@
+/** Creates, reads, updates and copies events. */
+@NullMarked
+package io.seatkeeper.server.events.editing;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,491 @@
+package io.seatkeeper.server.mail.notifications;
+
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.mail.limits.MailHolds;
+import io.seatkeeper.server.mail.smtp.ActiveMailServer;
+import io.seatkeeper.server.orders.OrderService;
+import io.seatkeeper.server.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.personaldata.retentionpolicy.BuyerRetentionPolicy;
+import io.seatkeeper.server.personaldata.store.Buyer;
+import io.seatkeeper.server.personaldata.store.BuyerMail;
+import io.seatkeeper.server.personaldata.store.MailOutbox;
+import io.seatkeeper.server.personaldata.store.MailOutbox.Addition;
+import io.seatkeeper.server.personaldata.store.MailState;
+import io.seatkeeper.server.personaldata.store.PersonalDataStore;
+import io.seatkeeper.server.personaldata.store.PersonalDataStore.StoredBuyer;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.state.commands.CommandDispatcher;
+import io.seatkeeper.server.state.events.EventMetadata;
+import io.seatkeeper.server.tickets.issuing.TicketEligibility;
+import io.seatkeeper.server.tickets.issuing.TicketPlaceLookup;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Queues emails to the buyers of orders. Not for event loops. */
+public final class NotificationService {
+  public static final String TICKETS = "tickets";
+  public static final String RESERVATION = "reservation";
+  public static final String PAYMENT_REMINDER = "payment-reminder";
+  public static final String UPDATED = "updated";
+  public static final String CANCELLED = "cancelled";
+  public static final String DISCARDED = "discarded";
+  public static final String CHANGED = BuyerMail.EVENT_CHANGED;
+  public static final String REMINDER = "reminder";
+  public static final String CONFIRMATION = "confirmation";
+  static final String TRANSFERRED = "transferred";
+  static final String NOT_RESOLD = "not-resold";
+  public static final String ORDERS = "orders";
+
+  /** An older change is not announced: it may be from before an upgrade added its email. */
+  public static final Duration MAX_NOTICE_AGE = Duration.ofDays(7);
+
+  /** Buyers per log entry. */
+  public static final int BATCH = 100;
+
+  private final OrderService orders;
+  private final PersonalDataStore personalData;
+  private final MailOutbox outbox;
+  private final BuyerRetentionPolicy retention;
+  private final ActiveMailServer server;
+  private final MailHolds holds;
+  private final ContactMails contacts;
+  private final TicketPlaceLookup places;
+
+  /**
+   * @param server without a mail server, no emails are queued
+   */
+  public NotificationService(
+      OrderService orders,
+      PersonalDataStore personalData,
+      MailOutbox outbox,
+      BuyerRetentionPolicy retention,
+      ActiveMailServer server,
+      MailHolds holds,
+      ContactMails contacts,
+      TicketPlaceLookup places) {
+    this.orders = orders;
+    this.personalData = personalData;
+    this.outbox = outbox;
+    this.retention = retention;
+    this.server = server;
+    this.holds = holds;
+    this.contacts = contacts;
+    this.places = places;
+  }
+
+  public boolean isMailEnabled() {
+    return server.isEnabled();
+  }
+
+  /**
+   * Rejects a request that needs a mail server.
+   *
+   * @throws ProblemException when this node has none
+   */
+  public void requireMailServer() {
+    if (!isMailEnabled()) {
+      throw Problem.of(
+              ProblemCode.MAIL_NOT_POSSIBLE,
+              "This node cannot send email. Set up a mail server in the box office's settings, or"
+                  + " under 'mail' in the configuration.")
+          .toException();
+    }
+  }
+
+  /** Queues the email that an order's state calls for, once. */
+  public void queueDueMails(LoadedOrder order) throws InterruptedException {
+    queueDueMails(List.of(order));
+  }
+
+  /** Handles up to {@link #BATCH} orders in one log entry. */
+  public void queueDueMails(List<LoadedOrder> orders) throws InterruptedException {
+    if (!isMailEnabled()) {
+      return;
+    }
+    Map<List<String>, LoadedOrder> distinctOrders = new LinkedHashMap<>();
+    for (LoadedOrder found : orders) {
+      OrderView order = found.order();
+      if (holds.tryReleaseHold(order)) {
+        distinctOrders.put(List.of(order.workspace(), order.group(), order.reference()), found);
+      }
+    }
+    boolean done = false;
+    while (!done) {
+      done = outbox.enqueue(distinctOrders.values().stream().flatMap(this::dueMail).toList());
+    }
+  }
+
+  private Stream<Addition> dueMail(LoadedOrder found) {
+    if (found.order().state() == OrderState.OPEN) {
+      return Stream.empty();
+    }
+    StoredBuyer record = buyerOf(found);
+    OrderNotificationRule.DueMail dueMail =
+        record == null ? null : OrderNotificationRule.dueMail(found.order(), record.buyer());
+    boolean tooOld =
+        dueMail != null
+            && OrderNotificationRule.isNotice(dueMail.kind())
+            && dueMail.number()
+                < found.event().shard().read(ShardView::wallMillis) - MAX_NOTICE_AGE.toMillis();
+    return record == null || dueMail == null || tooOld
+        ? Stream.empty()
+        : Stream.of(outboxAddition(found, record, dueMail.kind(), dueMail.number()));
+  }
+
+  /** Notifies the buyer of a later order or payment that will not be restored, once. */
+  public void queueDiscardNotice(OrderView later, boolean live) throws InterruptedException {
+    String workspace = later.workspace();
+    while (isMailEnabled()) {
+      StoredBuyer kept = personalData.buyer(workspace, later.group(), later.reference());
+      if (kept == null) {
+        return;
+      }
+      LoadedOrder restored = orders.findOrNull(workspace, kept.buyer().event(), later.reference());
+      OrderNotificationRule.DueMail due =
+          OrderNotificationRule.discardNotice(
+              later, restored == null ? null : restored.order(), kept.buyer(), live);
+      if (due == null
+          || outbox.enqueue(List.of(new Addition(workspace, kept, due.kind(), due.number())))) {
+        return;
+      }
+    }
+  }
+
+  /** Returns the marker for a buyer who gets no ticket email, but does get later ones. */
+  public static BuyerMail heldBackMarker(Instant now) {
+    return new BuyerMail(TICKETS, 0, MailState.DROPPED, now.toString(), "");
+  }
+
+  public static boolean areTicketsHeldBack(Buyer buyer) {
+    BuyerMail tickets = buyer.latestMail(TICKETS);
+    return tickets != null && tickets.number() == 0;
+  }
+
+  /** Queues the ticket email, even if it was held back. */
+  public void sendTickets(LoadedOrder order) throws InterruptedException {
+    var _ = queueForOrder(order, TICKETS, 1);
+  }
+
+  /** Records a reissue with the order's buyer, together with the email that has the new link. */
+  public void queueReissue(LoadedOrder loadedOrder, int generation) throws InterruptedException {
+    String workspace = loadedOrder.event().workspace();
+    personalData.catchUp(workspace);
+    for (StoredBuyer record = buyerOf(loadedOrder);
+        record != null && record.buyer().linkGeneration() < generation;
+        record = buyerOf(loadedOrder)) {
+      StoredBuyer next =
+          new StoredBuyer(
+              record.group(),
+              record.revision(),
+              record.endsWallMillis(),
+              record.buyer().withGeneration(generation));
+      // What was emailed is replaced by email, even if that has to wait for a mail server.
+      OrderNotificationRule.DueMail dueMail =
+          isMailEnabled() || record.buyer().mails().stream().anyMatch(BuyerMail::mayHaveArrived)
+              ? OrderNotificationRule.reissueMail(loadedOrder.order(), record.buyer())
+              : null;
+      if (outbox.enqueue(
+          List.of(
+              dueMail == null
+                  ? new Addition(workspace, next, List.of())
+                  : outboxAddition(loadedOrder, next, dueMail.kind(), dueMail.number())))) {
+        return;
+      }
+    }
+  }
+
+  private @Nullable StoredBuyer buyerOf(LoadedOrder found) {
+    EventMetadata metadata = found.event();
+    return personalData.buyer(metadata.workspace(), metadata.group(), found.order().reference());
+  }
+
+  /**
+   * Queues an email to an order's buyer, even if one of that kind was sent before.
+   *
+   * @param minNumber the lowest number that the email may have
+   * @return false if the buyer has no address
+   */
+  boolean queueForOrder(LoadedOrder order, String kind, long minNumber)
+      throws InterruptedException {
+    while (true) {
+      StoredBuyer record = buyerOf(order);
+      if (record == null || record.buyer().mail().isEmpty()) {
+        return false;
+      }
+      // A reminder keeps its number, which is the start that it is for.
+      BuyerMail before = kind.equals(REMINDER) ? null : record.buyer().latestMail(kind);
+      boolean waits = before != null && before.state() == MailState.WAITING;
+      long number = before == null ? minNumber : Math.max(minNumber, before.number() + 1);
+      if (waits || tryQueue(order, List.of(record), kind, number)) {
+        return true;
+      }
+    }
+  }
+
+  /**
+   * Queues an email to every ticket holder of an event who has not had it. Buyers who pay later are
+   * notified of changes too.
+   *
+   * @param number distinguishes it from other emails of its kind
+   * @param filter excludes buyers who need none
+   * @return the number of recipients, including earlier ones
+   */
+  int queueForEvent(EventMetadata metadata, String kind, long number, Predicate<Buyer> filter)
+      throws InterruptedException {
+    List<Buyer> notifiedBuyers = new ArrayList<>();
+    List<LoadedOrder> loadedOrders = new ArrayList<>();
+    List<StoredBuyer> batch = new ArrayList<>();
+    for (StoredBuyer record : buyersOf(metadata)) {
+      Buyer buyer = record.buyer();
+      boolean asked = !buyer.mail().isEmpty() && filter.test(buyer);
+      LoadedOrder order = asked ? findBookedOrder(metadata, buyer, kind) : null;
+      if (order == null || OrderNotificationRule.awaitsConfirmation(order.order(), buyer)) {
+        continue;
+      }
+      notifiedBuyers.add(buyer);
+      BuyerMail before = buyer.latestMail(kind);
+      if (before != null && isSent(before, number)) {
+        continue;
+      }
+      loadedOrders.add(order);
+      batch.add(record);
+      if (batch.size() == BATCH) {
+        flushBatch(loadedOrders, batch, kind, number);
+      }
+    }
+    flushBatch(loadedOrders, batch, kind, number);
+    return notifiedBuyers.size() + queueForOtherHolders(metadata, kind, number, notifiedBuyers);
+  }
+
+  /** Returns the number of holders who are not among some buyers, including earlier recipients. */
+  private int queueForOtherHolders(EventMetadata event, String kind, long number, List<Buyer> told)
+      throws InterruptedException {
+    // A background task may change a holder's record at the same time, so a conflict reads again.
+    while (true) {
+      List<ContactMails.Holder> holders = contacts.nonBuyerHolders(event, kind, told.stream());
+      List<ContactMails.Holder> due =
+          holders.stream()
+              .filter(holder -> holder.last() == null || holder.last().number() != number)
+              .toList();
+      if (CommandDispatcher.tryRun(
+          () -> {
+            queueForHolders(due, number);
+            return due;
+          },
+          Rejection.PAPER_CHANGED)) {
+        return holders.size();
+      }
+    }
+  }
+
+  /** Emails an edition of an event's details to everybody whom it concerns, once. */
+  public void announceChange(EventMetadata event, long edition) throws InterruptedException {
+    var _ = queueForEvent(event, CHANGED, edition, _ -> true);
+  }
+
+  /** Emails an event's details to the people who hold tickets of some buyers' orders. */
+  public void announceChangeToOtherHolders(EventMetadata event, List<Buyer> buyers)
+      throws InterruptedException {
+    if (!buyers.isEmpty()) {
+      var _ = queueForOtherHolders(event, CHANGED, 1, buyers);
+    }
+  }
+
+  /** The buyers whom a change of an event concerns. */
+  public Stream<StoredBuyer> attendingBuyers(EventMetadata event) {
+    return buyersOf(event).stream()
+        .filter(stored -> findBookedOrder(event, stored.buyer(), CHANGED) != null);
+  }
+
+  /** Whether {@link #queueForEvent} may find somebody in an order who has not had a reminder. */
+  boolean mayNeedReminder(
+      EventMetadata event, OrderView order, long number, Predicate<Buyer> filter) {
+    if (!order.annotations().tickets().transfers().isEmpty()) {
+      return true;
+    }
+    StoredBuyer record =
+        attendsEvent(order, event.number(), false)
+            ? personalData.buyer(event.workspace(), event.group(), order.reference())
+            : null;
+    if (record == null || record.buyer().mail().isEmpty() || !filter.test(record.buyer())) {
+      return false;
+    }
+    BuyerMail before = record.buyer().latestMail(REMINDER);
+    return before == null || !isSent(before, number);
+  }
+
+  /**
+   * The recipients of a message to an event's buyers: one order for each address that has tickets
+   * or a reservation for the event. An order that has the message already stands for its address.
+   *
+   * @param untilWallMillis leaves out later orders
+   * @param cancelledWallMillis when the event was cancelled, which adds those who lost their places
+   *     since; otherwise the maximum
+   */
+  public List<StoredBuyer> messageRecipients(
+      EventMetadata event, String kind, long untilWallMillis, long cancelledWallMillis) {
+    Map<String, StoredBuyer> byAddress = new LinkedHashMap<>();
+    List<OrderView> eventOrders = event.shard().read(view -> view.orders(event.number()));
+    Set<String> leftEarlier = ordersMovedAwayBefore(event, eventOrders, cancelledWallMillis);
+    for (OrderView order : eventOrders) {
+      StoredBuyer record =
+          order.state().isPastCheckout()
+              ? personalData.buyer(event.workspace(), event.group(), order.reference())
+              : null;
+      if (record == null || record.buyer().mail().isEmpty()) {
+        continue;
+      }
+      String address = PersonalDataStore.normaliseAddress(record.buyer().mail());
+      if (record.buyer().latestMail(kind) != null) {
+        byAddress.put(address, record);
+      } else if (order.openedWallMillis() <= untilWallMillis
+          && (attendsEvent(order, event.number(), true)
+              || (hasEndedSince(order, record.buyer(), cancelledWallMillis)
+                  && !leftEarlier.contains(order.reference())))
+          && !OrderNotificationRule.awaitsConfirmation(order, record.buyer())) {
+        byAddress.putIfAbsent(address, record);
+      }
+    }
+    return List.copyOf(byAddress.values());
+  }
+
+  /** The orders that have changed since a time, but had only other dates by then. */
+  private Set<String> ordersMovedAwayBefore(
+      EventMetadata event, List<OrderView> eventOrders, long wallMillis) {
+    List<OrderView> movedOrders =
+        eventOrders.stream()
+            .filter(
+                order ->
+                    order.changedWallMillis() >= wallMillis
+                        && order.lines().stream().noneMatch(line -> line.event() == event.number()))
+            .toList();
+    return places.placesOf(event.shard(), movedOrders).entrySet().stream()
+        .filter(
+            entry ->
+                entry.getValue().returnedWallMillis(event.number()).orElse(wallMillis) < wallMillis)
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+
+  /** An order that ended earlier still changes when it is refunded. */
+  private static boolean hasEndedSince(OrderView order, Buyer buyer, long wallMillis) {
+    BuyerMail lastMail = buyer.latestMail(CANCELLED);
+    return buyer.bought()
+        && order.changedWallMillis() >= wallMillis
+        && (lastMail == null || Instant.parse(lastMail.at()).toEpochMilli() >= wallMillis);
+  }
+
+  /** Queues an email to buyers. A batch in which one has changed is left for the next call. */
+  public void queueForBuyers(EventMetadata event, List<StoredBuyer> buyers, String kind)
+      throws InterruptedException {
+
+    for (List<StoredBuyer> batch : buyers.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+      var _ =
+          outbox.enqueue(
+              batch.stream().map(kept -> new Addition(event.workspace(), kept, kind, 1)).toList());
+    }
+  }
+
+  /** Queues an email to holders who are not buyers. */
+  public void queueForHolders(List<ContactMails.Holder> holders, long number)
+      throws InterruptedException {
+    for (List<ContactMails.Holder> batch :
+        holders.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+      personalData.apply(
+          batch.stream().flatMap(holder -> holder.queueing().apply(number).stream()).toList());
+    }
+  }
+
+  /** Queues a further email of a kind, after those that the buyer has had. */
+  void queueNext(String workspace, StoredBuyer buyer, String kind) throws InterruptedException {
+    BuyerMail before = buyer.buyer().latestMail(kind);
+    var _ =
+        outbox.enqueue(
+            List.of(
+                new Addition(workspace, buyer, kind, before == null ? 1 : before.number() + 1)));
+  }
+
+  /** A buyer who was moved to another date no longer attends the first. */
+  private static boolean attendsEvent(OrderView order, int event, boolean withReservations) {
+    return order.lines().stream().anyMatch(line -> line.event() == event)
+        && (TicketEligibility.hasTickets(order)
+            || (withReservations && OrderNotificationRule.isReserved(order)));
+  }
+
+  private List<StoredBuyer> buyersOf(EventMetadata event) {
+    return event.shard().read(view -> view.orders(event.number())).stream()
+        .map(order -> personalData.buyer(event.workspace(), event.group(), order.reference()))
+        .flatMap(Stream::ofNullable)
+        .toList();
+  }
+
+  /**
+   * A restore rolls back the revisions that number change emails, but not the record of sent
+   * emails. A reminder's number is the time of its event.
+   */
+  private boolean isSent(BuyerMail before, long number) {
+    boolean counts = !holds.isAbandoned(before) && before.number() >= number;
+    return before.kind().equals(REMINDER)
+        ? before.number() == number || (counts && before.state() == MailState.SENT)
+        : counts;
+  }
+
+  private @Nullable LoadedOrder findBookedOrder(EventMetadata metadata, Buyer buyer, String kind) {
+    LoadedOrder loadedOrder = orders.findOrNull(metadata.workspace(), buyer.event(), buyer.order());
+    return loadedOrder != null
+            && loadedOrder.event().group().equals(metadata.group())
+            && attendsEvent(loadedOrder.order(), metadata.number(), kind.equals(CHANGED))
+        ? loadedOrder
+        : null;
+  }
+
+  /** Queues and clears a batch; one by one if a buyer was modified concurrently. */
+  private void flushBatch(
+      List<LoadedOrder> loadedOrders, List<StoredBuyer> batch, String kind, long number)
+      throws InterruptedException {
+    if (!batch.isEmpty() && !tryQueue(loadedOrders.getFirst(), batch, kind, number)) {
+      for (LoadedOrder order : loadedOrders) {
+        queueForOrder(order, kind, number);
+      }
+    }
+    loadedOrders.clear();
+    batch.clear();
+  }
+
+  private boolean tryQueue(LoadedOrder order, List<StoredBuyer> buyers, String kind, long number)
+      throws InterruptedException {
+    return outbox.enqueue(
+        buyers.stream().map(buyer -> outboxAddition(order, buyer, kind, number)).toList());
+  }
+
+  /** The recipient of an email has bought, and gets the full retention period. */
+  private Addition outboxAddition(LoadedOrder found, StoredBuyer record, String kind, long number) {
+    String workspace = found.event().workspace();
+    StoredBuyer retainedBuyer =
+        record.buyer().bought()
+            ? record
+            : new StoredBuyer(
+                record.group(),
+                record.revision(),
+                found.order().reference().equals(record.buyer().order())
+                    ? retention.endWallMillis(found, true)
+                    : retention.endWallMillis(workspace, record.buyer().event(), true),
+                record.buyer().asPaid());
+    return new Addition(workspace, retainedBuyer, kind, number);
+  }
+}

@@ -1,0 +1,130 @@
+package io.seatkeeper.server.orders.baskets;
+
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.replication.placement.CellDirectory;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.cellcalls.CellCall;
+import io.seatkeeper.server.cellcalls.CellCall.Empty;
+import io.seatkeeper.server.cellcalls.Cells;
+import io.seatkeeper.server.orders.baskets.BasketMessages.Applied;
+import io.seatkeeper.server.orders.baskets.BasketMessages.Change;
+import io.seatkeeper.server.orders.baskets.BasketMessages.Found;
+import io.seatkeeper.server.orders.baskets.BasketMessages.Member;
+import io.seatkeeper.server.orders.baskets.BasketMessages.Opening;
+import io.seatkeeper.server.orders.baskets.BasketMessages.Query;
+import io.seatkeeper.server.orders.baskets.BasketMessages.Requester;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.state.homes.HomeCalls;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Reaches a basket's orders in any cell. A basket is stored only as a name in its orders, and each
+ * step follows from their states, so a retry on any node completes what a failed node started.
+ */
+final class BasketService {
+  private final HomeCalls calls;
+  private final Function<String, OrderKeys> orderKeys;
+  private final CellCall<Query, Found> find;
+  private final CellCall<Opening, Empty> validate;
+  private final CellCall<Opening, Empty> open;
+  private final CellCall<Change, Empty> apply;
+  private final CellCall<Change, Applied> wasApplied;
+
+  /**
+   * @param orderKeys by workspace
+   */
+  BasketService(HomeCalls calls, LocalBasketOrders local, Function<String, OrderKeys> orderKeys) {
+    this.calls = calls;
+    this.orderKeys = orderKeys;
+    Cells cells = calls.cells();
+    this.find = cells.define("basket-find", Query.class, Found.class, local::find);
+    this.validate = cells.define("basket-validate", Opening.class, Empty.class, local::validate);
+    this.open = cells.define("basket-open", Opening.class, Empty.class, local::open);
+    this.apply = cells.define("basket-apply", Change.class, Empty.class, local::apply);
+    this.wasApplied =
+        cells.define("basket-applied", Change.class, Applied.class, local::wasApplied);
+  }
+
+  /** Returns all of a basket's orders, free ones last, or fails if some may be unreachable. */
+  List<Member> findLatest(Requester requester, String basket) throws InterruptedException {
+    if (!BasketNames.isValid(basket)) {
+      return List.of();
+    }
+    Query query = new Query(requester, List.of(basket), null, true);
+    CellDirectory directory = calls.cells().directory();
+    List<Member> localOrders = findIn(Set.of(directory.self()), query).orders();
+    if (!directory.isDivided()
+        || isProvablyWhole(requester, basket, localOrders)
+        // A basket from before cells is split only by a move.
+        || (calls.cells().moves().all().isEmpty()
+            && derivesFrom(BasketNames.seed(basket), requester, localOrders))) {
+      return localOrders;
+    }
+    try {
+      return findInAll(query).orders();
+    } catch (ProblemException e) {
+      List<Member> reachableOrders =
+          Found.merge(find.onReachable(directory.active(), query).values()).orders();
+      if (isProvablyWhole(requester, basket, reachableOrders)) {
+        return reachableOrders;
+      }
+      throw e;
+    }
+  }
+
+  /** The same, but without cells it reads this node's state, which has the node's own changes. */
+  List<Member> findCurrent(Requester requester, String basket) throws InterruptedException {
+    return calls.cells().directory().isDivided()
+        ? findLatest(requester, basket)
+        : findInAll(new Query(requester, List.of(basket), null, false)).orders();
+  }
+
+  /** See {@link BasketNames#seed(String, Collection)}. */
+  boolean isProvablyWhole(Requester requester, String basket, List<Member> orders) {
+    Set<String> groups = orders.stream().map(Member::group).collect(Collectors.toSet());
+    // A moving group may have been found in two cells.
+    return groups.size() == orders.size()
+        && derivesFrom(BasketNames.seed(basket, groups), requester, orders);
+  }
+
+  private boolean derivesFrom(RequestKey seed, Requester requester, List<Member> orders) {
+    OrderKeys keys = orderKeys.apply(requester.workspace());
+    return !orders.isEmpty()
+        && orders.stream()
+            .allMatch(each -> keys.deriveIds(each.group(), seed, 0).opened(each.idempotencyId()));
+  }
+
+  Found findInAll(Query query) throws InterruptedException {
+    return Found.merge(find.onAll(query));
+  }
+
+  Found findIn(Set<Integer> cells, Query query) throws InterruptedException {
+    List<Found> parts = new ArrayList<>();
+    for (int cell : cells) {
+      parts.add(calls.run(cell, find, query));
+    }
+    return Found.merge(parts);
+  }
+
+  void validate(int cell, Opening opening) throws InterruptedException {
+    calls.run(cell, validate, opening);
+  }
+
+  void open(int cell, Opening opening) throws InterruptedException {
+    calls.run(cell, open, opening);
+  }
+
+  Empty apply(int cell, Change change) throws InterruptedException {
+    return calls.run(cell, apply, change);
+  }
+
+  /** Whether the engine has applied a change that has a key. */
+  boolean wasApplied(int cell, Change change) throws InterruptedException {
+    return calls.run(cell, wasApplied, change).value();
+  }
+}

@@ -1,0 +1,47 @@
+package io.seatkeeper.server.orders.baskets;
+
+import io.seatkeeper.server.api.feature.ApiContext;
+import io.seatkeeper.server.api.feature.ApiFeature;
+import io.seatkeeper.server.orders.OrderBodies.Order;
+import io.seatkeeper.server.orders.baskets.BasketMessages.Member;
+import io.seatkeeper.server.orders.baskets.BasketMessages.Requester;
+import io.seatkeeper.server.orders.operations.OrdersFeature;
+import io.seatkeeper.server.pipeline.Exchange;
+import io.seatkeeper.server.state.homes.HomeCalls;
+import java.util.List;
+
+/** The routes for baskets. */
+public final class BasketsFeature extends ApiFeature {
+
+  private final BasketService baskets;
+
+  public BasketsFeature(ApiContext context, OrdersFeature orders) {
+    HomeCalls calls = new HomeCalls(context.cells(), context.homes());
+    baskets =
+        new BasketService(
+            calls,
+            new LocalBasketOrders(
+                context.shards(),
+                orders.service(),
+                orders.operations(),
+                orders.opener(),
+                context.homes()),
+            workspace -> orders.service().keysOf(workspace));
+    BasketOperations operations = new BasketOperations(baskets);
+    addRoutes(
+        new BasketEndpoints(
+                baskets,
+                operations,
+                new BasketOpener(calls, baskets, operations),
+                calls,
+                context.dispatcher())
+            .routes());
+  }
+
+  /** The orders of the basket that a request's path names. */
+  public List<Order> ordersOf(Exchange exchange) throws InterruptedException {
+    return baskets.findCurrent(Requester.of(exchange), exchange.param("basket")).stream()
+        .map(Member::body)
+        .toList();
+  }
+}

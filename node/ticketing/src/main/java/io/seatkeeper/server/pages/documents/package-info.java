@@ -1,0 +1,5 @@
+/** Builds the pages' HTML documents. */
+@NullMarked
+package io.seatkeeper.server.pages.documents;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Chargebacks, and their effect on orders. */
+@NullMarked
+package io.seatkeeper.server.payment.disputes;
+
+import org.jspecify.annotations.NullMarked;

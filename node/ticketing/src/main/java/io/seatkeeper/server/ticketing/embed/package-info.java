@@ -1,5 +1,0 @@
-/** The frame that shows events on the organiser's own website (ADR 0077). */
-@NullMarked
-package io.seatkeeper.server.ticketing.embed;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Writes the PDFs of tickets and receipts with PDFBox, reusing fonts and logos between documents.
- */
-@NullMarked
-package io.seatkeeper.server.ticketing.pdf;
-
-import org.jspecify.annotations.NullMarked;

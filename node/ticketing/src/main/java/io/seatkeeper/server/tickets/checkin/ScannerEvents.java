@@ -1,0 +1,87 @@
+package io.seatkeeper.server.tickets.checkin;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.ScannerToken;
+import io.seatkeeper.server.cellcalls.CellCall;
+import io.seatkeeper.server.events.details.EventDetailsStore;
+import io.seatkeeper.server.events.details.ShowTimeParser;
+import io.seatkeeper.server.state.events.EventDirectory;
+import io.seatkeeper.server.state.events.EventMetadata;
+import io.seatkeeper.server.state.events.WorkspaceScope;
+import io.seatkeeper.server.state.homes.HomeCalls;
+import io.seatkeeper.server.tickets.checkin.CheckInBodies.DoorEvent;
+import io.seatkeeper.server.tickets.issuing.TicketCode;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Describes a scanner token's events, which may be in several cells. */
+public final class ScannerEvents {
+  private final HomeCalls calls;
+  private final EventDirectory events;
+  private final EventDetailsStore eventDetails;
+  private final CellCall<Query, Description> describe;
+
+  /**
+   * @param mode of the caller's API key; null for a scanner
+   */
+  @Json
+  record Query(String workspace, @Nullable Mode mode, String event) {}
+
+  @Json
+  record Description(String name, @Nullable String startsAt, @Nullable Long checkInEndMillis) {}
+
+  public ScannerEvents(HomeCalls calls, EventDirectory events, EventDetailsStore eventDetails) {
+    this.calls = calls;
+    this.events = events;
+    this.eventDetails = eventDetails;
+    this.describe =
+        calls.cells().define("scanner-event", Query.class, Description.class, this::describeHere);
+  }
+
+  /** The ends of check-in of the events that have a date. Rejects an unknown event. */
+  List<Instant> checkInEnds(Credential credential, List<String> keys) throws InterruptedException {
+    List<Instant> ends = new ArrayList<>();
+    for (String key : keys) {
+      Long end =
+          describeAtHome(new Query(credential.workspace(), credential.mode(), key))
+              .checkInEndMillis;
+      if (end != null) {
+        ends.add(Instant.ofEpochMilli(end));
+      }
+    }
+    return ends;
+  }
+
+  List<DoorEvent> list(ScannerToken token) throws InterruptedException {
+    List<DoorEvent> doorEvents = new ArrayList<>();
+    for (String key : token.events()) {
+      Description found = describeAtHome(new Query(token.workspace(), null, key));
+      doorEvents.add(new DoorEvent(key, found.name, TicketCode.eventNumber(key), found.startsAt));
+    }
+    return doorEvents;
+  }
+
+  private Description describeAtHome(Query query) throws InterruptedException {
+    return calls.run(calls.cellOf(query.event), describe, query);
+  }
+
+  private Description describeHere(Query query) {
+    Mode mode = query.mode;
+    EventMetadata event =
+        events.find(
+            mode == null
+                ? WorkspaceScope.of(query.workspace)
+                : new WorkspaceScope.OfKey(query.workspace, mode),
+            query.event);
+    var details = eventDetails.get(event.workspace(), event.key()).record();
+    Instant end = ScannerTokenExpiry.checkInEnd(ShowTimeParser.of(details));
+    return new Description(
+        event.readOr("", (_, view) -> view.name()),
+        details.startsAt(),
+        end == null ? null : end.toEpochMilli());
+  }
+}

@@ -1,0 +1,84 @@
+package io.seatkeeper.server.tickets.resale;
+
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.orders.TicketPlace;
+import io.seatkeeper.server.payment.disputes.DisputeStore;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.state.events.EventMetadata;
+import io.seatkeeper.server.state.pending.PendingDecisions;
+import io.seatkeeper.server.tickets.checkin.PhoneScans;
+import io.seatkeeper.server.tickets.checkin.ScanStore;
+import io.seatkeeper.server.tickets.issuing.HeldTicket;
+import io.seatkeeper.server.tickets.issuing.TicketCode;
+import io.seatkeeper.server.tickets.issuing.TicketEligibility;
+import io.seatkeeper.server.tickets.issuing.TicketHolders;
+import io.seatkeeper.server.tickets.issuing.TicketPlaceLookup;
+import io.seatkeeper.server.tickets.issuing.TicketPlaces;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** A valid ticket, with its order as it was read. */
+record OrderTicket(LoadedOrder order, HeldTicket held, TicketPlaces places) {
+
+  /** The first matching ticket; null if there is none, or the order has no valid tickets. */
+  static @Nullable OrderTicket find(
+      LoadedOrder order,
+      TicketHolders holders,
+      TicketPlaceLookup places,
+      Predicate<HeldTicket> filter) {
+    Shard home = order.event().shard();
+    return !TicketEligibility.hasTickets(order.order())
+        ? null
+        : holders.ticketsOf(home, order.order()).stream()
+            .filter(filter)
+            .findFirst()
+            .map(ticket -> new OrderTicket(order, ticket, places.placesOf(home, order.order())))
+            .orElse(null);
+  }
+
+  TicketPlace place() {
+    return held.place();
+  }
+
+  /** Whether it was scanned under its current or an earlier code. */
+  boolean wasScanned(Set<PhoneScans.Ticket> scanned) {
+    long number = TicketCode.orderNumber(order.order().reference());
+    return places
+        .withPredecessors(place())
+        .anyMatch(
+            each -> scanned.contains(new PhoneScans.Ticket(each.object(), each.ordinal(), number)));
+  }
+
+  /** Applying the order's pending later sale would undo a change of the ticket. */
+  void requireNotOnHold(PendingDecisions decisions) {
+    if (decisions.isOnHold(order.order())) {
+      throw Problem.of(
+              ProblemCode.RESALE_NOT_OFFERED,
+              "This order is being reconciled after a restore. Try again later, or ask the"
+                  + " organiser.")
+          .toException();
+    }
+  }
+
+  /** Rejects a ticket that was scanned, or whose payment is disputed. */
+  void requireUnusedAndUndisputed(ScanStore scans, DisputeStore disputes) {
+    EventMetadata event = order.event();
+    if (wasScanned(scans.scannedTickets(event.workspace(), event.key()))) {
+      throw Problem.of(
+              ProblemCode.TICKET_USED,
+              "This ticket has been scanned, so it cannot be returned or transferred.")
+          .toException();
+    }
+    if (disputes
+        .disputedOrders(event.workspace(), event.group())
+        .contains(order.order().reference())) {
+      throw Problem.of(
+              ProblemCode.PAYMENT_DISPUTED,
+              "The payment for this ticket is disputed, so it cannot be returned or transferred.")
+          .toException();
+    }
+  }
+}

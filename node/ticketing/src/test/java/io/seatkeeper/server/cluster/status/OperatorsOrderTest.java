@@ -1,0 +1,36 @@
+package io.seatkeeper.server.cluster.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerUnreachableException;
+import io.seatkeeper.server.problem.ProblemException;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Test;
+
+class OperatorsOrderTest {
+  @Test
+  void shouldReportAnUnknownOutcomeForAnOrderWithoutAResponse() {
+    Runnable order =
+        () -> {
+          throw new PeerUnreachableException("n2 does not answer.", new TimeoutException());
+        };
+
+    assertThatExceptionOfType(ProblemException.class)
+        .isThrownBy(() -> ClusterEndpoints.runAdminCall(order))
+        .satisfies(refusal -> assertThat(refusal.problem().status()).isEqualTo(504));
+  }
+
+  @Test
+  void shouldReportThatAnOrderWasRejected() {
+    Runnable order =
+        () -> {
+          throw new PeerRefusedException("n2 is behind.");
+        };
+
+    assertThatExceptionOfType(ProblemException.class)
+        .isThrownBy(() -> ClusterEndpoints.runAdminCall(order))
+        .satisfies(refusal -> assertThat(refusal.problem().status()).isEqualTo(409));
+  }
+}

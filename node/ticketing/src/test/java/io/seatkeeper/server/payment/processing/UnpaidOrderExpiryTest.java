@@ -1,0 +1,96 @@
+package io.seatkeeper.server.payment.processing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.method.OfflinePayment;
+import io.seatkeeper.server.payment.method.OfflinePayment.Way;
+import io.seatkeeper.testsupport.Until;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** Orders whose time to pay is over, on a real engine whose shard this node leads. */
+class UnpaidOrderExpiryTest {
+  private static final long HOUR = 3_600_000;
+
+  private final PaymentOrderFixture house = new PaymentOrderFixture();
+
+  @AutoClose
+  private final UnpaidOrderExpiry expiry =
+      new UnpaidOrderExpiry(
+          new ShardRouter(List.of(house.shard())), house, Duration.ofMillis(1), TimeSource.SYSTEM);
+
+  private OrderName awaited(long number, long millis) {
+    OrderName order = house.open(number);
+    long until = house.order(order).openedWallMillis() + millis;
+    String payment = OfflinePayment.dueBy(Way.TRANSFER, until, order.reference()).reference();
+    house.submit(order, (event, name) -> new ConfirmOrder(event, name, payment));
+    return order;
+  }
+
+  private OrderState state(OrderName order) {
+    return house.order(order).state();
+  }
+
+  @Test
+  void shouldFreeThePlacesWhenTheTimeToPayIsOver() {
+    OrderName before = awaited(1, HOUR);
+    expiry.start(new Scheduler(TimeSource.SYSTEM));
+    OrderName after = awaited(2, 2 * HOUR);
+
+    house.pass(HOUR);
+    Until.holds("the first has ended", () -> state(before) == OrderState.VOIDED);
+    assertThat(state(after)).isEqualTo(OrderState.CONFIRMED);
+
+    house.pass(HOUR);
+    Until.holds("the second has ended", () -> state(after) == OrderState.VOIDED);
+    assertThat(house.booked()).isZero();
+  }
+
+  @Test
+  void shouldKeepPaidOrders() {
+    OrderName paid = awaited(1, HOUR);
+    OrderName unpaid = awaited(2, HOUR);
+    String payment = house.order(paid).payment();
+    house.submit(paid, (event, name) -> new RecordPayment(event, name, payment));
+    expiry.start(new Scheduler(TimeSource.SYSTEM));
+
+    house.pass(HOUR);
+    Until.holds("the other has ended", () -> state(unpaid) == OrderState.VOIDED);
+
+    assertThat(state(paid)).isEqualTo(OrderState.CAPTURED);
+  }
+
+  /** The log's time is years behind this machine's clock here. */
+  @Test
+  void shouldUseLogTimeInsteadOfItsOwnClock() {
+    OrderName order = awaited(1, HOUR);
+    expiry.start(new Scheduler(TimeSource.SYSTEM));
+
+    Until.holds("the log is asked for the time", () -> house.ticks() > 3);
+
+    assertThat(state(order)).isEqualTo(OrderState.CONFIRMED);
+  }
+
+  /** Shops name their own payments as they like. */
+  @Test
+  void shouldLeaveThePaymentsOfShopsAlone() {
+    OrderName own = house.open(1);
+    house.submit(own, (event, name) -> new ConfirmOrder(event, name, "transfer/1700000000/other"));
+    OrderName order = awaited(2, HOUR);
+    expiry.start(new Scheduler(TimeSource.SYSTEM));
+
+    house.pass(HOUR);
+    Until.holds("the time is over", () -> state(order) == OrderState.VOIDED);
+
+    assertThat(state(own)).isEqualTo(OrderState.CONFIRMED);
+  }
+}

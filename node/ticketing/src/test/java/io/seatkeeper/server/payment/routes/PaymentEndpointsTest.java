@@ -1,0 +1,18 @@
+package io.seatkeeper.server.payment.routes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problems;
+import org.junit.jupiter.api.Test;
+
+class PaymentEndpointsTest {
+  @Test
+  void shouldNotReportNotExecutedWhenAPaymentStopsHalfWay() {
+    Problem told = PaymentEndpoints.toPaymentProblem(Problems.overloaded(1).toException());
+
+    assertThat(told.status()).isEqualTo(504);
+    assertThat(told.code()).isEqualTo("OUTCOME_UNKNOWN");
+    assertThat(told.detail()).doesNotContain("Nothing was executed");
+  }
+}
