@@ -272,11 +272,12 @@ public final class BestAvailable {
     for (int preference : preferences) {
       for (int area = 0; area < venue.areaCount(); area++) {
         int object = venue.objectOfArea(area);
-        VenueObject drawn = venue.object(object);
+        VenueObject venueObject = venue.object(object);
         boolean requested =
-            (preference == BestAvailableSeatIndex.ANY_CATEGORY || drawn.category() == preference)
-                && drawn.accessible() == request.accessible()
-                && isInSectionAndZone(drawn);
+            (preference == BestAvailableSeatIndex.ANY_CATEGORY
+                    || venueObject.category() == preference)
+                && venueObject.accessible() == request.accessible()
+                && isInSectionAndZone(venueObject);
         if (requested && places.areaHasCapacity(object, request.count())) {
           return Selection.withQuantities(
               request.event(), new int[] {object}, new int[] {request.count()});

@@ -122,7 +122,9 @@ public final class ArchiveDecoder implements ArchiveSource {
           List<StoredDocument> documents = readIndex(archive, file).readDocuments(file, prefix);
           return new Decoded<>(
               documents,
-              documents.stream().mapToLong(each -> ENTRY_BYTES + each.bytes().length()).sum());
+              documents.stream()
+                  .mapToLong(document -> ENTRY_BYTES + document.bytes().length())
+                  .sum());
         });
   }
 

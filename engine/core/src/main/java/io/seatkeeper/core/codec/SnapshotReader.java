@@ -111,8 +111,9 @@ public final class SnapshotReader {
         if (workspaces.isEmpty()) {
           throw new UnreadableException("part " + parts + " of the snapshot is of no workspace");
         }
-        WorkspaceView founded = workspaces.removeLast();
-        workspaces.add(founded.withKeys(CatalogueWire.read(requireKnown(part.getWorkspaceKeys()))));
+        WorkspaceView workspace = workspaces.removeLast();
+        workspaces.add(
+            workspace.withKeys(CatalogueWire.read(requireKnown(part.getWorkspaceKeys()))));
       }
       case PAPER -> documents.add(CatalogueWire.read(requireKnown(part.getPaper())));
       case CHART -> addPart(requireKnown(part.getChart()));

@@ -196,7 +196,11 @@ final class WaitingRoomCommandWire {
         message.getEvent(), message.getToken(), message.getDeadlineLogMillis());
   }
 
-  private static DoorMessage admissionMessage(int event, long called, long admitted) {
-    return DoorMessage.newBuilder().setEvent(event).setCalled(called).setAdmitted(admitted).build();
+  private static DoorMessage admissionMessage(int event, long calledCount, long admittedCount) {
+    return DoorMessage.newBuilder()
+        .setEvent(event)
+        .setCalled(calledCount)
+        .setAdmitted(admittedCount)
+        .build();
   }
 }

@@ -38,14 +38,17 @@ final class AddedSeatPricer {
   private final TicketCounts added = new TicketCounts();
 
   AddedSeatPricer(
-      ShardState state, SelectionCheck selectionCheck, OrderView order, List<OrderLine> returned) {
+      ShardState state,
+      SelectionCheck selectionCheck,
+      OrderView order,
+      List<OrderLine> returnedLines) {
     this.state = state;
     this.selectionCheck = selectionCheck;
     this.order = order;
     this.keepsTerms = VersionedFeature.EXCHANGE_TERMS.isEnabledAt(state.behaviourVersion());
 
-    this.unpaired = new ArrayList<>(keepsTerms ? returned : List.of());
-    added.subtract(returned);
+    this.unpaired = new ArrayList<>(keepsTerms ? returnedLines : List.of());
+    added.subtract(returnedLines);
   }
 
   List<OrderLine> lines() {

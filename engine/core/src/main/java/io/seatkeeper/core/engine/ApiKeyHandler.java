@@ -28,9 +28,10 @@ final class ApiKeyHandler implements Handler<KeyCommand> {
   @Override
   public @Nullable Outcome check(KeyCommand command) {
     boolean hasRole = command instanceof AddKey add && add.role() != KeyRole.OWNER;
-    Refused refused = check.checkFeature(hasRole ? VersionedFeature.ROLES : VersionedFeature.KEYS);
-    if (refused != null) {
-      return refused;
+    Refused rejection =
+        check.checkFeature(hasRole ? VersionedFeature.ROLES : VersionedFeature.KEYS);
+    if (rejection != null) {
+      return rejection;
     }
     WorkspaceView workspace = state.catalogue().workspace(command.workspace());
     if (workspace == null) {

@@ -32,27 +32,29 @@ final class BestAvailableHandler implements Handler<HoldBestAvailable> {
 
   @Override
   public @Nullable Outcome check(HoldBestAvailable command) {
-    Refused refused = LeaseCheck.checkShape(command.lease());
-    if (refused == null && (command.count() < 1 || command.count() > Limits.BEST_AVAILABLE_COUNT)) {
-      refused = new Refused(Rejection.MALFORMED_COMMAND, "count");
+    Refused rejection = LeaseCheck.checkShape(command.lease());
+    if (rejection == null
+        && (command.count() < 1 || command.count() > Limits.BEST_AVAILABLE_COUNT)) {
+      rejection = new Refused(Rejection.MALFORMED_COMMAND, "count");
     }
-    if (refused == null) {
-      refused = selectionCheck.checkEvent(command.event(), leaseCheck.workspaceOf(command.lease()));
+    if (rejection == null) {
+      rejection =
+          selectionCheck.checkEvent(command.event(), leaseCheck.workspaceOf(command.lease()));
     }
-    if (refused == null) {
-      refused =
+    if (rejection == null) {
+      rejection =
           saleGate.checkOnSale(
               selectionCheck.checkedEvent(command.event()), command.access().caller());
     }
-    if (refused == null) {
-      refused = checkFilters(command, selectionCheck.checkedEvent(command.event()).venue());
+    if (rejection == null) {
+      rejection = checkFilters(command, selectionCheck.checkedEvent(command.event()).venue());
     }
-    if (refused == null) {
+    if (rejection == null) {
       List<Selection> nothingYet = List.of(Selection.of(command.event()));
-      refused = holdHandler.checkToken(command.lease(), nothingYet, command.access().caller());
+      rejection = holdHandler.checkToken(command.lease(), nothingYet, command.access().caller());
     }
-    if (refused != null) {
-      return refused;
+    if (rejection != null) {
+      return rejection;
     }
     EventState event = selectionCheck.checkedEvent(command.event());
     Selection selection =
@@ -86,8 +88,9 @@ final class BestAvailableHandler implements Handler<HoldBestAvailable> {
     Places(EventState event, PurchaseScope scope) {
       this.event = event;
       this.scope = scope;
-      long[] open = event.objects().openSeats();
-      this.openSeats = scope.general() ? open : intersect(open, event.objects().spotsInChannels());
+      long[] openSeats = event.objects().openSeats();
+      this.openSeats =
+          scope.general() ? openSeats : intersect(openSeats, event.objects().spotsInChannels());
     }
 
     @Override

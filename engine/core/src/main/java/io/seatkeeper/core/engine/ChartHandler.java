@@ -92,17 +92,18 @@ final class ChartHandler {
       return storeChunk(ChartPiece.of(command), command.version());
     }
 
-    private Outcome compareWithExisting(ChartPiece last, StoredChart existing) {
+    private Outcome compareWithExisting(ChartPiece last, StoredChart storedChart) {
       Refused rejection = decodeChart(last);
       if (rejection != null) {
         return rejection;
       }
       Venue newVenue = Objects.requireNonNull(venue);
       venue = null;
-      return VenueCodec.hash(newVenue) == VenueCodec.hash(existing.open().venue())
-          ? new ChartStored(existing.chart(), existing.version())
+      return VenueCodec.hash(newVenue) == VenueCodec.hash(storedChart.open().venue())
+          ? new ChartStored(storedChart.chart(), storedChart.version())
           : new Refused(
-              Rejection.CHART_DIFFERS, existing.chart() + " in version " + existing.version());
+              Rejection.CHART_DIFFERS,
+              storedChart.chart() + " in version " + storedChart.version());
     }
   }
 
@@ -182,8 +183,9 @@ final class ChartHandler {
 
   private @Nullable Refused checkUploadCapacity(ChartPiece piece) {
     long others = catalogue.uploadBytes(uploadExpiryCutoff());
-    long replaced = piece.chunk() == 0 ? catalogue.uploadBytes(piece, uploadExpiryCutoff()) : 0;
-    return others - replaced + piece.bytes().length() > Limits.UPLOAD_BYTES
+    long replacedBytes =
+        piece.chunk() == 0 ? catalogue.uploadBytes(piece, uploadExpiryCutoff()) : 0;
+    return others - replacedBytes + piece.bytes().length() > Limits.UPLOAD_BYTES
         ? new Refused(Rejection.TOO_MUCH_STATE, "chart uploads")
         : null;
   }

@@ -146,9 +146,10 @@ final class EventFence {
       case SetSaleState sale -> new int[] {sale.event()};
       case StopSale stop -> new int[] {stop.event()};
       case Command.SetSaleEnded end -> new int[] {end.event()};
-      case OpenOrder open ->
+      case OpenOrder opening ->
           IntStream.concat(
-                  IntStream.of(open.event()), open.items().stream().mapToInt(OrderItem::event))
+                  IntStream.of(opening.event()),
+                  opening.items().stream().mapToInt(OrderItem::event))
               .distinct()
               .toArray();
       case OrderCommand.StartPurchase start ->

@@ -64,15 +64,16 @@ final class HoldHandler implements Handler<HoldObjects> {
 
   /** Checks that the token is alive, and that every event accepts and admits it. */
   @Nullable Refused checkToken(TokenLease lease, List<Selection> selections, Caller caller) {
-    Refused refused = leaseCheck.checkAlive(lease);
-    for (int i = 0; refused == null && i < selections.size(); i++) {
-      refused = leaseCheck.checkLeaseLength(selectionCheck.checkedEvent(selections.get(i)), lease);
+    Refused rejection = leaseCheck.checkAlive(lease);
+    for (int i = 0; rejection == null && i < selections.size(); i++) {
+      rejection =
+          leaseCheck.checkLeaseLength(selectionCheck.checkedEvent(selections.get(i)), lease);
     }
-    for (int i = 0; refused == null && i < selections.size(); i++) {
+    for (int i = 0; rejection == null && i < selections.size(); i++) {
       EventState event = selectionCheck.checkedEvent(selections.get(i));
-      refused = saleGate.checkAdmitted(event, caller, lease.token());
+      rejection = saleGate.checkAdmitted(event, caller, lease.token());
     }
-    return refused == null ? leaseCheck.checkTokenCapacity(lease) : refused;
+    return rejection == null ? leaseCheck.checkTokenCapacity(lease) : rejection;
   }
 
   /** Checks each event's limits per token and per buyer. */

@@ -162,8 +162,11 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
       return reject(Rejection.AREA_HAS_NO_STATUS, event, step);
     }
     long sum = step.quantity();
-    for (ObjectStatusStep earlier : before) {
-      sum += isSamePlace(earlier, step) && isSameSource(earlier, step) ? earlier.quantity() : 0;
+    for (ObjectStatusStep earlierStep : before) {
+      sum +=
+          isSamePlace(earlierStep, step) && isSameSource(earlierStep, step)
+              ? earlierStep.quantity()
+              : 0;
     }
     int quantity = (int) Math.min(sum, Integer.MAX_VALUE);
     int object = step.object();

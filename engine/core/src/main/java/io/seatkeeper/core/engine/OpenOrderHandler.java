@@ -49,8 +49,10 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
 
   @Override
   public @Nullable Outcome check(OpenOrder command) {
-    Outcome early = checkNew(command, command.items());
-    return early == null ? checkOrder(command, command.items(), PendingHold.NONE) : early;
+    Outcome earlyOutcome = checkNew(command, command.items());
+    return earlyOutcome == null
+        ? checkOrder(command, command.items(), PendingHold.NONE)
+        : earlyOutcome;
   }
 
   /**
@@ -74,20 +76,23 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
   /**
    * Checks a new order as if a pending hold had been applied.
    *
-   * @param wanted empty for all that the token holds
+   * @param requestedItems empty for all that the token holds
    */
-  @Nullable Refused checkOrder(OpenOrder command, List<OrderItem> wanted, PendingHold pending) {
+  @Nullable Refused checkOrder(
+      OpenOrder command, List<OrderItem> requestedItems, PendingHold pendingHold) {
     String group = groupOf(command);
     int slot = tokens.slotOf(command.token());
     Refused rejection =
-        slot == TokenTable.UNKNOWN && !pending.isNone() ? null : checkToken(command, slot, group);
+        slot == TokenTable.UNKNOWN && !pendingHold.isNone()
+            ? null
+            : checkToken(command, slot, group);
     if (rejection != null) {
       return rejection;
     }
-    List<OrderItem> items = wanted.isEmpty() ? heldItems(slot, group) : wanted;
-    rejection = checkItems(items, command, group, pending);
+    List<OrderItem> items = requestedItems.isEmpty() ? heldItems(slot, group) : requestedItems;
+    rejection = checkItems(items, command, group, pendingHold);
     rejection = rejection == null ? checkPromoCode(command) : rejection;
-    return rejection == null ? priceAndCheck(items, command, pending) : rejection;
+    return rejection == null ? priceAndCheck(items, command, pendingHold) : rejection;
   }
 
   private String groupOf(OpenOrder command) {
@@ -198,24 +203,25 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
             && code.ticketTypes().size() <= Limits.TICKET_TYPES);
   }
 
-  private Outcome retryOutcome(OrderView known, OpenOrder command, List<OrderItem> expected) {
+  private Outcome retryOutcome(
+      OrderView existingOrder, OpenOrder command, List<OrderItem> expected) {
     boolean same =
-        known.token() == command.token()
-            && known.hasEvent(command.event())
-            && known.idempotencyId().equals(command.idempotencyId())
-            && known.code().equals(command.code().code())
+        existingOrder.token() == command.token()
+            && existingOrder.hasEvent(command.event())
+            && existingOrder.idempotencyId().equals(command.idempotencyId())
+            && existingOrder.code().equals(command.code().code())
             && (expected.isEmpty()
-                || hasSellersTypes(known)
+                || hasSellersTypes(existingOrder)
                 || Quote.matchesItems(
-                    known.lines(),
+                    existingOrder.lines(),
                     expected,
                     VersionedFeature.PRICE_TIERS.isEnabledAt(state.behaviourVersion())));
     if (!same) {
       return new Refused(Rejection.ORDER_EXISTS, command.order());
     }
-    return known.state() == OrderState.OPEN || known.state().isBooked()
-        ? openedOutcome(known)
-        : new Refused(Rejection.ORDER_ENDED, known.state().name());
+    return existingOrder.state() == OrderState.OPEN || existingOrder.state().isBooked()
+        ? openedOutcome(existingOrder)
+        : new Refused(Rejection.ORDER_ENDED, existingOrder.state().name());
   }
 
   /** Returned tickets can have other types than those that were asked for. */

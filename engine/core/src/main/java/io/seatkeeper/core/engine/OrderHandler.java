@@ -153,9 +153,10 @@ final class OrderHandler implements Handler<OrderCommand> {
       case ExtendReservation extend -> prolonging.apply(extend, order);
       case AdvanceOrderLink advance -> tickets.apply(advance, order);
       case RecordRefundFailure failure -> {
-        OrderView due = OrderAccounting.failRefund(order, failure.refund(), state.wallMillis());
-        transitions.storeAndPublish(due);
-        yield new RefundFailureRecorded(reference, due.state());
+        OrderView updatedOrder =
+            OrderAccounting.failRefund(order, failure.refund(), state.wallMillis());
+        transitions.storeAndPublish(updatedOrder);
+        yield new RefundFailureRecorded(reference, updatedOrder.state());
       }
       case RecordPayment payment when isExtraPayment(payment, order) -> {
         long now = state.wallMillis();
@@ -197,8 +198,10 @@ final class OrderHandler implements Handler<OrderCommand> {
 
   /** The payment that a refund returns; empty when nothing is due. */
   private static String paymentOf(RecordRefund command, OrderView order) {
-    List<String> due = order.paymentsToRefund();
-    return !command.payment().isEmpty() || due.isEmpty() ? command.payment() : due.getFirst();
+    List<String> payments = order.paymentsToRefund();
+    return !command.payment().isEmpty() || payments.isEmpty()
+        ? command.payment()
+        : payments.getFirst();
   }
 
   private boolean isExtraPayment(RecordPayment command, OrderView order) {
@@ -272,8 +275,10 @@ final class OrderHandler implements Handler<OrderCommand> {
         Refused rejection = checkReference(attempt.payment(), false, "payment");
         yield rejection == null ? checkReference(attempt.method(), false, "method") : rejection;
       }
-      case ConfirmExpiredOrder late ->
-          late.codeLimit() < 0 ? new Refused(Rejection.MALFORMED_COMMAND, "codeLimit") : null;
+      case ConfirmExpiredOrder confirmation ->
+          confirmation.codeLimit() < 0
+              ? new Refused(Rejection.MALFORMED_COMMAND, "codeLimit")
+              : null;
       case FailOrder fail -> null;
       case CancelOrder cancel -> null;
       case VoidOrder voiding -> null;

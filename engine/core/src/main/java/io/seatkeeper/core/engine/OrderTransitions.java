@@ -101,15 +101,18 @@ final class OrderTransitions {
   /**
    * Frees and books what a correction changes.
    *
-   * @param corrected the order afterwards
+   * @param correctedOrder the order afterwards
    */
   void correct(
-      OrderView order, List<OrderLine> returnedLines, List<OrderLine> taken, OrderView corrected) {
+      OrderView order,
+      List<OrderLine> returnedLines,
+      List<OrderLine> takenLines,
+      OrderView correctedOrder) {
     for (OrderLine line : returnedLines) {
       EventState event = Objects.requireNonNull(state.event(line.event()));
       transfers.releaseBooked(event, line.object(), line.quantity(), order.reference());
     }
-    for (OrderLine line : taken) {
+    for (OrderLine line : takenLines) {
       EventState event = Objects.requireNonNull(state.event(line.event()));
       transfers.bookFree(
           event,
@@ -119,7 +122,7 @@ final class OrderTransitions {
           order.reference(),
           order.buyer());
     }
-    storeAndPublish(corrected);
+    storeAndPublish(correctedOrder);
   }
 
   /** Replaces an order, and publishes the change. */

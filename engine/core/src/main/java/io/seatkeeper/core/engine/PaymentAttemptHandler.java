@@ -136,8 +136,10 @@ final class PaymentAttemptHandler {
         OrderTable.tieredLines(order.withState(OrderState.CONFIRMED, state.wallMillis()));
     TicketCounts addedTickets = new TicketCounts();
     addedTickets.add(lines);
-    Refused refused = selectionCheck.checkTierQuantities(lines, addedTickets);
-    return refused == null ? TierBudget.checkOffers(state.view(), 0, lines, addedTickets) : refused;
+    Refused rejection = selectionCheck.checkTierQuantities(lines, addedTickets);
+    return rejection == null
+        ? TierBudget.checkOffers(state.view(), 0, lines, addedTickets)
+        : rejection;
   }
 
   Outcome confirmLate(OrderView order) {

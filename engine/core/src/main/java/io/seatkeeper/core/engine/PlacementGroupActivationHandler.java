@@ -76,8 +76,10 @@ final class PlacementGroupActivationHandler {
     if (command.epoch() <= group.moveEpoch()) {
       return new Refused(Rejection.EPOCH_STALE, command.group());
     }
-    Outcome early = uploads.check(command);
-    return early == null && GroupUploads.isLastChunk(command) ? decodeAndCheck(command) : early;
+    Outcome earlyOutcome = uploads.check(command);
+    return earlyOutcome == null && GroupUploads.isLastChunk(command)
+        ? decodeAndCheck(command)
+        : earlyOutcome;
   }
 
   Outcome apply(ActivateGroupChunk command) {
@@ -186,33 +188,34 @@ final class PlacementGroupActivationHandler {
   }
 
   /** Checks that the group conflicts with nothing on this shard, and fits within its limits. */
-  private @Nullable Refused checkFits(PlacementGroupContent read) {
+  private @Nullable Refused checkFits(PlacementGroupContent groupContent) {
     long objects = state.events().objectCount();
     int last = 0;
-    for (EventStateSnapshot event : read.events()) {
-      if (!event.origin().group().equals(read.group()) || event.number() <= last) {
-        return new Refused(Rejection.GROUP_UNREADABLE, read.group());
+    for (EventStateSnapshot event : groupContent.events()) {
+      if (!event.origin().group().equals(groupContent.group()) || event.number() <= last) {
+        return new Refused(Rejection.GROUP_UNREADABLE, groupContent.group());
       }
       last = event.number();
-      if (state.hasEvent(last) || movedWithOtherGroup(last, read.group())) {
+      if (state.hasEvent(last) || movedWithOtherGroup(last, groupContent.group())) {
         return new Refused(Rejection.EVENT_NUMBER_TAKEN, Integer.toString(last));
       }
       objects += event.cells().length / 2;
     }
-    if (state.events().size() + read.events().size() > Limits.EVENTS
+    if (state.events().size() + groupContent.events().size() > Limits.EVENTS
         || objects > Limits.EVENT_OBJECTS) {
       return new Refused(Rejection.TOO_MUCH_STATE, "events");
     }
-    if (state.orders().size() + read.orders().size() > Limits.ORDERS) {
+    if (state.orders().size() + groupContent.orders().size() > Limits.ORDERS) {
       return new Refused(Rejection.TOO_MUCH_STATE, "orders");
     }
     int pinnedCount =
-        state.outcomeCache().pinnedCount() + state.outcomeCache().countNewPinned(read.requests());
+        state.outcomeCache().pinnedCount()
+            + state.outcomeCache().countNewPinned(groupContent.requests());
     if (pinnedCount > state.requestCapacity()) {
       return new Refused(Rejection.REQUEST_LOG_FULL, "");
     }
-    Refused rejection = checkTokens(read);
-    return rejection == null ? checkGroupLimit(state, read.group()) : rejection;
+    Refused rejection = checkTokens(groupContent);
+    return rejection == null ? checkGroupLimit(state, groupContent.group()) : rejection;
   }
 
   private boolean movedWithOtherGroup(int event, String group) {

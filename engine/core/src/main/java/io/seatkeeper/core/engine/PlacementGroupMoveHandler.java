@@ -102,10 +102,11 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
     boolean again = command.epoch() == latest;
     return switch (group.state()) {
       case ACTIVE -> {
-        Refused archived = ArchiveHandler.rejectionFor(state.archives().group(command.group()));
+        Refused archiveRejection =
+            ArchiveHandler.rejectionFor(state.archives().group(command.group()));
         yield command.epoch() <= latest
             ? rejectStaleEpoch(command)
-            : archived == null ? checkGroupLimit(command) : archived;
+            : archiveRejection == null ? checkGroupLimit(command) : archiveRejection;
       }
       case FROZEN -> {
         if (again && command.toShard().equals(group.toShard())) {

@@ -68,9 +68,11 @@ final class ProlongOrderHandler {
       return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
     }
     boolean mayShorten = VersionedFeature.SAFE_CHANGES.isEnabledAt(state.behaviourVersion());
-    long moved = order.annotations().extendedUntilWallMillis();
+    long extendedUntil = order.annotations().extendedUntilWallMillis();
     long deadline =
-        mayShorten && moved != 0 ? moved : Math.max(command.originalWallMillis(), moved);
+        mayShorten && extendedUntil != 0
+            ? extendedUntil
+            : Math.max(command.originalWallMillis(), extendedUntil);
     if (command.untilWallMillis() == deadline) {
       return new OrderConfirmed(order.reference(), 0);
     }

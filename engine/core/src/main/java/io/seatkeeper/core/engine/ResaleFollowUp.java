@@ -114,23 +114,24 @@ final class ResaleFollowUp {
       }
     } else if (event.waitingList().size() > 0
         || state.orders().returns().hasOffers(event.number())) {
-      PendingChanges its = touched.computeIfAbsent(event.number(), _ -> new PendingChanges());
+      PendingChanges eventChanges =
+          touched.computeIfAbsent(event.number(), _ -> new PendingChanges());
       if (change instanceof ObjectChanged object) {
-        its.changes.add(object);
-        its.objects.add(object.object());
+        eventChanges.changes.add(object);
+        eventChanges.objects.add(object.object());
         if (object.reason() != Reason.HELD && object.reason() != Reason.BOOKED) {
-          its.returned.add(object.object());
-          its.reallocate = true;
+          eventChanges.returned.add(object.object());
+          eventChanges.reallocate = true;
         }
       } else if (change instanceof EventChanged fact) {
-        its.reallocate |=
+        eventChanges.reallocate |=
             REALLOCATING.contains(fact.fact())
                 || (fact.fact() == EventFact.PRICED && supportsClaims());
         for (int object = 0;
             fact.fact() == EventFact.CHART_CHANGED && object < event.objects().size();
             object++) {
-          its.objects.add(object);
-          its.returned.add(object);
+          eventChanges.objects.add(object);
+          eventChanges.returned.add(object);
         }
       }
     }
@@ -203,15 +204,15 @@ final class ResaleFollowUp {
    * claimed. The others were booked by a shop or a restore, and are resold.
    */
   private void settleReturns(EventState event, int object, List<ObjectChanged> objectChanges) {
-    Map<String, Integer> claimed = new TreeMap<>();
+    Map<String, Integer> claimsByBuyer = new TreeMap<>();
     for (Offer offer : claimedOffers(event, object)) {
       String buyer = offer.ticket().buyerOrder();
       OrderView claimingOrder = openClaimingOrder(event, offer);
-      if (claimed.merge(buyer, 1, Integer::sum)
+      if (claimsByBuyer.merge(buyer, 1, Integer::sum)
           > (claimingOrder == null
               ? event.bookedBy(object, buyer)
               : claimingOrder.quantityOf(event.number(), object))) {
-        claimed.merge(buyer, -1, Integer::sum);
+        claimsByBuyer.merge(buyer, -1, Integer::sum);
         assignClaim(event, offer, "");
       }
     }
@@ -220,9 +221,10 @@ final class ResaleFollowUp {
         int max =
             Math.min(
                 change.quantity(),
-                event.bookedBy(object, change.order()) - claimed.getOrDefault(change.order(), 0));
+                event.bookedBy(object, change.order())
+                    - claimsByBuyer.getOrDefault(change.order(), 0));
         for (Offer offer : offersWithoutPlace(event, object).stream().limit(max).toList()) {
-          claimed.merge(change.order(), 1, Integer::sum);
+          claimsByBuyer.merge(change.order(), 1, Integer::sum);
           assignClaim(event, offer, change.order());
         }
       }

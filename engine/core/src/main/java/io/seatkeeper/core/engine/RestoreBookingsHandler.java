@@ -69,26 +69,28 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
 
   @Override
   public @Nullable Outcome check(RestoreBookings command) {
-    Refused refused =
+    Refused rejection =
         selectionCheck.checkFeature(
             command.allocations().isEmpty()
                 ? VersionedFeature.RESTORING
                 : VersionedFeature.RESTORED_ALLOCATIONS);
-    if (refused != null) {
-      return refused;
+    if (rejection != null) {
+      return rejection;
     }
     if (Math.max(command.orders().size() + command.bookings().size(), command.allocations().size())
         > Limits.RESTORED_PER_COMMAND) {
       return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.RESTORED_PER_COMMAND));
     }
     Plan plan = new Plan();
-    refused = selectionCheck.checkPresent(command.event());
-    refused = refused == null ? buildPlan(plan, command) : refused;
-    refused =
-        refused == null ? checkPlaces(plan, selectionCheck.checkedEvent(command.event())) : refused;
-    refused = refused == null ? checkCapacity(plan) : refused;
-    if (refused != null) {
-      return refused;
+    rejection = selectionCheck.checkPresent(command.event());
+    rejection = rejection == null ? buildPlan(plan, command) : rejection;
+    rejection =
+        rejection == null
+            ? checkPlaces(plan, selectionCheck.checkedEvent(command.event()))
+            : rejection;
+    rejection = rejection == null ? checkCapacity(plan) : rejection;
+    if (rejection != null) {
+      return rejection;
     }
     boolean same =
         plan.quantities.keySet().stream().allMatch(claim -> quantityDelta(plan, claim) == 0);
@@ -104,9 +106,10 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
           || plan.buyers.put(order.reference(), order.buyer()) != null) {
         return new Refused(Rejection.MALFORMED_COMMAND, "order");
       }
-      Refused refused = planOrder(plan, withLatestLink(order), restoredOrder.replacesWallMillis());
-      if (refused != null) {
-        return refused;
+      Refused rejection =
+          planOrder(plan, withLatestLink(order), restoredOrder.replacesWallMillis());
+      if (rejection != null) {
+        return rejection;
       }
     }
     for (RestoredBooking booking : command.bookings()) {

@@ -219,13 +219,14 @@ final class SelectionCheck {
   }
 
   /** Checks that the tiers of some lines have room for the added tickets. */
-  @Nullable Refused checkTierQuantities(List<OrderLine> lines, TicketCounts added) {
+  @Nullable Refused checkTierQuantities(List<OrderLine> lines, TicketCounts addedTickets) {
     for (OrderLine line : lines) {
       TicketType type = checkedEvent(line.event()).prices().ticketType(line.ticketType());
-      int ordered =
+      int orderedCount =
           state.orders().ticketsOrdered(line.event(), line.ticketType(), state.behaviourVersion());
       if (type != null
-          && added.count(line.event(), type.key()) > TierStatus.remaining(type.tier(), ordered)) {
+          && addedTickets.count(line.event(), type.key())
+              > TierStatus.remaining(type.tier(), orderedCount)) {
         return new Refused(Rejection.TICKET_TYPE_SOLD_OUT, line.ticketType());
       }
     }

@@ -83,9 +83,11 @@ final class ShardPlacementHandler implements Handler<PlacementCommand> {
     if (rejection != null) {
       return rejection;
     }
-    ShardPlacementView placed = placements.placement(group);
-    if (placed != null) {
-      return placed.epoch() < epoch ? null : new GroupPlaced(group, placed.shard(), placed.epoch());
+    ShardPlacementView placement = placements.placement(group);
+    if (placement != null) {
+      return placement.epoch() < epoch
+          ? null
+          : new GroupPlaced(group, placement.shard(), placement.epoch());
     }
     return placements.size() >= Limits.PLACEMENTS
         ? new Refused(Rejection.TOO_MUCH_STATE, "placement groups")

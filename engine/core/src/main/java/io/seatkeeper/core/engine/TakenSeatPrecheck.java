@@ -38,16 +38,19 @@ final class TakenSeatPrecheck {
       return null;
     }
     try {
-      Outcome early =
+      Outcome earlyOutcome =
           switch (request.command()) {
-            case HoldObjects held when isTimeIndependent(held, logMillis) -> hold.check(held);
+            case HoldObjects holdObjects when isTimeIndependent(holdObjects, logMillis) ->
+                hold.check(holdObjects);
             case HoldBestAvailable best when isTimeIndependent(best, logMillis) ->
                 holdBestAvailable.check(best);
             case StartPurchase start when isTimeIndependent(start.hold(), logMillis) ->
                 startPurchase.checkHold(start);
             default -> null;
           };
-      return early instanceof Refused outcome && outcome.rejection().isSeatTaken() ? outcome : null;
+      return earlyOutcome instanceof Refused outcome && outcome.rejection().isSeatTaken()
+          ? outcome
+          : null;
     } catch (RuntimeException _) {
       // The log meets it again, and fences the event.
       return null;

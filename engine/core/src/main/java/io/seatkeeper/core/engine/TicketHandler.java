@@ -112,9 +112,10 @@ final class TicketHandler {
     boolean transferred =
         history.transfers().stream()
             .anyMatch(
-                each ->
-                    each.corrections() == command.corrections()
-                        && each.isForTicket(command.event(), command.object(), command.ordinal()));
+                transfer ->
+                    transfer.corrections() == command.corrections()
+                        && transfer.isForTicket(
+                            command.event(), command.object(), command.ordinal()));
     if (transferred
         || (command.action() == TicketAction.OFFER_RETURN
             && history.isTransferOrdinal(command.ordinal()))) {

@@ -58,9 +58,11 @@ final class WaitingListAllocator {
                     || demand.categories().contains(categories.get(category).key()))
         .anyMatch(
             category -> {
-              int unsold = budget.sellableUnsold(category);
+              int unsoldCount = budget.sellableUnsold(category);
               return places
-                  .inCategory(category, demand.quantity() <= unsold ? TierBudget.UNLIMITED : unsold)
+                  .inCategory(
+                      category,
+                      demand.quantity() <= unsoldCount ? TierBudget.UNLIMITED : unsoldCount)
                   .fits(demand);
             });
   }
@@ -137,11 +139,12 @@ final class WaitingListAllocator {
 
   private void makeOffers(EventState event) {
     TierBudget budget = new TierBudget(state.view(), event.view(), 0);
-    Map<Integer, AvailablePlaces> unlimited = new TreeMap<>();
+    Map<Integer, AvailablePlaces> unlimitedPlaces = new TreeMap<>();
     boolean offered = true;
     while (offered) {
       offered =
-          offerNext(event, budget, unlimited, false) || offerNext(event, budget, unlimited, true);
+          offerNext(event, budget, unlimitedPlaces, false)
+              || offerNext(event, budget, unlimitedPlaces, true);
     }
   }
 

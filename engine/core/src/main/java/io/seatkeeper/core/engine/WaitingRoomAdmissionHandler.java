@@ -161,8 +161,9 @@ final class WaitingRoomAdmissionHandler {
 
   /** A visitor who rejoins after being admitted queues behind the draw, like any late arrival. */
   private static boolean hasJoinedAgain(
-      MerkleProof proof, AdmittedVisitor known, WaitingRoomState room) {
-    return proof.batch() > known.proof().batch() && proof.batch() >= room.latestDraw().batches();
+      MerkleProof proof, AdmittedVisitor admission, WaitingRoomState room) {
+    return proof.batch() > admission.proof().batch()
+        && proof.batch() >= room.latestDraw().batches();
   }
 
   /** Checks that the entry is in the queue, and that its position has been called. */

@@ -49,8 +49,9 @@ public record OrderLedger(
     return new OrderLedger(secondPayments, append(refunds, refund), corrections);
   }
 
-  public OrderLedger withoutRefund(String failed) {
-    List<Refund> left = refunds.stream().filter(refund -> !refund.refund().equals(failed)).toList();
+  public OrderLedger withoutRefund(String failedRefund) {
+    List<Refund> left =
+        refunds.stream().filter(refund -> !refund.refund().equals(failedRefund)).toList();
     return new OrderLedger(secondPayments, left, corrections);
   }
 

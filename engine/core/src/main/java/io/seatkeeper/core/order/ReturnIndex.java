@@ -85,7 +85,8 @@ public final class ReturnIndex {
 
   public void remove(String order, String buyer, TicketHistory history) {
     for (TicketChange ticket : history.offeredTickets()) {
-      sellers.computeIfPresent(buyer, (_, own) -> own.remove(ticket) && own.isEmpty() ? null : own);
+      sellers.computeIfPresent(
+          buyer, (_, tickets) -> tickets.remove(ticket) && tickets.isEmpty() ? null : tickets);
       TreeMap<Integer, Offers> objects = events.get(ticket.event());
       Offers offers = objects == null ? null : objects.get(ticket.object());
       if (objects != null && offers != null) {

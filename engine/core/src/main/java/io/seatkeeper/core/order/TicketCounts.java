@@ -16,7 +16,8 @@ public final class TicketCounts {
   /** Adds tickets, or subtracts them if the number is negative. */
   public void add(int event, String ticketType, int tickets) {
     TreeMap<String, Integer> types = events.computeIfAbsent(event, _ -> new TreeMap<>());
-    types.merge(ticketType, tickets, (before, more) -> before + more == 0 ? null : before + more);
+    types.merge(
+        ticketType, tickets, (before, delta) -> before + delta == 0 ? null : before + delta);
     if (types.isEmpty()) {
       events.remove(event);
     }

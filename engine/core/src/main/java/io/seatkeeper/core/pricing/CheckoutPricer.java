@@ -254,12 +254,13 @@ public final class CheckoutPricer {
     if (event.venue().areaOf(item.object()) < 0) {
       return 1;
     }
-    int unpromised = new TierBudget(view, event, command.token()).availableReturns(item.object());
+    int availableCount =
+        new TierBudget(view, event, command.token()).availableReturns(item.object());
     int taking = pending.applyAsInt(item);
     int wantedCount =
         !beforeUnsold
-            ? unpromised - (event.freeToPublic(item.object()) - taking)
-            : ofOffer ? offers : unpromised;
+            ? availableCount - (event.freeToPublic(item.object()) - taking)
+            : ofOffer ? offers : availableCount;
     return Math.clamp(wantedCount, 0, event.heldInGeneral(item.object(), command.token()) + taking);
   }
 
@@ -278,8 +279,9 @@ public final class CheckoutPricer {
             .map(offer -> soldLine(offer).withQuantity(1))
             .toList();
     for (int i = 0; i < claims.size(); i++) {
-      OrderLine sold = refundedLines.get(i);
-      if (countCostingAtLeast(sold, quote.lines()) < countCostingAtLeast(sold, refundedLines)) {
+      OrderLine soldLine = refundedLines.get(i);
+      if (countCostingAtLeast(soldLine, quote.lines())
+          < countCostingAtLeast(soldLine, refundedLines)) {
         return claims.get(i);
       }
     }

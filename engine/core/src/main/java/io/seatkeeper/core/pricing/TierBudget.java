@@ -79,19 +79,20 @@ public final class TierBudget {
   /**
    * Rejects the first of some new lines that takes a ticket which an offer needs.
    *
-   * @param added by how many tickets each type grows
+   * @param addedTickets by how many tickets each type grows
    */
   public static @Nullable Refused checkOffers(
-      ShardView view, long ownToken, List<OrderLine> lines, TicketCounts added) {
+      ShardView view, long ownToken, List<OrderLine> lines, TicketCounts addedTickets) {
     Map<Integer, List<String>> exhaustedTiers = new TreeMap<>();
     for (OrderLine line : lines) {
       EventView event = Objects.requireNonNull(view.event(line.event()));
       if (event.prices().hasTiers()
           && event.waitingList().header().joins() > 0
-          && added.count(line.event(), line.ticketType()) > 0
+          && addedTickets.count(line.event(), line.ticketType()) > 0
           && exhaustedTiers
               .computeIfAbsent(
-                  line.event(), _ -> new TierBudget(view, event, ownToken).typesExhaustedBy(added))
+                  line.event(),
+                  _ -> new TierBudget(view, event, ownToken).typesExhaustedBy(addedTickets))
               .contains(line.ticketType())) {
         return new Refused(Rejection.TICKET_TYPE_SOLD_OUT, line.ticketType());
       }
@@ -185,9 +186,10 @@ public final class TierBudget {
       promisedByObject()
           .forEach(
               (object, places) -> {
-                int unsold = places - event.returnOffers(object, false).size();
-                if (unsold > 0) {
-                  byCategory.merge(event.venue().object(object).category(), unsold, Integer::sum);
+                int unsoldCount = places - event.returnOffers(object, false).size();
+                if (unsoldCount > 0) {
+                  byCategory.merge(
+                      event.venue().object(object).category(), unsoldCount, Integer::sum);
                 }
               });
     }

@@ -111,12 +111,14 @@ public final class ArchiveTable {
         groups.put(group.group(), group);
         orders += group.orders();
         group.events().forEach(event -> groupByEvent.put(event.number(), group));
-        List<ArchivedGroup> alone = List.of(group);
+        List<ArchivedGroup> singleton = List.of(group);
         for (int basket : group.baskets()) {
           List<ArchivedGroup> others = groupsByBasket.get(basket);
           groupsByBasket.put(
               basket,
-              others == null ? alone : Stream.concat(others.stream(), alone.stream()).toList());
+              others == null
+                  ? singleton
+                  : Stream.concat(others.stream(), singleton.stream()).toList());
         }
       }
       case ArchivedDocuments stored -> {

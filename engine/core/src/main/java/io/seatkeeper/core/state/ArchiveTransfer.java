@@ -100,7 +100,9 @@ public final class ArchiveTransfer {
       state.moves().events(group.group()).forEach(state.events()::unload);
       state.orders().unloadGroup(group.group());
     }
-    content.documents().forEach(each -> state.documents().remove(each.workspace(), each.name()));
+    content
+        .documents()
+        .forEach(document -> state.documents().remove(document.workspace(), document.name()));
     addSummary(content.archive());
   }
 

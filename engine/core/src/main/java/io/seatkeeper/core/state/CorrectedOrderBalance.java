@@ -45,9 +45,12 @@ final class CorrectedOrderBalance {
   /** The refund due on one payment; earlier payments are refunded first. */
   long refundDueOf(String payment) {
     long amountDue = refundDue();
-    for (FurtherPayment each : payments) {
-      long share = Math.min(amountDue, each.amount() - order.ledger().refundedOf(each.payment()));
-      if (each.payment().equals(payment)) {
+    for (FurtherPayment furtherPayment : payments) {
+      long share =
+          Math.min(
+              amountDue,
+              furtherPayment.amount() - order.ledger().refundedOf(furtherPayment.payment()));
+      if (furtherPayment.payment().equals(payment)) {
         return share;
       }
       amountDue -= share;
@@ -79,15 +82,23 @@ final class CorrectedOrderBalance {
       boolean last = eventNumber == events.getLast();
       long keptValue = Math.min(entitlementIn(eventNumber), worthLeft);
       long leaves = last ? out : Math.min(out, returnedValueIn(eventNumber));
-      long gone = Math.min(refundLeft, leaves);
+      long refundShare = Math.min(refundLeft, leaves);
       if (eventNumber == event) {
-        long kept = Math.min(keptValue, retainedIn(eventNumber));
+        long retainedShare = Math.min(keptValue, retainedIn(eventNumber));
         long amountOwed = order.state().isBooked() ? entitlementIn(eventNumber) - keptValue : 0;
-        money = new EventRevenueView(0, 0, keptValue - kept, leaves - gone, gone, kept, amountOwed);
+        money =
+            new EventRevenueView(
+                0,
+                0,
+                keptValue - retainedShare,
+                leaves - refundShare,
+                refundShare,
+                retainedShare,
+                amountOwed);
       }
       worthLeft -= keptValue;
       out -= leaves;
-      refundLeft -= gone;
+      refundLeft -= refundShare;
     }
     return money;
   }

@@ -124,11 +124,12 @@ final class EventReader implements EventView {
   public InventoryCounts counts() {
     EventInventoryTable objects = event.objects();
     int freeCount = objects.countInStatus(FREE);
-    int held = objects.countInStatus(HELD);
-    int booked = objects.countInStatus(BOOKED);
-    int blocked = objects.freeOffSaleCount();
-    int other = objects.nonAreaCount() - freeCount - held - booked;
-    InventoryCounts counts = new InventoryCounts(freeCount - blocked, held, booked, blocked, other);
+    int heldCount = objects.countInStatus(HELD);
+    int bookedCount = objects.countInStatus(BOOKED);
+    int blockedCount = objects.freeOffSaleCount();
+    int other = objects.nonAreaCount() - freeCount - heldCount - bookedCount;
+    InventoryCounts counts =
+        new InventoryCounts(freeCount - blockedCount, heldCount, bookedCount, blockedCount, other);
     AreaState[] areas = event.areas();
     for (int area = 0; area < areas.length; area++) {
       int object = venue().objectOfArea(area);

@@ -137,13 +137,15 @@ final class IdempotencyEntryStore {
    */
   void mergeArrivals(IdempotencyEntryStore arrivals, IntConsumer onRemoved, IntConsumer onAdded) {
     for (int kind = 0; kind <= EVICTABLE; kind += EVICTABLE) {
-      IdempotencyEntrySequence earlier = rows[kind | ARRIVED];
-      for (long at = earlier.firstOffset(); at < earlier.endOffset(); at = earlier.nextOffset(at)) {
+      IdempotencyEntrySequence earlierArrivals = rows[kind | ARRIVED];
+      for (long at = earlierArrivals.firstOffset();
+          at < earlierArrivals.endOffset();
+          at = earlierArrivals.nextOffset(at)) {
         onRemoved.accept(entryNumber(kind | ARRIVED, at));
       }
       IdempotencyEntrySequence sequence = new IdempotencyEntrySequence();
       IdempotencyEntryStore result = new IdempotencyEntryStore();
-      result.rows[kind] = earlier;
+      result.rows[kind] = earlierArrivals;
       result.rows[kind | ARRIVED] = arrivals.rows[kind];
       Cursor cursor = result.cursor(kind != 0);
       for (int number = cursor.next(); number != NONE; number = cursor.next()) {

@@ -71,29 +71,34 @@ public final class OrderAccounting {
 
   /** Adds a partial refund, or a refund of a payment other than the order's own. */
   public static OrderView addRefund(OrderView order, OrderLedger.Refund refund, long wallMillis) {
-    OrderView noted = order.withLedger(order.ledger().with(refund), wallMillis);
+    OrderView updatedOrder = order.withLedger(order.ledger().with(refund), wallMillis);
     boolean settled =
-        order.isCorrected() && order.state() == OrderState.REFUND_DUE && ownRefundDue(noted) == 0;
+        order.isCorrected()
+            && order.state() == OrderState.REFUND_DUE
+            && ownRefundDue(updatedOrder) == 0;
     return settled
-        ? noted.withPayment(OrderState.REFUNDED, wallMillis, order.payment(), refund.refund())
-        : noted;
+        ? updatedOrder.withPayment(
+            OrderState.REFUNDED, wallMillis, order.payment(), refund.refund())
+        : updatedOrder;
   }
 
   /** Records a failed refund, whose amount is due again. */
-  public static OrderView failRefund(OrderView order, String failed, long wallMillis) {
-    OrderView markedOrder = order.withAnnotations(order.annotations().withFailedRefund(failed));
+  public static OrderView failRefund(OrderView order, String failedRefund, long wallMillis) {
+    OrderView markedOrder =
+        order.withAnnotations(order.annotations().withFailedRefund(failedRefund));
     if (order.state() == OrderState.REFUNDED) {
       OrderView updatedOrder =
           markedOrder
-              .withLedger(ledgerWith(order, order.corrections()).withoutRefund(failed), wallMillis)
+              .withLedger(
+                  ledgerWith(order, order.corrections()).withoutRefund(failedRefund), wallMillis)
               .withPayment(OrderState.REFUND_DUE, wallMillis, order.payment(), "");
       if (ownRefundDue(updatedOrder) > 0) {
         return updatedOrder;
       }
     }
-    String settledBy = order.refund().equals(failed) ? "" : order.refund();
+    String settledBy = order.refund().equals(failedRefund) ? "" : order.refund();
     return markedOrder
-        .withLedger(order.ledger().withoutRefund(failed), wallMillis)
+        .withLedger(order.ledger().withoutRefund(failedRefund), wallMillis)
         .withPayment(order.state(), wallMillis, order.payment(), settledBy);
   }
 

@@ -255,9 +255,12 @@ public final class OutcomeCache {
           new Entered(entry.event(), entry.token(), entry.deadlineLogMillis() + millis);
       case TokenExtended extension ->
           new TokenExtended(extension.token(), extension.deadlineLogMillis() + millis);
-      case OrderOpened opened ->
+      case OrderOpened opening ->
           new OrderOpened(
-              opened.order(), opened.payByLogMillis() + millis, opened.currency(), opened.total());
+              opening.order(),
+              opening.payByLogMillis() + millis,
+              opening.currency(),
+              opening.total());
       default -> outcome;
     };
   }

@@ -35,10 +35,12 @@ public final class PlacementGroupStateTransfer {
       return;
     }
     events(group).forEach(event -> state.events().setFrozen(event, true));
-    List<ParkedToken> parked = parkHolds();
+    List<ParkedToken> parkedTokens = parkHolds();
     state
         .groups()
-        .put(PlacementGroupMoveRecord.frozen(before, epoch, toShard, state.logMillis(), parked));
+        .put(
+            PlacementGroupMoveRecord.frozen(
+                before, epoch, toShard, state.logMillis(), parkedTokens));
     state.orders().freeze(group);
   }
 

@@ -49,8 +49,9 @@ final class PromoCodeUsageTable {
     events.remove(event);
   }
 
-  private static @Nullable PromoCodeUsage adjustUsage(PromoCodeUsage use, int orders, long saved) {
+  private static @Nullable PromoCodeUsage adjustUsage(
+      PromoCodeUsage use, int orders, long discount) {
     int left = use.orders() + orders;
-    return left == 0 ? null : new PromoCodeUsage(use.code(), left, use.saved() + saved);
+    return left == 0 ? null : new PromoCodeUsage(use.code(), left, use.saved() + discount);
   }
 }

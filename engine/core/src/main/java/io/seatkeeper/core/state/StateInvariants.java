@@ -108,9 +108,9 @@ final class StateInvariants {
         throw new InvariantBrokenException("held objects have a token");
       }
       boolean listed = false;
-      int[] held = parkedToken.holdings();
-      for (int i = 0; i < held.length; i += 3) {
-        listed |= held[i] == number && held[i + 1] == object && held[i + 2] == people;
+      int[] holdings = parkedToken.holdings();
+      for (int i = 0; i < holdings.length; i += 3) {
+        listed |= holdings[i] == number && holdings[i + 1] == object && holdings[i + 2] == people;
       }
       require(listed, "token's list");
       return parkedToken.buyer();

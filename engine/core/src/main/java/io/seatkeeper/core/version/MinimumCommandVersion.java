@@ -219,7 +219,8 @@ public final class MinimumCommandVersion {
 
   private static int ofOrder(OrderCommand command) {
     return switch (command) {
-      case OpenOrder open when !open.note().source().isEmpty() -> ORDER_SOURCES.sinceVersion();
+      case OpenOrder request when !request.note().source().isEmpty() ->
+          ORDER_SOURCES.sinceVersion();
       case OpenOrder(_, _, _, _, _, _, _, OrderCode code, boolean withoutFees, ShopNote note) ->
           withoutFees || !note.isNone()
               ? SHOP_NOTES.sinceVersion()

@@ -193,13 +193,14 @@ public final class WaitingList implements WaitingListView {
         + usedQueueEntries.stream().mapToLong(this::queueEntryHashTerm).sum();
   }
 
-  private long hashTerm(Header of) {
-    long term = StateHash.fold(StateHash.fold(salt ^ HEADER, of.mode().number()), of.holdToken());
-    term = StateHash.fold(StateHash.fold(term, of.joins()), of.tokens());
-    for (String type : of.hiddenTypes()) {
+  private long hashTerm(Header header) {
+    long term =
+        StateHash.fold(StateHash.fold(salt ^ HEADER, header.mode().number()), header.holdToken());
+    term = StateHash.fold(StateHash.fold(term, header.joins()), header.tokens());
+    for (String type : header.hiddenTypes()) {
       term = StateHash.fold(term, StateHash.of(type));
     }
-    return of.equals(Header.NEW) ? 0 : StateHash.mix(StateHash.fold(term, of.roomPeople()));
+    return header.equals(Header.NEW) ? 0 : StateHash.mix(StateHash.fold(term, header.roomPeople()));
   }
 
   private long hashTerm(WaitingListEntry entry) {

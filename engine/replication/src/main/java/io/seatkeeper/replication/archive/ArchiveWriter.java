@@ -84,9 +84,11 @@ public final class ArchiveWriter {
     long index = request.number();
     byte[] bytes = request.bytes();
     Drop command = (Drop) CommandCodec.decode(bytes, 0, bytes.length).command();
-    CausalToken own = shard.status().token();
+    CausalToken ownToken = shard.status().token();
     shard
-        .await(new CausalToken(own.incarnation(), own.group(), own.epoch(), index), CATCH_UP)
+        .await(
+            new CausalToken(ownToken.incarnation(), ownToken.group(), ownToken.epoch(), index),
+            CATCH_UP)
         .get();
     ArchiveContent content = contents.apply(command);
     if (content == null || content.archive().contentHash() != command.contentHash()) {

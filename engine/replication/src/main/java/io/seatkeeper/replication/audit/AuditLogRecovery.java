@@ -42,10 +42,12 @@ final class AuditLogRecovery {
    * @throws AuditDamagedException when an audit log is shorter than its head, or its newest segment
    *     is corrupt
    */
-  Result recover(List<AuditHead> heads, IntPredicate archived) throws IOException {
+  Result recover(List<AuditHead> heads, IntPredicate isArchived) throws IOException {
     DurableFiles.createDirectories(root);
     List<AuditHead> openHeads =
-        heads.stream().filter(head -> !(archived.test(head.event()) && endsAtHead(head))).toList();
+        heads.stream()
+            .filter(head -> !(isArchived.test(head.event()) && endsAtHead(head)))
+            .toList();
     openHeads.parallelStream().forEach(this::verify);
     Set<Integer> givenUp = new HashSet<>();
     for (AuditHead head : openHeads) {

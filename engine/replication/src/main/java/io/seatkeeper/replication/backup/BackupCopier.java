@@ -310,11 +310,12 @@ public final class BackupCopier {
   }
 
   /** Fills the rest with zeros, which the reader of a segment reports and skips. */
-  private static void keepOnly(List<Range> intact, long length, Path segment) throws IOException {
+  private static void keepOnly(List<Range> intactRanges, long length, Path segment)
+      throws IOException {
     byte[] zeros = new byte[BackupSegment.BUFFER_BYTES];
     try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
       file.setLength(length);
-      List<Range> ranges = new ArrayList<>(intact);
+      List<Range> ranges = new ArrayList<>(intactRanges);
       ranges.add(new Range(length, length));
       for (Range range : ranges) {
         long end = Math.min(range.start(), length);

@@ -164,15 +164,16 @@ final class BackupSegment {
   }
 
   /** Writes the head of a plain file, and has each batch of an encrypted one appended to it. */
-  static void decrypt(Path file, OutputStream plain, BatchDecryption batches) throws IOException {
+  static void decrypt(Path file, OutputStream plaintext, BatchDecryption batches)
+      throws IOException {
     long incarnation = incarnationOf(file);
-    plain.write(fileHeader(false, incarnation));
+    plaintext.write(fileHeader(false, incarnation));
     try (BackupSegmentReader reader = new BackupSegmentReader(file, incarnation)) {
       while (true) {
         Entry batch = reader.nextEntry();
         if (reader.skippedDamage()) {
           // An invalid entry, so that the copy is damaged in the same place.
-          plain.write(new byte[8 + PLACE_BYTES]);
+          plaintext.write(new byte[8 + PLACE_BYTES]);
         }
         if (batch == null) {
           return;

@@ -254,8 +254,8 @@ public final class ContinuousBackup implements AutoCloseable {
 
   /** A failure here does not make this cluster's backup fail. */
   private void deleteReplacedClusters() {
-    UUID replaces = node.identity().replaces();
-    if (replaces == null) {
+    UUID replacedCluster = node.identity().replaces();
+    if (replacedCluster == null) {
       return;
     }
     boolean current =
@@ -264,7 +264,10 @@ public final class ContinuousBackup implements AutoCloseable {
     replacedNanos = time.nanos();
     try {
       cleaner.deleteReplaced(
-          ownFolder(generation), replaces, current && released.getAsBoolean(), time.millis());
+          ownFolder(generation),
+          replacedCluster,
+          current && released.getAsBoolean(),
+          time.millis());
     } catch (IOException e) {
       LOGGER.warn("Could not delete the backups of earlier clusters; will retry: {}", e.toString());
       replacedNanos += CLEANUP_NANOS;

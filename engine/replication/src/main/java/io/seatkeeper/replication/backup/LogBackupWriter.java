@@ -169,10 +169,11 @@ final class LogBackupWriter {
     if (!replica.isSalesLog() && last.position().index() < log.getStartIndex()) {
       return;
     }
-    LogEntryProto own = log.get(last.position().index());
-    if (own == null
-        || own.getTerm() != last.position().term()
-        || !Arrays.equals(plaintext(new Entry(last.position(), commandBytes(own))), last.bytes())) {
+    LogEntryProto ownEntry = log.get(last.position().index());
+    if (ownEntry == null
+        || ownEntry.getTerm() != last.position().term()
+        || !Arrays.equals(
+            plaintext(new Entry(last.position(), commandBytes(ownEntry))), last.bytes())) {
       throw new HistoryMismatchException(
           folder.path() + " ends with an entry that is not in the log");
     }
@@ -189,14 +190,15 @@ final class LogBackupWriter {
 
   private void copyEntries() throws IOException, InterruptedException {
     RaftLog log = replica.member().division().getRaftLog();
-    long applied = replica.appliedState().index();
-    if (copied < applied && (copied < 0 ? newestSnapshot() != null : log.get(copied + 1) == null)) {
+    long appliedIndex = replica.appliedState().index();
+    if (copied < appliedIndex
+        && (copied < 0 ? newestSnapshot() != null : log.get(copied + 1) == null)) {
       copyState();
     }
     BackupSegment.Writer to = segmentWriter();
     long bytes = 0;
     long wallMillis = copiedWallMillis;
-    for (long index = copied + 1; index <= applied; index++) {
+    for (long index = copied + 1; index <= appliedIndex; index++) {
       LogEntryProto entry = log.get(index);
       if (entry == null) {
         // It was cleared away just now: the next round begins with a snapshot.
@@ -206,13 +208,13 @@ final class LogBackupWriter {
       to.add(copy);
       wallMillis = Math.max(wallMillis, copy.wallMillis());
       bytes += copy.bytes().length;
-      if (bytes >= PIECE_BYTES || index == applied) {
+      if (bytes >= PIECE_BYTES || index == appliedIndex) {
         to.force();
         copied = index;
         durable = index;
         copiedWallMillis = wallMillis;
         bytes = 0;
-        if (index < applied) {
+        if (index < appliedIndex) {
           time.sleep(Duration.ofMillis(PAUSE_MILLIS));
         }
       }
@@ -315,7 +317,7 @@ final class LogBackupWriter {
     try (Stream<Path> paths = Files.walk(auditRoot)) {
       files = paths.filter(Files::isRegularFile).toList();
     }
-    Path aside = folder.path().resolve("trail" + UNFINISHED);
+    Path tempFolder = folder.path().resolve("trail" + UNFINISHED);
     ArchiveFolder archives = new ArchiveFolder(auditRoot);
     LongUnaryOperator sizes = encryption.encryptedSizeFunction();
     for (Path file : files) {
@@ -327,10 +329,13 @@ final class LogBackupWriter {
               : target.toFile().length() != sizes.applyAsLong(Files.size(file));
       if (due) {
         folder.create(Objects.requireNonNull(target.getParent()));
-        byte[] digest = encryption.copy(file, aside);
-        sign(target, new Range(0, Files.size(aside)), digest);
+        byte[] digest = encryption.copy(file, tempFolder);
+        sign(target, new Range(0, Files.size(tempFolder)), digest);
         Files.move(
-            aside, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            tempFolder,
+            target,
+            StandardCopyOption.ATOMIC_MOVE,
+            StandardCopyOption.REPLACE_EXISTING);
       }
     }
     if (Files.isDirectory(folder.auditFolder())) {

@@ -75,10 +75,11 @@ final class StaleBackupCleaner {
    * Deletes the folders of the clusters that this one was restored from, and of abandoned restores
    * of those, once its own backup has taken their place.
    *
-   * @param own the node folder that is being written
+   * @param ownFolder the node folder that is being written
    * @param ready false while the own backup is behind, or this cluster may be a mere copy
    */
-  void deleteReplaced(Path own, UUID replaces, boolean ready, long nowMillis) throws IOException {
+  void deleteReplaced(Path ownFolder, UUID replacedCluster, boolean ready, long nowMillis)
+      throws IOException {
     Path root = Objects.requireNonNull(cluster.path().getParent());
     List<ClusterBackupFolder> others =
         ClusterBackupFolder.listIn(root).stream()
@@ -87,7 +88,7 @@ final class StaleBackupCleaner {
                     !other.cluster().equals(cluster.cluster())
                         && !other.path().equals(root.toAbsolutePath().normalize()))
             .toList();
-    Lineage lineage = recordLineage(own, replaces, others);
+    Lineage lineage = recordLineage(ownFolder, replacedCluster, others);
     if (lineage == null || nowMillis - lineage.sinceMillis <= keepMillis) {
       return;
     }
@@ -116,37 +117,39 @@ final class StaleBackupCleaner {
   }
 
   /** A relative that went on beside this cluster is another installation. */
-  private static boolean isReplaced(ClusterBackupFolder other, long writtenMillis, Lineage own)
-      throws IOException {
-    if (own.ancestors.contains(other.cluster())) {
+  private static boolean isReplaced(
+      ClusterBackupFolder other, long writtenMillis, Lineage ownLineage) throws IOException {
+    if (ownLineage.ancestors.contains(other.cluster())) {
       // Its last nodes may have been stopped only after the restore.
-      return writtenMillis <= own.sinceMillis + GONE_MILLIS;
+      return writtenMillis <= ownLineage.sinceMillis + GONE_MILLIS;
     }
     Lineage otherLineage = readLineage(other);
     return otherLineage != null
-        && writtenMillis <= own.sinceMillis
-        && !Collections.disjoint(otherLineage.ancestors, own.ancestors);
+        && writtenMillis <= ownLineage.sinceMillis
+        && !Collections.disjoint(otherLineage.ancestors, ownLineage.ancestors);
   }
 
   /** Each node's folder has it, because any may be deleted. Null while nothing is backed up. */
-  private @Nullable Lineage recordLineage(Path own, UUID replaces, List<ClusterBackupFolder> others)
-      throws IOException {
+  private @Nullable Lineage recordLineage(
+      Path ownFolder, UUID replacedCluster, List<ClusterBackupFolder> others) throws IOException {
     Lineage lineage = readLineage(cluster);
     if (lineage == null) {
-      List<LogBackupFolder.State> states = cluster.logFolder(own, DataDirectory.MAIN).states();
+      List<LogBackupFolder.State> states =
+          cluster.logFolder(ownFolder, DataDirectory.MAIN).states();
       if (states.isEmpty()) {
         return null;
       }
-      Set<String> ancestors = new TreeSet<>(Set.of(replaces.toString()));
+      Set<String> ancestors = new TreeSet<>(Set.of(replacedCluster.toString()));
       for (ClusterBackupFolder other : others) {
-        Lineage its = other.cluster().equals(replaces.toString()) ? readLineage(other) : null;
-        ancestors.addAll(its == null ? Set.of() : its.ancestors);
+        Lineage otherLineage =
+            other.cluster().equals(replacedCluster.toString()) ? readLineage(other) : null;
+        ancestors.addAll(otherLineage == null ? Set.of() : otherLineage.ancestors);
       }
       lineage = new Lineage(states.getFirst().wallMillis(), ancestors);
     }
-    if (!Files.exists(own.resolve(LINEAGE))) {
+    if (!Files.exists(ownFolder.resolve(LINEAGE))) {
       String text = lineage.sinceMillis + "\n" + String.join("\n", lineage.ancestors) + "\n";
-      DurableFiles.replace(own.resolve(LINEAGE), text.getBytes(StandardCharsets.UTF_8));
+      DurableFiles.replace(ownFolder.resolve(LINEAGE), text.getBytes(StandardCharsets.UTF_8));
     }
     return lineage;
   }

@@ -95,7 +95,7 @@ public record SignatureFile(Path root, Path file) {
    * @param copy has that content; whoever goes on to use it must keep it where nobody can change it
    */
   public Verdict verify(BackupKeys keys, Path copy) throws IOException {
-    List<Range> intact = new ArrayList<>();
+    List<Range> intactRanges = new ArrayList<>();
     Set<String> signers = keys.ids();
     String signature = "";
     try (FileChannel content = FileChannel.open(copy);
@@ -110,7 +110,7 @@ public record SignatureFile(Path root, Path file) {
         }
         signature = line.group(5);
         Range range = new Range(Long.parseLong(line.group(2)), Long.parseLong(line.group(3)));
-        long intactEnd = intact.isEmpty() ? -1 : intact.getLast().end;
+        long intactEnd = intactRanges.isEmpty() ? -1 : intactRanges.getLast().end;
         Set<String> ids = keys.signers(statement(line.group(1)), signature);
         if (ids.isEmpty() || range.end <= intactEnd) {
           continue;
@@ -120,15 +120,17 @@ public record SignatureFile(Path root, Path file) {
           complete = Math.min(complete, range.start);
         } else if (digestOf(content, range).equals(line.group(4))) {
           signers.retainAll(ids);
-          intact.add(
-              range.start <= intactEnd ? new Range(intact.removeLast().start, range.end) : range);
+          intactRanges.add(
+              range.start <= intactEnd
+                  ? new Range(intactRanges.removeLast().start, range.end)
+                  : range);
         }
       }
       String rejection =
-          intact.equals(List.of(new Range(0, signedLength)))
+          intactRanges.equals(List.of(new Range(0, signedLength)))
               ? UNSIGNED_END
               : keys.rejectionOf(signature);
-      return new Verdict(intact, complete, signedLength, signers, rejection);
+      return new Verdict(intactRanges, complete, signedLength, signers, rejection);
     }
   }
 

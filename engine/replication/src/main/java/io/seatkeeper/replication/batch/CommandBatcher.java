@@ -119,7 +119,10 @@ public final class CommandBatcher implements AutoCloseable {
    *     batcher's reply thread
    */
   public CompletableFuture<Reply> submit(
-      byte[] command, CommandTrace trace, CancellationCheck wanted, @Nullable Executor executor) {
+      byte[] command,
+      CommandTrace trace,
+      CancellationCheck cancellation,
+      @Nullable Executor executor) {
     CompletableFuture<Reply> caller = new CompletableFuture<>();
     ShardException rejection =
         accepting && leading
@@ -129,7 +132,7 @@ public final class CommandBatcher implements AutoCloseable {
                     caller,
                     replyDispatcher.executorOrDefault(executor),
                     trace,
-                    wanted,
+                    cancellation,
                     time.nanos()))
             : ReplyDispatcher.unavailableError();
     if (rejection != null) {

@@ -39,13 +39,14 @@ public final class ForwardMessage {
   public record ForwardRequest(String group, List<byte[]> commands, List<String> contexts) {
     public byte[] toBytes() {
       PeerWriter writer = new PeerWriter().text(group).list(commands, PeerWriter::bytes);
-      List<Integer> traced =
+      List<Integer> tracedPositions =
           IntStream.range(0, contexts.size())
               .filter(position -> !contexts.get(position).isEmpty())
               .boxed()
               .toList();
-      if (!traced.isEmpty()) {
-        writer.list(traced, (to, position) -> to.number(position).text(contexts.get(position)));
+      if (!tracedPositions.isEmpty()) {
+        writer.list(
+            tracedPositions, (to, position) -> to.number(position).text(contexts.get(position)));
       }
       return writer.toBytes();
     }

@@ -334,18 +334,20 @@ public final class LeaderForwarder implements AutoCloseable {
     }
   }
 
-  private void retryOrFail(PendingCommand pending, ShardException why) {
-    if (why instanceof ShardUnavailableException) {
+  private void retryOrFail(PendingCommand pendingCommand, ShardException cause) {
+    if (cause instanceof ShardUnavailableException) {
       backOff();
-      enqueue(pending);
-    } else if (why instanceof OutcomeUnknownException && pending.repeatable) {
-      pending.uncertain = true;
+      enqueue(pendingCommand);
+    } else if (cause instanceof OutcomeUnknownException && pendingCommand.repeatable) {
+      pendingCommand.uncertain = true;
       backOff();
-      enqueue(pending);
+      enqueue(pendingCommand);
     } else {
       fail(
-          pending,
-          why instanceof ShardOverloadedException && pending.uncertain ? outcomeUnknown() : why);
+          pendingCommand,
+          cause instanceof ShardOverloadedException && pendingCommand.uncertain
+              ? outcomeUnknown()
+              : cause);
     }
   }
 
@@ -387,12 +389,13 @@ public final class LeaderForwarder implements AutoCloseable {
    * Commands wait out an election, which takes a second or two. After a longer time without a
    * leader they are rejected at once, because they use capacity that other shards' requests need.
    */
-  private boolean isTimedOut(PendingCommand pending, long now) {
-    if (pending.uncertain) {
-      return now - pending.enqueuedNanos > Duration.ofMillis(bounds.answerMillis()).toNanos();
+  private boolean isTimedOut(PendingCommand pendingCommand, long now) {
+    if (pendingCommand.uncertain) {
+      return now - pendingCommand.enqueuedNanos
+          > Duration.ofMillis(bounds.answerMillis()).toNanos();
     }
     long timeout = Math.min(bounds.answerMillis(), NO_LEADER_MILLIS);
-    long leaderless = Math.max(now - pending.enqueuedNanos, now - ledNanos);
+    long leaderless = Math.max(now - pendingCommand.enqueuedNanos, now - ledNanos);
     return leaderless > Duration.ofMillis(timeout).toNanos();
   }
 

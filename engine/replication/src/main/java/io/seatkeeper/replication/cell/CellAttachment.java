@@ -73,11 +73,13 @@ public final class CellAttachment {
       throw new PeerRefusedException("The node is starting, or its cluster has no cells.");
     }
     data.requirePromoted();
-    Cell own = registry.describeOwnCell();
+    Cell ownCell = registry.describeOwnCell();
     List<Cell> introducedCells = new ArrayList<>();
     for (Cell other :
-        directory.isPrimary() ? directory.without(own).active() : List.of(directory.primary())) {
-      Cell current = introduce(own, other);
+        directory.isPrimary()
+            ? directory.without(ownCell).active()
+            : List.of(directory.primary())) {
+      Cell current = introduce(ownCell, other);
       registry.replace(current);
       introducedCells.add(current);
     }
@@ -94,7 +96,7 @@ public final class CellAttachment {
       }
     }
     // Until now this cell has rejected the others' calls, so none has copied its older data.
-    registry.replace(own);
+    registry.replace(ownCell);
     return new byte[0];
   }
 
@@ -125,17 +127,19 @@ public final class CellAttachment {
       throw new PeerRefusedException("This node does not lead that cell.");
     }
     Cell restoredCell = Cell.parse(request.text());
-    Cell known =
+    Cell knownCell =
         directory
             .find(restoredCell.number())
             .filter(cell -> !Collections.disjoint(cell.incarnations(), restoredCell.incarnations()))
             .orElse(null);
-    if (known == null) {
+    if (knownCell == null) {
       return rejection(
           "The cell " + restoredCell.name() + " was removed, or belongs to another cluster.");
     }
-    if (!known.cluster().equals(restoredCell.cluster()) && registry.channels().isLed(known)) {
-      return rejection("The original cell " + known.name() + " is still running. Stop it first.");
+    if (!knownCell.cluster().equals(restoredCell.cluster())
+        && registry.channels().isLed(knownCell)) {
+      return rejection(
+          "The original cell " + knownCell.name() + " is still running. Stop it first.");
     }
     registry.replace(restoredCell);
     return new PeerWriter().bool(true).text(registry.describeOwnCell().toLine()).toBytes();

@@ -156,7 +156,9 @@ public final class CellRegistry implements AutoCloseable {
     Cell knownCell = router.cells().own();
     return describeOwnCell(
         knownCell.name(),
-        knownCell.incarnations().stream().filter(each -> each != identity.incarnation()).toList());
+        knownCell.incarnations().stream()
+            .filter(incarnation -> incarnation != identity.incarnation())
+            .toList());
   }
 
   private Cell describeOwnCell(String name, List<Long> incarnations) {
@@ -236,9 +238,10 @@ public final class CellRegistry implements AutoCloseable {
 
   private synchronized byte[] add(PeerReader request) throws InterruptedException {
     String name = request.text();
-    CellDirectory stored = latest();
+    CellDirectory storedDirectory = latest();
     ShardSetup.requireMinimumVersion(catalogue.shard());
-    CellDirectory directory = stored.others().isEmpty() ? becomePrimary() : stored;
+    CellDirectory directory =
+        storedDirectory.others().isEmpty() ? becomePrimary() : storedDirectory;
     if (directory.find(identity.cluster()).isEmpty()) {
       throw new PeerRefusedException(
           "The primary cell was restored. Run 'admin cells --attach' on it first.");

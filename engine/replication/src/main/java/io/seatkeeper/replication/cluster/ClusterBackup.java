@@ -156,10 +156,13 @@ public final class ClusterBackup {
   }
 
   private static void requireConsistent(
-      List<ShardPlacementView> before, List<ShardPlacementView> after, Set<String> copied) {
+      List<ShardPlacementView> before, List<ShardPlacementView> after, Set<String> copiedShards) {
     requireNoMoves(before, after);
     if (!after.stream()
-        .allMatch(each -> copied.contains(each.shard()) || Cell.ofPlacement(each).isPresent())) {
+        .allMatch(
+            placement ->
+                copiedShards.contains(placement.shard())
+                    || Cell.ofPlacement(placement).isPresent())) {
       throw new PeerRefusedException(
           "A shard was added during the backup, which was not finished. Try again.");
     }

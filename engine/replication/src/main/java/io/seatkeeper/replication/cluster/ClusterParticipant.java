@@ -321,7 +321,10 @@ public final class ClusterParticipant implements AutoCloseable {
     if (isSameCluster(status) || status.cells().self() == cells.get().self()) {
       return true;
     }
-    status.cells().find(identity.cluster()).ifPresent(own -> registeredAddresses = own.addresses());
+    status
+        .cells()
+        .find(identity.cluster())
+        .ifPresent(cell -> registeredAddresses = cell.addresses());
     return false;
   }
 

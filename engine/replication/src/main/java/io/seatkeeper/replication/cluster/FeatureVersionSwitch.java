@@ -59,7 +59,8 @@ final class FeatureVersionSwitch {
       }
     }
     requireSupport(own.get(), version);
-    calls.forEach((member, answer) -> requireSupport(awaitStatus(group, member, answer), version));
+    calls.forEach(
+        (member, response) -> requireSupport(awaitStatus(group, member, response), version));
     submit(replica, version);
     LOGGER.info("{} is now at feature version {}", group, version);
   }

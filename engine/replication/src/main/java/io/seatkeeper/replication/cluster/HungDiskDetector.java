@@ -85,21 +85,23 @@ final class HungDiskDetector implements AutoCloseable {
   private void checkLog(RaftGroupMember group, FlushStallTimer timer) {
     try {
       RaftServer.Division division = group.division();
-      long flushed = division.getRaftLog().getFlushIndex();
+      long flushIndex = division.getRaftLog().getFlushIndex();
       TermIndex last = division.getRaftLog().getLastEntryTermIndex();
       long now = time.nanos();
       long stillMillis =
-          timer.stalledMillis(flushed, last == null ? flushed : last.getIndex(), DISK_TIME.nanos());
+          timer.stalledMillis(
+              flushIndex, last == null ? flushIndex : last.getIndex(), DISK_TIME.nanos());
       if (stillMillis >= DiskProbation.STEADY_MILLIS) {
         probation.recordStall(now);
       }
       if (stillMillis >= hungMillis && last != null && division.getInfo().isLeader()) {
-        List<RaftPeer> ready = group.votersWithEntry(last.getIndex());
-        if (2 * ready.size() > group.members().getCurrentPeers().size() && handingOver.add(group)) {
+        List<RaftPeer> candidates = group.votersWithEntry(last.getIndex());
+        if (2 * candidates.size() > group.members().getCurrentPeers().size()
+            && handingOver.add(group)) {
           probation.recordFailure(now);
           group.setAvoidsLeading(true);
           // The library may wait for the disk itself.
-          Thread.startVirtualThread(() -> transferLeadership(group, ready));
+          Thread.startVirtualThread(() -> transferLeadership(group, candidates));
         }
       }
     } catch (IOException | IllegalStateException e) {

@@ -175,11 +175,15 @@ public final class LocalShard implements Shard {
     if (!applied.isContended() || !batcher.acceptsRequests() || !onlyVoter.getAsBoolean()) {
       return null;
     }
-    AppliedShard.EarlyRejection taken = applied.rejectIfTaken(time.logMillis(), request);
-    return taken == null
+    AppliedShard.EarlyRejection rejection = applied.rejectIfTaken(time.logMillis(), request);
+    return rejection == null
         ? null
         : new Reply(
-            taken.index(), taken.logMillis(), taken.rejection(), false, tokenAt(taken.index()));
+            rejection.index(),
+            rejection.logMillis(),
+            rejection.rejection(),
+            false,
+            tokenAt(rejection.index()));
   }
 
   /** Forwards a command that failed because this node lost leadership. */

@@ -200,15 +200,17 @@ final class MembershipController implements AutoCloseable {
   }
 
   /** Changes a log's members, unless they have changed since the decision. */
-  void changeMembers(RaftGroupMember member, RaftMembers members, String what) throws IOException {
-    changeMembers(member, members, 0, what);
+  void changeMembers(RaftGroupMember member, RaftMembers members, String description)
+      throws IOException {
+    changeMembers(member, members, 0, description);
   }
 
   private synchronized void changeMembers(
-      RaftGroupMember member, RaftMembers decided, int priority, String what) throws IOException {
-    decided.updateAddress(node.self());
-    RaftMembers members = decided.withPriority(priority);
-    LOGGER.atInfo().addKeyValue("shard", member.group()).log("{} {}", member.group(), what);
+      RaftGroupMember member, RaftMembers newMembers, int priority, String description)
+      throws IOException {
+    newMembers.updateAddress(node.self());
+    RaftMembers members = newMembers.withPriority(priority);
+    LOGGER.atInfo().addKeyValue("shard", member.group()).log("{} {}", member.group(), description);
     steps.onStep(member.group(), MembershipStep.DECIDED);
     Throwable failure;
     try {
@@ -321,11 +323,13 @@ final class MembershipController implements AutoCloseable {
   }
 
   private RaftPeer bestReplacement(
-      RaftGroupMember member, List<RaftPeer> ready, @Nullable RaftPeer leaving) {
+      RaftGroupMember member, List<RaftPeer> candidates, @Nullable RaftPeer leavingVoter) {
     Comparator<String> order =
         new PlacementPlanner(topology.get(), Map.of())
-            .replacementOrder(member.group(), leaving == null ? "" : leaving.getId().toString());
-    return Collections.min(ready, Comparator.comparing(peer -> peer.getId().toString(), order));
+            .replacementOrder(
+                member.group(), leavingVoter == null ? "" : leavingVoter.getId().toString());
+    return Collections.min(
+        candidates, Comparator.comparing(peer -> peer.getId().toString(), order));
   }
 
   /**
@@ -359,9 +363,10 @@ final class MembershipController implements AutoCloseable {
    * @param successor the node that must get the vote; null for any, if there is one
    */
   synchronized void removeMember(
-      RaftGroupMember member, RaftPeer leaving, @Nullable RaftPeer successor) throws IOException {
+      RaftGroupMember member, RaftPeer leavingVoter, @Nullable RaftPeer successor)
+      throws IOException {
     RaftMembers members = RaftMembers.of(member.members());
-    if (members.isVoter(leaving.getId())) {
+    if (members.isVoter(leavingVoter.getId())) {
       List<RaftPeer> candidates = promotablePeers(member, members);
       // Where the heir has a vote already, any other node keeps the number of voters up.
       if (successor != null && !members.isVoter(successor.getId())) {
@@ -372,12 +377,16 @@ final class MembershipController implements AutoCloseable {
         }
       }
       if (!candidates.isEmpty()) {
-        promote(member, bestReplacement(member, candidates, leaving), leaving, "which is leaving");
+        promote(
+            member,
+            bestReplacement(member, candidates, leavingVoter),
+            leavingVoter,
+            "which is leaving");
         return;
       }
     }
-    members.remove(leaving.getId());
-    changeMembers(member, members, "removes " + leaving.getId() + " permanently");
+    members.remove(leavingVoter.getId());
+    changeMembers(member, members, "removes " + leavingVoter.getId() + " permanently");
   }
 
   /** The silence of each of some members, other than this node. */

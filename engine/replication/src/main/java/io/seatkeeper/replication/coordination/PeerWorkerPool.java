@@ -100,7 +100,9 @@ public final class PeerWorkerPool implements WorkerPool {
         .skip(1)
         .filter(node -> !isSuspended(node, kind))
         .filter(
-            node -> node.groups().stream().anyMatch(its -> its.group().equals(log) && its.leads()))
+            node ->
+                node.groups().stream()
+                    .anyMatch(group -> group.group().equals(log) && group.leads()))
         .findFirst()
         .map(node -> new Peer(this, node.address(), kind));
   }
@@ -158,7 +160,10 @@ public final class PeerWorkerPool implements WorkerPool {
   }
 
   private List<LocalShard> logs() {
-    return replicas.get().stream().filter(each -> !each.isPending()).map(Replica::shard).toList();
+    return replicas.get().stream()
+        .filter(replica -> !replica.isPending())
+        .map(Replica::shard)
+        .toList();
   }
 
   private record Peer(PeerWorkerPool pool, String address, String kind) implements Worker {

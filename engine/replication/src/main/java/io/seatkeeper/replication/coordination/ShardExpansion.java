@@ -90,8 +90,9 @@ public final class ShardExpansion {
     if (shards == 1) {
       ShardSetup.prepareSoleShard(catalogue.shard());
     }
-    int active = identity.salesLogs(addedShards.activated()::containsKey).size();
-    List<String> names = identity.salesLogs(_ -> true).subList(active, active + (int) count);
+    int activeCount = identity.salesLogs(addedShards.activated()::containsKey).size();
+    List<String> names =
+        identity.salesLogs(_ -> true).subList(activeCount, activeCount + (int) count);
     for (String name : names) {
       if (!addedShards.announced().containsKey(name)) {
         documents.create(

@@ -81,17 +81,19 @@ final class ShardLoader implements AutoCloseable {
   /** Takes the steps that are possible now. */
   void loadAddedShards() throws InterruptedException {
     try {
-      AddedShards added = addedShards();
-      List<String> names = identity.salesLogs(added.announced()::containsKey);
+      AddedShards addedShards = addedShards();
+      List<String> names = identity.salesLogs(addedShards.announced()::containsKey);
       for (int ordinal = identity.salesLogs().size();
           ordinal < names.size() && !task.isCancelled();
           ordinal++) {
         String name = names.get(ordinal);
         serveWhenReady(
-            open(name, Objects.requireNonNull(added.announced().get(name))), ordinal, added);
+            open(name, Objects.requireNonNull(addedShards.announced().get(name))),
+            ordinal,
+            addedShards);
       }
       if (expansion != null) {
-        expansion.activate(added);
+        expansion.activate(addedShards);
       }
     } catch (PeerRefusedException | ShardException e) {
       LOGGER.info("Could not set up an added shard; will retry: {}", e.getMessage());

@@ -72,15 +72,15 @@ final class PeerConnection implements FrameTransport.Listener {
                 });
   }
 
-  private void onConnected(FrameTransport made) {
+  private void onConnected(FrameTransport newTransport) {
     if (ended) {
-      made.close();
+      newTransport.close();
       return;
     }
-    transport = made;
+    transport = newTransport;
     receivedNanos = TimeSource.SYSTEM.nanos();
     new LinkedHashMap<>(waiting)
-        .forEach((id, call) -> made.send(id, call.call().method(), call.call().request()));
+        .forEach((id, call) -> newTransport.send(id, call.call().method(), call.call().request()));
   }
 
   boolean acceptsCalls() {

@@ -94,7 +94,8 @@ public enum PeerMethod {
   RETIRE_CELL(39, Lane.OTHER);
 
   private static final Map<Byte, PeerMethod> BY_NUMBER =
-      Stream.of(values()).collect(Collectors.toUnmodifiableMap(PeerMethod::number, each -> each));
+      Stream.of(values())
+          .collect(Collectors.toUnmodifiableMap(PeerMethod::number, method -> method));
 
   private final byte number;
   private final Lane lane;

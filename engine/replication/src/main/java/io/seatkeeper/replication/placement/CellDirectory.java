@@ -31,7 +31,8 @@ public record CellDirectory(int self, List<Cell> all) {
       return NONE;
     }
     return catalogue.workspaces().stream()
-        .flatMap(each -> Stream.ofNullable(catalogue.document(each.workspace(), DOCUMENT)))
+        .flatMap(
+            workspace -> Stream.ofNullable(catalogue.document(workspace.workspace(), DOCUMENT)))
         .max(Comparator.comparingLong(StoredDocument::revision))
         .map(document -> parse(new String(document.bytes().toArray(), UTF_8)))
         .orElse(NONE);

@@ -32,9 +32,11 @@ public enum FailureDomain {
 
   /** The largest domain whose loss leaves a majority of all {@code voters}. */
   static FailureDomain largestSurvivedBy(List<Machine> machines, int voters) {
-    int spare = machines.size() - majorityOf(voters);
+    int spareCount = machines.size() - majorityOf(voters);
     return Stream.of(REGION, ZONE, NODE)
-        .filter(domain -> spare > 0 && domain.nodeCounts(machines).allMatch(size -> size <= spare))
+        .filter(
+            domain ->
+                spareCount > 0 && domain.nodeCounts(machines).allMatch(size -> size <= spareCount))
         .findFirst()
         .orElse(NONE);
   }

@@ -54,11 +54,17 @@ record PlacementCost(List<Long> terms) implements Comparable<PlacementCost> {
 
   /** First the voters that a zone or region has too many to be lost, then any that share one. */
   static PlacementCost ofConcentration(List<Machine> selection, int voters) {
-    int spare = voters - FailureDomain.majorityOf(voters);
+    int spareCount = voters - FailureDomain.majorityOf(voters);
     return new PlacementCost(
         List.of(
-            FailureDomain.ZONE.nodeCounts(selection).map(size -> Math.max(0, size - spare)).sum(),
-            FailureDomain.REGION.nodeCounts(selection).map(size -> Math.max(0, size - spare)).sum(),
+            FailureDomain.ZONE
+                .nodeCounts(selection)
+                .map(size -> Math.max(0, size - spareCount))
+                .sum(),
+            FailureDomain.REGION
+                .nodeCounts(selection)
+                .map(size -> Math.max(0, size - spareCount))
+                .sum(),
             FailureDomain.REGION.nodeCounts(selection).map(size -> size * size).sum(),
             FailureDomain.ZONE.nodeCounts(selection).map(size -> size * size).sum()));
   }

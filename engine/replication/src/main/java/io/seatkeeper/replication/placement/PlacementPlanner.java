@@ -43,7 +43,9 @@ public record PlacementPlanner(Topology topology, Map<String, String> preferredR
     return topology.logs().reversed().stream()
         .filter(this::isHealthy)
         .flatMap(this::improvements)
-        .min(Comparator.comparing(Improvement::change).thenComparingInt(each -> each.steps.size()))
+        .min(
+            Comparator.comparing(Improvement::change)
+                .thenComparingInt(improvement -> improvement.steps.size()))
         .map(best -> best.steps.getFirst());
   }
 
@@ -54,7 +56,10 @@ public record PlacementPlanner(Topology topology, Map<String, String> preferredR
    */
   public Comparator<String> replacementOrder(String log, String leavingNode) {
     Log vacant =
-        topology.logs().stream().filter(each -> each.name().equals(log)).findFirst().orElseThrow();
+        topology.logs().stream()
+            .filter(other -> other.name().equals(log))
+            .findFirst()
+            .orElseThrow();
     return Comparator.comparing(node -> cost(vacant.withVoteMoved(leavingNode, node)));
   }
 

@@ -199,19 +199,20 @@ final class LogReplicator extends LogAppenderBase {
         () -> progress.onLost(sentRequest));
   }
 
-  private void onAppendReply(FollowerProgress.SentRequest sent, AppendEntriesReplyProto reply) {
+  private void onAppendReply(
+      FollowerProgress.SentRequest sentRequest, AppendEntriesReplyProto reply) {
     switch (reply.getResult()) {
       case SUCCESS -> {
-        if (progress.onAcknowledged(sent, reply.getMatchIndex())) {
+        if (progress.onAcknowledged(sentRequest, reply.getMatchIndex())) {
           getLeaderState().onFollowerSuccessAppendEntries(getFollower());
         }
         getLeaderState().onFollowerCommitIndex(getFollower(), reply.getFollowerCommit());
       }
       case INCONSISTENCY ->
           progress.onMismatch(
-              sent, getNextIndexForInconsistency(sent.first(), reply.getNextIndex()));
+              sentRequest, getNextIndexForInconsistency(sentRequest.first(), reply.getNextIndex()));
       default -> {
-        progress.onLost(sent);
+        progress.onLost(sentRequest);
         reportFollowerTerm(reply.getTerm());
       }
     }
@@ -260,16 +261,17 @@ final class LogReplicator extends LogAppenderBase {
   }
 
   /** Queues a call's response or failure, to be handled under the lock. */
-  private <A> void handleWhenDone(CompletableFuture<A> call, Consumer<A> answered, Runnable lost) {
+  private <A> void handleWhenDone(
+      CompletableFuture<A> call, Consumer<A> onResponse, Runnable onLost) {
     var _ =
         call.whenComplete(
             (response, failure) -> {
               if (failure == null) {
                 getFollower().updateLastRpcResponseTime();
-                responses.add(() -> answered.accept(response));
+                responses.add(() -> onResponse.accept(response));
               } else {
                 LOGGER.debug("{} got no response", this, failure);
-                responses.add(lost);
+                responses.add(onLost);
               }
               if (progressLock.isHeldByCurrentThread()) {
                 wakes.release();

@@ -35,10 +35,10 @@ public final class LogTruncationWatcher implements StateMachine.DataApi {
 
   @Override
   public CompletableFuture<Void> truncate(long from) {
-    String kept;
+    String copyNote;
     try {
       Path copy = directory.saveEntriesFrom(from);
-      kept = copy == null ? "no copy of personal data is kept" : "kept in " + copy;
+      copyNote = copy == null ? "no copy of personal data is kept" : "kept in " + copy;
     } catch (IOException e) {
       health.failNode(
           StopReason.DISK,
@@ -54,7 +54,9 @@ public final class LogTruncationWatcher implements StateMachine.DataApi {
           .atInfo()
           .addKeyValue("shard", directory.group())
           .log(
-              "Entries from {} on did not reach a majority and are being replaced: {}", from, kept);
+              "Entries from {} on did not reach a majority and are being replaced: {}",
+              from,
+              copyNote);
       return CompletableFuture.completedFuture(null);
     }
     String line =
@@ -66,7 +68,7 @@ public final class LogTruncationWatcher implements StateMachine.DataApi {
             + acknowledgedIndex
             + " were acknowledged, but the leader has different entries at those indexes. Seats may"
             + " have been sold twice. Replaced entries: "
-            + kept
+            + copyNote
             + ". This node stays out of the cluster until an operator has compared both: see"
             + " docs/OPERATIONS.md.";
     health.failNode(StopReason.LOG, line, null);

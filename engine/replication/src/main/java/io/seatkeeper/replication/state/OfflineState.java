@@ -82,15 +82,19 @@ public final class OfflineState implements AutoCloseable {
 
   /** Applies the next entry; one without bytes has no commands, and gives null. */
   public AppliedShard.@Nullable Entry apply(SnapshotId entry, byte[] bytes) throws IOException {
-    AppliedShard.Entry done = null;
+    AppliedShard.Entry appliedEntry = null;
     if (bytes.length == 0) {
       applied.skipEntry(entry);
     } else {
-      done = applied.apply(entry, bytes);
+      appliedEntry = applied.apply(entry, bytes);
       ShardAuditLogs writes = logs;
       if (writes != null) {
-        done.deleted().forEach(writes::saveDeletedEvent);
-        writes.append(done.index(), done.logMillis(), done.wallMillis(), done.changes());
+        appliedEntry.deleted().forEach(writes::saveDeletedEvent);
+        writes.append(
+            appliedEntry.index(),
+            appliedEntry.logMillis(),
+            appliedEntry.wallMillis(),
+            appliedEntry.changes());
         archives.flush();
       }
     }
@@ -99,7 +103,7 @@ public final class OfflineState implements AutoCloseable {
     if (failure != null) {
       throw failure;
     }
-    return done;
+    return appliedEntry;
   }
 
   /** The positions of the audit logs in the snapshot that it began with. */

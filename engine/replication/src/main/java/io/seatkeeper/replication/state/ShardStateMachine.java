@@ -244,8 +244,9 @@ public final class ShardStateMachine extends BaseStateMachine {
     CountDownLatch isUsed = new CountDownLatch(1);
     fetchedIsUsed = isUsed;
     try {
-      SnapshotId fetched = restorer.fetchSnapshot(leader);
-      result.complete(fetched == null ? null : TermIndex.valueOf(fetched.term(), fetched.index()));
+      SnapshotId snapshot = restorer.fetchSnapshot(leader);
+      result.complete(
+          snapshot == null ? null : TermIndex.valueOf(snapshot.term(), snapshot.index()));
     } catch (IOException | RuntimeException e) {
       LOGGER.warn(
           "Could not fetch the snapshot from {}: {}; will retry",

@@ -52,25 +52,27 @@ public final class StartupIntegrityCheck {
               + directory.durableIndex()
               + " were safely written.");
     }
-    long covered = newest == null ? -1 : newest.index();
-    if (log.first() > covered + 1) {
+    long snapshotIndex = newest == null ? -1 : newest.index();
+    if (log.first() > snapshotIndex + 1) {
       throw StorageException.dataLoss(
           "The log in "
               + logDirectory
               + " begins at index "
               + log.first()
               + ", but "
-              + (newest == null ? "there is no snapshot" : "the newest snapshot ends at " + covered)
+              + (newest == null
+                  ? "there is no snapshot"
+                  : "the newest snapshot ends at " + snapshotIndex)
               + " in "
               + directory.snapshots()
               + ": the entries in between are missing.");
     }
-    if (log.last() < covered) {
+    if (log.last() < snapshotIndex) {
       throw StorageException.dataLoss(
           "The log in "
               + logDirectory
               + " is older than the newest snapshot, which ends at index "
-              + covered
+              + snapshotIndex
               + ": "
               + log.end()
               + ".");

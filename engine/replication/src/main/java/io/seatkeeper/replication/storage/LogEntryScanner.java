@@ -134,8 +134,10 @@ final class LogEntryScanner {
     if (bytes[at] == 0 || !readLength(at) || contentEnd > bytes.length - CHECKSUM_BYTES) {
       return false;
     }
-    long found = indexOf(contentStart, contentEnd);
-    return bytes[contentStart] == TERM_TAG && found > index && found - index <= MAX_FOLLOWING;
+    long foundIndex = indexOf(contentStart, contentEnd);
+    return bytes[contentStart] == TERM_TAG
+        && foundIndex > index
+        && foundIndex - index <= MAX_FOLLOWING;
   }
 
   /** Whether one changed byte in the length explains why the entry is incomplete. */

@@ -172,11 +172,12 @@ public final class LogVerifier {
 
   private static void addSegment(List<Segment> segments, Path file) {
     String name = String.valueOf(file.getFileName());
-    Matcher closed = CLOSED.matcher(name);
+    Matcher closedMatch = CLOSED.matcher(name);
     Matcher openMatch = OPEN.matcher(name);
-    if (closed.matches()) {
+    if (closedMatch.matches()) {
       segments.add(
-          new Segment(file, Long.parseLong(closed.group(1)), Long.parseLong(closed.group(2))));
+          new Segment(
+              file, Long.parseLong(closedMatch.group(1)), Long.parseLong(closedMatch.group(2))));
     } else if (openMatch.matches()) {
       segments.add(new Segment(file, Long.parseLong(openMatch.group(1)), -1));
     }

@@ -83,10 +83,11 @@ public record NodeIdentity(
     return restored(oldIdentity.shards(), oldIdentity.cluster());
   }
 
-  private static NodeIdentity newCluster(int shards, Origin origin, @Nullable UUID replaces) {
+  private static NodeIdentity newCluster(
+      int shards, Origin origin, @Nullable UUID replacedCluster) {
     long incarnation = new SecureRandom().nextLong() >>> 1;
     return new NodeIdentity(
-        UUID.randomUUID(), UUID.randomUUID(), incarnation, shards, origin, replaces);
+        UUID.randomUUID(), UUID.randomUUID(), incarnation, shards, origin, replacedCluster);
   }
 
   /** Whether this node is its cluster's first; the others joined it. */

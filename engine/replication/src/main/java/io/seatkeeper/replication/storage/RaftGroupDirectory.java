@@ -125,11 +125,12 @@ public final class RaftGroupDirectory {
    */
   public long recordAppliedIndex(long index) throws IOException {
     Path file = root.resolve("applied");
-    long noted = Files.exists(file) ? Long.parseLong(Files.readString(file, UTF_8).strip()) : 0;
-    if (index > Math.max(noted, promisedIndex)) {
+    long storedIndex =
+        Files.exists(file) ? Long.parseLong(Files.readString(file, UTF_8).strip()) : 0;
+    if (index > Math.max(storedIndex, promisedIndex)) {
       DurableFiles.replace(file, (index + "\n").getBytes(UTF_8));
     }
-    return Math.max(index, noted);
+    return Math.max(index, storedIndex);
   }
 
   /**

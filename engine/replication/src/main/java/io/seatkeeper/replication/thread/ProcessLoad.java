@@ -20,12 +20,14 @@ public final class ProcessLoad {
   }
 
   public synchronized long permille() {
-    long elapsed = nanoTime.getAsLong() - sampledNanos;
-    if (elapsed >= SAMPLE_NANOS) {
-      long used = cpuNanos() - usedNanos;
-      load += ((double) used / elapsed / processors - load) * -Math.expm1(-elapsed / DECAY_NANOS);
-      usedNanos += used;
-      sampledNanos += elapsed;
+    long elapsedNanos = nanoTime.getAsLong() - sampledNanos;
+    if (elapsedNanos >= SAMPLE_NANOS) {
+      long cpuTime = cpuNanos() - usedNanos;
+      load +=
+          ((double) cpuTime / elapsedNanos / processors - load)
+              * -Math.expm1(-elapsedNanos / DECAY_NANOS);
+      usedNanos += cpuTime;
+      sampledNanos += elapsedNanos;
     }
     return Math.round(1000 * load);
   }

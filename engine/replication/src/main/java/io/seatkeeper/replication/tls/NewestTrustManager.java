@@ -98,7 +98,8 @@ final class NewestTrustManager extends X509ExtendedTrustManager {
     }
   }
 
-  private void check(String who, X509Certificate[] chain, Check check) throws CertificateException {
+  private void check(String role, X509Certificate[] chain, Check check)
+      throws CertificateException {
     try {
       check.run();
     } catch (CertificateException e) {
@@ -109,7 +110,7 @@ final class NewestTrustManager extends X509ExtendedTrustManager {
                   + chain[0].getSubjectX500Principal()
                   + ", serial number "
                   + chain[0].getSerialNumber().toString(16);
-      log.logRejection(who + subject, CertificateRejectionReason.describe(e));
+      log.logRejection(role + subject, CertificateRejectionReason.describe(e));
       throw e;
     }
   }

@@ -92,8 +92,9 @@ public final class BodySchemas {
     StringShorthand text = type.getAnnotation(StringShorthand.class);
     Map<String, Object> fullSchema = text == null ? schema : new LinkedHashMap<>();
     if (text != null) {
-      JsonShape alone = new JsonShape.Text(1, text.max(), List.of());
-      fullSchema.put("oneOf", List.of(valueSchema(alone, text.description(), "", false), schema));
+      JsonShape textShape = new JsonShape.Text(1, text.max(), List.of());
+      fullSchema.put(
+          "oneOf", List.of(valueSchema(textShape, text.description(), "", false), schema));
     }
     putDescription(fullSchema, type.getAnnotation(ApiDoc.class));
     return fullSchema;

@@ -53,19 +53,21 @@ final class ForwardedHeaders {
 
   /** Passes on the host, address and protocol of the client's own connection. */
   static void identifyClient(
-      HttpServerRequest request, TrustedProxies proxies, HttpClientRequest forwarded) {
+      HttpServerRequest request, TrustedProxies proxies, HttpClientRequest upstreamRequest) {
     HostAndPort host = request.authority();
     if (host != null) {
-      forwarded.authority(host);
+      upstreamRequest.authority(host);
     }
     ClientConnection client = proxies.clientConnection(request);
     if (client != null) {
-      forwarded.headers().set("x-forwarded-for", client.address().getHostAddress());
+      upstreamRequest.headers().set("x-forwarded-for", client.address().getHostAddress());
       if (client.port() > 0) {
-        forwarded.headers().set(TrustedProxies.CLIENT_PORT, Integer.toString(client.port()));
+        upstreamRequest.headers().set(TrustedProxies.CLIENT_PORT, Integer.toString(client.port()));
       }
     }
-    forwarded.headers().set("x-forwarded-proto", SessionCookie.isHttps(request) ? "https" : "http");
+    upstreamRequest
+        .headers()
+        .set("x-forwarded-proto", SessionCookie.isHttps(request) ? "https" : "http");
   }
 
   private static boolean isListedInConnection(String connection, String name) {

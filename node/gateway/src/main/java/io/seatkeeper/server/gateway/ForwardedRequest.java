@@ -378,7 +378,8 @@ final class ForwardedRequest {
       feedMultiplexer.addWatcher(
           request, upstream, () -> responder.onRequestEnded(trafficClass), listener::onEnded);
     } else {
-      new ResponsePump(upstream, response, _ -> {}).start(cut -> runStep(() -> onRelayEnded(cut)));
+      new ResponsePump(upstream, response, _ -> {})
+          .start(isCut -> runStep(() -> onRelayEnded(isCut)));
     }
   }
 

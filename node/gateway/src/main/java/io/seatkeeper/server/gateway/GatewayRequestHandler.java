@@ -354,8 +354,9 @@ final class GatewayRequestHandler implements RequestListener, Upstream {
       upstreamRequest.putHeader(LiveFeed.SHARED, "yes");
     } else if (path.endsWith(FIGURES)) {
       String feed = path.substring(0, path.length() - FIGURES.length()) + "/changes";
-      long watching = openFeeds.keySet().stream().filter(each -> feed.equals(each.path())).count();
-      upstreamRequest.putHeader(LiveFeed.WATCHING, Long.toString(watching));
+      long watcherCount =
+          openFeeds.keySet().stream().filter(other -> feed.equals(other.path())).count();
+      upstreamRequest.putHeader(LiveFeed.WATCHING, Long.toString(watcherCount));
     }
     ForwardedHeaders.identifyClient(request, config.proxies(), upstreamRequest);
   }

@@ -65,7 +65,9 @@ public final class ApiKeyCache {
     @Nullable StoredDocument document(WorkspaceView workspace, String name) {
       return documents.stream()
           .filter(
-              each -> each.workspace().equals(workspace.workspace()) && each.name().equals(name))
+              document ->
+                  document.workspace().equals(workspace.workspace())
+                      && document.name().equals(name))
           .findFirst()
           .orElse(null);
     }
@@ -123,14 +125,16 @@ public final class ApiKeyCache {
   /** Returns null on a cache miss; does not block. */
   public @Nullable Credential lookUp(String key) {
     String hash = WorkspaceKeys.hash(key);
-    Credential found = findByHash(hash);
-    if (found == null) {
-      found = findByHash(WorkspaceKeys.verifierOf(hash));
-      if (found != null && keyring != null && keyring.lacksBuyerSecret(found.keyHash())) {
-        presented.put(found.keyHash(), new PresentedKey(found.workspace(), found.keyHash(), hash));
+    Credential credential = findByHash(hash);
+    if (credential == null) {
+      credential = findByHash(WorkspaceKeys.verifierOf(hash));
+      if (credential != null && keyring != null && keyring.lacksBuyerSecret(credential.keyHash())) {
+        presented.put(
+            credential.keyHash(),
+            new PresentedKey(credential.workspace(), credential.keyHash(), hash));
       }
     }
-    return found;
+    return credential;
   }
 
   private @Nullable Credential findByHash(String hash) {

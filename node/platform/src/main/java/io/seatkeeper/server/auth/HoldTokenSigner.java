@@ -101,10 +101,14 @@ public final class HoldTokenSigner {
     content.put((byte) name.length).put(name);
     content.put((byte) origin.length()).put(origin.getBytes(UTF_8));
     content.put((byte) buyerName.length).put(buyerName);
-    byte[] signed = Arrays.copyOf(content.array(), content.capacity() + SIGNATURE_BYTES);
+    byte[] signedBytes = Arrays.copyOf(content.array(), content.capacity() + SIGNATURE_BYTES);
     System.arraycopy(
-        Hmac.sign(keys.current(), content.array()), 0, signed, content.capacity(), SIGNATURE_BYTES);
-    String text = Base64.getUrlEncoder().withoutPadding().encodeToString(signed);
+        Hmac.sign(keys.current(), content.array()),
+        0,
+        signedBytes,
+        content.capacity(),
+        SIGNATURE_BYTES);
+    String text = Base64.getUrlEncoder().withoutPadding().encodeToString(signedBytes);
     return new HoldToken(text, lease(token, deadline, buyer), holdMillis, origin);
   }
 

@@ -176,12 +176,13 @@ public final class OrderKeys {
 
   /** The versions that may have signed an order's keys and have not ended, the oldest first. */
   private Stream<SigningKeys.Version> versionsOf(Subject order) {
-    List<SigningKeys.Version> all = keys.versions();
+    List<SigningKeys.Version> versions = keys.versions();
     int first =
-        Math.max(0, all.stream().map(SigningKeys.Version::id).toList().indexOf(order.version()));
+        Math.max(
+            0, versions.stream().map(SigningKeys.Version::id).toList().indexOf(order.version()));
     boolean mayBeOriginal =
         order.version().equals(SigningKeys.ORIGINAL) && order.link.generation() == 0;
-    return all.stream()
+    return versions.stream()
         .skip(first)
         .filter(version -> !version.ended())
         .filter(version -> mayBeOriginal || !version.id().equals(SigningKeys.ORIGINAL));

@@ -83,9 +83,10 @@ public record RevokedSessions(List<Ended> sessions, long allBeforeMillis) {
   /** Returns the document with one more session, and without the expired ones. */
   public Bytes withSession(Session session, long wallMillis) {
     Stream<Ended> liveSessions = sessions.stream().filter(entry -> entry.untilMillis > wallMillis);
-    Ended more = new Ended(session.id(), session.untilMillis());
+    Ended newEntry = new Ended(session.id(), session.untilMillis());
     RevokedSessions result =
-        new RevokedSessions(Stream.concat(liveSessions, Stream.of(more)).toList(), allBeforeMillis);
+        new RevokedSessions(
+            Stream.concat(liveSessions, Stream.of(newEntry)).toList(), allBeforeMillis);
     return Bytes.copyOf(TYPE.toJsonBytes(result));
   }
 }

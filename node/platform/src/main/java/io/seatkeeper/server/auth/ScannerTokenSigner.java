@@ -62,9 +62,10 @@ public final class ScannerTokenSigner {
       content.putInt(access.series());
     }
     byte[] payload = Arrays.copyOf(content.array(), content.position());
-    byte[] signed = Arrays.copyOf(payload, payload.length + SIGNATURE_BYTES);
-    System.arraycopy(sign(keys.current(), payload), 0, signed, payload.length, SIGNATURE_BYTES);
-    String text = Base64.getUrlEncoder().withoutPadding().encodeToString(signed);
+    byte[] signedBytes = Arrays.copyOf(payload, payload.length + SIGNATURE_BYTES);
+    System.arraycopy(
+        sign(keys.current(), payload), 0, signedBytes, payload.length, SIGNATURE_BYTES);
+    String text = Base64.getUrlEncoder().withoutPadding().encodeToString(signedBytes);
     return new ScannerToken(text, workspace, issuer, accesses, entrance, until);
   }
 

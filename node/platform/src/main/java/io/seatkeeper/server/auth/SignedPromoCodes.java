@@ -37,9 +37,12 @@ public final class SignedPromoCodes {
 
   public String code(int number) {
     byte[] signature = Hmac.sign(key, ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
-    String signed = encodeNumber(ByteBuffer.wrap(signature).getLong() >>> 1, 2 * GROUP);
+    String signatureText = encodeNumber(ByteBuffer.wrap(signature).getLong() >>> 1, 2 * GROUP);
     return String.join(
-        "-", encodeNumber(number, GROUP), signed.substring(0, GROUP), signed.substring(GROUP));
+        "-",
+        encodeNumber(number, GROUP),
+        signatureText.substring(0, GROUP),
+        signatureText.substring(GROUP));
   }
 
   /** Whether a text without dashes is the code with the number that it says. */

@@ -124,9 +124,11 @@ public record CellMove(
   public static @Nullable StoredDocument documentOf(ShardView catalogue, String group) {
     return catalogue.workspaces().stream()
         .flatMap(
-            each ->
+            workspace ->
                 Stream.ofNullable(
-                    catalogue.indexes().residentDocument(each.workspace(), KIND.prefix() + group)))
+                    catalogue
+                        .indexes()
+                        .residentDocument(workspace.workspace(), KIND.prefix() + group)))
         .findFirst()
         .orElse(null);
   }

@@ -22,8 +22,9 @@ public record HttpsSettings(int port, Path certificate, Path key) implements Htt
   static final String EXPIRY_HELP = "Expiry of the HTTPS certificate";
 
   @Override
-  public void registerExpiryMetric(PeerCertificates shown, MetricRegistry metricRegistry) {
-    metricRegistry.gauge(EXPIRY, EXPIRY_HELP, () -> shown.firstExpiry().toEpochMilli() / 1000.0);
+  public void registerExpiryMetric(PeerCertificates certificates, MetricRegistry metricRegistry) {
+    metricRegistry.gauge(
+        EXPIRY, EXPIRY_HELP, () -> certificates.firstExpiry().toEpochMilli() / 1000.0);
   }
 
   @Override

@@ -171,7 +171,9 @@ public final class Keyring {
   private @Nullable String sealingKeyForVersionOf(String workspace) {
     List<OfWorkspace> matches =
         stored.workspaces.stream()
-            .filter(each -> each.view.workspace().equals(workspace) && !each.versions.isEmpty())
+            .filter(
+                candidate ->
+                    candidate.view.workspace().equals(workspace) && !candidate.versions.isEmpty())
             .toList();
     return matches.isEmpty() ? currentSealingKey() : firstSealingKey(matches.stream());
   }

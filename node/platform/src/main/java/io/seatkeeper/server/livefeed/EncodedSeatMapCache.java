@@ -69,13 +69,14 @@ public final class EncodedSeatMapCache {
   /**
    * Returns an event's map.
    *
-   * @param seen a position that this node has reached and the map must include; null for any
+   * @param token a position that this node has reached and the map must include; null for any
    * @return completes on some other thread; exceptionally with {@link EventUnknownException}, or
    *     with what {@link Shard#read} throws
    */
-  public CompletableFuture<CachedMap> read(String event, @Nullable CausalToken seen) {
+  public CompletableFuture<CachedMap> read(String event, @Nullable CausalToken token) {
     Entry entry = entry(event);
-    return entry.read(seen != null && seen.group().equals(entry.shard.name()) ? seen.index() : 0);
+    return entry.read(
+        token != null && token.group().equals(entry.shard.name()) ? token.index() : 0);
   }
 
   /** An event's map that was taken after this call. */

@@ -217,8 +217,9 @@ public final class LiveFeed implements AutoCloseable {
     } else {
       executor.execute(
           () -> {
-            EncodedChanges missed = readMissedChanges(opening.feed().shard(), channel, lastEventId);
-            opening.context().runOnContext(_ -> watcher.resume(missed));
+            EncodedChanges missedChanges =
+                readMissedChanges(opening.feed().shard(), channel, lastEventId);
+            opening.context().runOnContext(_ -> watcher.resume(missedChanges));
           });
     }
   }

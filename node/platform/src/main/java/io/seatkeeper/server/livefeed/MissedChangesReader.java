@@ -47,8 +47,8 @@ final class MissedChangesReader {
     if (token == null || !isOfThisHistory(token, status)) {
       return null;
     }
-    EventSummary known = shard.read(view -> summariseEvent(view.event(eventSubscribers.event())));
-    if (known == null) {
+    EventSummary summary = shard.read(view -> summariseEvent(view.event(eventSubscribers.event())));
+    if (summary == null) {
       return null;
     }
     List<Change> changes = new ArrayList<>();
@@ -66,14 +66,15 @@ final class MissedChangesReader {
           index = record.index();
         }
         if (page.next() == 0) {
-          if (changes.isEmpty() && !hasSeenLatest(shard, eventSubscribers.event(), known, token)) {
+          if (changes.isEmpty()
+              && !hasSeenLatest(shard, eventSubscribers.event(), summary, token)) {
             return null;
           }
           return encodeChanges(
               new CausalToken(status.incarnation(), status.group(), status.epoch(), index),
               eventSubscribers,
               changes,
-              known);
+              summary);
         }
         query = query.nextPage(page);
       }

@@ -129,14 +129,17 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
 
   /** Subscribes to an event's changes; returns null if there is no such event. */
   @Nullable EventSubscribers subscribe(String key) {
-    EventSubscribers fresh = shard.read(view -> newSubscribers(view, view.eventByKey(key)));
-    if (fresh == null) {
+    EventSubscribers newSubscribers =
+        shard.read(view -> newSubscribers(view, view.eventByKey(key)));
+    if (newSubscribers == null) {
       return null;
     }
     EventSubscribers eventSubscribers =
-        channels.compute(fresh.event(), (_, known) -> (known == null ? fresh : known).retain());
+        channels.compute(
+            newSubscribers.event(),
+            (_, current) -> (current == null ? newSubscribers : current).retain());
     // Changes between the read above and the subscription were missed.
-    refreshEvent(eventSubscribers, eventSubscribers == fresh);
+    refreshEvent(eventSubscribers, eventSubscribers == newSubscribers);
     eventSubscribers.endIfTakenBack();
     return eventSubscribers;
   }
@@ -274,10 +277,11 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
       }
     }
     byEvent.forEach(
-        (event, received) -> {
-          List<Change> changes = afterLastGap(received);
+        (event, eventChanges) -> {
+          List<Change> changes = afterLastGap(eventChanges);
           EventSubscribers eventSubscribers = channels.get(event);
-          if (eventSubscribers != null && received.stream().anyMatch(ShardFeed::isChartChange)) {
+          if (eventSubscribers != null
+              && eventChanges.stream().anyMatch(ShardFeed::isChartChange)) {
             resynchronise(eventSubscribers);
           } else if (eventSubscribers != null) {
             boolean withStatuses = refreshStatuses(eventSubscribers, changes);
@@ -320,12 +324,13 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
 
   /** Reloads the status names if a change has an unknown one, and returns whether it did. */
   private boolean refreshStatuses(EventSubscribers eventSubscribers, List<Change> changes) {
-    List<String> known = eventSubscribers.statuses();
+    List<String> knownStatuses = eventSubscribers.statuses();
     boolean unknown =
         changes.stream()
             .anyMatch(
                 change ->
-                    change instanceof ObjectChanged object && !known.contains(object.status()));
+                    change instanceof ObjectChanged object
+                        && !knownStatuses.contains(object.status()));
     if (!unknown) {
       return false;
     }

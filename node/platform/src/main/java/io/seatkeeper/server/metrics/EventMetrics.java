@@ -227,7 +227,9 @@ final class EventMetrics implements ChangeListener {
     decayScores();
     List<TrackedEvent> byScore =
         events.values().stream()
-            .sorted(Comparator.comparingDouble((TrackedEvent tracked) -> tracked.score).reversed())
+            .sorted(
+                Comparator.comparingDouble((TrackedEvent trackedEvent) -> trackedEvent.score)
+                    .reversed())
             .toList();
     List<TrackedEvent> rising =
         byScore.stream().filter(event -> event.own == null && !event.shares).toList();

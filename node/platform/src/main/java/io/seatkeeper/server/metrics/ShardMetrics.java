@@ -64,9 +64,11 @@ final class ShardMetrics implements ShardObserver {
 
   void countCommand(Command command, String outcome) {
     Class<?> kind = command.getClass();
-    Map<String, Counter> known = commands.get(kind);
+    Map<String, Counter> counters = commands.get(kind);
     Map<String, Counter> outcomes =
-        known == null ? commands.computeIfAbsent(kind, _ -> new ConcurrentHashMap<>()) : known;
+        counters == null
+            ? commands.computeIfAbsent(kind, _ -> new ConcurrentHashMap<>())
+            : counters;
     Counter counter = outcomes.get(outcome);
     if (counter == null) {
       counter = outcomes.computeIfAbsent(outcome, word -> counter(kind, word));

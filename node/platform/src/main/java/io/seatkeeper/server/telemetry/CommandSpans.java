@@ -58,12 +58,13 @@ record CommandSpans(Tracer tracer, Context parent, Moment moment) implements Com
     recordEntrySpan("apply", shard, interval, index, commands);
   }
 
-  private void recordEntrySpan(String name, String shard, Interval took, long index, int commands) {
+  private void recordEntrySpan(
+      String name, String shard, Interval interval, long index, int commands) {
     SpanBuilder span =
-        spanBuilder(name, shard, took.fromNanos())
+        spanBuilder(name, shard, interval.fromNanos())
             .setAttribute(INDEX, index)
             .setAttribute(COMMANDS, (long) commands);
-    endSpan(span.startSpan(), took);
+    endSpan(span.startSpan(), interval);
   }
 
   @Override

@@ -156,7 +156,7 @@ final class BackupCommand extends AdminCommand.Subcommand {
     for (LogSnapshot snapshot : state.snapshots()) {
       snapshots.put(snapshot.log(), SnapshotId.ofFileName(snapshot.file()).orElseThrow());
     }
-    BackupManifest wanted =
+    BackupManifest newManifest =
         new BackupManifest(
             state.cluster(),
             Long.parseLong(state.incarnation(), 16),
@@ -165,7 +165,8 @@ final class BackupCommand extends AdminCommand.Subcommand {
             Map.of());
     try {
       BackupManifest manifest =
-          ClusterBackup.copyDirectory(data, wanted, target, SealingKeys.readIn(data).backupKeys());
+          ClusterBackup.copyDirectory(
+              data, newManifest, target, SealingKeys.readIn(data).backupKeys());
       requestBackupStep(node, true);
       return manifest;
     } catch (StorageException e) {

@@ -290,13 +290,14 @@ final class BackupInput {
     warn(folder, rejections);
     try {
       BackupSource source = openSource(folder, signatures, reading);
-      BackupCondition found = source.condition();
-      warn(folder, found.damage());
-      warn(folder, found.losses());
-      List<String> damage = Stream.concat(rejections.stream(), found.damage().stream()).toList();
+      BackupCondition condition = source.condition();
+      warn(folder, condition.damage());
+      warn(folder, condition.losses());
+      List<String> damage =
+          Stream.concat(rejections.stream(), condition.damage().stream()).toList();
       return reading.use.run(
           source,
-          new BackupCondition(found.intactUntil(), damage, found.losses()),
+          new BackupCondition(condition.intactUntil(), damage, condition.losses()),
           reading.scratch);
     } catch (DamagedBackupException e) {
       warn(folder, e.condition().damage());
@@ -344,17 +345,18 @@ final class BackupInput {
 
   private BackupSource openSource(Path backup, BackupCopier.Report signatures, Reading reading)
       throws IOException, InterruptedException {
-    Instant wanted = reading.wanted;
+    Instant targetTime = reading.wanted;
     if (RestorePoint.isContinuousBackup(backup)) {
       try {
-        return RestorePoint.find(backup, wanted == null ? null : wanted.toEpochMilli(), acceptLoss);
+        return RestorePoint.find(
+            backup, targetTime == null ? null : targetTime.toEpochMilli(), acceptLoss);
       } catch (StorageException e) {
-        throw wanted == null || signatures.omitted().isEmpty()
+        throw targetTime == null || signatures.omitted().isEmpty()
             ? e
             : new StorageException(e.getMessage() + OMITTED_FOLDERS, e);
       }
     }
-    if (wanted != null) {
+    if (targetTime != null) {
       throw reading.noTime;
     }
     return new FullBackup(backup);

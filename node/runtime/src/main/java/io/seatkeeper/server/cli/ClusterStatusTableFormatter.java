@@ -72,8 +72,13 @@ final class ClusterStatusTableFormatter {
     }
     List<String> lines = new ArrayList<>();
     zones.forEach((zone, names) -> lines.add("Zone " + zone + ": " + names));
-    for (ClusterResponses.PreferredRegion each : placement.preferredRegions()) {
-      lines.add("Shard " + each.shard() + " prefers a leader in region " + each.region() + ".");
+    for (ClusterResponses.PreferredRegion preferredRegion : placement.preferredRegions()) {
+      lines.add(
+          "Shard "
+              + preferredRegion.shard()
+              + " prefers a leader in region "
+              + preferredRegion.region()
+              + ".");
     }
     lines.add(
         placement.survives().equals(FailureDomain.NONE.apiName())

@@ -78,9 +78,10 @@ final class LaterSalesCommand implements Callable<Integer> {
       throws InterruptedException {
     Configuration configuration = Configuration.read(config);
     StripeSettings settings = configuration.stripe();
-    StripeKeys stored = report.stripeKeys(backup.sealingKeys());
-    if (settings == null && stored != null) {
-      settings = StripeSettings.of(stored).withFake(configuration.integrations().stripeStandIn());
+    StripeKeys storedKeys = report.stripeKeys(backup.sealingKeys());
+    if (settings == null && storedKeys != null) {
+      settings =
+          StripeSettings.of(storedKeys).withFake(configuration.integrations().stripeStandIn());
     }
     if (settings == null) {
       throw new CommandException(

@@ -100,10 +100,11 @@ final class MailSection {
     }
   }
 
-  private static String readPagesUrl(YamlSection mail, String usual) {
+  private static String readPagesUrl(YamlSection mail, String defaultUrl) {
     String advice =
         "specify the URL at which buyers open the pages, such as https://tickets.example";
-    String text = usual.isEmpty() ? requireText(mail, "pages", advice) : mail.text("pages", usual);
+    String text =
+        defaultUrl.isEmpty() ? requireText(mail, "pages", advice) : mail.text("pages", defaultUrl);
     String origin = UrlInput.parseOrigin(text);
     if (origin == null) {
       throw mail.invalidSetting("pages", "is not a valid URL: " + advice);

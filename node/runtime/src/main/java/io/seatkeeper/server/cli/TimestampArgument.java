@@ -75,8 +75,9 @@ final class TimestampArgument {
     return localTime.toInstant(offsets.getFirst());
   }
 
-  private static CommandException invalidTime(String text, String why) {
-    return new CommandException(ExitCode.USAGE, "'" + text + "' is not a valid time: " + why + ".");
+  private static CommandException invalidTime(String text, String reason) {
+    return new CommandException(
+        ExitCode.USAGE, "'" + text + "' is not a valid time: " + reason + ".");
   }
 
   /** Formats an instant in a zone, followed by UTC. */

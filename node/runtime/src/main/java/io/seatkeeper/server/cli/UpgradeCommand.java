@@ -250,16 +250,19 @@ final class UpgradeCommand implements Callable<Integer> {
   private static void requireFeatureSupport(
       List<PeerStatus> nodes, CellVersions cells, ProgramClasspath target)
       throws InterruptedException {
-    OptionalInt knows = target.maxFeatureVersion();
-    knows.ifPresent(cells::requireAtMost);
+    OptionalInt maxVersion = target.maxFeatureVersion();
+    maxVersion.ifPresent(cells::requireAtMost);
     for (PeerStatus.Log log : nodes.getFirst().groups()) {
       int minVersion = ShardVersions.of(nodes, log.group());
-      if (knows.isPresent() && knows.getAsInt() < minVersion) {
+      if (maxVersion.isPresent() && maxVersion.getAsInt() < minVersion) {
         throw new CommandException(
             ExitCode.USAGE,
             log.group()
                 + (" is at feature version " + minVersion)
-                + (", but " + target.displayName() + " supports only up to " + knows.getAsInt())
+                + (", but "
+                    + target.displayName()
+                    + " supports only up to "
+                    + maxVersion.getAsInt())
                 + ": it could not read the log. Use a build that supports this version.");
       }
     }
@@ -293,13 +296,16 @@ final class UpgradeCommand implements Callable<Integer> {
   }
 
   private static void adviseToSwitch(List<PeerStatus> nodes) {
-    int known = FeatureVersionCommand.maxCommonVersion(nodes);
+    int commonVersion = FeatureVersionCommand.maxCommonVersion(nodes);
     for (PeerStatus.Log log : nodes.getFirst().groups()) {
       int version = ShardVersions.of(nodes, log.group());
-      if (version < known) {
+      if (version < commonVersion) {
         System.out.println(
             log.group()
-                + (" is still at behaviour version " + version + "; all nodes support " + known)
+                + (" is still at behaviour version "
+                    + version
+                    + "; all nodes support "
+                    + commonVersion)
                 + ". Once you no longer need a rollback: seatkeeper admin behaviour --switch");
       }
     }

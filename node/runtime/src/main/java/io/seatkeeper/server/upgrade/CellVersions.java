@@ -50,21 +50,22 @@ public record CellVersions(String own, List<Other> others) {
       List<String> builds =
           nodes.stream().map(node -> node.build().version()).distinct().sorted().toList();
       // The personal data log starts at an old version, even in a new cell.
-      int lowest =
+      int minVersion =
           logs()
               .filter(log -> !log.group().equals(NodeIdentity.PEOPLE))
               .mapToInt(PeerStatus.Log::behaviour)
               .min()
               .orElse(0);
       String state =
-          "%s: build %s, feature version %d.".formatted(name, String.join(" and ", builds), lowest);
+          "%s: build %s, feature version %d."
+              .formatted(name, String.join(" and ", builds), minVersion);
       if (!supports(build.behaviour())) {
         return state + " Upgrade it.";
       }
       if (!builds.equals(List.of(build.version()))) {
         return state + " This cell runs " + build.version() + ": upgrade the older one.";
       }
-      return lowest < version ? state + " Run 'admin behaviour --switch' there." : state;
+      return minVersion < version ? state + " Run 'admin behaviour --switch' there." : state;
     }
   }
 

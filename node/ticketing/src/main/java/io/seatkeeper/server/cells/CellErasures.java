@@ -94,7 +94,8 @@ public final class CellErasures {
   private Traces list(After after) {
     List<PersonalDataRecord> records =
         catalogue.read(ShardView::workspaces).stream()
-            .flatMap(each -> personalData.scan(each.workspace(), Erasure.KIND, "").stream())
+            .flatMap(
+                workspace -> personalData.scan(workspace.workspace(), Erasure.KIND, "").stream())
             .filter(record -> record.revision() > after.revision)
             .sorted(Comparator.comparingLong(PersonalDataRecord::revision))
             .toList();

@@ -199,13 +199,14 @@ public final class GlobalDataReplicator implements WorkspacePropagation {
     return digests;
   }
 
-  private Differences compare(Digests theirs) throws InterruptedException {
-    CellDirectory directory = cells.registry().update(Cell.parse(theirs.cell));
+  private Differences compare(Digests remoteDigests) throws InterruptedException {
+    CellDirectory directory = cells.registry().update(Cell.parse(remoteDigests.cell));
     Map<String, Long> ownDigests = digests();
     Map<String, List<Item>> differences = new HashMap<>();
     for (GlobalData type : data) {
       Long digest = ownDigests.get(type.name());
-      if (digest != null && !digest.equals(theirs.byType.getOrDefault(type.name(), digest))) {
+      if (digest != null
+          && !digest.equals(remoteDigests.byType.getOrDefault(type.name(), digest))) {
         differences.put(type.name(), type.list().items());
       }
     }

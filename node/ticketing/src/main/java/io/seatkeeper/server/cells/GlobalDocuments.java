@@ -79,7 +79,9 @@ final class GlobalDocuments implements GlobalData {
   private Stream<Item> itemsOf(DocumentKind<?> kind) {
     if (!kind.equals(PictureStore.KIND)) {
       return DocumentMirror.listResident(catalogue, kind.prefix()).stream()
-          .map(each -> Item.of(each.workspace(), each.name(), each.bytes().toArray()));
+          .map(
+              document ->
+                  Item.of(document.workspace(), document.name(), document.bytes().toArray()));
     }
     // Pictures are archived, and named by their content.
     return catalogue.read(ShardView::workspaces).stream()
@@ -98,10 +100,11 @@ final class GlobalDocuments implements GlobalData {
 
   @Override
   public void store(Item item, byte[] content) throws InterruptedException {
-    byte[] own = StoredSigningKey.KIND.matches(item.name()) ? read(item) : null;
-    if (own != null && StoredSigningKey.parse(own).supersedes(StoredSigningKey.parse(content))) {
+    byte[] ownBytes = StoredSigningKey.KIND.matches(item.name()) ? read(item) : null;
+    if (ownBytes != null
+        && StoredSigningKey.parse(ownBytes).supersedes(StoredSigningKey.parse(content))) {
       // The primary cell was restored to the middle of a rotation.
-      returnToPrimary(item, StoredSigningKey.parse(own));
+      returnToPrimary(item, StoredSigningKey.parse(ownBytes));
       return;
     }
     // A kind from a later release is copied once this cell is upgraded.

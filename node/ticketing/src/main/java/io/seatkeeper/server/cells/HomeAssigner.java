@@ -128,9 +128,11 @@ public final class HomeAssigner implements HomeAssignment, CommandDispatcher.Bef
   }
 
   private Cell leastLoaded(@Nullable String region) throws InterruptedException {
-    List<Cell> active = cells.directory().active();
+    List<Cell> activeCells = cells.directory().active();
     List<Cell> candidates =
-        active.stream().filter(cell -> region == null || cell.regions().contains(region)).toList();
+        activeCells.stream()
+            .filter(cell -> region == null || cell.regions().contains(region))
+            .toList();
     if (candidates.isEmpty()) {
       throw Problems.invalidValue(
           "/region",

@@ -109,7 +109,8 @@ final class LogBootstrap {
   private static void numberEvents(Shard shard, int ordinal) {
     Outcome outcome = submitAndWait(shard, ShardSetup.eventNumbers(Cell.PRIMARY, ordinal));
     boolean numbered =
-        outcome instanceof Refused refused && refused.rejection() == Rejection.EVENT_NUMBERS_GIVEN;
+        outcome instanceof Refused rejection
+            && rejection.rejection() == Rejection.EVENT_NUMBERS_GIVEN;
     if (outcome instanceof Refused && !numbered) {
       throw new IllegalStateException("The shard cannot number events: " + outcome);
     }
@@ -117,11 +118,12 @@ final class LogBootstrap {
 
   private static @Nullable WorkspaceKeys ensureFirstWorkspace(
       ServerConfig config, Shard shard, InitialKeysFile keysFile) throws IOException {
-    WorkspaceKeys stored = keysFile.read();
-    List<WorkspaceView> known = shard.read(ShardView::workspaces);
-    if (!known.isEmpty()) {
-      if (stored == null || known.stream().anyMatch(workspace -> keysMatch(stored, workspace))) {
-        return stored;
+    WorkspaceKeys storedKeys = keysFile.read();
+    List<WorkspaceView> workspaces = shard.read(ShardView::workspaces);
+    if (!workspaces.isEmpty()) {
+      if (storedKeys == null
+          || workspaces.stream().anyMatch(workspace -> keysMatch(storedKeys, workspace))) {
+        return storedKeys;
       }
       keysFile.delete();
       return null;

@@ -90,7 +90,7 @@ public final class SeatkeeperServer implements AutoCloseable {
       long movesEveryMillis,
       SetupListener setups,
       PaymentSettings payments,
-      IntegrationFileSettings outside,
+      IntegrationFileSettings integrations,
       Predicate<WorkspaceKeys> deliverKeys)
       throws IOException {
     Scheduler scheduler = config.node().scheduler();
@@ -152,7 +152,16 @@ public final class SeatkeeperServer implements AutoCloseable {
 
     this.http =
         new HttpStack(
-            config, node, context, restores, keys, outside, drain, () -> backup, tracing, cellPort);
+            config,
+            node,
+            context,
+            restores,
+            keys,
+            integrations,
+            drain,
+            () -> backup,
+            tracing,
+            cellPort);
     writeOperatorKey(config.host(), operatorKey);
     if (delivered) {
       keysTold();
@@ -240,7 +249,7 @@ public final class SeatkeeperServer implements AutoCloseable {
       Predicate<WorkspaceKeys> deliverKeys)
       throws IOException {
     // The operator's own certificate goes first.
-    IntegrationFileSettings its =
+    IntegrationFileSettings settings =
         config.https() == null
             ? integrations
             : new IntegrationFileSettings(
@@ -251,7 +260,15 @@ public final class SeatkeeperServer implements AutoCloseable {
       node = Node.open(config.node(), config.fatal(), tracing);
       SeatkeeperServer server =
           new SeatkeeperServer(
-              config, node, tracing, steps, movesEveryMillis, setups, payments, its, deliverKeys);
+              config,
+              node,
+              tracing,
+              steps,
+              movesEveryMillis,
+              setups,
+              payments,
+              settings,
+              deliverKeys);
       // A node with peers may have to wait for them, and says so in its readiness.
       if (node.cluster().map(cluster -> cluster.memberCount() == 1).orElse(true)) {
         node.personalData().awaitOpen(PERSONAL_DATA_TIMEOUT);

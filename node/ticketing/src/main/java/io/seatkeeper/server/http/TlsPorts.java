@@ -37,12 +37,14 @@ record TlsPorts(List<TlsPort> ports, List<PeerCertificates> certificates, HttpsA
       return new TlsPorts(ports, certificates, HttpsAddress.NONE);
     }
     try {
-      PeerCertificates shown = settings.loadCertificates();
-      certificates.add(shown);
-      ports.add(new HttpsPort(config.host(), settings.port(), shown));
-      settings.registerExpiryMetric(shown, metricRegistry);
+      PeerCertificates httpsCertificates = settings.loadCertificates();
+      certificates.add(httpsCertificates);
+      ports.add(new HttpsPort(config.host(), settings.port(), httpsCertificates));
+      settings.registerExpiryMetric(httpsCertificates, metricRegistry);
       return new TlsPorts(
-          ports, certificates, HttpsAddress.of(settings.port(), shown, config.node().time()));
+          ports,
+          certificates,
+          HttpsAddress.of(settings.port(), httpsCertificates, config.node().time()));
     } catch (IOException e) {
       certificates.forEach(PeerCertificates::close);
       throw e;

@@ -82,12 +82,16 @@ record UpgradeBackup(Path dataDirectory, TimeSource time) {
     }
     Map<String, SnapshotId> snapshots = ClusterBackup.takeSnapshotsAtRest(node.logs());
     requireSpace(snapshots);
-    NodeIdentity own = node.identity();
+    NodeIdentity identity = node.identity();
     var _ =
         ClusterBackup.copyDirectory(
             dataDirectory,
             new BackupManifest(
-                own.cluster().toString(), own.incarnation(), own.shards(), snapshots, Map.of()),
+                identity.cluster().toString(),
+                identity.incarnation(),
+                identity.shards(),
+                snapshots,
+                Map.of()),
             FullBackupWriter.unencrypted(folder()),
             SealingKeys.readIn(dataDirectory).backupKeys());
     Files.setLastModifiedTime(folder(), FileTime.fromMillis(time.millis()));

@@ -163,13 +163,14 @@ public final class OrderNotificationTask implements AutoCloseable {
     }
     checkResumedGroups();
     checkChangedOrders();
-    List<LoadedOrder> mailed = new ArrayList<>();
-    for (Waiting sent = outboxSender.pollSentMail();
-        sent != null;
-        sent = outboxSender.pollSentMail()) {
-      findOrder(sent.workspace(), sent.mail().event(), sent.mail().order()).ifPresent(mailed::add);
+    List<LoadedOrder> mailedOrders = new ArrayList<>();
+    for (Waiting sentMail = outboxSender.pollSentMail();
+        sentMail != null;
+        sentMail = outboxSender.pollSentMail()) {
+      findOrder(sentMail.workspace(), sentMail.mail().event(), sentMail.mail().order())
+          .ifPresent(mailedOrders::add);
     }
-    queueDueMails(mailed);
+    queueDueMails(mailedOrders);
     if (time.nanos() - remindedNanos > REMINDERS_NANOS) {
       PeriodicTask.runLoggingFailure("reminders", reminders::queueDueReminders);
       remindedNanos = time.nanos();
@@ -258,7 +259,8 @@ public final class OrderNotificationTask implements AutoCloseable {
       personalData
           .index()
           .unconfirmedBuyersMailedSince(workspace, time.millis() - MailRateLimiter.HOUR_MILLIS)
-          .forEach(kept -> outboxSender.rateLimiter().recoverCounts(kept.group(), kept.buyer()));
+          .forEach(
+              record -> outboxSender.rateLimiter().recoverCounts(record.group(), record.buyer()));
     }
   }
 

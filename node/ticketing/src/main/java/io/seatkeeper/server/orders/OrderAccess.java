@@ -124,9 +124,11 @@ public record OrderAccess(OrderService orders) {
    */
   public AuthorisedOrder findAuthorised(Exchange exchange, String reference) {
     String event = exchange.param("event");
-    EventMetadata known = orders.events().findOrNull(WorkspaceScope.any(), event);
+    EventMetadata metadata = orders.events().findOrNull(WorkspaceScope.any(), event);
     Credential credential =
-        known == null ? exchange.credentialOrNull() : exchange.credentialFor(known.workspace());
+        metadata == null
+            ? exchange.credentialOrNull()
+            : exchange.credentialFor(metadata.workspace());
     return findAuthorised(event, reference, credential, exchange.linkKey());
   }
 
@@ -190,17 +192,20 @@ public record OrderAccess(OrderService orders) {
   }
 
   private @Nullable AuthorisedOrder findInDeletedEvents(
-      String eventKey, String reference, @Nullable Credential credential, @Nullable String shown) {
+      String eventKey,
+      String reference,
+      @Nullable Credential credential,
+      @Nullable String linkKey) {
     for (EventArchive.PastEvent event :
         orders.archive().findDeleted(WorkspaceScope.any(), eventKey)) {
       String workspace = event.name().workspace();
       OrderKeys itsKeys = orders.keysOf(workspace);
       boolean secret =
           credential != null && credential.secret() && credential.workspace().equals(workspace);
-      OrderView order = shown != null || secret ? event.order(reference) : null;
+      OrderView order = linkKey != null || secret ? event.order(reference) : null;
       if (order != null
-          && (shown == null || itsKeys.isOrderKey(OrderKeys.Subject.of(order), shown))) {
-        if (shown != null) {
+          && (linkKey == null || itsKeys.isOrderKey(OrderKeys.Subject.of(order), linkKey))) {
+        if (linkKey != null) {
           CurrentApiKey.grantBuyerView();
         }
         return ofPurgedEvent(order, secret);

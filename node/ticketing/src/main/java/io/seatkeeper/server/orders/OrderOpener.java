@@ -68,26 +68,32 @@ public final class OrderOpener {
   /**
    * Opens an order.
    *
-   * @param named the key from which its reference is derived
+   * @param requestKey the key from which its reference is derived
    * @throws io.seatkeeper.server.problem.ProblemException if it is rejected
    */
   public Reply open(
-      Exchange exchange, EventMetadata event, HoldToken token, OrderSpec spec, RequestKey named)
+      Exchange exchange,
+      EventMetadata event,
+      HoldToken token,
+      OrderSpec spec,
+      RequestKey requestKey)
       throws InterruptedException {
     return submit(
         event,
         spec,
-        sender(event, named),
-        named,
+        sender(event, requestKey),
+        requestKey,
         exchange.credential().secret(),
         codes.resolveCaller(exchange, List.of(event), spec.presaleCode),
         () -> codes.codeForOrder(exchange, event, token, spec.items, spec.code));
   }
 
   /** Opens an order without codes, for a caller with the secret key. */
-  public void openAsOrganiser(EventMetadata event, OrderSpec spec, RequestKey key, RequestKey named)
+  public void openAsOrganiser(
+      EventMetadata event, OrderSpec spec, RequestKey key, RequestKey requestKey)
       throws InterruptedException {
-    submit(event, spec, sender(event, key), named, true, Caller.ORGANISER, () -> OrderCode.NONE);
+    submit(
+        event, spec, sender(event, key), requestKey, true, Caller.ORGANISER, () -> OrderCode.NONE);
   }
 
   /**
@@ -108,7 +114,8 @@ public final class OrderOpener {
         event,
         spec,
         (_, openOrder) ->
-            request.submitAndWait(where -> withHold.apply(where.shard(), openOrder.apply(where))),
+            request.submitAndWait(
+                target -> withHold.apply(target.shard(), openOrder.apply(target))),
         requestKey,
         request.exchange().credential().secret(),
         request.access().caller(),
@@ -129,13 +136,13 @@ public final class OrderOpener {
       EventMetadata event,
       OrderSpec spec,
       Sender sender,
-      RequestKey named,
+      RequestKey requestKey,
       boolean secret,
       Caller requester,
       Supplier<OrderCode> promoCode)
       throws InterruptedException {
     long token = spec.token;
-    OrderKeys.OrderIds ids = orderService.keysOf(event).deriveIds(event.group(), named, 0);
+    OrderKeys.OrderIds ids = orderService.keysOf(event).deriveIds(event.group(), requestKey, 0);
     Rules rules = readRules(event, requester, ids.reference());
     if (!secret
         && rules.existing() == null
@@ -154,7 +161,8 @@ public final class OrderOpener {
             : codeOfExistingOrder(rules.existing(), token, first);
     OrderCode code = existingCode == null ? promoCode.get() : existingCode;
     for (int attempt = 0; ; attempt++) {
-      OrderKeys.OrderIds orderIds = attempt == 0 ? first : idsAfterCollision(event, named, attempt);
+      OrderKeys.OrderIds orderIds =
+          attempt == 0 ? first : idsAfterCollision(event, requestKey, attempt);
       ShopNote note = orderService.metadata().detach(event, orderIds.reference(), spec.note);
       Reply reply =
           sender.send(
@@ -180,13 +188,16 @@ public final class OrderOpener {
     }
   }
 
-  private OrderKeys.OrderIds idsAfterCollision(EventMetadata event, RequestKey named, int attempt) {
-    OrderKeys.OrderIds ids = orderService.keysOf(event).deriveIds(event.group(), named, attempt);
+  private OrderKeys.OrderIds idsAfterCollision(
+      EventMetadata event, RequestKey requestKey, int attempt) {
+    OrderKeys.OrderIds ids =
+        orderService.keysOf(event).deriveIds(event.group(), requestKey, attempt);
     return ids.orThoseOf(event.shard().read(view -> view.order(event.number(), ids.reference())));
   }
 
-  private static long paymentTimeoutMillis(EventMetadata event, @Nullable Long wanted, long max) {
-    if (wanted != null && wanted > max) {
+  private static long paymentTimeoutMillis(
+      EventMetadata event, @Nullable Long requestedMillis, long max) {
+    if (requestedMillis != null && requestedMillis > max) {
       throw Problem.of(
               ProblemCode.OUT_OF_RANGE,
               "Event %s holds places for at most %d milliseconds. Request less, or raise its maxHoldMillis."
@@ -194,7 +205,7 @@ public final class OrderOpener {
           .withPointer("/payMillis")
           .toException();
     }
-    return wanted == null ? Math.min(PAY_MILLIS, max) : wanted;
+    return requestedMillis == null ? Math.min(PAY_MILLIS, max) : requestedMillis;
   }
 
   /**

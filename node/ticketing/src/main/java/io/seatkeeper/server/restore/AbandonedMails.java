@@ -99,8 +99,10 @@ public final class AbandonedMails implements MailHolds {
   public boolean tryReleaseHold(OrderView order) throws InterruptedException {
     LaterSale sale =
         restores.laterSales().findPending(order.workspace(), order.group(), order.reference());
-    LaterOrder later = sale == null ? null : sale.order();
-    if (sale == null || later == null || later.changedMillis() == order.changedWallMillis()) {
+    LaterOrder laterOrder = sale == null ? null : sale.order();
+    if (sale == null
+        || laterOrder == null
+        || laterOrder.changedMillis() == order.changedWallMillis()) {
       return true;
     }
     if (restores.laterSales().isOnHold(order)) {
@@ -180,14 +182,15 @@ public final class AbandonedMails implements MailHolds {
 
   private void dropAnnouncement(EventMetadata event, String order) throws InterruptedException {
     while (true) {
-      StoredBuyer kept = personalData.buyer(event.workspace(), event.group(), order);
-      BuyerMail mail = kept == null ? null : kept.buyer().latestMail(NotificationService.CHANGED);
-      if (kept == null
+      StoredBuyer record = personalData.buyer(event.workspace(), event.group(), order);
+      BuyerMail mail =
+          record == null ? null : record.buyer().latestMail(NotificationService.CHANGED);
+      if (record == null
           || mail == null
           || mail.state() != MailState.WAITING
           || !isAbandoned(mail)
-          || !isOnlyAbout(event, kept.buyer())
-          || outbox.removeMails(event.workspace(), kept, List.of(mail), kept.buyer().told())) {
+          || !isOnlyAbout(event, record.buyer())
+          || outbox.removeMails(event.workspace(), record, List.of(mail), record.buyer().told())) {
         return;
       }
     }

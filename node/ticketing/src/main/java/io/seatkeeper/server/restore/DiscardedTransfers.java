@@ -28,13 +28,14 @@ public final class DiscardedTransfers {
     for (StoredRecipient record :
         new TicketRecipientStore(personalData).findByOrder(workspace, group, reference)) {
       Recipient recipient = record.recipient();
-      Recipient withdrawn = recipient.withoutTicket();
+      Recipient withdrawnRecipient = recipient.withoutTicket();
       LoadedOrder order = transfers.orderOf(record);
       if (recipient.acceptedMillis() != 0
           && (order == null || !TransferService.isAccepted(order, recipient))) {
         long number = recipient.notified().getOrDefault(NotificationService.UPDATED, 0L) + 1;
         personalData.apply(
-            transfers.notificationChanges(record, withdrawn, NotificationService.UPDATED, number));
+            transfers.notificationChanges(
+                record, withdrawnRecipient, NotificationService.UPDATED, number));
       }
     }
   }

@@ -99,12 +99,13 @@ record PendingEventChanges(
    */
   void raiseCapacities(String workspace, BiPredicate<String, EventChange> filter)
       throws InterruptedException {
-    for (Versioned<LaterEventChanges> stored : store.list(workspace).values()) {
-      if (stored.record().changes().contains(EventChange.CAPACITY)
-          && filter.test(stored.name(), EventChange.CAPACITY)) {
-        EventMetadata event = events.findOrNull(WorkspaceScope.of(workspace), stored.name());
+    for (Versioned<LaterEventChanges> document : store.list(workspace).values()) {
+      if (document.record().changes().contains(EventChange.CAPACITY)
+          && filter.test(document.name(), EventChange.CAPACITY)) {
+        EventMetadata event = events.findOrNull(WorkspaceScope.of(workspace), document.name());
         if (event != null) {
-          var _ = changeCapacities(event, stored.record(), area -> area.later() > area.restored());
+          var _ =
+              changeCapacities(event, document.record(), area -> area.later() > area.restored());
         }
       }
     }
@@ -175,7 +176,8 @@ record PendingEventChanges(
       // Recording this decision releases the announcements that are still queued.
       retractAnnouncements(event, changes);
     }
-    LaterEventChanges left = store.update(workspace, key, each -> each.without(change)).record();
+    LaterEventChanges left =
+        store.update(workspace, key, current -> current.without(change)).record();
     if (apply && change == EventChange.DELETION) {
       if (left.pending().isEmpty()) {
         store.delete(workspace, key);
@@ -311,11 +313,12 @@ record PendingEventChanges(
   /**
    * @param alternative the other decision, which the message of a conflict suggests
    */
-  private String setCapacities(EventMetadata event, Map<String, Integer> wanted, String alternative)
+  private String setCapacities(
+      EventMetadata event, Map<String, Integer> capacities, String alternative)
       throws InterruptedException {
     try {
-      if (!wanted.isEmpty()) {
-        var _ = charts.setCapacities(event, wanted);
+      if (!capacities.isEmpty()) {
+        var _ = charts.setCapacities(event, capacities);
       }
       return "";
     } catch (ProblemException e) {
@@ -324,7 +327,7 @@ record PendingEventChanges(
           ? "%s would have fewer places than are sold, held or allocated to channels. Free some, reduce an allocation, or %s this change."
               .formatted(
                   String.join(
-                      ", ", Objects.requireNonNullElse(e.problem().objects(), wanted.keySet())),
+                      ", ", Objects.requireNonNullElse(e.problem().objects(), capacities.keySet())),
                   alternative)
           : e.problem().detail();
     }

@@ -211,19 +211,20 @@ final class PendingSales {
     Set<String> keys = decidedSales.stream().map(LaterSale::key).collect(Collectors.toSet());
     while (true) {
       LaterSales.VersionedSales current = store.read(workspace, document);
-      List<LaterSale> kept = new ArrayList<>();
+      List<LaterSale> keptSales = new ArrayList<>();
       for (LaterSale sale : current.sales()) {
         if (!sale.pending() || !keys.contains(sale.key())) {
-          kept.add(sale);
+          keptSales.add(sale);
         } else if (apply && sale.order() != null) {
-          kept.add(sale.asApplied());
+          keptSales.add(sale.asApplied());
         }
       }
-      if (kept.equals(current.sales())) {
+      if (keptSales.equals(current.sales())) {
         return;
       }
       Request request =
-          Request.unkeyed(LaterSales.storeCommand(workspace, document, current.revision(), kept));
+          Request.unkeyed(
+              LaterSales.storeCommand(workspace, document, current.revision(), keptSales));
       if (!(allowRejection(() -> dispatcher.submit(shards.catalogue(), request)).outcome()
           instanceof Refused outcome)) {
         return;

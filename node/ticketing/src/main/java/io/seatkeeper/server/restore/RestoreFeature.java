@@ -78,7 +78,8 @@ public final class RestoreFeature extends ApiFeature {
             () ->
                 context.catalogue().read(ShardView::workspaces).stream()
                         .mapToLong(
-                            each -> restores.laterSales().listPending(each.workspace()).count())
+                            workspace ->
+                                restores.laterSales().listPending(workspace.workspace()).count())
                         .sum()
                     + context.catalogue().read(LaterEventChanges::countIn));
     schedule(

@@ -92,19 +92,20 @@ final class RestoredAttemptSweep {
     }
   }
 
-  private void resume(PaymentProvider provider, ListedAttempt listed) throws InterruptedException {
-    OrderName name = listed.charge().name();
+  private void resume(PaymentProvider provider, ListedAttempt listedAttempt)
+      throws InterruptedException {
+    OrderName name = listedAttempt.charge().name();
     if (paymentOrders.isInAnotherCell(name)) {
       return;
     }
     OrderContext context = paymentOrders.findLatest(name);
     if (context == null) {
-      if (returnsToOurPage(listed)) {
-        provider.giveUp(listed.charge());
+      if (returnsToOurPage(listedAttempt)) {
+        provider.giveUp(listedAttempt.charge());
       }
-    } else if (!wasPaidBy(context.order(), listed.attempt())
-        && context.order().idempotencyId().equals(listed.charge().idempotencyId())) {
-      PaymentAttempt attempt = listed.attempt();
+    } else if (!wasPaidBy(context.order(), listedAttempt.attempt())
+        && context.order().idempotencyId().equals(listedAttempt.charge().idempotencyId())) {
+      PaymentAttempt attempt = listedAttempt.attempt();
       paymentOrders.submit(
           name,
           (event, order) ->

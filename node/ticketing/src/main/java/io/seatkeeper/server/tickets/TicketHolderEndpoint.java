@@ -114,8 +114,9 @@ record TicketHolderEndpoint(
             all.resold().getOrDefault(resale.corrections(), at < 0 ? 0 : all.numbers().get(at));
         toBody(place, number, ResaleStatus.RESOLD, null).ifPresent(items::add);
       }
-      Set<String> listed = items.stream().map(TicketHolder::number).collect(Collectors.toSet());
-      cancelledHolders.removeIf(ticket -> listed.contains(ticket.number()));
+      Set<String> listedNumbers =
+          items.stream().map(TicketHolder::number).collect(Collectors.toSet());
+      cancelledHolders.removeIf(ticket -> listedNumbers.contains(ticket.number()));
       return new TicketHolderList(items, cancelledHolders);
     }
 
@@ -161,7 +162,9 @@ record TicketHolderEndpoint(
       Map<PhoneScans.Ticket, List<TicketScan>> byTicket =
           scansByEvent.computeIfAbsent(event, this::readScans);
       return all.withPredecessors(place)
-          .map(each -> new PhoneScans.Ticket(each.object(), each.ordinal(), orderNumber))
+          .map(
+              candidate ->
+                  new PhoneScans.Ticket(candidate.object(), candidate.ordinal(), orderNumber))
           .distinct()
           .flatMap(ticket -> byTicket.getOrDefault(ticket, List.of()).stream())
           .sorted(Comparator.comparing(TicketScan::at))
@@ -171,9 +174,10 @@ record TicketHolderEndpoint(
     private Map<PhoneScans.Ticket, List<TicketScan>> readScans(String event) {
       Map<PhoneScans.Ticket, List<TicketScan>> byTicket = new HashMap<>();
       for (PhoneScans phone : scans.scansOf(order.workspace(), event)) {
-        List<Scan> own =
+        List<Scan> orderScans =
             phone.scans().stream().filter(scan -> scan.order() == orderNumber).toList();
-        for (Scan scan : new PhoneScans(phone.phone(), phone.entrance(), own).effectiveScans()) {
+        for (Scan scan :
+            new PhoneScans(phone.phone(), phone.entrance(), orderScans).effectiveScans()) {
           byTicket
               .computeIfAbsent(PhoneScans.Ticket.of(scan), _ -> new ArrayList<>())
               .add(

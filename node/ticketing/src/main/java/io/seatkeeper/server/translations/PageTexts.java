@@ -59,7 +59,8 @@ public final class PageTexts {
             .getOrDefault(language, Map.of())
             .forEach(
                 (name, forms) ->
-                    texts.computeIfPresent(name, (_, ours) -> overrideIfCompatible(ours, forms)));
+                    texts.computeIfPresent(
+                        name, (_, defaults) -> overrideIfCompatible(defaults, forms)));
         byLanguage.put(language, texts);
         Map<String, String> parts = jsonByPart(texts);
         parts

@@ -155,7 +155,7 @@ final class WebhookEndpoints {
     // A lost secret signs nothing, so it has no overlap.
     long untilMillis =
         time.millis() + (store.hasSecret(before) ? Duration.ofHours(hours).toMillis() : 0);
-    Hook rotated =
+    Hook rotatedHook =
         new Hook(
             before.url(),
             before.types(),
@@ -163,10 +163,11 @@ final class WebhookEndpoints {
             before.paused(),
             store.newSalt(),
             new PreviousSecret(before.salt(), untilMillis));
-    Reply reply = store.hooks.store(workspace, storedHook.name(), storedHook.revision(), rotated);
+    Reply reply =
+        store.hooks.store(workspace, storedHook.name(), storedHook.revision(), rotatedHook);
     RotatedSecret response =
         new RotatedSecret(
-            store.deriveSecret(workspace, rotated).text(),
+            store.deriveSecret(workspace, rotatedHook).text(),
             Instant.ofEpochMilli(untilMillis).toString());
     return CommandDispatcher.withCausalToken(ApiResponse.json(200, response), reply);
   }
@@ -182,8 +183,9 @@ final class WebhookEndpoints {
     for (Versioned<Hook> storedHook : store.hooks.list(test).values()) {
       Hook hook = storedHook.record();
       resetProgress(liveWorkspace, storedHook.name());
-      Hook paused = new Hook(hook.url(), hook.types(), hook.events(), true, store.newSalt(), null);
-      store.hooks.store(liveWorkspace, storedHook.name(), PaperCommand.ANY_REVISION, paused);
+      Hook pausedHook =
+          new Hook(hook.url(), hook.types(), hook.events(), true, store.newSalt(), null);
+      store.hooks.store(liveWorkspace, storedHook.name(), PaperCommand.ANY_REVISION, pausedHook);
     }
   }
 
@@ -224,7 +226,9 @@ final class WebhookEndpoints {
     Optional<Parcel> parcel =
         id == null
             ? Optional.of(Parcel.of(testChange()))
-            : deliveriesOf(hook).stream().filter(each -> each.change().id().equals(id)).findFirst();
+            : deliveriesOf(hook).stream()
+                .filter(delivery -> delivery.change().id().equals(id))
+                .findFirst();
     if (hook.revision() == 0 || parcel.isEmpty()) {
       throw Problem.of(
               ProblemCode.WEBHOOK_UNKNOWN,
@@ -323,7 +327,8 @@ final class WebhookEndpoints {
                             .flatMap(webhook -> webhook.deliveries().stream())
                             .sorted(
                                 Comparator.comparing(
-                                        (Delivery each) -> Instant.parse(each.change().timestamp()))
+                                        (Delivery delivery) ->
+                                            Instant.parse(delivery.change().timestamp()))
                                     .reversed())
                             .toList()))
             .toList());

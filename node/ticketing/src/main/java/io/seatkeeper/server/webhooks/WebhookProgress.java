@@ -190,12 +190,16 @@ record WebhookProgress(
   int freeRetryCapacity(Set<String> types) {
     return MAX_WAITING
         - (int)
-            pendingDeliveries().stream().filter(each -> types.contains(each.change.type())).count();
+            pendingDeliveries().stream()
+                .filter(parcel -> types.contains(parcel.change.type()))
+                .count();
   }
 
   /** The wanted types that go by the main cursor. */
-  Set<String> undeferredTypes(Set<String> wanted) {
-    return wanted.stream().filter(type -> !deferred.containsKey(type)).collect(Collectors.toSet());
+  Set<String> undeferredTypes(Set<String> wantedTypes) {
+    return wantedTypes.stream()
+        .filter(type -> !deferred.containsKey(type))
+        .collect(Collectors.toSet());
   }
 
   /**
@@ -223,36 +227,46 @@ record WebhookProgress(
    * whether the receiver has recovered.
    */
   List<Parcel> dueRetries(long nowMillis) {
-    List<Parcel> waiting = pendingDeliveries();
+    List<Parcel> pendingParcels = pendingDeliveries();
     List<Parcel> dueParcels =
-        waiting.stream().filter(each -> each.nextMillis <= nowMillis).limit(batchSize()).toList();
+        pendingParcels.stream()
+            .filter(each -> each.nextMillis <= nowMillis)
+            .limit(batchSize())
+            .toList();
     boolean stuck =
-        waiting.size() >= MAX_WAITING
-            && waiting.stream().allMatch(parcel -> nowMillis - parcel.triedMillis >= PROBE_MILLIS);
+        pendingParcels.size() >= MAX_WAITING
+            && pendingParcels.stream()
+                .allMatch(parcel -> nowMillis - parcel.triedMillis >= PROBE_MILLIS);
     return dueParcels.isEmpty() && stuck
-        ? List.of(Collections.min(waiting, Comparator.comparingLong(Parcel::triedMillis)))
+        ? List.of(Collections.min(pendingParcels, Comparator.comparingLong(Parcel::triedMillis)))
         : dueParcels;
   }
 
   WebhookProgress afterRound(
-      List<Parcel> tried, String newCursor, Map<String, String> newDeferred) {
+      List<Parcel> attempts, String newCursor, Map<String, String> newDeferred) {
     SequencedMap<String, Parcel> byId = new LinkedHashMap<>();
     parcels.forEach(delivery -> byId.put(delivery.change.id(), delivery));
-    boolean arrived = tried.stream().anyMatch(Parcel::isDelivered);
+    boolean arrived = attempts.stream().anyMatch(Parcel::isDelivered);
     if (arrived && failures > 0) {
       byId.replaceAll((_, parcel) -> parcel.expediteRetry());
     }
-    tried.forEach(delivery -> byId.put(delivery.change.id(), delivery));
-    List<Parcel> kept = new ArrayList<>();
-    int delivered = 0;
+    attempts.forEach(delivery -> byId.put(delivery.change.id(), delivery));
+    List<Parcel> keptParcels = new ArrayList<>();
+    int deliveredCount = 0;
     int givenUp = 0;
     for (Parcel parcel : byId.reversed().values()) {
       if (parcel.isPending()
-          || (parcel.isDelivered() ? delivered++ < MAX_DELIVERED : givenUp++ < MAX_ABANDONED)) {
-        kept.add(parcel);
+          || (parcel.isDelivered()
+              ? deliveredCount++ < MAX_DELIVERED
+              : givenUp++ < MAX_ABANDONED)) {
+        keptParcels.add(parcel);
       }
     }
     return new WebhookProgress(
-        newCursor, fromMillis, arrived ? 0 : failures + tried.size(), kept.reversed(), newDeferred);
+        newCursor,
+        fromMillis,
+        arrived ? 0 : failures + attempts.size(),
+        keptParcels.reversed(),
+        newDeferred);
   }
 }

@@ -107,20 +107,21 @@ final class WebhookSender {
    * Sends several at once, but those of one order or place one after the other. Sends no more once
    * the receiver has throttled one.
    *
-   * @param settled the results that a worker has obtained
+   * @param settledParcels the results that a worker has obtained
    * @param continues whether a lane goes on after a result
    */
-  private List<Parcel> postBatch(Batch batch, List<Parcel> settled, Predicate<Parcel> continues)
+  private List<Parcel> postBatch(
+      Batch batch, List<Parcel> settledParcels, Predicate<Parcel> continues)
       throws InterruptedException {
     WebhookSecret secret = store.deriveSecret(batch.workspace, batch.hook);
     Map<String, Parcel> results = new ConcurrentHashMap<>();
-    settled.forEach(parcel -> results.put(parcel.change().id(), parcel));
+    settledParcels.forEach(parcel -> results.put(parcel.change().id(), parcel));
     Map<Integer, List<Parcel>> lanes =
         batch.parcels.stream()
             .filter(parcel -> !results.containsKey(parcel.change().id()))
             .collect(Collectors.groupingBy(parcel -> laneOf(parcel.change())));
     AtomicReference<@Nullable Parcel> throttledParcel = new AtomicReference<>();
-    settled.stream().filter(Parcel::throttled).forEach(throttledParcel::set);
+    settledParcels.stream().filter(Parcel::throttled).forEach(throttledParcel::set);
     List<Callable<Boolean>> work = new ArrayList<>();
     for (List<Parcel> lane : lanes.values()) {
       work.add(

@@ -66,7 +66,8 @@ final class AcknowledgedBookings {
           }
         }
         case OrderCommand.ChangeTicket ticket -> {
-          if (result.outcome() instanceof Outcome.OrderConfirmed done && done.objects() > 0) {
+          if (result.outcome() instanceof Outcome.OrderConfirmed orderConfirmed
+              && orderConfirmed.objects() > 0) {
             add(
                 new HeldObjectRef(ticket.event(), ticket.object()),
                 ticket.order(),

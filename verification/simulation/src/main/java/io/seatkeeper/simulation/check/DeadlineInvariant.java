@@ -173,12 +173,13 @@ final class DeadlineInvariant {
       recordResponse(Request.unkeyed(start.open()), result, groupOfOrder, logMillis, faults);
     }
     if (result.outcome() instanceof OrderOpened opening
-        && request.command() instanceof OpenOrder open
+        && request.command() instanceof OpenOrder openOrder
         && hasOpenedOrder(result)
         && opening.payByLogMillis() > logMillis) {
       setOrderDeadline(
-          new OpenOrderKey(open.token(), groupOfOrder, opening.order()), opening.payByLogMillis());
-      extendTokenDeadline(open.token(), opening.payByLogMillis() + AFTER_ORDER_MILLIS);
+          new OpenOrderKey(openOrder.token(), groupOfOrder, opening.order()),
+          opening.payByLogMillis());
+      extendTokenDeadline(openOrder.token(), opening.payByLogMillis() + AFTER_ORDER_MILLIS);
     }
     if (result.outcome() instanceof OrderOpened orderOpened
         && request.command() instanceof ProlongOrder
@@ -217,28 +218,33 @@ final class DeadlineInvariant {
 
   /** A waiting room may add at most the requested time, and none to an ended token. */
   void recordAddedTime(TokenView token, long millis, List<String> faults) {
-    Long known = tokens.get(token.token());
+    Long knownDeadline = tokens.get(token.token());
     long deadline = token.deadlineLogMillis();
     long allowedMillis = ended.contains(token.token()) ? 0 : millis;
-    if (known != null && (deadline < known || deadline - known > allowedMillis)) {
-      faults.add("I4: " + millis + " more moved a deadline from " + known + " to " + deadline);
+    if (knownDeadline != null
+        && (deadline < knownDeadline || deadline - knownDeadline > allowedMillis)) {
+      faults.add(
+          "I4: " + millis + " more moved a deadline from " + knownDeadline + " to " + deadline);
     }
     extendTokenDeadline(token.token(), deadline);
   }
 
-  private void recordHold(Request request, ObjectsHeld held, long logMillis, List<String> faults) {
+  private void recordHold(
+      Request request, ObjectsHeld objectsHeld, long logMillis, List<String> faults) {
     HoldCommand hold = Command.holdOf(request.command());
     long leaseDeadline = hold == null ? Long.MIN_VALUE : hold.lease().deadlineLogMillis();
-    if (!tokens.containsKey(held.token()) && held.deadlineLogMillis() > leaseDeadline) {
-      faults.add("I4: held for longer than the lease allows: " + held);
+    if (!tokens.containsKey(objectsHeld.token())
+        && objectsHeld.deadlineLogMillis() > leaseDeadline) {
+      faults.add("I4: held for longer than the lease allows: " + objectsHeld);
     }
-    if (held.deadlineLogMillis() <= logMillis || ended.contains(held.token())) {
-      faults.add("I4: held for a token that has ended: " + held);
+    if (objectsHeld.deadlineLogMillis() <= logMillis || ended.contains(objectsHeld.token())) {
+      faults.add("I4: held for a token that has ended: " + objectsHeld);
     }
-    Long knownDeadline = tokens.putIfAbsent(held.token(), held.deadlineLogMillis());
-    earliestDeadline = Math.min(earliestDeadline, held.deadlineLogMillis());
-    if (knownDeadline != null && knownDeadline != held.deadlineLogMillis()) {
-      faults.add("I4: a deadline moved from " + knownDeadline + " to " + held.deadlineLogMillis());
+    Long knownDeadline = tokens.putIfAbsent(objectsHeld.token(), objectsHeld.deadlineLogMillis());
+    earliestDeadline = Math.min(earliestDeadline, objectsHeld.deadlineLogMillis());
+    if (knownDeadline != null && knownDeadline != objectsHeld.deadlineLogMillis()) {
+      faults.add(
+          "I4: a deadline moved from " + knownDeadline + " to " + objectsHeld.deadlineLogMillis());
     }
   }
 

@@ -51,8 +51,8 @@ public final class InvariantChecker {
   private long logMillis;
 
   /** Checks one step, and returns one sentence per violation. */
-  public List<String> check(Request request, ApplyResult all, ShardView view) {
-    ApplyResult result = withoutFollowUps(all);
+  public List<String> check(Request request, ApplyResult fullResult, ShardView view) {
+    ApplyResult result = withoutFollowUps(fullResult);
     faults = new ArrayList<>();
     position++;
     expect(view.position() == position, "the position is ", view.position());
@@ -66,18 +66,20 @@ public final class InvariantChecker {
     tokens.add(CommandTargets.tokenOf(request.command()));
     // First of all: an event that the request forgets is in a group until it is followed.
     String group = new CommandTargets(events).groupOf(request.command(), view);
-    int firstOwnIndex = AtomicityInvariant.firstOwnChangeIndex(all);
-    trackExpiries(request, result, all.changes().subList(0, firstOwnIndex), view, areas, tokens);
+    int firstOwnIndex = AtomicityInvariant.firstOwnChangeIndex(fullResult);
+    trackExpiries(
+        request, result, fullResult.changes().subList(0, firstOwnIndex), view, areas, tokens);
     int next = firstOwnIndex;
-    while (next < all.changes().size() && all.followUps().contains(all.changes().get(next))) {
-      trackFollowUp(all.changes().get(next++), view, areas, tokens);
+    while (next < fullResult.changes().size()
+        && fullResult.followUps().contains(fullResult.changes().get(next))) {
+      trackFollowUp(fullResult.changes().get(next++), view, areas, tokens);
     }
     if (!result.repeated()) {
       frozenGroupTracker.resumeIfActivated(result, view, faults);
     }
     purchases.recordRequestBuyer(request, result, view);
-    for (Change change : all.changes().subList(next, all.changes().size())) {
-      if (all.followUps().contains(change)) {
+    for (Change change : fullResult.changes().subList(next, fullResult.changes().size())) {
+      if (fullResult.followUps().contains(change)) {
         trackFollowUp(change, view, areas, tokens);
       } else {
         trackChange(change, view, areas, tokens);
@@ -102,8 +104,8 @@ public final class InvariantChecker {
     acknowledgedBookings.compareTouched(view, faults);
     idempotency.recordResponse(request, result, group, view, faults);
     purchases.check(request, result, view, faults);
-    payments.check(request, all, view, faults);
-    ResaleInvariant.check(all, view, faults);
+    payments.check(request, fullResult, view, faults);
+    ResaleInvariant.check(fullResult, view, faults);
     return faults;
   }
 
@@ -155,13 +157,14 @@ public final class InvariantChecker {
     shadows.keySet().retainAll(numbers);
     events.keySet().removeAll(numbers);
     leaving.putAll(shadows);
-    MovedGroupCheckerState.FrozenGroup stopped = frozenGroupTracker.extractGroup(group);
+    MovedGroupCheckerState.FrozenGroup frozenGroup = frozenGroupTracker.extractGroup(group);
     return new MovedGroupCheckerState(
-        stopped,
-        deadlineInvariant.leavingTombstones(stopped.tombstones(), stopped.since(), logMillis),
+        frozenGroup,
+        deadlineInvariant.leavingTombstones(
+            frozenGroup.tombstones(), frozenGroup.since(), logMillis),
         shadows,
         acknowledgedBookings.extractEvents(numbers),
-        idempotency.extractGroup(group, stopped.since()),
+        idempotency.extractGroup(group, frozenGroup.since()),
         purchases.extractEvents(numbers),
         payments.extractEvents(numbers));
   }
@@ -181,13 +184,15 @@ public final class InvariantChecker {
     payments.importEntries(checkerState.payments);
   }
 
-  private static ApplyResult withoutFollowUps(ApplyResult all) {
-    return all.followUps().isEmpty()
-        ? all
+  private static ApplyResult withoutFollowUps(ApplyResult fullResult) {
+    return fullResult.followUps().isEmpty()
+        ? fullResult
         : new ApplyResult(
-            all.outcome(),
-            all.repeated(),
-            all.changes().stream().filter(change -> !all.followUps().contains(change)).toList());
+            fullResult.outcome(),
+            fullResult.repeated(),
+            fullResult.changes().stream()
+                .filter(change -> !fullResult.followUps().contains(change))
+                .toList());
   }
 
   /** A waiting list issues its own tokens, so no response has announced them. */

@@ -97,11 +97,12 @@ final class PaymentInvariant {
     return fact.fact() == Change.EventFact.DELETED || fact.fact() == Change.EventFact.FORGOTTEN;
   }
 
-  private static void checkOrderChange(OrderChanged changed, ShardView view, List<String> faults) {
-    OrderView order = view.order(changed.event(), changed.order());
-    EventView event = view.event(changed.event());
-    if (order == null || event == null || order.state() != changed.state()) {
-      faults.add("money: " + changed + ", but it is " + order);
+  private static void checkOrderChange(
+      OrderChanged orderChange, ShardView view, List<String> faults) {
+    OrderView order = view.order(orderChange.event(), orderChange.order());
+    EventView event = view.event(orderChange.event());
+    if (order == null || event == null || order.state() != orderChange.state()) {
+      faults.add("money: " + orderChange + ", but it is " + order);
     } else {
       checkOrder(order, event, faults);
     }

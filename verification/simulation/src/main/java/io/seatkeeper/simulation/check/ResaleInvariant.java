@@ -34,8 +34,9 @@ final class ResaleInvariant {
       }
     }
     for (Change change : result.changes()) {
-      if (change instanceof OrderChanged changed && changed.action() == TicketAction.RESELL) {
-        checkSeller(view.order(changed.event(), changed.order()), faults);
+      if (change instanceof OrderChanged orderChange
+          && orderChange.action() == TicketAction.RESELL) {
+        checkSeller(view.order(orderChange.event(), orderChange.order()), faults);
       }
     }
   }

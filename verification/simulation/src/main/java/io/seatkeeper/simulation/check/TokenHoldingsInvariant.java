@@ -43,7 +43,9 @@ final class TokenHoldingsInvariant {
   }
 
   void removeEvent(int event) {
-    byToken.values().forEach(held -> held.keySet().removeIf(place -> place.event() == event));
+    byToken
+        .values()
+        .forEach(holdings -> holdings.keySet().removeIf(place -> place.event() == event));
     byToken.values().removeIf(Map::isEmpty);
   }
 

@@ -126,15 +126,21 @@ public final class ViewComparison {
   public record Identifiers(
       Collection<Long> tokens, Collection<RequestKey> keys, Collection<String> buyers) {}
 
-  private void expectEqual(String subject, @Nullable Object expectedValue, @Nullable Object found) {
-    expectEqual("shard", 0, subject, expectedValue, found);
+  private void expectEqual(
+      String subject, @Nullable Object expectedValue, @Nullable Object actualValue) {
+    expectEqual("shard", 0, subject, expectedValue, actualValue);
   }
 
   private void expectEqual(
-      String kind, long number, String subject, @Nullable Object wanted, @Nullable Object found) {
-    if (!Objects.equals(wanted, found)) {
+      String kind,
+      long number,
+      String subject,
+      @Nullable Object wanted,
+      @Nullable Object actualValue) {
+    if (!Objects.equals(wanted, actualValue)) {
       differences.add(
-          "%s %d %s: %s was expected, found %s".formatted(kind, number, subject, wanted, found));
+          "%s %d %s: %s was expected, found %s"
+              .formatted(kind, number, subject, wanted, actualValue));
     }
   }
 
@@ -177,9 +183,11 @@ public final class ViewComparison {
       List<ChartName> charts = chartNames(expected.charts(name));
       expectEqual("charts", charts, chartNames(actual.charts(name)));
       for (ChartView chart : expected.charts(name)) {
-        ChartView found = actual.chart(name, chart.chart());
+        ChartView actualChart = actual.chart(name, chart.chart());
         expectEqual(
-            "chart", chartNames(List.of(chart)), found == null ? null : chartNames(List.of(found)));
+            "chart",
+            chartNames(List.of(chart)),
+            actualChart == null ? null : chartNames(List.of(actualChart)));
         expectEqual(
             "chart versions",
             chartNames(expected.chartVersions(name, chart.chart())),
@@ -258,47 +266,74 @@ public final class ViewComparison {
     }
   }
 
-  private void compareEvent(EventView wanted, EventView found, Collection<String> buyers) {
-    int event = wanted.event();
-    expectEqual("event", event, "number", wanted.event(), found.event());
-    expectEqual("event", event, "key", wanted.key(), found.key());
-    expectEqual("event", event, "workspace", wanted.workspace(), found.workspace());
-    expectEqual("event", event, "group", wanted.group(), found.group());
-    expectEqual("event", event, "name", wanted.name(), found.name());
-    expectEqual("event", event, "counts", wanted.counts(), found.counts());
-    expectEqual("event", event, "free to all", wanted.freeToPublic(), found.freeToPublic());
-    expectEqual("event", event, "chart", wanted.chart(), found.chart());
-    expectEqual("event", event, "chart version", wanted.chartVersion(), found.chartVersion());
-    expectEqual("event", event, "settings", wanted.settings(), found.settings());
-    expectEqual("event", event, "sale", wanted.sale(), found.sale());
-    expectEqual("event", event, "prices", wanted.prices(), found.prices());
-    expectEqual("event", event, "codes", wanted.codesUsed(), found.codesUsed());
-    for (TicketType type : wanted.prices().ticketTypes()) {
+  private void compareEvent(
+      EventView expectedEvent, EventView actualEvent, Collection<String> buyers) {
+    int event = expectedEvent.event();
+    expectEqual("event", event, "number", expectedEvent.event(), actualEvent.event());
+    expectEqual("event", event, "key", expectedEvent.key(), actualEvent.key());
+    expectEqual("event", event, "workspace", expectedEvent.workspace(), actualEvent.workspace());
+    expectEqual("event", event, "group", expectedEvent.group(), actualEvent.group());
+    expectEqual("event", event, "name", expectedEvent.name(), actualEvent.name());
+    expectEqual("event", event, "counts", expectedEvent.counts(), actualEvent.counts());
+    expectEqual(
+        "event", event, "free to all", expectedEvent.freeToPublic(), actualEvent.freeToPublic());
+    expectEqual("event", event, "chart", expectedEvent.chart(), actualEvent.chart());
+    expectEqual(
+        "event", event, "chart version", expectedEvent.chartVersion(), actualEvent.chartVersion());
+    expectEqual("event", event, "settings", expectedEvent.settings(), actualEvent.settings());
+    expectEqual("event", event, "sale", expectedEvent.sale(), actualEvent.sale());
+    expectEqual("event", event, "prices", expectedEvent.prices(), actualEvent.prices());
+    expectEqual("event", event, "codes", expectedEvent.codesUsed(), actualEvent.codesUsed());
+    for (TicketType type : expectedEvent.prices().ticketTypes()) {
       expectEqual(
           "event",
           event,
           "tickets of a type",
-          wanted.ticketsOrdered(type.key()),
-          found.ticketsOrdered(type.key()));
+          expectedEvent.ticketsOrdered(type.key()),
+          actualEvent.ticketsOrdered(type.key()));
     }
-    expectEqual("event", event, "waiting room", waitingRoomState(wanted), waitingRoomState(found));
-    expectEqual("event", event, "waiting list", waitingListState(wanted), waitingListState(found));
-    expectEqual("event", event, "returns", wanted.returnOffers(), found.returnOffers());
+    expectEqual(
+        "event",
+        event,
+        "waiting room",
+        waitingRoomState(expectedEvent),
+        waitingRoomState(actualEvent));
+    expectEqual(
+        "event",
+        event,
+        "waiting list",
+        waitingListState(expectedEvent),
+        waitingListState(actualEvent));
+    expectEqual(
+        "event", event, "returns", expectedEvent.returnOffers(), actualEvent.returnOffers());
     expectEqual(
         "event", event, "choosing", expected.activeBuyers(event), actual.activeBuyers(event));
-    expectEqual("event", event, "version", wanted.version(), found.version());
-    expectEqual("event", event, "deletion", wanted.deletion(), found.deletion());
-    expectEqual("event", event, "archived", wanted.archived(), found.archived());
-    expectEqual("event", event, "fenced", wanted.fenced(), found.fenced());
-    expectEqual("event", event, "created", wanted.createdWallMillis(), found.createdWallMillis());
+    expectEqual("event", event, "version", expectedEvent.version(), actualEvent.version());
+    expectEqual("event", event, "deletion", expectedEvent.deletion(), actualEvent.deletion());
+    expectEqual("event", event, "archived", expectedEvent.archived(), actualEvent.archived());
+    expectEqual("event", event, "fenced", expectedEvent.fenced(), actualEvent.fenced());
     expectEqual(
-        "event", event, "objects", wanted.venue().objectCount(), found.venue().objectCount());
+        "event",
+        event,
+        "created",
+        expectedEvent.createdWallMillis(),
+        actualEvent.createdWallMillis());
+    expectEqual(
+        "event",
+        event,
+        "objects",
+        expectedEvent.venue().objectCount(),
+        actualEvent.venue().objectCount());
     for (String buyer : buyers) {
       expectEqual(
-          "people of " + buyer, event, "", wanted.quantityOf(buyer), found.quantityOf(buyer));
+          "people of " + buyer,
+          event,
+          "",
+          expectedEvent.quantityOf(buyer),
+          actualEvent.quantityOf(buyer));
     }
-    for (int object = 0; object < wanted.venue().objectCount(); object++) {
-      compareObject(wanted, found, object);
+    for (int object = 0; object < expectedEvent.venue().objectCount(); object++) {
+      compareObject(expectedEvent, actualEvent, object);
     }
   }
 
@@ -341,21 +376,32 @@ public final class ViewComparison {
     return state;
   }
 
-  private void compareObject(EventView wanted, EventView found, int object) {
-    if (!sameState(wanted, found, object)) {
-      expectEqual("object", object, "", describe(wanted, object), describe(found, object));
-    }
-    if (wanted.venue().areaOf(object) >= 0) {
-      expectEqual("area", object, "held", wanted.areaHeld(object), found.areaHeld(object));
-      expectEqual("area", object, "booked", wanted.areaBooked(object), found.areaBooked(object));
+  private void compareObject(EventView expectedEvent, EventView actualEvent, int object) {
+    if (!sameState(expectedEvent, actualEvent, object)) {
       expectEqual(
-          "area", object, "allotments", wanted.allotments(object), found.allotments(object));
+          "object", object, "", describe(expectedEvent, object), describe(actualEvent, object));
+    }
+    if (expectedEvent.venue().areaOf(object) >= 0) {
+      expectEqual(
+          "area", object, "held", expectedEvent.areaHeld(object), actualEvent.areaHeld(object));
+      expectEqual(
+          "area",
+          object,
+          "booked",
+          expectedEvent.areaBooked(object),
+          actualEvent.areaBooked(object));
+      expectEqual(
+          "area",
+          object,
+          "allotments",
+          expectedEvent.allotments(object),
+          actualEvent.allotments(object));
       expectEqual(
           "area",
           object,
           "shares",
-          mergeShares(wanted.areaShares(object)),
-          mergeShares(found.areaShares(object)));
+          mergeShares(expectedEvent.areaShares(object)),
+          mergeShares(actualEvent.areaShares(object)));
     }
   }
 

@@ -152,13 +152,15 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
     if (!hasTwoShards()) {
       return catalogueShard();
     }
-    PlacementGroupView here = view(catalogueShard()).group(group);
-    PlacementGroupView there = view(shards.getLast()).group(group);
+    PlacementGroupView catalogueGroup = view(catalogueShard()).group(group);
+    PlacementGroupView salesGroup = view(shards.getLast()).group(group);
     boolean away =
-        switch (here.state()) {
+        switch (catalogueGroup.state()) {
           case ACTIVE -> false;
           case MOVED -> true;
-          case FROZEN -> there.state() == GroupState.ACTIVE && there.epoch() == here.epoch();
+          case FROZEN ->
+              salesGroup.state() == GroupState.ACTIVE
+                  && salesGroup.epoch() == catalogueGroup.epoch();
         };
     return away ? shards.getLast() : catalogueShard();
   }

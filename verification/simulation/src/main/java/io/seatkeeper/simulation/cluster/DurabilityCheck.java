@@ -41,14 +41,18 @@ final class DurabilityCheck {
       List<String> faults) {
     DurabilityCheck durabilityCheck = new DurabilityCheck(clientClusterView, trace, faults);
     Map<Object, ApplyResult> byPosition = new HashMap<>();
-    for (ReceivedResponse one : responses) {
-      Object at = List.of(one.shard().name, one.position());
-      ApplyResult before = byPosition.putIfAbsent(at, one.result());
-      if ((before != null && !before.equals(one.result()))
-          || !one.shard().agreementCheck.resultAt(one.position()).equals(one.result())) {
-        faults.add("I3: a client heard " + one.result() + ", which no replica answered");
+    for (ReceivedResponse response : responses) {
+      Object at = List.of(response.shard().name, response.position());
+      ApplyResult before = byPosition.putIfAbsent(at, response.result());
+      if ((before != null && !before.equals(response.result()))
+          || !response
+              .shard()
+              .agreementCheck
+              .resultAt(response.position())
+              .equals(response.result())) {
+        faults.add("I3: a client heard " + response.result() + ", which no replica answered");
       }
-      durabilityCheck.checkAcknowledged(one);
+      durabilityCheck.checkAcknowledged(response);
     }
   }
 

@@ -241,8 +241,9 @@ final class ReplicaAgreementCheck {
   }
 
   /** Adds to {@code faults} where a replica shows anything else than another. */
-  void compareAtTheEnd(SimulatedReplica some, SimulatedReplica other, List<String> faults) {
-    faults.addAll(ViewComparison.differences(some.view(), other.view(), identifiers.identifiers()));
+  void compareAtTheEnd(SimulatedReplica replica, SimulatedReplica other, List<String> faults) {
+    faults.addAll(
+        ViewComparison.differences(replica.view(), other.view(), identifiers.identifiers()));
     if (model != null) {
       faults.addAll(ViewComparison.differences(model, other.view(), identifiers.identifiers()));
     }

@@ -81,10 +81,11 @@ final class AreaRules {
       byBuyer.sort(Comparator.comparing(share -> share.buyer));
       for (Share share : byBuyer) {
         if (share.channel.equals(allotment.channel()) && whose.test(share)) {
-          int here = Math.min(left, share.quantity);
-          share.quantity -= here;
-          left -= here;
-          releasedShares.add(new Share(share.channel, share.token, share.order, share.buyer, here));
+          int count = Math.min(left, share.quantity);
+          share.quantity -= count;
+          left -= count;
+          releasedShares.add(
+              new Share(share.channel, share.token, share.order, share.buyer, count));
         }
       }
     }

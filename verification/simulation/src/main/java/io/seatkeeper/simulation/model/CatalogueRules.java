@@ -205,7 +205,9 @@ final class CatalogueRules {
   /** The versions of a chart, the oldest first. */
   List<ChartView> chartVersions(String workspace, String chart) {
     return charts.stream()
-        .filter(stored -> stored.workspace().equals(workspace) && stored.chart().equals(chart))
+        .filter(
+            storedChart ->
+                storedChart.workspace().equals(workspace) && storedChart.chart().equals(chart))
         .toList();
   }
 

@@ -82,14 +82,16 @@ final class CorrectionRules {
     List<OrderLine> left = new ArrayList<>(order.lines());
     List<OrderLine> returnedLines = new ArrayList<>();
     command.returned().forEach(item -> returnTickets(item, left, returnedLines));
-    List<OrderLine> freed = new TierRules(shard).freedLines(order, returnedLines, command.taken());
+    List<OrderLine> freedLines =
+        new TierRules(shard).freedLines(order, returnedLines, command.taken());
     List<OrderLine> takenLines =
         new ExchangeRules(
                 shard,
                 order.currency(),
                 (place, before) ->
                     priceNewPlace(
-                        new TierRules(shard).withCurrentTier(place, order, freed, before), order))
+                        new TierRules(shard).withCurrentTier(place, order, freedLines, before),
+                        order))
             .priceNewPlaces(command.taken(), returnedLines);
     ModelRejection.throwIf(left.size() + takenLines.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
 
@@ -98,38 +100,45 @@ final class CorrectionRules {
       value += cost(line);
     }
     String reference = order.reference();
-    new TierRules(shard).checkCorrection(order, freed, takenLines);
+    new TierRules(shard).checkCorrection(order, freedLines, takenLines);
     boolean last = left.isEmpty() && takenLines.isEmpty();
     ModelRejection.throwIf(
         command.kept() > value || (last && command.allowance() > 0),
         Rejection.CORRECTION_TOO_LARGE,
         reference);
     left.addAll(takenLines);
-    OrderView corrected =
+    OrderView correctedOrder =
         last
             ? fullyReturnedOrder(command, order)
             : correctedOrder(command, order, left, returnedLines, takenLines);
-    for (int event : corrected.events()) {
+    for (int event : correctedOrder.events()) {
       ModelRejection.throwIf(
-          costInEvent(corrected, event) < 0, Rejection.CORRECTION_TOO_LARGE, reference);
+          costInEvent(correctedOrder, event) < 0, Rejection.CORRECTION_TOO_LARGE, reference);
     }
     ModelRejection.throwIf(
-        order.payment().isEmpty() && corrected.total() > 0, Rejection.ORDER_WAS_FREE, reference);
-    return new Correction(corrected, returnedLines, takenLines);
+        order.payment().isEmpty() && correctedOrder.total() > 0,
+        Rejection.ORDER_WAS_FREE,
+        reference);
+    return new Correction(correctedOrder, returnedLines, takenLines);
   }
 
   /** An order without a resold ticket. */
   OrderView withoutTicket(TicketChange ticket, OrderView order) {
     List<OrderLine> left = new ArrayList<>(order.lines());
-    List<OrderLine> back = new ArrayList<>();
+    List<OrderLine> returnedLines = new ArrayList<>();
     returnTickets(
-        new OrderItem(ticket.event(), ticket.object(), 1, ticket.ticketType()), left, back);
-    long kept =
-        left.isEmpty() ? 0 : Math.max(0, cost(back.getFirst()) - order.amountIn(ticket.event()));
-    CorrectOrder command = new CorrectOrder(ticket.event(), "", 0, List.of(), List.of(), kept, 0);
+        new OrderItem(ticket.event(), ticket.object(), 1, ticket.ticketType()),
+        left,
+        returnedLines);
+    long keptAmount =
+        left.isEmpty()
+            ? 0
+            : Math.max(0, cost(returnedLines.getFirst()) - order.amountIn(ticket.event()));
+    CorrectOrder command =
+        new CorrectOrder(ticket.event(), "", 0, List.of(), List.of(), keptAmount, 0);
     return left.isEmpty()
         ? fullyReturnedOrder(command, order)
-        : correctedOrder(command, order, left, back, List.of());
+        : correctedOrder(command, order, left, returnedLines, List.of());
   }
 
   private static boolean isUnpaid(OrderView order) {
@@ -163,9 +172,10 @@ final class CorrectionRules {
         event.key);
     saleRules.checkOpen(event, Caller.ORGANISER);
     NaiveObject object = new Pick(event, item.object(), item.quantity()).object();
-    for (NewPlace earlier : command.taken().subList(0, at)) {
+    for (NewPlace earlierPlace : command.taken().subList(0, at)) {
       boolean same =
-          earlier.item().event() == item.event() && earlier.item().object() == item.object();
+          earlierPlace.item().event() == item.event()
+              && earlierPlace.item().object() == item.object();
       ModelRejection.throwIf(same, Rejection.OBJECT_REPEATED, object.definition.label());
     }
     boolean bookedBefore =
@@ -302,9 +312,11 @@ final class CorrectionRules {
     if (shard.behaviourVersion < 12 || order.discount() == 0) {
       return newOrder;
     }
-    long had = returnedLines.stream().mapToLong(this::discountOf).sum();
-    long has = takenLines.stream().mapToLong(this::discountOf).sum();
-    return had > has ? newOrder.withDiscount(Math.max(0, order.discount() - had + has)) : newOrder;
+    long oldDiscount = returnedLines.stream().mapToLong(this::discountOf).sum();
+    long newDiscount = takenLines.stream().mapToLong(this::discountOf).sum();
+    return oldDiscount > newDiscount
+        ? newOrder.withDiscount(Math.max(0, order.discount() - oldDiscount + newDiscount))
+        : newOrder;
   }
 
   /** Returns the amount by which a line is below its current list price. */

@@ -169,11 +169,13 @@ final class EventRules {
     int rest = object.definition.capacity();
     int takenInChannels = 0;
     for (ChannelCapacity capacity : capacities) {
-      int taken = object.takenInChannel(capacity.channel());
+      int takenCount = object.takenInChannel(capacity.channel());
       ModelRejection.throwIf(
-          taken > capacity.capacity(), Rejection.CHANNEL_CAPACITY_TAKEN, object.definition.label());
+          takenCount > capacity.capacity(),
+          Rejection.CHANNEL_CAPACITY_TAKEN,
+          object.definition.label());
       rest -= capacity.capacity();
-      takenInChannels += taken;
+      takenInChannels += takenCount;
     }
     int takenElsewhere = object.areaHeld() + object.areaBooked() - takenInChannels;
     boolean inRemovedChannel = takenElsewhere > object.takenInChannel("");

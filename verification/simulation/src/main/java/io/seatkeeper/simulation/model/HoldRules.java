@@ -53,13 +53,14 @@ final class HoldRules {
     }
     List<Runnable> undo = new ArrayList<>();
     try {
-      List<OrderItem> held = new ArrayList<>();
+      List<OrderItem> heldItems = new ArrayList<>();
       for (Pick pick : holdUndoably(command.hold(), undo)) {
-        held.add(
+        heldItems.add(
             new OrderItem(
                 pick.object().event.number, pick.index(), pick.quantity(), command.ticketType()));
       }
-      return openRules.openNew(openOrder, openOrder.items().isEmpty() ? held : openOrder.items());
+      return openRules.openNew(
+          openOrder, openOrder.items().isEmpty() ? heldItems : openOrder.items());
     } catch (ModelRejection e) {
       undo.reversed().forEach(Runnable::run);
       throw e;

@@ -282,8 +282,9 @@ public final class NaiveEvent implements EventView {
 
   @Override
   public byte stateByte(int object) {
-    NaiveObject one = objects.get(object);
-    return (byte) (statusCode(object) | (one.forSale ? 0 : 0x40) | (one.isBlocked() ? 0x80 : 0));
+    NaiveObject place = objects.get(object);
+    return (byte)
+        (statusCode(object) | (place.forSale ? 0 : 0x40) | (place.isBlocked() ? 0x80 : 0));
   }
 
   @Override
@@ -359,9 +360,10 @@ public final class NaiveEvent implements EventView {
     }
     List<AllotmentView> allotments = new ArrayList<>();
     for (ChannelCapacity allotment : area.allotments()) {
-      int held = area.heldInChannel(allotment.channel());
-      int booked = area.takenInChannel(allotment.channel()) - held;
-      allotments.add(new AllotmentView(allotment.channel(), allotment.capacity(), held, booked));
+      int heldCount = area.heldInChannel(allotment.channel());
+      int bookedCount = area.takenInChannel(allotment.channel()) - heldCount;
+      allotments.add(
+          new AllotmentView(allotment.channel(), allotment.capacity(), heldCount, bookedCount));
     }
     return allotments;
   }

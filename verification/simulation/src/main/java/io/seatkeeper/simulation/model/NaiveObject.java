@@ -139,7 +139,9 @@ public final class NaiveObject {
     String oldBuyer = buyer;
     List<Share> oldShares =
         shares.stream()
-            .map(each -> new Share(each.channel, each.token, each.order, each.buyer, each.quantity))
+            .map(
+                share ->
+                    new Share(share.channel, share.token, share.order, share.buyer, share.quantity))
             .toList();
     return () -> {
       status = oldStatus;

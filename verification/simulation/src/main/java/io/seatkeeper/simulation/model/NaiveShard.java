@@ -157,9 +157,10 @@ public final class NaiveShard extends NaiveView {
   private void applyFollowUps(int from) {
     List<Change> causes = List.copyOf(changes.subList(from, changes.size()));
     for (NaiveEvent event : causes.isEmpty() ? List.<NaiveEvent>of() : events.values()) {
-      List<Change> its = causes.stream().filter(change -> change.event() == event.number).toList();
-      ticketRules.reconcileReturns(event, its);
-      offerRules.onChanges(event, its);
+      List<Change> eventChanges =
+          causes.stream().filter(change -> change.event() == event.number).toList();
+      ticketRules.reconcileReturns(event, eventChanges);
+      offerRules.onChanges(event, eventChanges);
     }
     followUps.addAll(changes.subList(from + causes.size(), changes.size()));
   }

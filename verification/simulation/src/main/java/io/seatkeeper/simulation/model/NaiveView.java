@@ -186,10 +186,13 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
 
   @Override
   public int activeBuyers(int event) {
-    NaiveEvent found = event(event);
-    return found == null || found.room == null
+    NaiveEvent naiveEvent = event(event);
+    return naiveEvent == null || naiveEvent.room == null
         ? 0
-        : (int) found.room.entries.stream().filter(visitor -> isChoosing(found, visitor)).count();
+        : (int)
+            naiveEvent.room.entries.stream()
+                .filter(visitor -> isChoosing(naiveEvent, visitor))
+                .count();
   }
 
   private boolean isChoosing(NaiveEvent event, AdmittedVisitor visitor) {
@@ -305,8 +308,10 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
 
   @Override
   public @Nullable Outcome outcomeOf(RequestKey key) {
-    CachedResponse remembered = findCachedResponse(key);
-    return remembered != null && remembered.key().equals(key) ? remembered.outcome() : null;
+    CachedResponse cachedResponse = findCachedResponse(key);
+    return cachedResponse != null && cachedResponse.key().equals(key)
+        ? cachedResponse.outcome()
+        : null;
   }
 
   @Override

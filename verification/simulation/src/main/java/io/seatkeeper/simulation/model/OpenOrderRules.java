@@ -89,10 +89,11 @@ final class OpenOrderRules {
             .max(Comparator.naturalOrder())
             .orElseThrow();
     List<OrderLine> lines = withFees(command, pricedOrder.listed());
-    List<OrderLine> reduced = new ArrayList<>(OrderAnnotationRules.applyDiscount(command, lines));
+    List<OrderLine> reducedLines =
+        new ArrayList<>(OrderAnnotationRules.applyDiscount(command, lines));
     for (OrderLine returnedLine : withFees(command, pricedOrder.returned())) {
       returnedLine.appendTo(lines);
-      returnedLine.appendTo(reduced);
+      returnedLine.appendTo(reducedLines);
     }
     ModelRejection.throwIf(
         command.payByLogMillis() <= shard.now, Rejection.MALFORMED_COMMAND, "payByLogMillis");
@@ -109,7 +110,7 @@ final class OpenOrderRules {
     }
 
     shard.beginChange();
-    OrderView order = buildOrder(command, token, group, reduced, currency);
+    OrderView order = buildOrder(command, token, group, reducedLines, currency);
     if (!command.code().equals(OrderCode.NONE)) {
       long discount = buildOrder(command, token, group, lines, currency).total() - order.total();
       String code = command.code().code();

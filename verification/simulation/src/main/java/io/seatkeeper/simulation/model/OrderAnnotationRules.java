@@ -207,10 +207,12 @@ final class OrderAnnotationRules {
     boolean reserved = order.state() == OrderState.CONFIRMED && !order.payment().isEmpty();
     ModelRejection.throwIf(!reserved, Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
     long until = command.untilWallMillis();
-    long moved = order.annotations().extendedUntilWallMillis();
+    long extendedUntil = order.annotations().extendedUntilWallMillis();
     boolean mayShorten = shard.behaviourVersion >= 32;
     List<Long> deadlines =
-        mayShorten && moved != 0 ? List.of(moved) : List.of(command.originalWallMillis(), moved);
+        mayShorten && extendedUntil != 0
+            ? List.of(extendedUntil)
+            : List.of(command.originalWallMillis(), extendedUntil);
     boolean shortens =
         mayShorten && deadlines.contains(command.originalWallMillis()) && until > shard.wallMillis;
     ModelRejection.throwIf(
@@ -258,18 +260,19 @@ final class OrderAnnotationRules {
 
   /** An order after a refund came back; the same one when that is known. */
   OrderView withFailedRefund(RecordRefundFailure command, OrderView order) {
-    String failed = command.refund();
+    String failedRefund = command.refund();
     OrderAnnotations marks = order.annotations();
-    if (marks.failedRefunds().contains(failed)) {
+    if (marks.failedRefunds().contains(failedRefund)) {
       return order;
     }
-    boolean known = order.refunds().stream().anyMatch(refund -> refund.refund().equals(failed));
+    boolean known =
+        order.refunds().stream().anyMatch(refund -> refund.refund().equals(failedRefund));
     ModelRejection.throwIf(
         !known && BalanceRules.refundDue(order) == 0, Rejection.REFUND_NOT_DUE, order.reference());
     ModelRejection.throwIf(
         marks.failedRefunds().size() >= 50, Rejection.TOO_MUCH_STATE, "refunds of an order");
     List<String> refundIds = new ArrayList<>(marks.failedRefunds());
-    refundIds.add(failed);
+    refundIds.add(failedRefund);
     OrderView markedOrder =
         withAnnotations(
             order,
@@ -290,7 +293,8 @@ final class OrderAnnotationRules {
     OrderView openOrder =
         markedOrder
             .withPayment(OrderState.REFUND_DUE, shard.wallMillis, order.payment(), "")
-            .withLedger(ledgerWithoutRefund(failed, order.refunds(), order), shard.wallMillis);
+            .withLedger(
+                ledgerWithoutRefund(failedRefund, order.refunds(), order), shard.wallMillis);
     long amountDue = openOrder.total();
     for (Refund refund : openOrder.ledger().refunds()) {
       amountDue -= refund.payment().equals(order.payment()) ? refund.amount() : 0;
@@ -299,15 +303,17 @@ final class OrderAnnotationRules {
     if (order.state() == OrderState.REFUNDED && amountDue > 0) {
       return openOrder;
     }
-    String settledBy = order.refund().equals(failed) ? "" : order.refund();
+    String settledBy = order.refund().equals(failedRefund) ? "" : order.refund();
     return markedOrder
-        .withLedger(ledgerWithoutRefund(failed, order.ledger().refunds(), order), shard.wallMillis)
+        .withLedger(
+            ledgerWithoutRefund(failedRefund, order.ledger().refunds(), order), shard.wallMillis)
         .withPayment(order.state(), shard.wallMillis, order.payment(), settledBy);
   }
 
   private static OrderLedger ledgerWithoutRefund(
-      String failed, List<Refund> refunds, OrderView order) {
-    List<Refund> left = refunds.stream().filter(refund -> !refund.refund().equals(failed)).toList();
+      String failedRefund, List<Refund> refunds, OrderView order) {
+    List<Refund> left =
+        refunds.stream().filter(refund -> !refund.refund().equals(failedRefund)).toList();
     return new OrderLedger(order.ledger().secondPayments(), left, order.ledger().corrections());
   }
 

@@ -34,7 +34,7 @@ final class OrphanSeatRules {
     if (!event.settings.refusesLoneSeats()) {
       return;
     }
-    Set<Integer> chosen =
+    Set<Integer> chosenSpots =
         picks.stream()
             .filter(pick -> pick.event() == event)
             .map(pick -> event.venue.spotOf(pick.index()))
@@ -42,8 +42,9 @@ final class OrphanSeatRules {
     OrphanSeatRules rules = new OrphanSeatRules(event, access);
     for (int seat = 0; seat < event.venue.spotCount(); seat++) {
       boolean refused =
-          rules.isOrphan(seat, chosen)
-              && (rules.canShiftToFill(seat, -1, chosen) || rules.canShiftToFill(seat, 1, chosen));
+          rules.isOrphan(seat, chosenSpots)
+              && (rules.canShiftToFill(seat, -1, chosenSpots)
+                  || rules.canShiftToFill(seat, 1, chosenSpots));
       ModelRejection.throwIf(
           refused, Rejection.SEAT_LEFT_ALONE, event.venue.objectAtSpot(seat).label());
     }
@@ -61,10 +62,11 @@ final class OrphanSeatRules {
     if (last == seat || !ordinary || category != event.venue.objectAtSpot(last).category()) {
       return false;
     }
-    Set<Integer> moved = new HashSet<>(chosenSpots);
-    moved.remove(last);
-    moved.add(seat);
-    return !isOrphan(last, moved) && !(inOneRow(seat, seat - side) && isOrphan(seat - side, moved));
+    Set<Integer> shiftedSpots = new HashSet<>(chosenSpots);
+    shiftedSpots.remove(last);
+    shiftedSpots.add(seat);
+    return !isOrphan(last, shiftedSpots)
+        && !(inOneRow(seat, seat - side) && isOrphan(seat - side, shiftedSpots));
   }
 
   private boolean isOrdinary(int seat) {

@@ -181,14 +181,15 @@ final class RestoreRules {
 
   private void checkCapacity(Claim claim) {
     NaiveObject object = object(claim);
-    int more = 0;
+    int delta = 0;
     for (Claim other : wanted.keySet()) {
-      more += other.event == claim.event && other.object == claim.object ? quantityDelta(other) : 0;
+      delta +=
+          other.event == claim.event && other.object == claim.object ? quantityDelta(other) : 0;
     }
     ModelRejection.throwIf(
-        more > 1 && !object.isArea(), Rejection.OBJECT_NOT_FREE, object.definition.label());
-    if (more > 0) {
-      SelectionRules.checkFree(object, more, ChannelAccess.EVERY);
+        delta > 1 && !object.isArea(), Rejection.OBJECT_NOT_FREE, object.definition.label());
+    if (delta > 0) {
+      SelectionRules.checkFree(object, delta, ChannelAccess.EVERY);
     }
   }
 

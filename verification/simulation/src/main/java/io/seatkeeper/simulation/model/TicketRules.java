@@ -68,7 +68,8 @@ final class TicketRules {
     OrderView order = shard.requireOrder(command);
     NaiveEvent event = shard.requireUndeletedEvent(command.event());
     TicketHistory history = order.annotations().tickets();
-    if (history.transfers().stream().anyMatch(each -> each.transfer() == command.transfer())) {
+    if (history.transfers().stream()
+        .anyMatch(transfer -> transfer.transfer() == command.transfer())) {
       return new Outcome.OrderConfirmed(order.reference(), 0);
     }
     ModelRejection.throwIf(!hasTickets(order), Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
@@ -159,14 +160,16 @@ final class TicketRules {
             shard.wallMillis,
             command.transfer(),
             "");
-    List<TicketChange> kept = new ArrayList<>(history.changes());
-    kept.removeIf(
+    List<TicketChange> keptChanges = new ArrayList<>(history.changes());
+    keptChanges.removeIf(
         other ->
             returning
                 && other.action() == TicketAction.EXPIRE_RETURN
                 && other.isForTicket(event.number, command.object(), command.ordinal()));
     shard.replaceOrder(
-        order, withHistory(order, new TicketHistory(kept).withChange(change)), command.action());
+        order,
+        withHistory(order, new TicketHistory(keptChanges).withChange(change)),
+        command.action());
     return returning ? 1 : 0;
   }
 

@@ -85,7 +85,8 @@ final class TierRules {
   }
 
   /** The room that returned tickets leave in their tiers: none for a claim that is given up. */
-  List<OrderLine> freedLines(OrderView order, List<OrderLine> returnedLines, List<NewPlace> taken) {
+  List<OrderLine> freedLines(
+      OrderView order, List<OrderLine> returnedLines, List<NewPlace> newPlaces) {
     List<OrderLine> result = new ArrayList<>(returnedLines);
     for (ReturnIndex.Offer offer :
         shard.behaviourVersion < 24
@@ -95,7 +96,7 @@ final class TierRules {
           .filter(offer.ticket()::matchesLine)
           .filter(
               line ->
-                  taken.stream()
+                  newPlaces.stream()
                       .noneMatch(
                           place ->
                               place.item().event() == line.event()
@@ -221,12 +222,13 @@ final class TierRules {
   }
 
   /** A correction adds no ticket to a tier beyond its quantity. */
-  void checkCorrection(OrderView order, List<OrderLine> returnedLines, List<OrderLine> taken) {
-    for (OrderLine line : taken) {
+  void checkCorrection(OrderView order, List<OrderLine> returnedLines, List<OrderLine> takenLines) {
+    for (OrderLine line : takenLines) {
       int event = line.event();
       for (TicketType type : types(event)) {
         int delta =
-            countInLines(taken, event, type.key()) - countInLines(returnedLines, event, type.key());
+            countInLines(takenLines, event, type.key())
+                - countInLines(returnedLines, event, type.key());
         int quantity = type.tier().quantity();
         boolean exceeds =
             quantity > 0 && delta > 0 && ticketsOrdered(event, type.key()) + delta > quantity;
@@ -236,12 +238,12 @@ final class TierRules {
             type.key());
       }
     }
-    for (OrderLine line : order.code().equals(COMPLIMENTARY) ? List.<OrderLine>of() : taken) {
+    for (OrderLine line : order.code().equals(COMPLIMENTARY) ? List.<OrderLine>of() : takenLines) {
       new NaiveTierBudget(shard, selectionRules.event(line.event()), 0)
           .checkOffers(
               line.ticketType(),
               type ->
-                  countInLines(taken, line.event(), type)
+                  countInLines(takenLines, line.event(), type)
                       - countInLines(returnedLines, line.event(), type));
     }
   }

@@ -34,20 +34,21 @@ final class TokenRules {
     if (token == null || token.ended) {
       throw ModelRejection.of(Rejection.TOKEN_EXPIRED, "");
     }
-    long more = command.deadlineLogMillis() - token.deadlineLogMillis;
+    long extraMillis = command.deadlineLogMillis() - token.deadlineLogMillis;
     if (command.deadlineLogMillis() > token.deadlineLogMillis) {
       for (NaiveObject object : token.held) {
-        checkExtension(token, command, more, object.event.settings, object.event.key);
+        checkExtension(token, command, extraMillis, object.event.settings, object.event.key);
       }
       if (token.held.isEmpty()) {
-        checkExtension(token, command, more, EventSettings.DEFAULT, "");
+        checkExtension(token, command, extraMillis, EventSettings.DEFAULT, "");
       }
 
       shard.beginChange();
       token.deadlineLogMillis = command.deadlineLogMillis();
       TokenLifecycle use = token.lifecycle;
       token.lifecycle =
-          new TokenLifecycle(use.extensions() + 1, use.extendedMillis() + more, use.orders());
+          new TokenLifecycle(
+              use.extensions() + 1, use.extendedMillis() + extraMillis, use.orders());
     }
     return new Outcome.TokenExtended(token.token, token.deadlineLogMillis);
   }
@@ -81,7 +82,11 @@ final class TokenRules {
   }
 
   private void checkExtension(
-      NaiveToken token, ExtendToken command, long more, EventSettings settings, String event) {
+      NaiveToken token,
+      ExtendToken command,
+      long extraMillis,
+      EventSettings settings,
+      String event) {
     ModelRejection.throwIf(
         command.deadlineLogMillis() - shard.now > settings.maxHoldMillis(),
         Rejection.TOKEN_LEASE_TOO_LONG,
@@ -91,7 +96,7 @@ final class TokenRules {
         Rejection.TOKEN_EXTENSIONS_USED_UP,
         settings.maxExtensions());
     ModelRejection.throwIf(
-        token.lifecycle.extendedMillis() + more > settings.maxExtendedMillis(),
+        token.lifecycle.extendedMillis() + extraMillis > settings.maxExtendedMillis(),
         Rejection.TOKEN_LIFE_USED_UP,
         settings.maxExtendedMillis());
   }

@@ -21,9 +21,10 @@ public final class OutcomeComparison {
     int count = Math.max(expected.changes().size(), actual.changes().size());
     for (int i = 0; i < count; i++) {
       Object expectedChange = i < expected.changes().size() ? expected.changes().get(i) : "nothing";
-      Object given = i < actual.changes().size() ? actual.changes().get(i) : "nothing";
-      if (!expectedChange.equals(given)) {
-        faults.add("change " + i + ": the model says " + expectedChange + ", the engine " + given);
+      Object actualChange = i < actual.changes().size() ? actual.changes().get(i) : "nothing";
+      if (!expectedChange.equals(actualChange)) {
+        faults.add(
+            "change " + i + ": the model says " + expectedChange + ", the engine " + actualChange);
         return;
       }
     }

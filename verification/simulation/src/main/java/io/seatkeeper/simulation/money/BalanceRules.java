@@ -52,18 +52,21 @@ public final class BalanceRules {
   /** The refund due of one payment. Earlier payments are refunded first. */
   private static long dueAfterCorrection(OrderView order, String payment) {
     OrderCorrectionHistory corrections = order.ledger().corrections();
-    long due = Math.max(0, netBalance(order));
-    long ofOwn = Math.min(due, corrections.charged() - refundedAmount(order, order.payment()));
+    long amountDue = Math.max(0, netBalance(order));
+    long ofOwn =
+        Math.min(amountDue, corrections.charged() - refundedAmount(order, order.payment()));
     if (payment.equals(order.payment())) {
       return ofOwn;
     }
-    due -= ofOwn;
-    for (OrderCorrectionHistory.FurtherPayment each : corrections.payments()) {
-      long share = Math.min(due, each.amount() - refundedAmount(order, each.payment()));
-      if (each.payment().equals(payment)) {
+    amountDue -= ofOwn;
+    for (OrderCorrectionHistory.FurtherPayment furtherPayment : corrections.payments()) {
+      long share =
+          Math.min(
+              amountDue, furtherPayment.amount() - refundedAmount(order, furtherPayment.payment()));
+      if (furtherPayment.payment().equals(payment)) {
         return share;
       }
-      due -= share;
+      amountDue -= share;
     }
     return 0;
   }

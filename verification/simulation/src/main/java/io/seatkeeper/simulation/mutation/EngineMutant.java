@@ -130,20 +130,22 @@ public record EngineMutant(String name, String description, int seeds, List<Edit
   }
 
   String applyEdits(String source, String text) {
-    String broken = text;
+    String mutatedText = text;
     for (Edit edit : edits) {
       if (edit.source().equals(source)) {
-        int at = broken.indexOf(edit.before());
-        if (at < 0 || broken.indexOf(edit.before(), at + 1) >= 0) {
+        int at = mutatedText.indexOf(edit.before());
+        if (at < 0 || mutatedText.indexOf(edit.before(), at + 1) >= 0) {
           throw new IllegalStateException(
               "The broken engine %s replaces a text that occurs %s in %s:%n%s"
                   .formatted(name, at < 0 ? "nowhere" : "twice", source, edit.before()));
         }
-        broken =
-            broken.substring(0, at) + edit.after() + broken.substring(at + edit.before().length());
+        mutatedText =
+            mutatedText.substring(0, at)
+                + edit.after()
+                + mutatedText.substring(at + edit.before().length());
       }
     }
-    return broken;
+    return mutatedText;
   }
 
   public static String ownClassPath() {

@@ -30,8 +30,9 @@ final class MutantClassLoader extends URLClassLoader {
   }
 
   /** Passes a search on the mutated classes in a folder to a function, then closes their loader. */
-  static <T extends @Nullable Object> T withSearch(Path broken, Function<MutantSearch, T> use) {
-    try (MutantClassLoader loader = new MutantClassLoader(broken)) {
+  static <T extends @Nullable Object> T withSearch(
+      Path mutantFolder, Function<MutantSearch, T> use) {
+    try (MutantClassLoader loader = new MutantClassLoader(mutantFolder)) {
       MutantSearch mutantSearch =
           ServiceLoader.load(MutantSearch.class, loader).stream()
               .filter(provider -> provider.type().getClassLoader() == loader)

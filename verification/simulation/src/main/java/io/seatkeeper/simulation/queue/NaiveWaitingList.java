@@ -54,7 +54,10 @@ public final class NaiveWaitingList implements WaitingListView {
 
   @Override
   public int position(WaitingListEntry entry) {
-    return entries.stream().filter(each -> each.status() == Status.WAITING).toList().indexOf(entry)
+    return entries.stream()
+            .filter(other -> other.status() == Status.WAITING)
+            .toList()
+            .indexOf(entry)
         + 1;
   }
 
@@ -75,11 +78,12 @@ public final class NaiveWaitingList implements WaitingListView {
 
   @Override
   public List<WaitingListEntry> queueHeads(String category) {
-    Set<Demand> seen = new HashSet<>();
+    Set<Demand> seenDemands = new HashSet<>();
     return waitingFor(category).stream()
         .filter(
             entry ->
-                seen.add(new Demand(entry.demand().quantity(), List.of(), entry.demand().split())))
+                seenDemands.add(
+                    new Demand(entry.demand().quantity(), List.of(), entry.demand().split())))
         .toList();
   }
 

@@ -89,9 +89,12 @@ public record ClaimRules(
 
   /** Each claim that is not at its seller's price needs a listed ticket that pays for it. */
   private void checkRefundsCovered(
-      List<OrderLine> listedLines, List<Offer> needed, List<Offer> returned) {
+      List<OrderLine> listedLines, List<Offer> neededOffers, List<Offer> returnedOffers) {
     List<OrderLine> openLines =
-        needed.stream().filter(offer -> !returned.contains(offer)).map(this::sellersLine).toList();
+        neededOffers.stream()
+            .filter(offer -> !returnedOffers.contains(offer))
+            .map(this::sellersLine)
+            .toList();
     for (OrderLine soldLine : openLines) {
       long refund = withFee(soldLine.price(), soldLine);
       Predicate<OrderLine> isSamePlace =

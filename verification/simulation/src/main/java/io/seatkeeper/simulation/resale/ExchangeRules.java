@@ -62,15 +62,19 @@ public record ExchangeRules(
   }
 
   private List<OrderLine> priceTickets(List<Ticket> tickets) {
-    List<OrderLine> typed = new ArrayList<>();
+    List<OrderLine> typedLines = new ArrayList<>();
     tickets.forEach(
-        entry -> typed.add(new OrderLine(entry.place.item().event(), 0, 1, entry.type(), 0, 0)));
+        entry ->
+            typedLines.add(new OrderLine(entry.place.item().event(), 0, 1, entry.type(), 0, 0)));
     List<OrderLine> takenLines = new ArrayList<>();
     for (int i = 0; i < tickets.size(); i++) {
       Ticket ticket = tickets.get(i);
-      typed.set(
-          i, ticket.kept == null ? pricer.apply(ticket.place, typed).withQuantity(1) : ticket.kept);
-      typed.get(i).appendTo(takenLines);
+      typedLines.set(
+          i,
+          ticket.kept == null
+              ? pricer.apply(ticket.place, typedLines).withQuantity(1)
+              : ticket.kept);
+      typedLines.get(i).appendTo(takenLines);
     }
     return takenLines;
   }

@@ -33,8 +33,10 @@ public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
   }
 
   /** Rejects more tickets of a type if offers would then lack theirs. */
-  public void checkOffers(String type, ToIntFunction<String> added) {
-    if (view.behaviourVersion() < 24 || !event.prices().hasTiers() || added.applyAsInt(type) <= 0) {
+  public void checkOffers(String type, ToIntFunction<String> additions) {
+    if (view.behaviourVersion() < 24
+        || !event.prices().hasTiers()
+        || additions.applyAsInt(type) <= 0) {
       return;
     }
     List<List<TicketType>> pools = typesPerOfferedPlace();
@@ -44,7 +46,7 @@ public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
             .anyMatch(
                 pool ->
                     pool.stream().anyMatch(other -> other.key().equals(type))
-                        && lacksTickets(pool, added)),
+                        && lacksTickets(pool, additions)),
         Rejection.TICKET_TYPE_SOLD_OUT,
         type);
   }

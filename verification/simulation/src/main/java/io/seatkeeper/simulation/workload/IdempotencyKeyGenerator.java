@@ -38,12 +38,15 @@ final class IdempotencyKeyGenerator {
 
   /** Another command under the key of an earlier request. */
   Request withReusedKey(Command command) {
-    RequestKey earlier = keyOf(random.oneOf(sent));
-    long digestHigh = earlier.digestHigh() + (random.chance(50) ? 1 : 0);
+    RequestKey earlierKey = keyOf(random.oneOf(sent));
+    long digestHigh = earlierKey.digestHigh() + (random.chance(50) ? 1 : 0);
     return new Request(
         command,
         new RequestKey(
-            earlier.identityHigh(), earlier.identityLow(), digestHigh, earlier.digestLow() ^ 1));
+            earlierKey.identityHigh(),
+            earlierKey.identityLow(),
+            digestHigh,
+            earlierKey.digestLow() ^ 1));
   }
 
   /** A key that shares one half of its identity with an earlier one: another request. */

@@ -85,10 +85,12 @@ final class OrderCommandGenerator {
       OrderView updatedOrder = random.oneOf(context.refundsDue(event.workspace()));
       return advanceOrder(updatedOrder.event(), updatedOrder);
     }
-    List<OrderView> open =
+    List<OrderView> openOrders =
         orders.stream().filter(order -> order.state() == OrderState.OPEN).toList();
     OrderView order =
-        !open.isEmpty() && random.chance(60) ? random.oneOf(open) : random.oneOf(orders);
+        !openOrders.isEmpty() && random.chance(60)
+            ? random.oneOf(openOrders)
+            : random.oneOf(orders);
     return advanceOrder(
         random.chance(97) ? event.event() : random.oneOf(0, event.event() + 1), order);
   }
@@ -97,8 +99,9 @@ final class OrderCommandGenerator {
     long token = tokenOf(event);
     TokenView tokenView = context.token(token);
     long from = tokenView == null ? clock.logMillis() : tokenView.deadlineLogMillis();
-    long more = random.chance(85) ? random.between(100, 20_000) : random.oneOf(0, -5000, 4_000_000);
-    return new ExtendToken(random.onceIn(60) ? 0 : token, from + more);
+    long extraMillis =
+        random.chance(85) ? random.between(100, 20_000) : random.oneOf(0, -5000, 4_000_000);
+    return new ExtendToken(random.onceIn(60) ? 0 : token, from + extraMillis);
   }
 
   private Command startPurchase(EventView event) {
@@ -122,10 +125,14 @@ final class OrderCommandGenerator {
     long token = hold == null ? tokenOf(event) : hold.lease().token();
     List<OrderItem> items = new ArrayList<>(random.chance(35) ? List.of() : items(event, token));
     if (hold instanceof HoldObjects objects && random.chance(60)) {
-      for (Selection held : objects.selections()) {
-        for (int i = 0; i < held.size(); i++) {
+      for (Selection selection : objects.selections()) {
+        for (int i = 0; i < selection.size(); i++) {
           items.add(
-              new OrderItem(held.event(), held.object(i), held.quantity(i), ticketType(event)));
+              new OrderItem(
+                  selection.event(),
+                  selection.object(i),
+                  selection.quantity(i),
+                  ticketType(event)));
         }
       }
     }

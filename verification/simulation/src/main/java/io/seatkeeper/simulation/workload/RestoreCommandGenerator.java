@@ -102,20 +102,21 @@ public final class RestoreCommandGenerator {
         random.onceIn(200) ? 0 : random.between(1, 2));
   }
 
-  private RestoredOrder restoredOrder(OrderView earlier, List<OrderView> presentOrders) {
+  private RestoredOrder restoredOrder(OrderView earlierOrder, List<OrderView> presentOrders) {
     if (random.onceIn(30)) {
       return new RestoredOrder(Bytes.copyOf(new byte[] {1, 7}), 0);
     }
     if (random.chance(40)) {
-      return new RestoredOrder(OrderCodec.encode(copyOrder(earlier)), random.onceIn(20) ? 1 : 0);
+      return new RestoredOrder(
+          OrderCodec.encode(copyOrder(earlierOrder)), random.onceIn(20) ? 1 : 0);
     }
     long replaces =
         presentOrders.stream()
-            .filter(order -> order.reference().equals(earlier.reference()))
+            .filter(order -> order.reference().equals(earlierOrder.reference()))
             .mapToLong(OrderView::changedWallMillis)
             .findFirst()
             .orElse(0);
-    return new RestoredOrder(OrderCodec.encode(earlier), random.onceIn(10) ? 0 : replaces);
+    return new RestoredOrder(OrderCodec.encode(earlierOrder), random.onceIn(10) ? 0 : replaces);
   }
 
   private OrderView copyOrder(OrderView order) {

@@ -20,15 +20,16 @@ final class ShardPlacementCommandGenerator {
   Command nextCommand() {
     String group = random.oneOf("season", "season", "opera", "gig", "Not Possible");
     String to = random.chance(97) ? random.oneOf("s1", "s2", "s3") : random.oneOf("", "S 1");
-    ShardPlacementView placed = context.placement(group);
-    if (placed == null || random.chance(15)) {
+    ShardPlacementView placement = context.placement(group);
+    if (placement == null || random.chance(15)) {
       return random.chance(80) ? new PlaceGroup(group, to) : new BeginMove(group, to);
     }
-    long epoch = random.chance(80) ? placed.movingEpoch() : placed.epoch() + random.between(-1, 2);
+    long epoch =
+        random.chance(80) ? placement.movingEpoch() : placement.epoch() + random.between(-1, 2);
     return switch (random.between(1, 5)) {
       case 1 -> new FinishMove(group, epoch);
       case 2 -> new AbandonMove(group, epoch);
-      case 3 -> new Command.UpdatePlacement(group, to, placed.epoch() + random.between(-1, 3));
+      case 3 -> new Command.UpdatePlacement(group, to, placement.epoch() + random.between(-1, 3));
       default -> new BeginMove(group, to);
     };
   }

@@ -68,9 +68,12 @@ public final class TimeShift {
           new ObjectsHeld(hold.token(), hold.deadlineLogMillis() + millis, hold.selections());
       case TokenExtended extension ->
           new TokenExtended(extension.token(), extension.deadlineLogMillis() + millis);
-      case OrderOpened opened ->
+      case OrderOpened opening ->
           new OrderOpened(
-              opened.order(), opened.payByLogMillis() + millis, opened.currency(), opened.total());
+              opening.order(),
+              opening.payByLogMillis() + millis,
+              opening.currency(),
+              opening.total());
       case Entered entry ->
           new Entered(entry.event(), entry.token(), entry.deadlineLogMillis() + millis);
       default -> outcome;

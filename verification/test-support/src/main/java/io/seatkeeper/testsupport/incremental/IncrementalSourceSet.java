@@ -137,7 +137,7 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
       return finish(fingerprint);
     }
 
-    CompileResult compileChanged(String made)
+    CompileResult compileChanged(String fingerprint)
         throws IOException, CompilationException, StaleClassesException {
       AbiChanges changes = new AbiChanges();
       changes.compare(previous.used(), used);
@@ -168,7 +168,9 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
         AbiChanges next = compile(round);
         round = affectedSources(next, round);
       }
-      return isSame && previous.used().equals(used) ? new CompileResult(abis, 0) : finish(made);
+      return isSame && previous.used().equals(used)
+          ? new CompileResult(abis, 0)
+          : finish(fingerprint);
     }
 
     private Set<String> classesOf(String source) {

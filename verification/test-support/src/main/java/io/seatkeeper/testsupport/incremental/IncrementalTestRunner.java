@@ -62,13 +62,14 @@ final class IncrementalTestRunner {
 
   private int run(List<String> names) throws IOException, InterruptedException {
     Map<IncrementalModule, List<TestSelection>> tests = new LinkedHashMap<>();
-    Map<String, List<TestSelection>> known = findTestClasses();
+    Map<String, List<TestSelection>> testClasses = findTestClasses();
     for (String name : names) {
       String type = name.strip().replaceFirst("#.*", "");
-      List<TestSelection> matches = known.get(type.substring(type.lastIndexOf('.') + 1));
+      List<TestSelection> matches = testClasses.get(type.substring(type.lastIndexOf('.') + 1));
       if (matches == null) {
         OUT.println("There is no test " + type + ". Close to it:");
-        NameSuggestions.closestTo(type, known.keySet()).forEach(close -> OUT.println("  " + close));
+        NameSuggestions.closestTo(type, testClasses.keySet())
+            .forEach(close -> OUT.println("  " + close));
         return USAGE;
       }
       String method = name.strip().substring(type.length());
@@ -127,15 +128,16 @@ final class IncrementalTestRunner {
       for (IncrementalModule module : testedModules) {
         collectRequiredFolders(module.testClasses(), folders);
       }
-      String made = Runtime.version() + " " + Files.getLastModifiedTime(work.resolve("program"));
+      String fingerprint =
+          Runtime.version() + " " + Files.getLastModifiedTime(work.resolve("program"));
       Map<Path, Map<String, ClassAbi>> abis = new HashMap<>();
       for (IncrementalModule module : modules.values()) {
         if (folders.contains(module.classes())) {
           module.copyResources();
-          compile(module.name(), module.sources(), made, abis);
+          compile(module.name(), module.sources(), fingerprint, abis);
         }
         if (folders.contains(module.testClasses())) {
-          compile(module.name() + " (tests)", module.tests(), made, abis);
+          compile(module.name() + " (tests)", module.tests(), fingerprint, abis);
         }
       }
       return true;
@@ -165,12 +167,15 @@ final class IncrementalTestRunner {
   }
 
   private static void compile(
-      String name, IncrementalSourceSet folder, String made, Map<Path, Map<String, ClassAbi>> abis)
+      String name,
+      IncrementalSourceSet folder,
+      String fingerprint,
+      Map<Path, Map<String, ClassAbi>> abis)
       throws IOException, IncrementalSourceSet.CompilationException {
     Map<String, ClassAbi> usedAbis = new HashMap<>();
     folder.libraries().forEach(library -> usedAbis.putAll(abis.getOrDefault(library, Map.of())));
     IncrementalSourceSet.CompileResult result =
-        folder.compile(usedAbis, made + " " + folder.libraries());
+        folder.compile(usedAbis, fingerprint + " " + folder.libraries());
     abis.put(folder.classes(), result.abis());
     if (result.sources() > 0) {
       OUT.println(
@@ -222,10 +227,11 @@ final class IncrementalTestRunner {
 
   /** Not every module has the JUnit launcher among its dependencies. */
   private Stream<Path> launcherClassPath() throws IOException {
-    IncrementalModule own =
+    IncrementalModule support =
         new IncrementalModule("test-support", root.resolve("verification/test-support"));
     return Stream.concat(
         Stream.of(work.resolve("program")),
-        own.libraries().stream().filter(jar -> jar.toString().contains("junit-platform-launcher")));
+        support.libraries().stream()
+            .filter(jar -> jar.toString().contains("junit-platform-launcher")));
   }
 }

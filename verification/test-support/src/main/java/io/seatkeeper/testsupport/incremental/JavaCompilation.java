@@ -50,18 +50,18 @@ record JavaCompilation(Path classes, Path output, Path generated, List<Path> lib
   record Result(Map<String, Set<String>> classes, List<String> errors, boolean oldClasses) {}
 
   /**
-   * @param hidden the classes whose sources are compiled now, or are gone
+   * @param hiddenClasses the classes whose sources are compiled now, or are gone
    */
-  Result compile(Collection<Path> sources, Set<String> hidden, boolean processed)
+  Result compile(Collection<Path> sources, Set<String> hiddenClasses, boolean processed)
       throws IOException {
     Files.createDirectories(output);
     Files.createDirectories(generated);
     Files.createDirectories(classes);
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
+    DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
     Map<String, Set<String>> became = new TreeMap<>();
     try (StandardJavaFileManager files =
-        compiler.getStandardFileManager(found, Locale.ROOT, UTF_8)) {
+        compiler.getStandardFileManager(diagnostics, Locale.ROOT, UTF_8)) {
       files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(output));
       files.setLocationFromPaths(StandardLocation.SOURCE_OUTPUT, List.of(generated));
       files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
@@ -81,10 +81,16 @@ record JavaCompilation(Path classes, Path output, Path generated, List<Path> lib
       Iterable<? extends JavaFileObject> units = files.getJavaFileObjectsFromPaths(sources);
       boolean right =
           compiler
-              .getTask(null, new CurrentFiles(files, hidden, became), found, options, null, units)
+              .getTask(
+                  null,
+                  new CurrentFiles(files, hiddenClasses, became),
+                  diagnostics,
+                  options,
+                  null,
+                  units)
               .call();
       List<Diagnostic<? extends JavaFileObject>> errors =
-          found.getDiagnostics().stream()
+          diagnostics.getDiagnostics().stream()
               .filter(diagnostic -> diagnostic.getKind() == Diagnostic.Kind.ERROR)
               .toList();
       List<String> messages = new ArrayList<>(errors.stream().map(Object::toString).toList());

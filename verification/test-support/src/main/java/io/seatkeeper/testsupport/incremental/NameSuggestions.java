@@ -16,7 +16,8 @@ final class NameSuggestions {
     return names.stream()
         .distinct()
         .sorted(
-            Comparator.comparingInt((String one) -> distance(query, one.toLowerCase(Locale.ROOT)))
+            Comparator.comparingInt(
+                    (String candidate) -> distance(query, candidate.toLowerCase(Locale.ROOT)))
                 .thenComparing(Comparator.naturalOrder()))
         .limit(MAX_SUGGESTIONS)
         .toList();

@@ -73,7 +73,9 @@ final class PomFile {
   Map<Path, Path> resources() throws IOException {
     Map<Path, Path> files = new TreeMap<>();
     List<Element> entries =
-        elementsIn(project, "build").filter(one -> one.getTagName().equals("resources")).toList();
+        elementsIn(project, "build")
+            .filter(element -> element.getTagName().equals("resources"))
+            .toList();
     if (entries.isEmpty()) {
       addMatchingFiles(files, folder.resolve("src/main/resources"), Path.of(""), List.of("**"));
     }
@@ -118,7 +120,9 @@ final class PomFile {
   }
 
   private static Stream<Element> elementsIn(Element parent, String name) {
-    return children(parent).filter(one -> one.getTagName().equals(name)).flatMap(PomFile::children);
+    return children(parent)
+        .filter(child -> child.getTagName().equals(name))
+        .flatMap(PomFile::children);
   }
 
   private static String childText(Element parent, String name) {

@@ -176,7 +176,7 @@ public final class FailoverBench {
 
   /** Waits until a restarted node has reached the leader's current index. */
   private void awaitCaughtUp(String name) throws IOException, InterruptedException {
-    long wanted =
+    long targetIndex =
         cluster
             .status()
             .leader(SHARD)
@@ -185,7 +185,8 @@ public final class FailoverBench {
             .orElse(0L);
     boolean caughtUp =
         cluster.await(
-            CAUGHT_UP_MILLIS, status -> status.ready() && hasReachedIndex(status, name, wanted));
+            CAUGHT_UP_MILLIS,
+            status -> status.ready() && hasReachedIndex(status, name, targetIndex));
     if (!caughtUp) {
       throw new IOException(
           name + " did not catch up. " + cluster.supervisor(name).status().lastOutput());
@@ -200,9 +201,14 @@ public final class FailoverBench {
         .isPresent();
   }
 
-  private void reportRun(int run, int runs, String what, double gapMillis) {
+  private void reportRun(int run, int runs, String description, double gapMillis) {
     progress.accept(
         String.format(
-            Locale.ROOT, "%2d of %d  %s: %.0f ms without a hold", run, runs, what, gapMillis));
+            Locale.ROOT,
+            "%2d of %d  %s: %.0f ms without a hold",
+            run,
+            runs,
+            description,
+            gapMillis));
   }
 }

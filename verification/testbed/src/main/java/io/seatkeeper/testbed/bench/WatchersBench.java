@@ -93,8 +93,9 @@ final class WatchersBench {
     try (SimulatedMapWatchers watchers =
         SimulatedMapWatchers.open(gateway.url(), EVENT, watcherCount)) {
       try (SteadyHoldWorkload _ = SteadyHoldWorkload.start(sale)) {
-        int shown = awaitAllWatchers(watchers, 0, SimulatedMapWatchers.Count::shown);
-        progress.accept(shown + " see the map; it sells for " + seconds + " s beside them ...");
+        int shownCount = awaitAllWatchers(watchers, 0, SimulatedMapWatchers.Count::shown);
+        progress.accept(
+            shownCount + " see the map; it sells for " + seconds + " s beside them ...");
         Thread.sleep(TimeUnit.SECONDS.toMillis(seconds));
       }
       int notifiedCount =

@@ -118,8 +118,10 @@ public final class LoadReportFormatter {
   static String progressBar(SaleProgress progress) {
     long seats = Math.max(1, progress.seats());
     int bookedWidth = (int) (BAR * progress.booked() / seats);
-    int taken = (int) (BAR * (progress.booked() + progress.held()) / seats);
-    return "█".repeat(bookedWidth) + "▒".repeat(taken - bookedWidth) + "·".repeat(BAR - taken);
+    int takenWidth = (int) (BAR * (progress.booked() + progress.held()) / seats);
+    return "█".repeat(bookedWidth)
+        + "▒".repeat(takenWidth - bookedWidth)
+        + "·".repeat(BAR - takenWidth);
   }
 
   static double percentSold(SaleProgress progress) {

@@ -63,14 +63,15 @@ public final class ComparisonReport {
   }
 
   private String formatRow(Run run) {
-    Run own = new Run(run.system().counterpart(), run.clients());
-    double ratio = median(own, Measurement::perSecond) / median(run, Measurement::perSecond);
+    Run counterpart = new Run(run.system().counterpart(), run.clients());
+    double ratio =
+        median(counterpart, Measurement::perSecond) / median(run, Measurement::perSecond);
     return String.format(
         Locale.ROOT,
         "  %-12s %,10.0f %12s %9.2f %9.2f %12.1f %10.1f%s%n",
         run.system(),
         median(run, Measurement::perSecond),
-        ratio > 0 && !run.equals(own) ? String.format(Locale.ROOT, "× %.2f", ratio) : "",
+        ratio > 0 && !run.equals(counterpart) ? String.format(Locale.ROOT, "× %.2f", ratio) : "",
         median(run, Measurement::p50Millis),
         median(run, Measurement::p99Millis),
         median(run, Measurement::serverMicros),

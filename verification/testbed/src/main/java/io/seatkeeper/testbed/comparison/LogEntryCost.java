@@ -34,10 +34,13 @@ record LogEntryCost(double millis, double requests, double switches) {
     LogEntryCost read(double serverMicros) throws InterruptedException {
       double millis = time.sinceBegin().toNanos() / 1e6;
       double switches = new ThreadStatistics(benchmarkedSystem.processes()).switchesSince(threads);
-      long made = benchmarkedSystem.logEntryCount() - entries;
-      return made <= 0 || serverMicros <= 0
+      long newEntries = benchmarkedSystem.logEntryCount() - entries;
+      return newEntries <= 0 || serverMicros <= 0
           ? NONE
-          : new LogEntryCost(millis / made, millis / made * 1000 / serverMicros, switches / made);
+          : new LogEntryCost(
+              millis / newEntries,
+              millis / newEntries * 1000 / serverMicros,
+              switches / newEntries);
     }
   }
 }

@@ -41,9 +41,13 @@ public final class PostgresPool {
 
   /** Opens all connections now, so that no measured request waits for one. */
   public Future<?> connect() {
-    List<Future<SqlConnection>> opened = Stream.generate(pool::getConnection).limit(size).toList();
-    return Future.all(opened)
-        .compose(_ -> Future.all(opened.stream().map(each -> each.result().close()).toList()));
+    List<Future<SqlConnection>> connections =
+        Stream.generate(pool::getConnection).limit(size).toList();
+    return Future.all(connections)
+        .compose(
+            _ ->
+                Future.all(
+                    connections.stream().map(connection -> connection.result().close()).toList()));
   }
 
   /** Runs a statement as one transaction. */

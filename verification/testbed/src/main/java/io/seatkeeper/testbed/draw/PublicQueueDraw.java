@@ -151,11 +151,14 @@ record PublicQueueDraw(
   }
 
   /** The draws that have closed, by a node's answer. */
-  static List<Draw> draws(JsonObject shown) {
-    List<JsonObject> later = shown.getValue("later") == null ? List.of() : items(shown, "later");
-    return shown.getValue("line") == null
+  static List<Draw> draws(JsonObject drawJson) {
+    List<JsonObject> laterDraws =
+        drawJson.getValue("later") == null ? List.of() : items(drawJson, "later");
+    return drawJson.getValue("line") == null
         ? List.of()
-        : Stream.concat(Stream.of(shown), later.stream()).map(PublicQueueDraw::parseDraw).toList();
+        : Stream.concat(Stream.of(drawJson), laterDraws.stream())
+            .map(PublicQueueDraw::parseDraw)
+            .toList();
   }
 
   private static Draw parseDraw(JsonObject draw) {

@@ -31,35 +31,37 @@ record QueueJoinReceipt(int people, long atMillis, boolean late, Bytes signature
         : null;
   }
 
-  void check(PublicQueueDraw shown, PublicQueueDraw.Place place, QueueDrawVerdict verdict) {
+  void check(PublicQueueDraw publicDraw, PublicQueueDraw.Place place, QueueDrawVerdict verdict) {
     byte[] root =
         new QueueDrawHasher()
             .rootFromProof(place.slip().toArray(), place.leaf(), people, place.path().toArray());
     JoinBatch batch = new JoinBatch(root == null ? Bytes.EMPTY : Bytes.copyOf(root), people);
     JoinBatchReceipt receipt =
         new JoinBatchReceipt(
-            shown.event(),
-            shown.puzzle(),
+            publicDraw.event(),
+            publicDraw.puzzle(),
             place.batch(),
             atMillis,
             JoinBatchReceipt.Kind.of(late),
             List.of(batch));
     String claim = "The node has signed that you joined at " + Instant.ofEpochMilli(atMillis);
-    if (!shown.hasSigned(receipt, signature)) {
+    if (!publicDraw.hasSigned(receipt, signature)) {
       verdict.addFailure(
           "receipt",
           "Your receipt is not signed by the key of this line: one of the two was changed.");
-    } else if (place.batch() >= shown.batches().size()
-        || !shown.batches().get(place.batch()).equals(batch)) {
+    } else if (place.batch() >= publicDraw.batches().size()
+        || !publicDraw.batches().get(place.batch()).equals(batch)) {
       verdict.addFailure(
           "receipt", claim + ", and has left you out. Your receipt proves it to everybody.");
-    } else if (!late && shown.drawOf(place.batch()) == null && shown.isDecided(place.batch())) {
+    } else if (!late
+        && publicDraw.drawOf(place.batch()) == null
+        && publicDraw.isDecided(place.batch())) {
       verdict.addFailure(
           "receipt",
           claim
               + ", in time for the draw, and has put you behind it. Your receipt proves it to"
               + " everybody.");
-    } else if (late && shown.drawOf(place.batch()) != null) {
+    } else if (late && publicDraw.drawOf(place.batch()) != null) {
       verdict.addFailure("receipt", claim + ", after the draw, and has put you into it.");
     } else {
       verdict.addPass("receipt", claim + ", and shows you there.");

@@ -164,7 +164,9 @@ public final class VerifyQueueDrawCommand implements Callable<Integer> {
       }
       QueueDrawVerdict verdict =
           check.check(
-              draw, data.getValue(WITNESS) instanceof JsonObject seen ? seen : null, talk::println);
+              draw,
+              data.getValue(WITNESS) instanceof JsonObject recording ? recording : null,
+              talk::println);
       output.println(json ? verdict.json() : verdict.text());
       return verdict.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
     } catch (QueueDrawUnavailableException e) {
@@ -200,11 +202,13 @@ public final class VerifyQueueDrawCommand implements Callable<Integer> {
       throw usageError("Specify either NODE_URL and EVENT, or --from FILE.");
     }
     try (PublicQueueDrawClient client = new PublicQueueDrawClient(node, event)) {
-      JsonObject seen =
+      JsonObject recording =
           watch
               ? new QueueDrawRecorder(client, talk::println).recordUntilSeeded(this::saveRecording)
               : null;
-      return seen == null ? client.fetchDrawData() : client.fetchDrawData().put(WITNESS, seen);
+      return recording == null
+          ? client.fetchDrawData()
+          : client.fetchDrawData().put(WITNESS, recording);
     }
   }
 

@@ -56,9 +56,11 @@ public final class SlowLink implements AutoCloseable {
   }
 
   /** The same with a near end of one's own choice. */
-  public static SlowLink between(InetSocketAddress near, InetSocketAddress target, Duration oneWay)
+  public static SlowLink between(
+      InetSocketAddress localAddress, InetSocketAddress target, Duration oneWay)
       throws IOException {
-    ServerSocket listener = new ServerSocket(near.getPort(), BACKLOG, near.getAddress());
+    ServerSocket listener =
+        new ServerSocket(localAddress.getPort(), BACKLOG, localAddress.getAddress());
     SlowLink link = new SlowLink(target, oneWay, listener);
     Thread.ofVirtual().name("slow link").start(link::accept);
     return link;

@@ -135,7 +135,8 @@ final class HistoryPartitioner {
       return;
     }
     Map<String, List<ObservedObject>> byLabel = groupByLabel(entry);
-    byLabel.forEach((label, seen) -> builderFor(label).addRead(entry, seen, false, file, orders));
+    byLabel.forEach(
+        (label, objects) -> builderFor(label).addRead(entry, objects, false, file, orders));
   }
 
   /** The listing is complete: an object that it omits has no owner. */

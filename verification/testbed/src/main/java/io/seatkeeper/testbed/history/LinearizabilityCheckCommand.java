@@ -58,9 +58,10 @@ public final class LinearizabilityCheckCommand implements Callable<Integer> {
     if (verdict.undecided() > 0 && verdict.undecided() == verdict.clashes().size()) {
       return verdict.undecided() + " objects NOT DECIDED, the others are well";
     }
-    String undecided = verdict.undecided() > 0 ? ", " + verdict.undecided() + " not decided" : "";
+    String undecidedNote =
+        verdict.undecided() > 0 ? ", " + verdict.undecided() + " not decided" : "";
     return (verdict.linearizable() ? "linearizable" : "NOT LINEARIZABLE")
         + (verdict.sessionsHold() ? "" : ", SESSIONS BROKEN")
-        + undecided;
+        + undecidedNote;
   }
 }

@@ -18,8 +18,9 @@ final class TokenExpiryCheck {
   }
 
   /** Returns one message per token that violates the rules. */
-  static List<String> findViolations(TokenLifetimes lives, ViolationFormatter violationFormatter) {
-    TokenExpiryCheck check = new TokenExpiryCheck(lives, violationFormatter);
+  static List<String> findViolations(
+      TokenLifetimes lifetimes, ViolationFormatter violationFormatter) {
+    TokenExpiryCheck check = new TokenExpiryCheck(lifetimes, violationFormatter);
     check.lives.byToken().values().forEach(check::check);
     return check.clashes;
   }

@@ -59,7 +59,7 @@ final class TokenProjection {
     Map<Integer, Integer> tokens = new HashMap<>();
     Map<Integer, Integer> orders = new HashMap<>();
     IdentityHashMap<ObjectOperation, ObjectOperation> copies = new IdentityHashMap<>();
-    List<ObjectOperation> own = new ArrayList<>(steps.size());
+    List<ObjectOperation> ownSteps = new ArrayList<>(steps.size());
     for (ObjectOperation operation : steps) {
       ObjectOperation mine =
           new ObjectOperation(
@@ -75,9 +75,9 @@ final class TokenProjection {
                   : renumber(operation.observation(), tokens, orders),
               List.of());
       copies.put(operation, mine);
-      own.add(mine);
+      ownSteps.add(mine);
     }
-    for (int i = 0; i < own.size(); i++) {
+    for (int i = 0; i < ownSteps.size(); i++) {
       List<ObjectOperation> predecessors = new ArrayList<>();
       for (ObjectOperation before : steps.get(i).predecessors()) {
         ObjectOperation mine = copies.get(before);
@@ -85,7 +85,11 @@ final class TokenProjection {
           predecessors.add(mine);
         }
       }
-      own.set(i, predecessors.isEmpty() ? own.get(i) : own.get(i).withPredecessors(predecessors));
+      ownSteps.set(
+          i,
+          predecessors.isEmpty()
+              ? ownSteps.get(i)
+              : ownSteps.get(i).withPredecessors(predecessors));
     }
     return new ObjectHistory(
         place.label(),
@@ -95,7 +99,7 @@ final class TokenProjection {
         0,
         0,
         ObjectOperation.NEVER,
-        own);
+        ownSteps);
   }
 
   private static ObjectObservation renumber(

@@ -24,8 +24,9 @@ final class BuyerTimerWheel {
 
   /** Schedules a buyer for {@link Arrival#wakeNanos}, capped at the wheel's horizon. */
   void add(Arrival arrival) {
-    long due = Math.clamp(Math.ceilDiv(arrival.wakeNanos, SLOT_NANOS), slot + 1, slot + SLOTS - 1);
-    int at = (int) Math.floorMod(due, (long) SLOTS);
+    long dueSlot =
+        Math.clamp(Math.ceilDiv(arrival.wakeNanos, SLOT_NANOS), slot + 1, slot + SLOTS - 1);
+    int at = (int) Math.floorMod(dueSlot, (long) SLOTS);
     arrival.next = slots[at];
     slots[at] = arrival;
     waiting++;

@@ -63,7 +63,7 @@ public record CardPaymentAudit(
       long timeoutMillis)
       throws InterruptedException {
     long startNanos = System.nanoTime();
-    Map<String, JsonObject> settled = new HashMap<>();
+    Map<String, JsonObject> settledOrders = new HashMap<>();
     List<String> left = new ArrayList<>(orders);
     List<String> faults = new ArrayList<>();
     while (!left.isEmpty()) {
@@ -74,7 +74,7 @@ public record CardPaymentAudit(
             buyers.fetchEventResource("/orders/" + order + "?consistency=linearizable");
         String fault = describeMismatch(order, body, provider.apply(order));
         if (fault.isEmpty()) {
-          settled.put(order, body);
+          settledOrders.put(order, body);
           left.remove(order);
         } else if (faults.size() < MAX_FAULTS) {
           faults.add(fault);
@@ -85,14 +85,15 @@ public record CardPaymentAudit(
       }
       Thread.sleep(left.isEmpty() ? 0 : POLL_MILLIS);
     }
-    compareWithSeats(buyers, settled, faults);
-    List<JsonObject> paid = settled.values().stream().filter(CardPaymentAudit::isPaid).toList();
+    compareWithSeats(buyers, settledOrders, faults);
+    List<JsonObject> paidOrders =
+        settledOrders.values().stream().filter(CardPaymentAudit::isPaid).toList();
     return new CardPaymentAudit(
         orders.size(),
-        paid.size(),
-        paid.stream().mapToLong(order -> order.getLong("total", 0L)).sum(),
-        settled.values().stream().mapToLong(order -> order.getLong("refunded", 0L)).sum(),
-        settled.values().stream().mapToLong(order -> order.getLong("refundDue", 0L)).sum(),
+        paidOrders.size(),
+        paidOrders.stream().mapToLong(order -> order.getLong("total", 0L)).sum(),
+        settledOrders.values().stream().mapToLong(order -> order.getLong("refunded", 0L)).sum(),
+        settledOrders.values().stream().mapToLong(order -> order.getLong("refundDue", 0L)).sum(),
         faults);
   }
 
@@ -103,15 +104,20 @@ public record CardPaymentAudit(
   /** Describes an unsettled order or a mismatch with the provider; empty for none. */
   private static String describeMismatch(String reference, JsonObject order, Money money) {
     String state = order.getString("state", "not to be read");
-    long due = order.getLong("refundDue", 0L);
+    long refundDue = order.getLong("refundDue", 0L);
     long ownedValue = isPaid(order) ? order.getLong("total", 0L) : 0;
     boolean over =
         order.containsKey("state") && !state.equals("open") && !state.equals("confirmed");
-    return over && money.reserved == 0 && money.taken == ownedValue + due
+    return over && money.reserved == 0 && money.taken == ownedValue + refundDue
         ? ""
         : "%s is %s, costs %d and has %d due; %d are reserved for it and %d taken"
             .formatted(
-                reference, state, order.getLong("total", 0L), due, money.reserved, money.taken);
+                reference,
+                state,
+                order.getLong("total", 0L),
+                refundDue,
+                money.reserved,
+                money.taken);
   }
 
   /** Paid orders have their places, others have none, and no seat has two orders. */

@@ -109,18 +109,19 @@ final class ConsistencyReadProbe {
   }
 
   private static JsonObject ownerShare(
-      JsonObject area, String label, String status, String by, String owner) {
+      JsonObject area, String label, String status, String ownerField, String owner) {
     int quantity = 0;
     for (Object item : area.getJsonArray("owners", new JsonArray())) {
       JsonObject share = (JsonObject) item;
-      if (share.getString("status", "").equals(status) && owner.equals(share.getString(by))) {
+      if (share.getString("status", "").equals(status)
+          && owner.equals(share.getString(ownerField))) {
         quantity += share.getInteger("quantity", 1);
       }
     }
     return new JsonObject()
         .put("label", label)
         .put("status", status)
-        .put(by, owner)
+        .put(ownerField, owner)
         .put("quantity", quantity);
   }
 

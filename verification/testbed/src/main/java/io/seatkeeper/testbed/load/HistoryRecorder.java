@@ -115,21 +115,22 @@ final class HistoryRecorder implements AutoCloseable {
    *
    * @param saw the places named in the response
    */
-  void endRequest(WriteRequest asked, List<ObjectQuantity> saw, FinalReply reply)
+  void endRequest(WriteRequest request, List<ObjectQuantity> saw, FinalReply reply)
       throws InterruptedException {
     if (isRecording()) {
-      JsonObject line = newEntry(asked.fan(), asked.operation(), reply);
-      line.put("key", asked.key()).put("subject", asked.subject());
-      if (!asked.holdToken().isEmpty()) {
-        line.put("holdToken", asked.holdToken());
+      JsonObject line = newEntry(request.fan(), request.operation(), reply);
+      line.put("key", request.key()).put("subject", request.subject());
+      if (!request.holdToken().isEmpty()) {
+        line.put("holdToken", request.holdToken());
       }
-      if (asked.operation().equals("token")) {
-        line.put("name", HoldTokenShortId.of(asked.subject()));
+      if (request.operation().equals("token")) {
+        line.put("name", HoldTokenShortId.of(request.subject()));
       }
-      line.put("asked", ObjectQuantity.json(asked.places())).put("saw", ObjectQuantity.json(saw));
+      line.put("asked", ObjectQuantity.json(request.places())).put("saw", ObjectQuantity.json(saw));
       if (reply.ok()) {
         // Ending a token concerns every shard: what its answer stands for is not the event's.
-        boolean ofEvent = !asked.operation().equals("token") && !asked.operation().equals("end");
+        boolean ofEvent =
+            !request.operation().equals("token") && !request.operation().equals("end");
         line.put("causal", ofEvent ? reply.causalToken() : "");
       }
       addResponseFields(line, reply);

@@ -12,9 +12,11 @@ public final class Median {
     if (values.isEmpty()) {
       return 0;
     }
-    double[] sorted = values.stream().mapToDouble(Double::doubleValue).toArray();
-    Arrays.sort(sorted);
-    int middle = sorted.length / 2;
-    return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
+    double[] sortedValues = values.stream().mapToDouble(Double::doubleValue).toArray();
+    Arrays.sort(sortedValues);
+    int middle = sortedValues.length / 2;
+    return sortedValues.length % 2 == 1
+        ? sortedValues[middle]
+        : (sortedValues[middle - 1] + sortedValues[middle]) / 2;
   }
 }

@@ -47,11 +47,12 @@ public final class MultiEventLoadRun implements AutoCloseable {
       // All events' fans together open no more than one process can.
       OnSaleOptions cappedOptions =
           options.withMaxConnections(SimulatedBuyerPool.maxConnections(options.urls().size()));
-      for (OnSaleOptions each : cappedOptions.splitByEvent(events, urlsByEvent)) {
-        if (run.sales.containsKey(each.event())) {
-          throw new OnSaleException("The event " + each.event() + " is named twice. Name it once.");
+      for (OnSaleOptions onSaleOptions : cappedOptions.splitByEvent(events, urlsByEvent)) {
+        if (run.sales.containsKey(onSaleOptions.event())) {
+          throw new OnSaleException(
+              "The event " + onSaleOptions.event() + " is named twice. Name it once.");
         }
-        run.sales.put(each.event(), OnSaleLoadRun.open(each));
+        run.sales.put(onSaleOptions.event(), OnSaleLoadRun.open(onSaleOptions));
       }
       return run;
     } catch (OnSaleException | InterruptedException | RuntimeException e) {

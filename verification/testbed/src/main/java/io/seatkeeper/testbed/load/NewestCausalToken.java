@@ -32,13 +32,14 @@ final class NewestCausalToken {
       return candidate;
     }
     try {
-      CausalToken one = CausalToken.parse(current);
+      CausalToken currentToken = CausalToken.parse(current);
       CausalToken other = CausalToken.parse(candidate);
       boolean comparable =
-          one.incarnation() == other.incarnation() && one.group().equals(other.group());
+          currentToken.incarnation() == other.incarnation()
+              && currentToken.group().equals(other.group());
       boolean older =
-          one.epoch() > other.epoch()
-              || (one.epoch() == other.epoch() && one.index() > other.index());
+          currentToken.epoch() > other.epoch()
+              || (currentToken.epoch() == other.epoch() && currentToken.index() > other.index());
       return comparable && older ? current : candidate;
     } catch (CausalTokenException _) {
       return candidate;

@@ -96,8 +96,9 @@ public record OnSaleOptions(
 
   List<OnSaleOptions> splitByEvent(List<String> events, Function<String, List<URI>> urlsByEvent) {
     if (events.size() == 1) {
-      String only = events.getFirst();
-      return List.of(copyWith(only, urlsByEvent.apply(only), fans, connections, seed, history));
+      String onlyEvent = events.getFirst();
+      return List.of(
+          copyWith(onlyEvent, urlsByEvent.apply(onlyEvent), fans, connections, seed, history));
     }
     List<OnSaleOptions> runs = new ArrayList<>();
     for (int number = 0; number < events.size(); number++) {

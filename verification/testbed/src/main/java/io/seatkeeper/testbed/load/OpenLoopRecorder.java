@@ -115,9 +115,10 @@ final class OpenLoopRecorder {
   OpenLoopStatistics statistics(double takenSeconds, long threadNanos) {
     List<OpenLoopStatistics.Second> rows = new ArrayList<>();
     for (int second = 0; second < seconds; second++) {
-      Histogram held = holdsBySecond.get(second);
-      double p99 = held.getTotalCount() == 0 ? Double.NaN : percentileMillis(held, 99);
-      rows.add(new OpenLoopStatistics.Second(held.getTotalCount(), refusedBySecond[second], p99));
+      Histogram histogram = holdsBySecond.get(second);
+      double p99 = histogram.getTotalCount() == 0 ? Double.NaN : percentileMillis(histogram, 99);
+      rows.add(
+          new OpenLoopStatistics.Second(histogram.getTotalCount(), refusedBySecond[second], p99));
     }
     return new OpenLoopStatistics(
         SEATS * bookings.getTotalCount() / takenSeconds,

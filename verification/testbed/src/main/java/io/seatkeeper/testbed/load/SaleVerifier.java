@@ -212,15 +212,19 @@ final class SaleVerifier {
     long[] nothing = new long[2];
     for (int object = 0; object < ownership.venue().objectCount(); object++) {
       String label = ownership.venue().label(object);
-      long[] owned = shares.getOrDefault(label, nothing);
+      long[] ownedCounts = shares.getOrDefault(label, nothing);
       SeatMapSnapshot.AreaCount area = ownership.map().areas().get(object);
       long heldCount = area != null ? area.held() : ownership.map().isHeld(object) ? 1 : 0;
       long bookedCount = area != null ? area.booked() : ownership.map().isBooked(object) ? 1 : 0;
       boolean twice = soldTwice.contains(label);
-      if (!twice && (owned[0] != heldCount || owned[1] != bookedCount)) {
+      if (!twice && (ownedCounts[0] != heldCount || ownedCounts[1] != bookedCount)) {
         addFault(
             label
-                + (" has " + owned[0] + " held and " + owned[1] + " booked by its owners, but ")
+                + (" has "
+                    + ownedCounts[0]
+                    + " held and "
+                    + ownedCounts[1]
+                    + " booked by its owners, but ")
                 + (heldCount + " and " + bookedCount + " on the map"));
       }
     }

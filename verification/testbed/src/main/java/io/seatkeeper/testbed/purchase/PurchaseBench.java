@@ -55,7 +55,9 @@ public final class PurchaseBench {
       warm(target);
     }
     List<PurchaseReport> reports =
-        options.workloads().stream().map(each -> new PurchaseReport(options, each)).toList();
+        options.workloads().stream()
+            .map(workload -> new PurchaseReport(options, workload))
+            .toList();
     for (int turn = 1; turn <= options.turns(); turn++) {
       progress.accept("Turn " + turn + " of " + options.turns() + " ...");
       for (PurchaseReport report : reports) {
@@ -69,10 +71,14 @@ public final class PurchaseBench {
 
   private void takeTurn(PurchaseTarget target, PurchaseReport report)
       throws IOException, OnSaleException, InterruptedException {
-    double paid = measurePurchases(target, report);
+    double purchaseRate = measurePurchases(target, report);
     progress.accept(
         String.format(
-            Locale.ROOT, "  %s, %s: %,.0f paid/s", target.system(), report.workload(), paid));
+            Locale.ROOT,
+            "  %s, %s: %,.0f paid/s",
+            target.system(),
+            report.workload(),
+            purchaseRate));
     if (options.eachStep()) {
       measureSteps(target, report);
     }

@@ -102,10 +102,10 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
     NumberBounds.check("--purchases", purchases, 1, 50_000);
     NumberBounds.check("--turns", turns, 1, 100);
     NumberBounds.check("--warm", warmSeconds, 0, 3_600);
-    Set<PurchaseSystem> wanted = EnumSet.copyOf(systems);
+    Set<PurchaseSystem> wantedSystems = EnumSet.copyOf(systems);
     if (earlier != null) {
-      wanted.add(PurchaseSystem.EARLIER);
-    } else if (wanted.contains(PurchaseSystem.EARLIER)) {
+      wantedSystems.add(PurchaseSystem.EARLIER);
+    } else if (wantedSystems.contains(PurchaseSystem.EARLIER)) {
       throw new CommandException(ExitCode.USAGE, "Name the other build with --earlier.");
     }
     PurchaseBench.Options options =
@@ -122,11 +122,13 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
         launcher -> {
           long before = FsyncProbe.durableWritesPerSecond(launcher.folder());
           List<PurchaseTarget> targets =
-              new PurchaseSetup(earlier, System.out::println).start(wanted, launcher.cleanup());
+              new PurchaseSetup(earlier, System.out::println)
+                  .start(wantedSystems, launcher.cleanup());
           List<PurchaseReport> reports =
               new PurchaseBench(options, System.out::println).measure(targets);
           reports.forEach(report -> System.out.println(report.text()));
-          if (targets.stream().anyMatch(each -> each.deployment() instanceof PostgresDeployment)) {
+          if (targets.stream()
+              .anyMatch(candidate -> candidate.deployment() instanceof PostgresDeployment)) {
             System.out.printf("%n%s%n", PurchaseReport.PEERS);
           }
           System.out.println(FsyncProbe.describeMachine(before, launcher.folder()));

@@ -288,11 +288,13 @@ public final class Rehearsal {
               + gap.millis() / 1000
               + " s nobody was acknowledged anything although somebody asked.");
     }
-    SaleTimeline seen = timeline;
+    SaleTimeline saleTimeline = timeline;
     RehearsalReport report =
         new RehearsalReport(
             options.setting(),
-            faults.stream().map(fault -> fault.withGapFrom(seen, sellsUntilMillis)).toList(),
+            faults.stream()
+                .map(fault -> fault.withGapFrom(saleTimeline, sellsUntilMillis))
+                .toList(),
             faultCapabilities.skippedFaults(),
             sale,
             verdict,

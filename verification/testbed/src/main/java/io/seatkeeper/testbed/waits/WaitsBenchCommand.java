@@ -75,13 +75,14 @@ public final class WaitsBenchCommand implements Callable<Integer> {
         .measure(size);
   }
 
-  private static void print(int size, Map<String, Timing> smallTimings, Map<String, Timing> large) {
+  private static void print(
+      int size, Map<String, Timing> smallTimings, Map<String, Timing> largeTimings) {
     String headings = String.format(FIGURES, "first", "its CPU", "median", "its CPU");
     System.out.printf(ROW, "", title(size / FACTOR), title(size), "");
     System.out.printf(ROW, "Milliseconds", headings, headings, "growth");
     smallTimings.forEach(
         (name, ofSmall) -> {
-          Timing ofLarge = Objects.requireNonNull(large.get(name));
+          Timing ofLarge = Objects.requireNonNull(largeTimings.get(name));
           double growth = ofLarge.median().cpu() / ofSmall.median().cpu();
           System.out.printf(ROW, name, figures(ofSmall), figures(ofLarge), format(growth));
         });

@@ -175,7 +175,8 @@ final class AudienceCommands {
     }
   }
 
-  private void addPurchases(PlannedEvent event, Set<String> references, List<NamedPurchase> all) {
+  private void addPurchases(
+      PlannedEvent event, Set<String> references, List<NamedPurchase> result) {
     BusinessRate rate = plan.rate();
     // One selection of all sold seats, since a view must not outlive the read.
     Selection selection =
@@ -206,7 +207,7 @@ final class AudienceCommands {
               Selection.of(selection.event(), seats),
               random.nextLong(1, Long.MAX_VALUE),
               ids.reference());
-      all.add(new NamedPurchase(purchase, key, ids.idempotencyId()));
+      result.add(new NamedPurchase(purchase, key, ids.idempotencyId()));
     }
   }
 

@@ -139,12 +139,13 @@ final class YearsBench {
     return new RunningNode(node, client, (System.nanoTime() - startNanos) / NANOS_PER_MILLI);
   }
 
-  private Cost restartTime(History tenth, History whole) throws IOException, InterruptedException {
+  private Cost restartTime(History tenth, History fullHistory)
+      throws IOException, InterruptedException {
     List<Double> ofTenth = new ArrayList<>();
     List<Double> ofWhole = new ArrayList<>();
     for (int restart = 0; restart < options.restarts(); restart++) {
       ofTenth.add(restartMillis(tenth));
-      ofWhole.add(restartMillis(whole));
+      ofWhole.add(restartMillis(fullHistory));
     }
     return new Cost("restart", "ms", Median.of(ofTenth), Median.of(ofWhole), "");
   }
@@ -155,10 +156,14 @@ final class YearsBench {
     return node.startMillis();
   }
 
-  private static Cost measureHeap(String name, RunningNode small, RunningNode large)
+  private static Cost measureHeap(String name, RunningNode smallNode, RunningNode largeNode)
       throws IOException, InterruptedException {
     return new Cost(
-        name, "MB", small.process().liveHeapBytes() / MB, large.process().liveHeapBytes() / MB, "");
+        name,
+        "MB",
+        smallNode.process().liveHeapBytes() / MB,
+        largeNode.process().liveHeapBytes() / MB,
+        "");
   }
 
   /** Both at once. Time advances by a minute, so that the tasks of every minute are included. */

@@ -321,7 +321,9 @@ public final class DrawingObjectPositioner {
     if (first == null) {
       return label;
     }
-    if (first instanceof Seat one && object instanceof Seat other && !one.id().equals(other.id())) {
+    if (first instanceof Seat seat
+        && object instanceof Seat other
+        && !seat.id().equals(other.id())) {
       return numberDuplicateLabel(label, other);
     }
     errors.add(

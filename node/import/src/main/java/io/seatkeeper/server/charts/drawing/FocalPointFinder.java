@@ -39,19 +39,20 @@ final class FocalPointFinder {
   }
 
   private @Nullable Position find() {
-    Position found = initialEstimate();
+    Position estimate = initialEstimate();
     for (int round = 0; round < ROUNDS; round++) {
-      found = refineEstimate(found);
+      estimate = refineEstimate(estimate);
     }
     for (double step : STEPS) {
       Position roundedPoint =
           new Position(
-              Math.round(found.x() / 10 / step) * step, Math.round(found.y() / 10 / step) * step);
+              Math.round(estimate.x() / 10 / step) * step,
+              Math.round(estimate.y() / 10 / step) * step);
       if (matchesDistances(roundedPoint, 0)) {
         return roundedPoint;
       }
     }
-    Position exactPoint = new Position(found.x() / 10, found.y() / 10);
+    Position exactPoint = new Position(estimate.x() / 10, estimate.y() / 10);
     return matchesDistances(exactPoint, 1) ? exactPoint : null;
   }
 

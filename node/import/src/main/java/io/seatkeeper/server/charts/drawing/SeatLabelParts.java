@@ -71,22 +71,23 @@ public record SeatLabelParts(String name, String shown, String label, String lab
             && !name.equals(NO_NAME)
             && join(section.label(), group.name(), name).equals(object.label());
     String ownName = name.isEmpty() || name.equals(NO_NAME) ? object.label() : name;
-    String read = SeatLabelRowSplitter.displayedLabel(object);
+    String displayedLabel = SeatLabelRowSplitter.displayedLabel(object);
     String groupShown = group.shown().isEmpty() ? group.name() : group.shown();
-    String shown = stripPrefix(read, SeatLabelRowSplitter.displayedLabel(section), groupShown);
-    shown = shown.equals(ownName) ? "" : shown;
+    String displayedName =
+        stripPrefix(displayedLabel, SeatLabelRowSplitter.displayedLabel(section), groupShown);
+    displayedName = displayedName.equals(ownName) ? "" : displayedName;
     boolean nothingShown =
-        section.displayedLabel().isEmpty() && group.shown().isEmpty() && shown.isEmpty();
+        section.displayedLabel().isEmpty() && group.shown().isEmpty() && displayedName.isEmpty();
     String shownByParts =
         nothingShown
             ? object.label()
             : join(
                 SeatLabelRowSplitter.displayedLabel(section),
                 groupShown,
-                shown.isEmpty() ? ownName : shown);
-    return shownByParts.equals(read)
-        ? new SeatLabelParts(ownName, shown, made ? "" : object.label(), "")
-        : new SeatLabelParts(ownName, "", made ? "" : object.label(), read);
+                displayedName.isEmpty() ? ownName : displayedName);
+    return shownByParts.equals(displayedLabel)
+        ? new SeatLabelParts(ownName, displayedName, made ? "" : object.label(), "")
+        : new SeatLabelParts(ownName, "", made ? "" : object.label(), displayedLabel);
   }
 
   /** Returns the label without its section and row; the whole label if they do not match. */

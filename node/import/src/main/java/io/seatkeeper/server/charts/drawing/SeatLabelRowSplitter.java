@@ -82,16 +82,18 @@ public final class SeatLabelRowSplitter {
   /** Neighbours have the same label up to there. */
   private int rowEndFromNeighbours(int run) {
     String first = displayedLabel(venue.objectAtSpot(venue.runStart(run)));
-    int shared = first.length();
+    int prefixLength = first.length();
     for (int seat = venue.runStart(run) + 1; seat < venue.runEnd(run); seat++) {
       String label = displayedLabel(venue.objectAtSpot(seat));
-      int same = 0;
-      while (same < shared && same < label.length() && label.charAt(same) == first.charAt(same)) {
-        same++;
+      int length = 0;
+      while (length < prefixLength
+          && length < label.length()
+          && label.charAt(length) == first.charAt(length)) {
+        length++;
       }
-      shared = same;
+      prefixLength = length;
     }
-    return first.lastIndexOf('-', shared - 1);
+    return first.lastIndexOf('-', prefixLength - 1);
   }
 
   /**

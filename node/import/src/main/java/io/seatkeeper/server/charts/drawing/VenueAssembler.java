@@ -220,10 +220,11 @@ public final class VenueAssembler {
             part.zone(),
             part.entrance(),
             displayedLabel(part.section(), part.displayed()));
-    Section known = sections.putIfAbsent(part.section(), section);
+    Section knownSection = sections.putIfAbsent(part.section(), section);
     boolean differs =
-        known != null
-            && !(known.zone().equals(part.zone()) && known.entrance().equals(part.entrance()));
+        knownSection != null
+            && !(knownSection.zone().equals(part.zone())
+                && knownSection.entrance().equals(part.entrance()));
     if (differs) {
       errors.add(
           part.place(),
@@ -356,7 +357,7 @@ public final class VenueAssembler {
     return floor.focalPoint() != null ? floor.focalPoint() : extent.middle();
   }
 
-  private @Nullable Decoration decoration(Scenery scenery, int down) {
+  private @Nullable Decoration decoration(Scenery scenery, int offsetY) {
     Position center = scenery.shape().center();
     if (!center.isDrawable()
         || !scenery.shape().corners().stream().allMatch(Position::isDrawable)
@@ -378,13 +379,14 @@ public final class VenueAssembler {
     List<Outline.Point> corners = List.of();
     if (points.size() > 2 && !extent.matchesCorners(points)) {
       corners =
-          DrawingObjectPositioner.corners(new Position(0, down / 10.0), scenery.shape().corners());
+          DrawingObjectPositioner.corners(
+              new Position(0, offsetY / 10.0), scenery.shape().corners());
     }
     String text = scenery.text();
     return new Decoration(
         truncateLabel(text),
         extent.left,
-        extent.upper + down,
+        extent.upper + offsetY,
         extent.right - extent.left,
         extent.lower - extent.upper,
         sanitiseColour(scenery.color()),

@@ -144,8 +144,9 @@ public final class VenueJson {
       VenueObject venueObject = venue.objectAtSpot(spot);
       int accessibleFlag = venueObject.accessible() ? ACCESSIBLE : 0;
       int companion = venueObject.companion() ? COMPANION : 0;
-      int restricted = venueObject.restrictedView() ? RESTRICTED_VIEW : 0;
-      flags[spot] = (byte) (venueObject.kind().number() | accessibleFlag | companion | restricted);
+      int restrictedFlag = venueObject.restrictedView() ? RESTRICTED_VIEW : 0;
+      flags[spot] =
+          (byte) (venueObject.kind().number() | accessibleFlag | companion | restrictedFlag);
     }
     json.writeBinaryField("flags", flags);
     json.writeObjectFieldStart("capacities");

@@ -32,8 +32,10 @@ final class DrawingDecoder extends FilterReader {
     byte[] first = drawing.readNBytes(UnicodeText.PREFIX_BYTES);
     Charset charset = UnicodeText.charsetOf(first);
     String mark = UnicodeText.BYTE_ORDER_MARK;
-    int marked = new String(first, charset).startsWith(mark) ? mark.getBytes(charset).length : 0;
-    InputStream rest = new ByteArrayInputStream(Arrays.copyOfRange(first, marked, first.length));
+    int markLength =
+        new String(first, charset).startsWith(mark) ? mark.getBytes(charset).length : 0;
+    InputStream rest =
+        new ByteArrayInputStream(Arrays.copyOfRange(first, markLength, first.length));
     InputStream in = new SequenceInputStream(rest, drawing);
     return new DrawingDecoder(new InputStreamReader(in, charset.newDecoder()), charset);
   }

@@ -145,8 +145,9 @@ final class DrawingObjectWriter {
       next++;
     }
     List<VenueObject> chairs = objectsInRange(start, next);
-    Group all = Group.of(section, chairs);
-    Group table = all.name().isEmpty() ? new Group(chairs.getFirst().label(), "") : all;
+    Group chairGroup = Group.of(section, chairs);
+    Group table =
+        chairGroup.name().isEmpty() ? new Group(chairs.getFirst().label(), "") : chairGroup;
     Position at = centreOf(chairs);
     int category = commonestCategory(chairs);
     double reach =

@@ -175,10 +175,10 @@ final class NativeDrawingReader {
 
   /** Elements that name the same section share its properties. */
   private static List<Floor> joinSections(List<Floor> floors) {
-    Map<String, Part> known = new HashMap<>();
+    Map<String, Part> bySection = new HashMap<>();
     for (Floor floor : floors) {
       for (Part part : floor.parts()) {
-        known.merge(part.section(), part, NativeDrawingReader::fillMissingFields);
+        bySection.merge(part.section(), part, NativeDrawingReader::fillMissingFields);
       }
     }
     return floors.stream()
@@ -190,7 +190,8 @@ final class NativeDrawingReader {
                     floor.parts().stream()
                         .map(
                             part ->
-                                fillMissingFields(part, known.getOrDefault(part.section(), part)))
+                                fillMissingFields(
+                                    part, bySection.getOrDefault(part.section(), part)))
                         .toList(),
                     floor.scenery()))
         .toList();

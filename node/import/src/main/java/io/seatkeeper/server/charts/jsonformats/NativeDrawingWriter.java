@@ -126,25 +126,26 @@ public final class NativeDrawingWriter {
     }
   }
 
-  private void scenery(Decoration drawn) throws IOException {
+  private void scenery(Decoration decoration) throws IOException {
     Position at =
         new Position(
-            (2L * drawn.x() + drawn.width()) / 20.0, (2L * drawn.y() + drawn.height()) / 20.0);
-    if (drawn.width() == 0 && !drawn.text().isEmpty()) {
+            (2L * decoration.x() + decoration.width()) / 20.0,
+            (2L * decoration.y() + decoration.height()) / 20.0);
+    if (decoration.width() == 0 && !decoration.text().isEmpty()) {
       json.requiredText("type", "text");
       json.writePosition(at);
-      json.text("text", drawn.text());
-      if (drawn.height() > 0) {
-        json.number("size", drawn.height() / 10.0 * DrawingObjectReader.LETTER_PART);
+      json.text("text", decoration.text());
+      if (decoration.height() > 0) {
+        json.number("size", decoration.height() / 10.0 * DrawingObjectReader.LETTER_PART);
       }
     } else {
       json.requiredText("type", "shape");
-      json.requiredText("kind", STAGE.matcher(drawn.text()).find() ? "stage" : "other");
+      json.requiredText("kind", STAGE.matcher(decoration.text()).find() ? "stage" : "other");
       json.writePosition(at);
-      json.text("text", drawn.text());
-      json.list("outline", () -> outline(corners(drawn), at));
+      json.text("text", decoration.text());
+      json.list("outline", () -> outline(corners(decoration), at));
     }
-    json.text("color", drawn.color());
+    json.text("color", decoration.color());
   }
 
   private static List<Outline.Point> corners(Decoration decoration) {

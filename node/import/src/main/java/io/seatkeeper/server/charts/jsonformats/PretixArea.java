@@ -19,7 +19,7 @@ record PretixArea(
 
   /** Reads an area, and reports unknown fields. */
   static PretixArea read(DrawingCursor cursor, Consumer<String> onUnknownField) throws IOException {
-    var read =
+    var fields =
         new Object() {
           String text = "";
           String name = "";
@@ -32,12 +32,12 @@ record PretixArea(
     cursor.readObject(
         field -> {
           switch (field) {
-            case "color" -> read.color = cursor.truncatedText();
+            case "color" -> fields.color = cursor.truncatedText();
             case "text" ->
-                read.text = cursor.isObject() ? nestedText(cursor) : cursor.truncatedText();
-            case "name" -> read.name = cursor.truncatedText();
-            case "category" -> read.category = cursor.truncatedText();
-            case "capacity" -> read.capacity = cursor.number();
+                fields.text = cursor.isObject() ? nestedText(cursor) : cursor.truncatedText();
+            case "name" -> fields.name = cursor.truncatedText();
+            case "category" -> fields.category = cursor.truncatedText();
+            case "capacity" -> fields.capacity = cursor.number();
             case "position",
                 "rotation",
                 "rectangle",
@@ -51,8 +51,9 @@ record PretixArea(
             default -> onUnknownField.accept(field);
           }
         });
-    String text = read.text.isEmpty() ? read.name : read.text;
-    return new PretixArea(place, text, read.color, shape.shape(), read.capacity, read.category);
+    String text = fields.text.isEmpty() ? fields.name : fields.text;
+    return new PretixArea(
+        place, text, fields.color, shape.shape(), fields.capacity, fields.category);
   }
 
   private static String nestedText(DrawingCursor cursor) throws IOException {
@@ -75,9 +76,10 @@ record PretixArea(
   }
 
   /** The same in a zone that stands somewhere. */
-  PretixArea translate(Position by) {
+  PretixArea translate(Position offset) {
     return withShape(
-        new Shape(shape.center().plus(by), shape.corners().stream().map(by::plus).toList()));
+        new Shape(
+            shape.center().plus(offset), shape.corners().stream().map(offset::plus).toList()));
   }
 
   PretixArea withShape(Shape other) {

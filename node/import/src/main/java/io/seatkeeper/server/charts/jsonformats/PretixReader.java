@@ -104,16 +104,16 @@ final class PretixReader {
 
   /** Areas that do not say where they are stand behind the seats. */
   private void addStandingAreas() throws IOException {
-    List<Area> sold = new ArrayList<>();
+    List<Area> soldAreas = new ArrayList<>();
     ExampleCollector examples = new ExampleCollector();
     Set<String> keys =
         categories.stream().map(DrawnCategory::key).collect(Collectors.toCollection(HashSet::new));
     List<PretixArea> standingAreas = areas.stream().filter(PretixArea::hasCapacity).toList();
     Position origin = standingAreas.isEmpty() ? Position.ORIGIN : positionBehindSeats();
     for (PretixArea area : standingAreas) {
-      Position at = origin.plus(new Position(0, 2.5 * AREA_REACH.y() * (sold.size() + 0.7)));
+      Position at = origin.plus(new Position(0, 2.5 * AREA_REACH.y() * (soldAreas.size() + 0.7)));
       boolean isPlaced = area.shape().center().isDrawable();
-      sold.add(
+      soldAreas.add(
           (isPlaced ? area : area.withShape(Drawing.Shape.rectangleAround(at, AREA_REACH)))
               .toArea());
       if (area.category().isEmpty() && keys.add(area.name())) {
@@ -127,12 +127,23 @@ final class PretixReader {
                   + Math.round(area.capacity())
                   + " people)");
     }
-    cursor.countObjects(sold.size());
+    cursor.countObjects(soldAreas.size());
     examples.report(errors::addNote, "These areas are for sale as standing places");
-    if (!sold.isEmpty()) {
+    if (!soldAreas.isEmpty()) {
       parts.add(
           new Part(
-              "", "", "", "", "", "", "", Position.ORIGIN, List.of(), List.of(), List.of(), sold));
+              "",
+              "",
+              "",
+              "",
+              "",
+              "",
+              "",
+              Position.ORIGIN,
+              List.of(),
+              List.of(),
+              List.of(),
+              soldAreas));
     }
   }
 
@@ -177,7 +188,7 @@ final class PretixReader {
           boolean hasRows;
         };
     List<Row> rows = new ArrayList<>();
-    List<PretixArea> its = new ArrayList<>();
+    List<PretixArea> zoneAreas = new ArrayList<>();
     String place = cursor.jsonPath();
     cursor.readObject(
         field -> {
@@ -190,14 +201,15 @@ final class PretixReader {
               cursor.readArray(() -> rows.add(row()));
             }
             case "areas" ->
-                cursor.readArray(() -> its.add(PretixArea.read(cursor, this::recordIgnoredField)));
+                cursor.readArray(
+                    () -> zoneAreas.add(PretixArea.read(cursor, this::recordIgnoredField)));
             default -> recordIgnoredField(field);
           }
         });
     requireField(fields.at.isDrawable(), place, "position");
     requireField(fields.hasRows, place, "rows");
     Position at = fields.at.isDrawable() ? fields.at : Position.ORIGIN;
-    its.forEach(area -> areas.add(area.translate(at)));
+    zoneAreas.forEach(area -> areas.add(area.translate(at)));
     String name = fields.name.isEmpty() ? fields.id : fields.name;
     parts.add(
         new Part(place, name, "", name, "", "", "", at, rows, List.of(), List.of(), List.of()));

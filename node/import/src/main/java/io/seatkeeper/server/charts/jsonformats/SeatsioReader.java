@@ -134,24 +134,26 @@ final class SeatsioReader {
 
   private Floor floor(boolean oneOfSeveral) throws IOException {
     String place = cursor.jsonPath();
-    SubChart read = subChart(true);
+    SubChart subChart = subChart(true);
     List<Part> parts = new ArrayList<>();
-    parts.add(partOutsideSections(place, "", "", read.rows, read.tables, read.booths, read.areas));
-    read.rowsOfSections.forEach(
+    parts.add(
+        partOutsideSections(
+            place, "", "", subChart.rows, subChart.tables, subChart.booths, subChart.areas));
+    subChart.rowsOfSections.forEach(
         (section, rows) ->
             parts.add(
                 partOutsideSections(
                     place,
                     section,
-                    read.displayedSections.getOrDefault(section, ""),
+                    subChart.displayedSections.getOrDefault(section, ""),
                     rows,
                     List.of(),
                     List.of(),
                     List.of())));
-    parts.addAll(read.sections);
-    Floor floor = new Floor(place, read.focalPoint, parts, read.scenery);
+    parts.addAll(subChart.sections);
+    Floor floor = new Floor(place, subChart.focalPoint, parts, subChart.scenery);
     if (oneOfSeveral) {
-      features.recordFloor(floor, read.floorName, read.floorDisplayName);
+      features.recordFloor(floor, subChart.floorName, subChart.floorDisplayName);
     }
     return floor;
   }
@@ -211,7 +213,7 @@ final class SeatsioReader {
   }
 
   private Part section() throws IOException {
-    var read =
+    var fields =
         new Object() {
           String label = "";
           String displayed = "";
@@ -225,29 +227,30 @@ final class SeatsioReader {
     cursor.readObject(
         field -> {
           switch (field) {
-            case "label" -> read.label = cursor.text();
-            case "displayLabel" -> read.displayed = cursor.text();
-            case "zone" -> read.zone = cursor.text();
-            case "entrance" -> read.entrance = cursor.text();
-            case "categoryKey" -> read.category = cursor.text();
-            case "topLeft" -> read.topLeft = cursor.isNull() ? Position.ORIGIN : cursor.position();
-            case "subChart" -> read.subChart = subChart(false);
+            case "label" -> fields.label = cursor.text();
+            case "displayLabel" -> fields.displayed = cursor.text();
+            case "zone" -> fields.zone = cursor.text();
+            case "entrance" -> fields.entrance = cursor.text();
+            case "categoryKey" -> fields.category = cursor.text();
+            case "topLeft" ->
+                fields.topLeft = cursor.isNull() ? Position.ORIGIN : cursor.position();
+            case "subChart" -> fields.subChart = subChart(false);
             default -> {}
           }
         });
     return new Part(
         place,
-        read.label,
-        read.displayed,
-        read.label,
-        read.zone,
-        read.entrance,
-        read.category,
-        read.topLeft,
-        read.subChart.rows,
-        read.subChart.tables,
-        read.subChart.booths,
-        read.subChart.areas);
+        fields.label,
+        fields.displayed,
+        fields.label,
+        fields.zone,
+        fields.entrance,
+        fields.category,
+        fields.topLeft,
+        fields.subChart.rows,
+        fields.subChart.tables,
+        fields.subChart.booths,
+        fields.subChart.areas);
   }
 
   private void row(SubChart chart, boolean mayNameSection) throws IOException {

@@ -57,11 +57,12 @@ final class SeatListColumnCheck {
     this.options = options;
     this.headings = found.header() < 0 ? NO_HEADINGS : lines.get(found.header());
     this.below = lines.subList(found.header() + 1, lines.size());
-    SeatListBlocks own = new SeatListBlocks(headings, found.columns(), below, !found.isChosen());
+    SeatListBlocks ownBlocks =
+        new SeatListBlocks(headings, found.columns(), below, !found.isChosen());
     // An answer for only the first block's columns applies to the other blocks by position.
     boolean isShort =
-        !options.columns().isEmpty() && options.columns().size() < own.meanings().size();
-    this.blocks = isShort ? new SeatListBlocks(headings, found.columns(), below, false) : own;
+        !options.columns().isEmpty() && options.columns().size() < ownBlocks.meanings().size();
+    this.blocks = isShort ? new SeatListBlocks(headings, found.columns(), below, false) : ownBlocks;
     this.detected = blocks.meanings();
     this.review =
         new ColumnReview(blocks.headings(), blocks.seatRows(), detected, new SeatListVocabulary());

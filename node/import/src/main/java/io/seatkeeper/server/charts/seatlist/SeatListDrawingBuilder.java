@@ -117,10 +117,22 @@ final class SeatListDrawingBuilder {
           parts.add(
               new Part("", name, "", name, "", "", "", corner, rows, List.of(), List.of(), areas));
           if (!section.whole.isEmpty()) {
-            List<Area> whole = areas(section, width, section.whole, section.areas.size(), scale);
+            List<Area> wholeAreas =
+                areas(section, width, section.whole, section.areas.size(), scale);
             parts.add(
                 new Part(
-                    "", name, "", "", "", "", "", corner, List.of(), List.of(), List.of(), whole));
+                    "",
+                    name,
+                    "",
+                    "",
+                    "",
+                    "",
+                    "",
+                    corner,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    wholeAreas));
           }
         });
     Position focus = stage == null ? null : scale.apply(stage);
@@ -248,12 +260,15 @@ final class SeatListDrawingBuilder {
 
   /** Of the longest row, in seats. */
   private int width(Section section) {
-    SeatOrderResolver known = resolver;
-    if (known == null) {
+    SeatOrderResolver orderResolver = resolver;
+    if (orderResolver == null) {
       return 1;
     }
     int seats =
-        section.rows.values().stream().mapToInt(row -> known.layoutOf(row).width()).max().orElse(1);
+        section.rows.values().stream()
+            .mapToInt(row -> orderResolver.layoutOf(row).width())
+            .max()
+            .orElse(1);
     return section.areas.isEmpty() && section.whole.isEmpty() ? seats : Math.max(seats, AREA_SEATS);
   }
 

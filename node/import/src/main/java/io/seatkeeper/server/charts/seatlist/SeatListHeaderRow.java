@@ -44,10 +44,11 @@ record SeatListHeaderRow(
   /** Finds it; null, with a fault, if the list has nothing to ask about. */
   static @Nullable SeatListHeaderRow of(
       List<SheetRow> lines, SeatListImportOptions options, ImportErrors errors) {
-    int found = find(lines);
-    SeatListColumnMapping columns = found < 0 ? null : SeatListColumnMapping.of(lines.get(found));
+    int headerIndex = find(lines);
+    SeatListColumnMapping columns =
+        headerIndex < 0 ? null : SeatListColumnMapping.of(lines.get(headerIndex));
     if (columns != null) {
-      return new SeatListHeaderRow(found, columns, false, false);
+      return new SeatListHeaderRow(headerIndex, columns, false, false);
     }
     int header = guessHeaderIndex(lines);
     return options.columns().isEmpty() || lines.isEmpty()
@@ -108,12 +109,14 @@ record SeatListHeaderRow(
         header < 0
             ? SeatListColumnMapping.fromOption(List.of())
             : SeatListColumnMapping.fromHeaderNames(lines.get(header));
-    List<SheetRow> below = lines.subList(header + 1, lines.size());
-    SeatListColumnMapping bounded =
-        header < 0 ? null : SeatListVocabulary.withRowBounds(lines.get(header), below, mapping);
-    SeatListColumnMapping guess = ColumnGuesser.guess(below, bounded == null ? mapping : bounded);
+    List<SheetRow> rowsBelow = lines.subList(header + 1, lines.size());
+    SeatListColumnMapping boundedMapping =
+        header < 0 ? null : SeatListVocabulary.withRowBounds(lines.get(header), rowsBelow, mapping);
+    SeatListColumnMapping guess =
+        ColumnGuesser.guess(rowsBelow, boundedMapping == null ? mapping : boundedMapping);
     int category = mapping.has(Column.CATEGORY) ? -1 : guess.indexOf(Column.CATEGORY);
-    if (category >= 0 && below.stream().anyMatch(row -> TakenSeatWords.is(row.cell(category)))) {
+    if (category >= 0
+        && rowsBelow.stream().anyMatch(row -> TakenSeatWords.is(row.cell(category)))) {
       guess = guess.withColumn(null, List.of(category));
     }
     int last = Math.clamp(lines.getLast().width() - 1, 0, ColumnAnswer.MAX_COLUMNS - 1);

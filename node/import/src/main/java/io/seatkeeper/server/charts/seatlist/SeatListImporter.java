@@ -64,21 +64,23 @@ public final class SeatListImporter {
       DrawingImporter.Source source, SeatListImportOptions options, IntConsumer onPlaces) {
     ImportErrors errors = new ImportErrors();
     try {
-      ParsedList drawn = parseList(TableFile.readBytes(source.open()), options, errors, onPlaces);
-      Venue venue = drawn == null || !errors.isEmpty() ? null : drawn.assembler.assemble();
+      ParsedList parsedList =
+          parseList(TableFile.readBytes(source.open()), options, errors, onPlaces);
+      Venue venue =
+          parsedList == null || !errors.isEmpty() ? null : parsedList.assembler.assemble();
       if (venue != null) {
         noteOverlaps(venue, errors);
       }
-      return drawn == null || venue == null || !errors.isEmpty()
+      return parsedList == null || venue == null || !errors.isEmpty()
           ? new Failure(errors.list(), errors.question())
           : new Success(
               venue,
               errors.notes(),
-              drawn.sample,
-              drawn.prices,
+              parsedList.sample,
+              parsedList.prices,
               ChartDetails.NONE,
               errors.openQuestions(),
-              drawn.answers);
+              parsedList.answers);
     } catch (RowCollector.TooMuchException e) {
       return toFailure("", ImportError.Code.TOO_LARGE, e);
     } catch (TableFile.UnreadableException e) {
@@ -176,11 +178,12 @@ public final class SeatListImporter {
                 || (headerIndex >= 0 && row.equals(sheet.lines().get(headerIndex))));
   }
 
-  private static void reportHiddenRows(TableFile file, List<SheetRow> read, ImportErrors errors) {
+  private static void reportHiddenRows(
+      TableFile file, List<SheetRow> readRows, ImportErrors errors) {
     for (NamedSheet sheet : file.sheets()) {
       boolean isRead =
-          read.equals(sheet.lines())
-              || file.sheets().stream().noneMatch(other -> read.equals(other.lines()));
+          readRows.equals(sheet.lines())
+              || file.sheets().stream().noneMatch(other -> readRows.equals(other.lines()));
       if (errors.isEmpty() && isRead) {
         sheet.reportHiddenRows(errors::addNote);
       }

@@ -93,11 +93,12 @@ final class SeatListReader {
     placed = columns.has(Column.X) && columns.has(Column.Y);
     SheetRow rowAbove = NOTHING;
     for (SheetRow sheetRow : lines.subList(listHeaderRow.header() + 1, lines.size())) {
-      SeatListColumnMapping named = sheetRow.isEmpty() ? null : SeatListColumnMapping.of(sheetRow);
-      if (named != null && !sheetRow.cells().equals(headers.cells())) {
+      SeatListColumnMapping mapping =
+          sheetRow.isEmpty() ? null : SeatListColumnMapping.of(sheetRow);
+      if (mapping != null && !sheetRow.cells().equals(headers.cells())) {
         columns = setHeaders(sheetRow, options);
         rowAbove = NOTHING;
-      } else if (named == null && !sheetRow.isEmpty()) {
+      } else if (mapping == null && !sheetRow.isEmpty()) {
         rowAbove = readRow(columns, sheetRow, rowAbove);
       }
     }
@@ -170,26 +171,27 @@ final class SeatListReader {
       return rowAbove;
     }
     notes.recordIgnoredCells(sheetRow);
-    SheetRow whole = columns.fillFromAbove(sheetRow, rowAbove, Column.SECTION);
-    if (columns.cell(rowAbove, Column.SECTION).equals(columns.cell(whole, Column.SECTION))) {
-      whole = seat.isEmpty() ? whole : columns.fillFromAbove(whole, rowAbove, Column.ROW);
-      whole = columns.fillFromAbove(whole, rowAbove, Column.CATEGORY);
-      whole = columns.fillFromAbove(whole, rowAbove, Column.PRICE);
+    SheetRow filledRow = columns.fillFromAbove(sheetRow, rowAbove, Column.SECTION);
+    if (columns.cell(rowAbove, Column.SECTION).equals(columns.cell(filledRow, Column.SECTION))) {
+      filledRow =
+          seat.isEmpty() ? filledRow : columns.fillFromAbove(filledRow, rowAbove, Column.ROW);
+      filledRow = columns.fillFromAbove(filledRow, rowAbove, Column.CATEGORY);
+      filledRow = columns.fillFromAbove(filledRow, rowAbove, Column.PRICE);
     }
     if (cells.isLeftOut(columns, sheetRow)) {
       notes.recordLeftOutByStatus(sheetRow);
-      return whole;
+      return filledRow;
     }
-    if (reportCorruptedCells(columns, whole)) {
-      return whole;
+    if (reportCorruptedCells(columns, filledRow)) {
+      return filledRow;
     }
     if (seat.isEmpty()) {
       countPlaces(sheetRow, 1);
-      addArea(columns, whole, capacity);
+      addArea(columns, filledRow, capacity);
     } else {
-      readSeats(columns, whole, seat);
+      readSeats(columns, filledRow, seat);
     }
-    return whole;
+    return filledRow;
   }
 
   private static boolean lacksSeatAndCapacity(String seat, String capacity) {

@@ -54,14 +54,15 @@ final class SeatOrderResolver {
                       row,
                       new RowInfo((section + " " + name).strip(), row, numbers, numbers.kind()));
                 }));
-    List<RowInfo> telling =
+    List<RowInfo> sampleRows =
         rows.values().stream()
             .filter(info -> info.row().seats.size() >= MIN_SEATS_FOR_ORDER)
             .toList();
     hasOrder =
-        2 * telling.stream().filter(info -> info.kind() == Kind.NONE).count() <= telling.size();
+        2 * sampleRows.stream().filter(info -> info.kind() == Kind.NONE).count()
+            <= sampleRows.size();
     hasSides =
-        telling.stream()
+        sampleRows.stream()
             .anyMatch(
                 info -> info.numbers().hasSingleParity() || hasOddAndEvenSides(info, order(info)));
   }
@@ -123,19 +124,20 @@ final class SeatOrderResolver {
    * @param asks whether an unclear order is a fault
    */
   void reportOrder(ImportErrors errors, boolean asks, ListSample list) {
-    RowInfo unclear = rows.values().stream().filter(this::isUnclear).findFirst().orElse(null);
-    if (unclear != null) {
+    RowInfo unclearRow = rows.values().stream().filter(this::isUnclear).findFirst().orElse(null);
+    if (unclearRow != null) {
       String doubt =
           "The order of the seats in "
-              + describeRow(unclear)
+              + describeRow(unclearRow)
               + " is not clear. Specify order=listed, order=counted, or order=sides for odd and"
               + " even numbers on two sides.";
       if (asks) {
-        errors.add(unclear.row().seats.getFirst().place(), "", ImportError.Code.UNCLEAR, doubt);
-        errors.setQuestion(question(unclear, list));
+        errors.add(unclearRow.row().seats.getFirst().place(), "", ImportError.Code.UNCLEAR, doubt);
+        errors.setQuestion(question(unclearRow, list));
       } else {
-        errors.addNote(doubt + " They were read as " + previewRow(layoutOf(unclear.row())) + ".");
-        errors.addOpenQuestion(question(unclear, list), doubt);
+        errors.addNote(
+            doubt + " They were read as " + previewRow(layoutOf(unclearRow.row())) + ".");
+        errors.addOpenQuestion(question(unclearRow, list), doubt);
       }
     }
     reportMatchingRows(

@@ -22,17 +22,17 @@ final class SheetSelector {
   static List<SheetRow> selectRows(
       List<NamedSheet> sheets, SeatListImportOptions options, ImportErrors errors)
       throws RowCollector.TooMuchException {
-    List<NamedSheet> headed =
+    List<NamedSheet> headedSheets =
         sheets.stream().filter(sheet -> SeatListHeaderRow.find(sheet.lines()) >= 0).toList();
     // A plan beside a list is only its picture.
     List<NamedSheet> lists =
-        headed.isEmpty()
+        headedSheets.isEmpty()
             ? sheets.stream()
                 .filter(sheet -> SpreadsheetSeatPlanReader.isPlan(sheet.lines()))
                 .toList()
-            : headed;
+            : headedSheets;
     if (options.sheet().equals(SeatListImportOptions.ALL_SHEETS)) {
-      return mergeSheets(headed.isEmpty() ? sheets : headed);
+      return mergeSheets(headedSheets.isEmpty() ? sheets : headedSheets);
     }
     if (!options.sheet().isEmpty()) {
       return sheets.stream()
@@ -57,7 +57,8 @@ final class SheetSelector {
           lists.size()
               + " sheets of the workbook have seats. Put all seats into one sheet, or save one"
               + " sheet per venue.");
-      errors.setQuestion(headed.isEmpty() ? planChoiceQuestion(lists) : sheetChoiceQuestion(lists));
+      errors.setQuestion(
+          headedSheets.isEmpty() ? planChoiceQuestion(lists) : sheetChoiceQuestion(lists));
     }
     return lists.stream()
         .findFirst()

@@ -67,7 +67,7 @@ public final class MarkedSeatPlan {
 
   /** Lines of numbers may label the marks, but if they outnumber them, they are the rows. */
   private boolean isMostlyMarks() {
-    int marked = 0;
+    int markedCount = 0;
     int labelledCount = 0;
     int others = 0;
     int numberedRows = 0;
@@ -79,7 +79,7 @@ public final class MarkedSeatPlan {
       if (marks > 1
           && marks >= numbers
           && (numbers < 3 || marks > line.countConsecutiveNumbers())) {
-        marked++;
+        markedCount++;
         labelledCount += marks < line.filled().size() ? 1 : 0;
         width = Math.max(width, 2 * marks >= line.filled().size() ? marks : 0);
         numberedRows += hasNumberedSeats(line) ? 2 : 0;
@@ -95,9 +95,13 @@ public final class MarkedSeatPlan {
             && !Character.isLetterOrDigit(mark.charAt(0))
             && labelledCount == 0
             && others > 1
-            && others >= marked;
+            && others >= markedCount;
     boolean isWide = width >= (hasRuler ? MIN_WIDTH - 1 : MIN_WIDTH);
-    return isWide && marked > 1 && 2 * marked >= others && numberedRows < marked && !areWalls;
+    return isWide
+        && markedCount > 1
+        && 2 * markedCount >= others
+        && numberedRows < markedCount
+        && !areWalls;
   }
 
   /** Whether three numbers count along the line: then its symbols are gaps between seats. */

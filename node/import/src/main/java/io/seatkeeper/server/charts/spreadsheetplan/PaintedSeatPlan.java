@@ -81,12 +81,13 @@ public final class PaintedSeatPlan {
   public static @Nullable List<SheetRow> markSeats(List<SheetRow> sheet, CellFills fills) {
     List<SpreadsheetSeatPlanRow> lines =
         sheet.stream().map(SpreadsheetSeatPlanRow::ofTexts).toList();
-    BitSet numbered = numberedColumns(lines);
+    BitSet numberedColumns = numberedColumns(lines);
     // A colour that appears below no number paints an aisle or a wall.
     Set<Integer> seatColours = new HashSet<>();
     for (SpreadsheetSeatPlanRow line : lines) {
-      if (!labelOf(line, numbered).isEmpty()) {
-        numbered.stream().forEach(column -> seatColours.add(fills.colourAt(line.number(), column)));
+      if (!labelOf(line, numberedColumns).isEmpty()) {
+        numberedColumns.stream()
+            .forEach(column -> seatColours.add(fills.colourAt(line.number(), column)));
       }
     }
     seatColours.remove(CellFills.NONE);
@@ -95,13 +96,15 @@ public final class PaintedSeatPlan {
       SpreadsheetSeatPlanRow line = lines.get(i);
       // A heading's colour covers its text, too.
       boolean isNamedRow =
-          isBeside(line, numbered)
+          isBeside(line, numberedColumns)
               && line.filled().stream()
                   .allMatch(cell -> fills.colourAt(line.number(), cell.column()) == CellFills.NONE);
-      boolean isLabelled = !labelOf(line, numbered).isEmpty();
+      boolean isLabelled = !labelOf(line, numberedColumns).isEmpty();
       SheetRow row = sheet.get(i);
       BitSet seats =
-          isLabelled || isNamedRow ? seatsOf(row, numbered, fills, seatColours) : new BitSet();
+          isLabelled || isNamedRow
+              ? seatsOf(row, numberedColumns, fills, seatColours)
+              : new BitSet();
       result.add(seats.cardinality() > (isLabelled ? 0 : 1) ? withMarks(row, seats) : row);
     }
     return MarkedSeatPlan.find(result) == null ? null : result;

@@ -64,23 +64,25 @@ public final class PlanColourLegend {
     this.fills = fills;
     SpreadsheetSeatPlan withKey = SpreadsheetSeatPlan.of(lines, asks, hasTotals);
     Map<String, Set<Integer>> ofSections = new HashMap<>();
-    Set<Integer> used = new LinkedHashSet<>();
+    Set<Integer> usedColours = new LinkedHashSet<>();
     for (SpreadsheetSeatPlan.Place place : withKey.places()) {
-      used.add(colourOf(place));
+      usedColours.add(colourOf(place));
       ofSections.computeIfAbsent(place.section(), _ -> new HashSet<>()).add(colourOf(place));
     }
-    if (used.size() < 2 || fills.isFull()) {
+    if (usedColours.size() < 2 || fills.isFull()) {
       plan = withKey;
       return;
     }
-    used.remove(CellFills.NONE);
+    usedColours.remove(CellFills.NONE);
     plan =
         SpreadsheetSeatPlan.of(
-            lines.stream().map(row -> extractLegend(row, withKey, used, ofSections)).toList(),
+            lines.stream()
+                .map(row -> extractLegend(row, withKey, usedColours, ofSections))
+                .toList(),
             asks,
             hasTotals);
     Set<Integer> left = plan.places().stream().map(this::colourOf).collect(Collectors.toSet());
-    used.forEach(
+    usedColours.forEach(
         colour -> meanings.putIfAbsent(colour, new Meaning(colourName(colour), "", false)));
     meanings.keySet().retainAll(left.size() < 2 ? Set.of() : left);
     numberDuplicateNames();
@@ -89,12 +91,13 @@ public final class PlanColourLegend {
   private SheetRow extractLegend(
       SheetRow row,
       SpreadsheetSeatPlan withKey,
-      Set<Integer> used,
+      Set<Integer> usedColours,
       Map<String, Set<Integer>> ofSections) {
     List<String> cells = new ArrayList<>(row.cells());
     for (int column = 0; column < row.width(); column++) {
       int colour = fills.colourAt(row.number(), column);
-      boolean mayBeLegend = used.contains(colour) && !withKey.isPartOfRow(row.number(), column);
+      boolean mayBeLegend =
+          usedColours.contains(colour) && !withKey.isPartOfRow(row.number(), column);
       int end = mayBeLegend ? endOfLegendEntry(row, column) : column;
       List<String> texts = cells.subList(column, end);
       List<String> labels = texts.stream().filter(text -> !text.isEmpty()).toList();

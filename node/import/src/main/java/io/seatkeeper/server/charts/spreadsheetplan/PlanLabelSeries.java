@@ -190,7 +190,10 @@ final class PlanLabelSeries {
     List<Candidate> lasts = new ArrayList<>();
     for (List<Candidate> row : rows) {
       row.forEach(
-          each -> columns.computeIfAbsent(each.cell().column(), _ -> new ArrayList<>()).add(each));
+          candidate ->
+              columns
+                  .computeIfAbsent(candidate.cell().column(), _ -> new ArrayList<>())
+                  .add(candidate));
       if (!row.isEmpty() && isOutermost(row.getFirst(), -1)) {
         firsts.add(row.getFirst());
       }
@@ -274,7 +277,8 @@ final class PlanLabelSeries {
 
   private static boolean areTotals(List<Candidate> series) {
     long totals = series.stream().filter(Candidate::isTotal).count();
-    long others = series.stream().filter(each -> !each.isTotal() && !each.fits()).count();
+    long others =
+        series.stream().filter(candidate -> !candidate.isTotal() && !candidate.fits()).count();
     return totals > 1 && totals > 3 * others;
   }
 

@@ -17,20 +17,21 @@ final class PlanRowTotals {
    */
   static List<SpreadsheetSeatPlanRow> find(
       List<SpreadsheetSeatPlanRow> rows, boolean hasTotals, PlanFindings findings) {
-    List<SpreadsheetSeatPlanRow> totalled =
+    List<SpreadsheetSeatPlanRow> totalledRows =
         rows.stream().filter(row -> endsWithCount(row.seats())).toList();
-    long named = rows.stream().filter(PlanRowLabels::isNamed).count();
-    if (totalled.size() < 2 || 4L * totalled.size() < 3 * (named > 0 ? named : rows.size())) {
+    long namedCount = rows.stream().filter(PlanRowLabels::isNamed).count();
+    if (totalledRows.size() < 2
+        || 4L * totalledRows.size() < 3 * (namedCount > 0 ? namedCount : rows.size())) {
       return List.of();
     }
-    List<List<Cell>> numbers = totalled.stream().map(SpreadsheetSeatPlanRow::seats).toList();
+    List<List<Cell>> numbers = totalledRows.stream().map(SpreadsheetSeatPlanRow::seats).toList();
     if (hasTotals || !numbers.stream().allMatch(PlanRowTotals::mayEndWithSeat)) {
-      return totalled;
+      return totalledRows;
     }
     boolean isColumn = numbers.stream().map(row -> row.getLast().column()).distinct().count() == 1;
     if (isColumn || numbers.stream().noneMatch(PlanRowTotals::endsWithoutGap)) {
       findings.addPossibleTotal(
-          totalled.getFirst().number(), numbers.getFirst().stream().map(Cell::text).toList());
+          totalledRows.getFirst().number(), numbers.getFirst().stream().map(Cell::text).toList());
     }
     return List.of();
   }

@@ -51,13 +51,15 @@ final class PlanSideColumns {
       PlanFindings findings) {
     List<SpreadsheetSeatPlanRow> rows =
         lines.stream().filter(SpreadsheetSeatPlanRow::isRow).toList();
-    Set<Integer> beside = findStrayColumns(rows, headedColumns);
-    Set<Integer> reportedColumns = new TreeSet<>(beside);
+    Set<Integer> sideColumns = findStrayColumns(rows, headedColumns);
+    Set<Integer> reportedColumns = new TreeSet<>(sideColumns);
     for (SpreadsheetSeatPlanRow row : rows) {
       if (!row.has(Role.MARK)) {
         row.setRole(
             cell ->
-                cell.role() == Role.SEAT && cell.isPlainNumber() && beside.contains(cell.column()),
+                cell.role() == Role.SEAT
+                    && cell.isPlainNumber()
+                    && sideColumns.contains(cell.column()),
             Role.SKIPPED);
       }
     }
@@ -71,7 +73,7 @@ final class PlanSideColumns {
       for (Cell cell : row.filled()) {
         lastSeatColumn = cell.isSeat() ? Math.max(lastSeatColumn, cell.column()) : lastSeatColumn;
         if (cell.role() == Role.TEXT && cell.isPlainNumber()) {
-          beside.add(cell.column());
+          sideColumns.add(cell.column());
           reportedColumns.add(cell.column());
         }
       }
@@ -80,17 +82,20 @@ final class PlanSideColumns {
     reportedColumns.forEach(column -> findings.addUnreadNumbers("column " + (column + 1)));
     for (SpreadsheetSeatPlanRow line : lines) {
       if (!line.isRow()) {
-        skipHeadings(line, beside, lastSeatColumn, findings);
+        skipHeadings(line, sideColumns, lastSeatColumn, findings);
       }
     }
   }
 
   /** In any language, a text above numbers to the right of all seats is their heading. */
   private static void skipHeadings(
-      SpreadsheetSeatPlanRow line, Set<Integer> beside, int lastSeatColumn, PlanFindings findings) {
+      SpreadsheetSeatPlanRow line,
+      Set<Integer> sideColumns,
+      int lastSeatColumn,
+      PlanFindings findings) {
     for (int i = 0; i < line.filled().size(); i++) {
       Cell cell = line.filled().get(i);
-      if (cell.role() == Role.SKIPPED || !beside.contains(cell.column())) {
+      if (cell.role() == Role.SKIPPED || !sideColumns.contains(cell.column())) {
         continue;
       }
       if (PlanWords.isSideHeading(cell.text()) && !isSectionName(line, cell)) {

@@ -191,10 +191,11 @@ public record ColumnAnswer(String meaning, Map<String, Boolean> values) {
   public String formatHashed() {
     Map<String, Boolean> result = new LinkedHashMap<>();
     values.forEach(
-        (key, yes) -> {
+        (key, isYes) -> {
           if (result.size() < MAX_REMEMBERED_VALUES) {
             result.putIfAbsent(
-                key.equals(OTHERS) ? OTHERS_BUT_WORDS : isSpecialKey(key) ? key : hashOf(key), yes);
+                key.equals(OTHERS) ? OTHERS_BUT_WORDS : isSpecialKey(key) ? key : hashOf(key),
+                isYes);
           }
         });
     return new ColumnAnswer(meaning, result).format();

@@ -36,11 +36,12 @@ final class ColumnMemory {
       return null;
     }
     ColumnAnswer answer = ColumnAnswer.parse(entry.answer());
-    ColumnAnswer seen = ColumnAnswer.parse(entry.warnings());
+    ColumnAnswer seenWarnings = ColumnAnswer.parse(entry.warnings());
     boolean isStale =
         !vocabulary.canHaveYesOrNo(answer.meaning())
             && (!List.of("", entry.proposed(), answer.meaning()).contains(proposal)
-                || warnings(column).stream().anyMatch(text -> seen.read(text, null) == null));
+                || warnings(column).stream()
+                    .anyMatch(text -> seenWarnings.read(text, null) == null));
     return isStale ? null : vocabulary.withoutOverruled(answer, column);
   }
 

@@ -97,10 +97,11 @@ public final class ColumnReview {
   }
 
   public void addDoubt(Doubt doubt) {
-    List<Integer> about = doubt.about.stream().filter(column -> column < proposed.size()).toList();
-    if (!about.isEmpty()) {
-      doubts.add(new Doubt(doubt.code, about, doubt.message));
-      doubted.addAll(about);
+    List<Integer> columns =
+        doubt.about.stream().filter(column -> column < proposed.size()).toList();
+    if (!columns.isEmpty()) {
+      doubts.add(new Doubt(doubt.code, columns, doubt.message));
+      doubted.addAll(columns);
     }
   }
 
@@ -142,9 +143,10 @@ public final class ColumnReview {
       return false;
     }
     for (int other = 0; other < detected.size(); other++) {
-      int read = other;
-      if (!proposed.get(read).isEmpty()
-          && lines.stream().allMatch(row -> row.cell(column).equalsIgnoreCase(row.cell(read)))) {
+      int readColumn = other;
+      if (!proposed.get(readColumn).isEmpty()
+          && lines.stream()
+              .allMatch(row -> row.cell(column).equalsIgnoreCase(row.cell(readColumn)))) {
         return true;
       }
     }
@@ -161,13 +163,14 @@ public final class ColumnReview {
     isAnswered = !given.isEmpty();
     earlierAnswers = recall(memory);
     SortedSet<Integer> settledColumns = new TreeSet<>();
-    Set<String> taken = meaningsTakenByMemory();
+    Set<String> takenMeanings = meaningsTakenByMemory();
     for (int column = 0; column < proposed.size(); column++) {
       ColumnAnswer earlier = recall(column);
       ColumnAnswer answer =
           !isAnswered ? earlier : column < given.size() ? given.get(column) : ColumnAnswer.IGNORED;
       if (answer == null) {
-        boolean isTaken = detected.get(column).isEmpty() && taken.contains(proposed.get(column));
+        boolean isTaken =
+            detected.get(column).isEmpty() && takenMeanings.contains(proposed.get(column));
         answer = isTaken ? ColumnAnswer.IGNORED : ColumnAnswer.of(proposed.get(column));
       } else {
         settledColumns.add(column);

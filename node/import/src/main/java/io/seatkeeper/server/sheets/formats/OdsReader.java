@@ -204,8 +204,10 @@ final class OdsReader {
       return CellText.normalise(text(element));
     }
     // The numbers of members often have zeros in front, which only the text has.
-    String shown = text(element);
-    return shown.startsWith("0") && PADDED.matcher(shown).matches() ? shown : typedValue;
+    String displayText = text(element);
+    return displayText.startsWith("0") && PADDED.matcher(displayText).matches()
+        ? displayText
+        : typedValue;
   }
 
   /** A cell's attributes, scanned once: a list has a million cells. */

@@ -39,7 +39,7 @@ public final class ColumnGuesser {
       int letters,
       int ranges) {
     static ColumnStats of(List<SheetRow> lines, int column) {
-      int filled = 0;
+      int filledCount = 0;
       int changes = 0;
       int seats = 0;
       int money = 0;
@@ -50,7 +50,7 @@ public final class ColumnGuesser {
       for (SheetRow row : lines) {
         String cell = row.cell(column);
         if (!cell.isEmpty()) {
-          filled++;
+          filledCount++;
           changes += cell.equals(previous) ? 0 : 1;
           seats += SEAT.matcher(cell).matches() ? 1 : 0;
           money += MONEY.matcher(cell).matches() ? 1 : 0;
@@ -60,7 +60,8 @@ public final class ColumnGuesser {
           previous = cell;
         }
       }
-      return new ColumnStats(column, filled, changes, texts.size(), seats, money, letters, ranges);
+      return new ColumnStats(
+          column, filledCount, changes, texts.size(), seats, money, letters, ranges);
     }
 
     boolean isMoney() {
@@ -95,41 +96,44 @@ public final class ColumnGuesser {
     List<SheetRow> sample = lines.stream().limit(SAMPLE_LINES).toList();
     int width = sample.stream().mapToInt(SheetRow::width).max().orElse(0);
     List<String> words = mapping.optionValues(width);
-    List<ColumnStats> free =
+    List<ColumnStats> freeColumns =
         new ArrayList<>(
             IntStream.range(0, width)
                 .filter(column -> words.get(column).isEmpty())
                 .mapToObj(column -> ColumnStats.of(sample, column))
                 .filter(content -> content.filled() > 0)
                 .toList());
-    boolean hasRanges = free.stream().anyMatch(ColumnStats::hasRanges);
+    boolean hasRanges = freeColumns.stream().anyMatch(ColumnStats::hasRanges);
     SeatListColumnMapping columns = mapping;
     if (!columns.has(Column.SEAT) && !(columns.has(Column.FROM) && columns.has(Column.TO))) {
       columns =
           assignFirstCandidate(
               columns,
               Column.SEAT,
-              free,
-              free.stream()
+              freeColumns,
+              freeColumns.stream()
                   .filter(ColumnStats::hasSeats)
                   .sorted(
                       Comparator.comparing((ColumnStats stats) -> !stats.hasRanges())
-                          .thenComparing(stats -> stats.isAllDistinct() && free.size() > 2)
+                          .thenComparing(stats -> stats.isAllDistinct() && freeColumns.size() > 2)
                           .thenComparing(Comparator.comparingInt(ColumnStats::changes).reversed()))
                   .toList());
     }
     if (!columns.has(Column.PRICE)) {
       columns =
           assignFirstCandidate(
-              columns, Column.PRICE, free, free.stream().filter(ColumnStats::isMoney).toList());
+              columns,
+              Column.PRICE,
+              freeColumns,
+              freeColumns.stream().filter(ColumnStats::isMoney).toList());
     }
     if (!columns.has(Column.ROW)) {
       columns =
           assignFirstCandidate(
               columns,
               Column.ROW,
-              free,
-              free.stream()
+              freeColumns,
+              freeColumns.stream()
                   .filter(
                       stats ->
                           stats.isShort()
@@ -143,16 +147,20 @@ public final class ColumnGuesser {
           assignFirstCandidate(
               columns,
               Column.SECTION,
-              free,
-              free.stream().filter(each -> each.column() < seat && !each.isAllDistinct()).toList());
+              freeColumns,
+              freeColumns.stream()
+                  .filter(each -> each.column() < seat && !each.isAllDistinct())
+                  .toList());
     }
     if (!columns.has(Column.CATEGORY)) {
       columns =
           assignFirstCandidate(
               columns,
               Column.CATEGORY,
-              free,
-              free.stream().filter(each -> each.column() > seat && !each.isAllDistinct()).toList());
+              freeColumns,
+              freeColumns.stream()
+                  .filter(each -> each.column() > seat && !each.isAllDistinct())
+                  .toList());
     }
     return columns;
   }

@@ -98,11 +98,14 @@ public final class ListDateParser {
       String half = Objects.requireNonNullElse(time.group(3), "").toLowerCase(Locale.ROOT);
       int hour = groupAsInt(time, 1);
       hour = half.equals("am") ? hour % 12 : half.equals("pm") ? hour % 12 + 12 : hour;
-      ZoneId its =
+      ZoneId timeZone =
           time.group(4) == null ? zone : ZoneOffset.of(time.group(4).toUpperCase(Locale.ROOT));
       // Programs write a day without a time as its midnight.
       boolean isDay = isEnd && hour == 0 && groupAsInt(time, 2) == 0 && time.group(4) == null;
-      return day.plusDays(isDay ? 1 : 0).atTime(hour, groupAsInt(time, 2)).atZone(its).toInstant();
+      return day.plusDays(isDay ? 1 : 0)
+          .atTime(hour, groupAsInt(time, 2))
+          .atZone(timeZone)
+          .toInstant();
     } catch (DateTimeException _) {
       throw new NoDateException(cell, "is not a date");
     }

@@ -67,9 +67,11 @@ public record SeatRangeCell(
   }
 
   private static SeatRangeCell parseSeats(String text, SheetRow sheetRow) {
-    Matcher many = HOW_MANY.matcher(text);
+    Matcher countMatch = HOW_MANY.matcher(text);
     String range =
-        many.matches() ? "1-" + Objects.requireNonNullElse(many.group(1), many.group(2)) : text;
+        countMatch.matches()
+            ? "1-" + Objects.requireNonNullElse(countMatch.group(1), countMatch.group(2))
+            : text;
     boolean isRange = RANGE.matcher(range).find();
     if (!TWO_NUMBERS.matcher(range).find()
         || DECIMAL.matcher(range).matches()

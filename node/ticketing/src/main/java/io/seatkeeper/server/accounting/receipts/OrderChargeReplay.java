@@ -77,16 +77,18 @@ public final class OrderChargeReplay {
   }
 
   private void replayPayment(OrderRevisions revisions) {
-    List<TaxedPriceComponent> paid = new ArrayList<>(chargesForLines(revisions.originalLines()));
+    List<TaxedPriceComponent> paidCharges =
+        new ArrayList<>(chargesForLines(revisions.originalLines()));
     if (order.orderFee() > 0) {
-      paid.add(
+      paidCharges.add(
           new TaxedPriceComponent(Kind.FEE, null, feeRate(order.event()), order.orderFee(), 1));
     }
-    long rest = revisions.originalTotal() - sum(paid);
+    long rest = revisions.originalTotal() - sum(paidCharges);
     if (rest != 0) {
-      paid.add(new TaxedPriceComponent(Kind.ALLOWANCE, null, feeRate(order.event()), rest, 1));
+      paidCharges.add(
+          new TaxedPriceComponent(Kind.ALLOWANCE, null, feeRate(order.event()), rest, 1));
     }
-    addStatement(revisions.wallMillis(), paid);
+    addStatement(revisions.wallMillis(), paidCharges);
   }
 
   private void replayCorrection(Correction correction) {

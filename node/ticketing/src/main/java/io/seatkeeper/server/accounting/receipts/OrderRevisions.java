@@ -45,16 +45,20 @@ public record OrderRevisions(
       if (revision.isCorrectionOf(before)) {
         List<OrderLine> addedLines = removeAddedLines(lines, revision.taken());
         int left = Math.max(0, returnedLines.size() - revision.returned());
-        List<OrderLine> back = List.copyOf(returnedLines.subList(left, returnedLines.size()));
+        List<OrderLine> newReturns = List.copyOf(returnedLines.subList(left, returnedLines.size()));
         returnedLines.subList(left, returnedLines.size()).clear();
-        back.forEach(line -> restoreLine(lines, line));
-        long adjustment = revision.total() - before.total() - sum(addedLines) + sum(back);
-        corrections.addFirst(new Correction(revision.wallMillis(), back, addedLines, adjustment));
+        newReturns.forEach(line -> restoreLine(lines, line));
+        long adjustment = revision.total() - before.total() - sum(addedLines) + sum(newReturns);
+        corrections.addFirst(
+            new Correction(revision.wallMillis(), newReturns, addedLines, adjustment));
       }
     }
-    OrderRevision paid = history.getFirst();
+    OrderRevision firstRevision = history.getFirst();
     return new OrderRevisions(
-        paid.wallMillis(), List.copyOf(lines), paid.total(), List.copyOf(corrections));
+        firstRevision.wallMillis(),
+        List.copyOf(lines),
+        firstRevision.total(),
+        List.copyOf(corrections));
   }
 
   /** The time at which an event first appeared on a receipt. */
@@ -69,9 +73,10 @@ public record OrderRevisions(
   }
 
   /** Searches from the end, because a correction appends its lines. */
-  private static List<OrderLine> removeAddedLines(List<OrderLine> lines, List<AddedTickets> taken) {
+  private static List<OrderLine> removeAddedLines(
+      List<OrderLine> lines, List<AddedTickets> addedTickets) {
     List<OrderLine> result = new ArrayList<>();
-    for (AddedTickets place : taken.reversed()) {
+    for (AddedTickets place : addedTickets.reversed()) {
       int at = indexOfLine(lines, place);
       if (at >= 0) {
         OrderLine line = lines.get(at);

@@ -132,29 +132,31 @@ public record PaidOrderHistory(
     }
     List<OrderRevision> revisions = new ArrayList<>();
     List<AddedTickets> addedTickets = new ArrayList<>();
-    int returned = 0;
+    int returnCount = 0;
     for (AuditRecord record : timeline.historyOf(order, records)) {
       // The audit log may be ahead of the order that was read.
       if (record.wallMillis() > order.changedWallMillis()) {
         break;
       }
       if (record.change() instanceof ObjectChanged object) {
-        returned += object.reason() == Reason.RELEASED ? 1 : 0;
+        returnCount += object.reason() == Reason.RELEASED ? 1 : 0;
         if (object.reason() == Reason.BOOKED) {
           addedTickets.add(new AddedTickets(object.event(), object.object(), object.quantity()));
         }
-      } else if (record.change() instanceof OrderChanged turned) {
+      } else if (record.change() instanceof OrderChanged orderChange) {
         // A reservation that lost all that cost something counts from when it became free.
-        boolean unpaid = turned.state() == OrderState.CONFIRMED && turned.total() > 0;
-        boolean has = bookedStates.contains(turned.state()) && !unpaid;
-        if (turned.action() == TicketAction.RESELL) {
+        boolean unpaid = orderChange.state() == OrderState.CONFIRMED && orderChange.total() > 0;
+        boolean has = bookedStates.contains(orderChange.state()) && !unpaid;
+        if (orderChange.action() == TicketAction.RESELL) {
           // Its place was released when the ticket was offered.
-          revisions.add(new OrderRevision(record.wallMillis(), has, turned.total(), 1, List.of()));
-        } else if (turned.action() == TicketAction.NONE && (has || !revisions.isEmpty())) {
           revisions.add(
-              new OrderRevision(record.wallMillis(), has, turned.total(), returned, addedTickets));
+              new OrderRevision(record.wallMillis(), has, orderChange.total(), 1, List.of()));
+        } else if (orderChange.action() == TicketAction.NONE && (has || !revisions.isEmpty())) {
+          revisions.add(
+              new OrderRevision(
+                  record.wallMillis(), has, orderChange.total(), returnCount, addedTickets));
         }
-        returned = 0;
+        returnCount = 0;
         addedTickets.clear();
       }
     }

@@ -98,13 +98,14 @@ public final class ReceiptEndpoints {
 
   private ApiResponse renderPdf(Exchange exchange) {
     int correction = (int) exchange.query(CORRECTION, 0, MAX_CORRECTIONS, 0);
-    Receipts found = findReceipts(exchange);
-    if (correction >= found.receipts().size()) {
-      throw Problem.of(ProblemCode.RECEIPT_NOT_READY, missingReceiptMessage(found)).toException();
+    Receipts receipts = findReceipts(exchange);
+    if (correction >= receipts.receipts().size()) {
+      throw Problem.of(ProblemCode.RECEIPT_NOT_READY, missingReceiptMessage(receipts))
+          .toException();
     }
     String language = Objects.requireNonNullElse(exchange.query("lang"), "en");
-    Receipt receipt = found.receipts().get(correction);
-    byte[] pdf = new ReceiptPdf(new ReceiptTexts(texts, language)).print(found, receipt);
+    Receipt receipt = receipts.receipts().get(correction);
+    byte[] pdf = new ReceiptPdf(new ReceiptTexts(texts, language)).print(receipts, receipt);
     String name = receipt.number().replace('/', '-');
     return ApiResponse.of(200, "application/pdf", pdf)
         .withHeader("content-disposition", "inline; filename=\"" + name + ".pdf\"");

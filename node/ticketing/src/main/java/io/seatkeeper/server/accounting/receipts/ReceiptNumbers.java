@@ -122,15 +122,16 @@ public final class ReceiptNumbers implements CommandDispatcher.BeforeCommand {
   public @Nullable Refused intercept(Shard shard, Command command) throws InterruptedException {
     if (command instanceof DeleteEvent delete) {
       String key = archive.readUnpurged(shard, delete.event(), EventView::key);
-      OrderView paid =
+      OrderView paidOrder =
           shard.read(view -> view.orders(delete.event())).stream()
               .filter(order -> order.wasCaptured() && order.event() == delete.event())
               .findFirst()
               .orElse(null);
-      if (key != null && paid != null && usesShortNumbers(paid, key)) {
+      if (key != null && paidOrder != null && usesShortNumbers(paidOrder, key)) {
         // A full store must not prevent the deletion that frees it.
         var _ =
-            CommandDispatcher.tryRun(() -> firstReceiptNumber(paid, key), Rejection.TOO_MUCH_STATE);
+            CommandDispatcher.tryRun(
+                () -> firstReceiptNumber(paidOrder, key), Rejection.TOO_MUCH_STATE);
       }
     }
     return null;
@@ -176,11 +177,14 @@ public final class ReceiptNumbers implements CommandDispatcher.BeforeCommand {
     }
     series = 1;
     Comparator<Integer> byCreation = archive.byCreation();
-    for (EventArchive.PastEvent earlier :
+    for (EventArchive.PastEvent earlierEvent :
         archive.findDeleted(WorkspaceScope.any(), key).reversed()) {
-      if (byCreation.compare(earlier.name().number(), number) < 0) {
+      if (byCreation.compare(earlierEvent.name().number(), number) < 0) {
         series =
-            Math.max(series, storedSeries(earlier.name().workspace(), earlier.name().number())) + 1;
+            Math.max(
+                    series,
+                    storedSeries(earlierEvent.name().workspace(), earlierEvent.name().number()))
+                + 1;
       }
     }
     return series == 1 ? 1 : pinSeries(workspace, number, new Series(series, null));
@@ -192,7 +196,10 @@ public final class ReceiptNumbers implements CommandDispatcher.BeforeCommand {
 
   private int pinSeries(String workspace, int number, Series series) {
     return updateSeries(
-            pinned, workspace, Integer.toString(number), was -> was.series > 0 ? was : series)
+            pinned,
+            workspace,
+            Integer.toString(number),
+            current -> current.series > 0 ? current : series)
         .series;
   }
 

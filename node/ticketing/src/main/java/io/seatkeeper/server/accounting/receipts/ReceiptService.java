@@ -124,13 +124,16 @@ public final class ReceiptService {
 
   private @Nullable Recipient findRecipient(String workspace, OrderView order) {
     KeptRecipient recipient = recipients.find(workspace, order.group(), order.reference());
-    KeptInvoice kept = recipients.findKept(workspace, order.group(), order.reference());
+    KeptInvoice invoice = recipients.findKept(workspace, order.group(), order.reference());
     if (recipient != null) {
       return new Recipient(
-          recipient.name(), recipient.address(), recipient.vatNumber(), kept == null ? null : true);
+          recipient.name(),
+          recipient.address(),
+          recipient.vatNumber(),
+          invoice == null ? null : true);
     }
-    if (kept != null) {
-      return new Recipient(kept.name(), kept.address(), kept.vatNumber(), true);
+    if (invoice != null) {
+      return new Recipient(invoice.name(), invoice.address(), invoice.vatNumber(), true);
     }
     PersonalDataStore.StoredBuyer buyer =
         personalData.buyer(workspace, order.group(), order.reference());

@@ -271,11 +271,17 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
 
   /** Also finds purged events; null if nothing is stored any more. */
   @Nullable WordingSnapshot findEvent(@Nullable Shard home, int number) {
-    WordingSnapshot living = archive.readUnpurged(home, number, WordingSnapshot::of);
-    WordingSnapshot gone = living == null ? archive.readPurged(number, WordingSnapshot::of) : null;
-    return gone == null
-        ? living
-        : new WordingSnapshot(gone.workspace, gone.key, gone.chart, true, gone.wording);
+    WordingSnapshot snapshot = archive.readUnpurged(home, number, WordingSnapshot::of);
+    WordingSnapshot purgedSnapshot =
+        snapshot == null ? archive.readPurged(number, WordingSnapshot::of) : null;
+    return purgedSnapshot == null
+        ? snapshot
+        : new WordingSnapshot(
+            purgedSnapshot.workspace,
+            purgedSnapshot.key,
+            purgedSnapshot.chart,
+            true,
+            purgedSnapshot.wording);
   }
 
   /**

@@ -173,11 +173,12 @@ final class SalesPeriods implements OrderProjection {
           .toList();
     }
 
-    private List<DeletedEvents.Name> findPurged(Shard shard, @Nullable List<Integer> changed) {
-      if (changed == null) {
+    private List<DeletedEvents.Name> findPurged(
+        Shard shard, @Nullable List<Integer> changedEvents) {
+      if (changedEvents == null) {
         return listAll(shard.deletedEvents());
       }
-      return changed.stream()
+      return changedEvents.stream()
           .distinct()
           .filter(event -> shard.read(view -> view.event(event) == null))
           .flatMap(event -> Stream.ofNullable(shard.deletedEvents().findByNumber(event)))

@@ -205,7 +205,8 @@ final class SettlementTotals {
 
   BooksSheet toSheet() {
     BooksSums sums = rows.values().stream().reduce(BooksSums.NONE, BooksSums::plus);
-    long moved = money.values().stream().mapToLong(entry -> entry.taken() - entry.returned()).sum();
+    long netAmount =
+        money.values().stream().mapToLong(entry -> entry.taken() - entry.returned()).sum();
     return new BooksSheet(
         currency,
         Math.max(0, Currencies.decimals(currency)),
@@ -221,7 +222,7 @@ final class SettlementTotals {
         List.copyOf(money.values()),
         toPay,
         toReturn,
-        sums.total() - moved - toPay + toReturn,
+        sums.total() - netAmount - toPay + toReturn,
         Stream.concat(
                 eventsOfSheets.stream(),
                 byEvent.entrySet().stream()

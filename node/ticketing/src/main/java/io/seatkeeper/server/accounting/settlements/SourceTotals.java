@@ -45,16 +45,21 @@ final class SourceTotals {
     List<SourceSales> namedSources = new ArrayList<>();
     Map<String, SourceSales> others = new TreeMap<>();
     List<SourceSales> direct = new ArrayList<>();
-    for (SourceSales each : ranking) {
-      if (each.source().isEmpty()) {
-        direct.add(each);
+    for (SourceSales sales : ranking) {
+      if (sales.source().isEmpty()) {
+        direct.add(sales);
       } else if (namedSources.size() < MAX_NAMED) {
-        namedSources.add(each);
+        namedSources.add(sales);
       } else {
         others.merge(
-            each.currency(),
+            sales.currency(),
             new SourceSales(
-                "other", "", each.tickets(), each.amount(), each.currency(), each.currencyDigits()),
+                "other",
+                "",
+                sales.tickets(),
+                sales.amount(),
+                sales.currency(),
+                sales.currencyDigits()),
             SourceTotals::sum);
       }
     }

@@ -99,41 +99,44 @@ final class OperationGenerator {
 
   private List<JsonObject> parameters(Route route, JsonObject texts) {
     JsonObject ownTexts = texts.getJsonObject("parameters", JsonObject.of());
-    Map<String, JsonObject> all = new LinkedHashMap<>();
+    Map<String, JsonObject> byName = new LinkedHashMap<>();
     PATH_PARAMETER
         .matcher(route.template())
         .results()
         .map(match -> new RouteParameter(match.group(1), "path", true, "string"))
-        .forEach(parameter -> all.put(parameter.name(), parameter(parameter, ownTexts)));
+        .forEach(parameter -> byName.put(parameter.name(), parameter(parameter, ownTexts)));
     if (route.has(RouteTrait.KEYED)) {
-      all.put("Idempotency-Key", reference("parameters/IdempotencyKey"));
+      byName.put("Idempotency-Key", reference("parameters/IdempotencyKey"));
     }
-    route.parameters().forEach(each -> all.put(each.name(), parameter(each, ownTexts)));
+    route.parameters().forEach(each -> byName.put(each.name(), parameter(each, ownTexts)));
     if (route.has(RouteTrait.CAUSAL)) {
-      all.put("Seatkeeper-Token", reference("parameters/CausalToken"));
-      all.put(Route.CONSISTENCY, reference("parameters/Consistency"));
-      all.putIfAbsent(Route.AFTER, reference("parameters/After"));
+      byName.put("Seatkeeper-Token", reference("parameters/CausalToken"));
+      byName.put(Route.CONSISTENCY, reference("parameters/Consistency"));
+      byName.putIfAbsent(Route.AFTER, reference("parameters/After"));
     }
     // Generated clients take parameters by position, so a published order must stay.
     JsonArray signature = texts.getJsonArray("signature");
     return signature == null
-        ? List.copyOf(all.values())
-        : signature.stream().map(name -> Objects.requireNonNull(all.get(name.toString()))).toList();
+        ? List.copyOf(byName.values())
+        : signature.stream()
+            .map(name -> Objects.requireNonNull(byName.get(name.toString())))
+            .toList();
   }
 
-  private JsonObject parameter(RouteParameter declared, JsonObject ownTexts) {
+  private JsonObject parameter(RouteParameter routeParameter, JsonObject ownTexts) {
     JsonObject texts =
         expand(
             ownTexts.getValue(
-                declared.name(),
-                commonParameters.getValue(declared.location() + " " + declared.name())));
+                routeParameter.name(),
+                commonParameters.getValue(
+                    routeParameter.location() + " " + routeParameter.name())));
     if (texts.containsKey("$ref")) {
       return texts;
     }
     JsonObject parameter =
-        JsonObject.of("name", declared.name(), "in", declared.location())
-            .put("required", declared.required())
-            .put("schema", JsonObject.of("type", declared.type()))
+        JsonObject.of("name", routeParameter.name(), "in", routeParameter.location())
+            .put("required", routeParameter.required())
+            .put("schema", JsonObject.of("type", routeParameter.type()))
             .mergeIn(texts, true);
     parameter.getMap().values().removeIf(Objects::isNull);
     return parameter;

@@ -93,9 +93,10 @@ public final class BackupEndpoints {
     }
   }
 
-  private ApiResponse stateResponse(Map<String, SnapshotId> written) {
+  private ApiResponse stateResponse(Map<String, SnapshotId> snapshotIds) {
     List<LogSnapshot> snapshots = new ArrayList<>();
-    written.forEach((log, snapshot) -> snapshots.add(new LogSnapshot(log, snapshot.fileName())));
+    snapshotIds.forEach(
+        (log, snapshot) -> snapshots.add(new LogSnapshot(log, snapshot.fileName())));
     NodeIdentity identity = node.identity();
     return ApiResponse.json(
         200,

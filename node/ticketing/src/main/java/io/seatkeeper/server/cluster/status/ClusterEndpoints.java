@@ -179,7 +179,8 @@ public final class ClusterEndpoints implements AutoCloseable {
   private ApiResponse transferLeadership(Exchange exchange) throws InterruptedException {
     String shard = exchange.param("shard");
     String to = exchange.body(Transfer.class).to();
-    if (reporter.node().replicaStatuses().stream().noneMatch(each -> each.shard().equals(shard))) {
+    if (reporter.node().replicaStatuses().stream()
+        .noneMatch(status -> status.shard().equals(shard))) {
       throw Problem.of(
               ProblemCode.SHARD_UNKNOWN,
               "There is no shard " + shard + ". GET /v1/cluster lists them.")

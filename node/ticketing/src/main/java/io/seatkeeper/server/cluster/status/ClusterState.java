@@ -77,17 +77,22 @@ final class ClusterState {
 
   private Cluster collectStatus() {
     List<NodeReplicas> nodes = new ArrayList<>();
-    NodeReport own = reporter.report();
+    NodeReport ownReport = reporter.report();
     ClusterAdminClient others = clusterAdminClient;
     if (others == null) {
-      nodes.add(new NodeReplicas(standaloneNode(own), own.replicasOrEmpty()));
+      nodes.add(new NodeReplicas(standaloneNode(ownReport), ownReport.replicasOrEmpty()));
     } else {
       Map<String, NodeReport> reports = fetchReports(others);
-      List<KnownNode> seen = others.nodes();
-      lastReports.keySet().retainAll(seen.stream().map(peer -> peer.status().node()).toList());
+      List<KnownNode> knownNodes = others.nodes();
+      lastReports
+          .keySet()
+          .retainAll(knownNodes.stream().map(peer -> peer.status().node()).toList());
       lastReports.putAll(reports);
-      for (KnownNode each : seen) {
-        nodes.add(toNodeReplicas(each, each.self() ? own : lastReports.get(each.status().node())));
+      for (KnownNode knownNode : knownNodes) {
+        nodes.add(
+            toNodeReplicas(
+                knownNode,
+                knownNode.self() ? ownReport : lastReports.get(knownNode.status().node())));
       }
       others
           .neverSeenMembers()
@@ -95,10 +100,11 @@ final class ClusterState {
       nodes.sort(Comparator.comparing(peer -> peer.node().name()));
     }
     List<QuorumStatus> votes = others == null ? List.of() : reporter.node().quorumStatuses();
-    ShardReplicaListing table = ShardReplicaListing.of(nodes, own, votes);
-    List<ClusterNode> named = nodes.stream().map(peer -> table.withLedShards(peer.node())).toList();
+    ShardReplicaListing table = ShardReplicaListing.of(nodes, ownReport, votes);
+    List<ClusterNode> clusterNodes =
+        nodes.stream().map(peer -> table.withLedShards(peer.node())).toList();
     String self =
-        named.stream()
+        clusterNodes.stream()
             .filter(ClusterNode::self)
             .findFirst()
             .map(ClusterNode::name)
@@ -110,9 +116,9 @@ final class ClusterState {
         self,
         others == null,
         time.instant().truncatedTo(ChronoUnit.MILLIS).toString(),
-        named,
+        clusterNodes,
         table.shards(),
-        new ClusterHealthChecks(named, table.shards(), nodes).runAll(tolerance),
+        new ClusterHealthChecks(clusterNodes, table.shards(), nodes).runAll(tolerance),
         node.placement().map(each -> placement(tolerance, each.preferredRegions())).orElse(null),
         null);
   }

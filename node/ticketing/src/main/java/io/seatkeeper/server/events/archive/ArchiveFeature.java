@@ -54,12 +54,13 @@ public final class ArchiveFeature extends ApiFeature {
   }
 
   /** A failure ends the shard's round: a full disk or a lost majority would fail the rest too. */
-  private static void archive(Shard shard, Supplier<List<Drop>> due) throws InterruptedException {
+  private static void archive(Shard shard, Supplier<List<Drop>> dueCommands)
+      throws InterruptedException {
     if (shard.isLedHere()) {
       PeriodicTask.runLoggingFailure(
           "archive",
           () -> {
-            for (Drop command : due.get()) {
+            for (Drop command : dueCommands.get()) {
               if (shard.isLedHere()) {
                 var _ = shard.archive(command);
               }

@@ -174,16 +174,17 @@ public final class DeletionEndpoints {
           }
           if (event == null) {
             // A retry finds the event already restored.
-            EventMetadata back =
+            EventMetadata undeletedEvent =
                 events.find(
                     WorkspaceScope.of(exchange), EventDirectory.keyOf(exchange.param("event")));
-            if (!EventDirectory.matchesName(exchange.param("event"), back.key(), back.number())) {
+            if (!EventDirectory.matchesName(
+                exchange.param("event"), undeletedEvent.key(), undeletedEvent.number())) {
               throw Problems.eventUnknown(exchange.param("event")).toException();
             }
-            documents.restore(back);
-            undeleteListener.afterUndelete(back);
+            documents.restore(undeletedEvent);
+            undeleteListener.afterUndelete(undeletedEvent);
             return CommandDispatcher.withCausalToken(
-                ApiResponse.empty(204), back.shard().status().token());
+                ApiResponse.empty(204), undeletedEvent.shard().status().token());
           }
           Reply reply = submit(event, new BringEventBack(event.number()));
           documents.restore(event);

@@ -130,7 +130,8 @@ public final class UnusedChartVersionsEndpoint {
               view ->
                   Stream.concat(view.events().stream(), view.deletedEvents().stream())
                       .filter(
-                          each -> each.workspace().equals(workspace) && each.chart().equals(chart))
+                          event ->
+                              event.workspace().equals(workspace) && event.chart().equals(chart))
                       .map(EventView::chartVersion)
                       .toList()));
     }

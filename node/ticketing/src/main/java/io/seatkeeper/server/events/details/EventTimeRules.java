@@ -25,21 +25,22 @@ public final class EventTimeRules {
    * @param lastDated {@code before}, or what that was until its start was withdrawn
    */
   public static Show followStart(Show before, Show lastDated, Show show, Rescheduling options) {
-    ShowTimeParser was = ShowTimeParser.of(before);
+    ShowTimeParser oldTimes = ShowTimeParser.of(before);
     ShowTimeParser last = ShowTimeParser.inAnyOrder(lastDated);
     ShowTimeParser now = ShowTimeParser.inAnyOrder(show);
     Instant starts = now.starts();
-    if (last.starts() == null || (starts != null && starts.equals(was.starts()))) {
+    if (last.starts() == null || (starts != null && starts.equals(oldTimes.starts()))) {
       return show;
     }
     Show movedShow =
         starts == null
             ? show.withTimes(null, null, null, show.timeZone(), null)
             : last.inZone(now.zone()).shiftToStart(show, starts);
-    boolean movesEnd = !options.keeps("end") && follows(ShowTimeParser::ends, was, last, now);
-    boolean movesDoors = !options.keeps("doors") && follows(ShowTimeParser::doors, was, last, now);
+    boolean movesEnd = !options.keeps("end") && follows(ShowTimeParser::ends, oldTimes, last, now);
+    boolean movesDoors =
+        !options.keeps("doors") && follows(ShowTimeParser::doors, oldTimes, last, now);
     boolean movesSalesEnd =
-        !options.keeps("sales-end") && follows(ShowTimeParser::saleEnds, was, last, now);
+        !options.keeps("sales-end") && follows(ShowTimeParser::saleEnds, oldTimes, last, now);
     return show.withTimes(
         show.startsAt(),
         (movesEnd ? movedShow : show).endsAt(),

@@ -92,8 +92,9 @@ public final class DraftPosters {
         view ->
             view.workspaces().stream()
                 .anyMatch(
-                    each ->
-                        PictureStore.listNames(view, each.workspace(), picture).contains(picture)));
+                    workspace ->
+                        PictureStore.listNames(view, workspace.workspace(), picture)
+                            .contains(picture)));
   }
 
   private PosterUses usesInCell(PosterName name) {

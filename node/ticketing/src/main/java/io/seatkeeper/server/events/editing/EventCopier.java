@@ -227,17 +227,20 @@ public final class EventCopier {
    * Recreates a deleted event as a draft with the same key in another workspace, which must already
    * have its chart and documents. Idempotent.
    *
-   * @param known the draft's number if an earlier attempt created it; otherwise 0
+   * @param knownNumber the draft's number if an earlier attempt created it; otherwise 0
    * @return the draft's number
    */
-  public int recreateAsDraft(Shard shard, int deletedNumber, String workspace, int known)
+  public int recreateAsDraft(Shard shard, int deletedNumber, String workspace, int knownNumber)
       throws InterruptedException {
     Original original =
         shard.read(view -> Original.of(Objects.requireNonNull(view.event(deletedNumber))));
     EventShardAssigner.EventPlacement place =
         assigner.assignAndProvision(workspace, original.key, original.chart, original.chartVersion);
     IdempotentCommandSender steps = assigner.commandSender();
-    int number = known == 0 ? createDraft(steps, place, original, workspace, original.key) : known;
+    int number =
+        knownNumber == 0
+            ? createDraft(steps, place, original, workspace, original.key)
+            : knownNumber;
     copyPricesAndObjects(steps, place.shard(), original, number);
     return number;
   }
@@ -295,7 +298,9 @@ public final class EventCopier {
     if (!promoCodes.equals(EventPromoCodes.NONE)) {
       // Codes precede prices, so that members' prices are never public.
       codes.update(
-          original.workspace, key, kept -> kept.equals(EventPromoCodes.NONE) ? promoCodes : kept);
+          original.workspace,
+          key,
+          current -> current.equals(EventPromoCodes.NONE) ? promoCodes : current);
     }
     copyPricesAndObjects(steps, shard, original, number);
     for (DocumentStore<?> store : copiedUnchanged) {

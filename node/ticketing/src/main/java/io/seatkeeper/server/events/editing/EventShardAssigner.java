@@ -127,8 +127,9 @@ public final class EventShardAssigner {
   private synchronized String pickLeastLoadedShard(String key) {
     long now = shards.catalogue().logMillis();
     assigned.removeIf(
-        each ->
-            now - each.logMillis > CREATION_MILLIS || ShardRouter.isActiveOn(each.shard, each.key));
+        assignment ->
+            now - assignment.logMillis > CREATION_MILLIS
+                || ShardRouter.isActiveOn(assignment.shard, assignment.key));
     Comparator<Shard> load =
         Comparator.comparingLong(this::eventCountOn)
             .thenComparingInt(

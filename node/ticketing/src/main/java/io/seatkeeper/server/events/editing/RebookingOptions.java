@@ -88,14 +88,15 @@ public final class RebookingOptions {
   private ApiResponse list(Exchange exchange) {
     EventMetadata event = orders.events().find(exchange);
     LoadedOrder loadedOrder = orders.find(event, OrderAccess.pathReference(exchange));
-    SortedMap<String, Candidate> near = new TreeMap<>();
+    SortedMap<String, Candidate> candidates = new TreeMap<>();
     for (Shard shard : shards.eventShards()) {
       for (Candidate candidate : shard.read(view -> findCandidates(view, event))) {
-        near.merge(candidate.key, candidate, (first, other) -> other.activeOnShard ? other : first);
+        candidates.merge(
+            candidate.key, candidate, (first, other) -> other.activeOnShard ? other : first);
       }
     }
     List<OtherDate> items = new ArrayList<>();
-    for (Candidate candidate : near.values()) {
+    for (Candidate candidate : candidates.values()) {
       Show show = eventDetails.get(event.workspace(), candidate.key).record();
       String hindrance = ineligibilityReason(event, loadedOrder.order(), candidate, show);
       items.add(

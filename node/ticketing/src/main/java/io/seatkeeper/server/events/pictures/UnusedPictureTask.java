@@ -110,9 +110,10 @@ final class UnusedPictureTask {
   private void removeUnused(String workspace) throws InterruptedException {
     long uploadedBefore = time.millis() - GRACE.toMillis();
     Set<String> storedNames = catalogue.read(view -> PictureStore.listNames(view, workspace, ""));
-    Set<String> used = usedAmong(workspace, storedNames);
+    Set<String> usedNames = usedAmong(workspace, storedNames);
 
-    List<String> candidates = storedNames.stream().filter(name -> !used.contains(name)).toList();
+    List<String> candidates =
+        storedNames.stream().filter(name -> !usedNames.contains(name)).toList();
     for (List<String> batch : candidates.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
       remove(
           workspace,
@@ -174,11 +175,12 @@ final class UnusedPictureTask {
       return pictures;
     }
     try {
-      List<Pictures> all = usage.onAll(new Workspace(workspace));
+      List<Pictures> responses = usage.onAll(new Workspace(workspace));
       return pictures.stream()
           .filter(
               picture ->
-                  all.stream().anyMatch(cell -> !cell.complete || cell.used.contains(picture)))
+                  responses.stream()
+                      .anyMatch(cell -> !cell.complete || cell.used.contains(picture)))
           .collect(Collectors.toSet());
     } catch (ProblemException _) {
       return pictures;

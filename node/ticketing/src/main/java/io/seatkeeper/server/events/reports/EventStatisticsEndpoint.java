@@ -174,7 +174,11 @@ public final class EventStatisticsEndpoint {
     }
 
     Figures toFigures(
-        List<Money> moneys, long soldTwice, int watching, Series series, long standstillMillis) {
+        List<Money> moneys,
+        long soldTwice,
+        int watcherCount,
+        Series series,
+        long standstillMillis) {
       return new Figures(
           version,
           seats,
@@ -186,7 +190,7 @@ public final class EventStatisticsEndpoint {
           free,
           soldTwice,
           moneys.getFirst(),
-          watching,
+          watcherCount,
           series,
           onSale.free(),
           onSale.hasSignificantStock(booked) ? standstillMillis : 0,

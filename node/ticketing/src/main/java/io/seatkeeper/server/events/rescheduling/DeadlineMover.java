@@ -54,7 +54,8 @@ record DeadlineMover(
   Plan plan(EventMetadata event, Baseline baseline, Instant to) {
     List<Instant> starts = baseline.deadlineStarts().stream().map(Instant::parse).toList();
     Map<String, Extension> byOrder =
-        baseline.extensions().stream().collect(Collectors.toMap(Extension::order, each -> each));
+        baseline.extensions().stream()
+            .collect(Collectors.toMap(Extension::order, extension -> extension));
     List<Move> moves = new ArrayList<>();
     List<Extension> extensions = new ArrayList<>();
     for (OrderView order : event.shard().read(view -> view.orders(event.number()))) {
@@ -111,18 +112,19 @@ record DeadlineMover(
    * was given while there was no start and would outlast the new one.
    */
   private Instant follow(Reservation reservation, List<Instant> starts, Instant to) {
-    Instant due = reservation.due();
-    Instant newDeadline = due;
+    Instant deadline = reservation.due();
+    Instant newDeadline = deadline;
     if (starts.stream().anyMatch(to::isAfter)) {
       newDeadline = Collections.max(List.of(newDeadline, offered(reservation, to)));
     }
     // Unfinished work has left its mark on the deadlines that it has reached.
     Instant followedStart =
         starts.stream()
-            .filter(start -> offered(reservation, start).equals(due))
+            .filter(start -> offered(reservation, start).equals(deadline))
             .reduce(starts.getFirst(), BinaryOperator.maxBy(Comparator.naturalOrder()));
     boolean outlasts =
-        due.isAfter(to) && due.toEpochMilli() == reservation.payment().originalDeadlineMillis();
+        deadline.isAfter(to)
+            && deadline.toEpochMilli() == reservation.payment().originalDeadlineMillis();
     return to.isBefore(followedStart) || outlasts
         ? Collections.min(List.of(newDeadline, advanced(reservation, to)))
         : newDeadline;

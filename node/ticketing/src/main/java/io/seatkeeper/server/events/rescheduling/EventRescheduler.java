@@ -141,7 +141,8 @@ public final class EventRescheduler {
     // The work of an attempt that failed must not count for a change that declines it.
     if (followUps.get(event.workspace(), event.key()).revision() != 0
         || !isEmpty(followUp(change, PendingFollowUp.NONE), change.after())) {
-      var _ = followUps.update(event.workspace(), event.key(), stored -> followUp(change, stored));
+      var _ =
+          followUps.update(event.workspace(), event.key(), current -> followUp(change, current));
     }
   }
 

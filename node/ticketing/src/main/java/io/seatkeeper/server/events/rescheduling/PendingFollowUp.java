@@ -92,13 +92,14 @@ public record PendingFollowUp(
     }
     // A document without a baseline has left the other times of a withdrawn start in the details.
     String withdrawnStart = show.startsAt() == null ? lastStart : null;
-    String followed = appliesTo(show) && deadlinesFrom != null ? deadlinesFrom : withdrawnStart;
+    String followedStart =
+        appliesTo(show) && deadlinesFrom != null ? deadlinesFrom : withdrawnStart;
     return new Baseline(
         withdrawnStart == null
             ? null
             : new WithdrawnTimes(withdrawnStart, show.endsAt(), show.doorsAt(), show.saleEndsAt()),
         List.of(),
-        Stream.ofNullable(followed).toList(),
+        Stream.ofNullable(followedStart).toList(),
         List.of());
   }
 

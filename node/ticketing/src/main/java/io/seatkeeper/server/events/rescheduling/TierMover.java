@@ -120,7 +120,8 @@ record TierMover(CommandDispatcher dispatcher, TimeSource time) {
         prices.withTicketTypes(
             prices.ticketTypes().stream().map(type -> move(type, moves)).toList());
     if (!newPrices.equals(prices)) {
-      dispatcher.submit(event, found -> Request.unkeyed(new SetPrices(found.number(), newPrices)));
+      dispatcher.submit(
+          event, metadata -> Request.unkeyed(new SetPrices(metadata.number(), newPrices)));
     }
   }
 

@@ -137,7 +137,8 @@ final class RunEndpoints {
           if (isDraft) {
             dispatcher.submit(
                 date,
-                found -> Request.unkeyed(new SetSaleState(found.number(), SaleState.ON_SALE)));
+                metadata ->
+                    Request.unkeyed(new SetSaleState(metadata.number(), SaleState.ON_SALE)));
           }
           return isDraft;
         });

@@ -289,8 +289,9 @@ public final class EventIndex implements Mirror {
     for (Shard shard : shards.eventShards()) {
       Changes<Integer> changes =
           shard.read(view -> view.indexes().changedEvents(cursors.get(shard)));
-      List<Integer> changed = changes.keys();
-      for (int number : changed == null ? findStaleEvents(sql, shard) : new TreeSet<>(changed)) {
+      List<Integer> changedEvents = changes.keys();
+      for (int number :
+          changedEvents == null ? findStaleEvents(sql, shard) : new TreeSet<>(changedEvents)) {
         update(sql, shard, number);
       }
       cursors.put(shard, changes.next());

@@ -122,13 +122,20 @@ public final class ChartEndpoints {
       throws InterruptedException, ExecutionException {
     String chart = parseChartKey(exchange);
     try (Permit permit = acquireImportSlot(exchange)) {
-      PreparedChart ready = ImportLimiter.runOnOwnThread(() -> prepareChart(exchange, permit));
-      details.store(exchange.credential().workspace(), chart, ready.details);
-      Reply reply = submitChunks(exchange, chart, ready.chunks);
+      PreparedChart preparedChart =
+          ImportLimiter.runOnOwnThread(() -> prepareChart(exchange, permit));
+      details.store(exchange.credential().workspace(), chart, preparedChart.details);
+      Reply reply = submitChunks(exchange, chart, preparedChart.chunks);
       int version = ((ChartStored) reply.outcome()).version();
-      answers.remember(exchange.credential().workspace(), ready.answers);
+      answers.remember(exchange.credential().workspace(), preparedChart.answers);
       Chart response =
-          describe(chart, version, ready.summary, ready.notes, ready.prices, ready.openQuestions);
+          describe(
+              chart,
+              version,
+              preparedChart.summary,
+              preparedChart.notes,
+              preparedChart.prices,
+              preparedChart.openQuestions);
       return CommandDispatcher.withCausalToken(ApiResponse.json(201, response), reply);
     }
   }
@@ -151,12 +158,12 @@ public final class ChartEndpoints {
       List<Bytes> pieces =
           ImportLimiter.runOnOwnThread(
               () -> {
-                ImportResult read =
+                ImportResult result =
                     DrawingImporter.read(
                         () ->
                             new GZIPInputStream(new ByteArrayInputStream(draft.bytes().toArray())));
                 return splitIntoChunks(
-                    VenueCodec.encode(ImportProblems.requireImported(read).venue()));
+                    VenueCodec.encode(ImportProblems.requireImported(result).venue()));
               });
       submitChunks(exchange, chart, pieces);
       return true;

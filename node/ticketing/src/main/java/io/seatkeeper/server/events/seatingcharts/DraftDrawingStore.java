@@ -88,9 +88,9 @@ public final class DraftDrawingStore {
               Instant.ofEpochMilli(document.storedWallMillis()).toString(),
               chartView == null ? null : chartView.version()));
     }
-    Set<DraftKey> there =
+    Set<DraftKey> storedKeys =
         documents.stream().map(DraftDrawingStore::keyOf).collect(Collectors.toUnmodifiableSet());
-    drafts.keySet().removeIf(key -> key.workspace.equals(workspace) && !there.contains(key));
+    drafts.keySet().removeIf(key -> key.workspace.equals(workspace) && !storedKeys.contains(key));
     return items;
   }
 

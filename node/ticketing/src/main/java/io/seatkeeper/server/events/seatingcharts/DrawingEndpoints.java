@@ -158,9 +158,10 @@ public final class DrawingEndpoints {
     if (!draft.faults().isEmpty()) {
       throw ImportProblems.invalidDrawing(draft.faults(), null);
     }
-    long saved =
+    long newRevision =
         store.save(exchange.credential().workspace(), chart, revision, exchange.body().toGzip());
-    return ApiResponse.json(200, new SavedDrawing(saved)).withHeader("etag", "\"" + saved + "\"");
+    return ApiResponse.json(200, new SavedDrawing(newRevision))
+        .withHeader("etag", "\"" + newRevision + "\"");
   }
 
   private Draft read(ReceivedBody body) throws InterruptedException, ExecutionException {

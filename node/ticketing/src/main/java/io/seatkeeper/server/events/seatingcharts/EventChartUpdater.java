@@ -159,10 +159,11 @@ public final class EventChartUpdater {
   private Reply resize(ChartView now, EventMetadata metadata, Map<String, Integer> capacities)
       throws InterruptedException {
     capacities.keySet().forEach(label -> requireArea(now.venue(), label));
-    Venue resized = CapacityOverrides.resize(now.venue(), capacities);
+    Venue resizedVenue = CapacityOverrides.resize(now.venue(), capacities);
     // The engine decides, but a hopeless request should not leave versions behind.
-    requireNoneInUse(conflictingLabels(metadata, resized));
-    ChartView next = isSameLayout(now.venue(), resized) ? now : charts.storeForEvent(now, resized);
+    requireNoneInUse(conflictingLabels(metadata, resizedVenue));
+    ChartView next =
+        isSameLayout(now.venue(), resizedVenue) ? now : charts.storeForEvent(now, resizedVenue);
     Reply reply = submit(metadata, next, Request::unkeyed);
     Venue latest = latestVenue(metadata);
     overrides.update(

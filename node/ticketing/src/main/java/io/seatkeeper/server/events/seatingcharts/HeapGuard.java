@@ -110,9 +110,10 @@ final class HeapGuard implements CommandDispatcher.BeforeCommand {
     if (limit - usedBytes >= bytes) {
       return;
     }
-    long free = freeAfterCollection(limit);
-    if (free < bytes) {
-      throw tooLarge(bytes, free, "Import at most %d %s".formatted(free / bytesPerItem, items));
+    long freeBytes = freeAfterCollection(limit);
+    if (freeBytes < bytes) {
+      throw tooLarge(
+          bytes, freeBytes, "Import at most %d %s".formatted(freeBytes / bytesPerItem, items));
     }
   }
 

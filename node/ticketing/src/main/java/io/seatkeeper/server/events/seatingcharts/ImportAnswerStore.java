@@ -80,14 +80,16 @@ public final class ImportAnswerStore {
         .filter(item -> answers.stream().noneMatch(next -> next.layout().equals(item.layout())))
         .forEach(items::add);
     items.removeIf(item -> item.entries().isEmpty());
-    int kept = 0;
-    for (int bytes = 0; kept < Math.min(items.size(), MAX_LAYOUTS) && bytes < MAX_BYTES; kept++) {
+    int keptCount = 0;
+    for (int bytes = 0;
+        keptCount < Math.min(items.size(), MAX_LAYOUTS) && bytes < MAX_BYTES;
+        keptCount++) {
       bytes +=
-          items.get(kept).entries().stream()
+          items.get(keptCount).entries().stream()
               .mapToInt(
                   entry -> BYTES_PER_ENTRY + entry.answer().length() + entry.warnings().length())
               .sum();
     }
-    return new Layouts(List.copyOf(items.subList(0, kept)));
+    return new Layouts(List.copyOf(items.subList(0, keptCount)));
   }
 }

@@ -44,7 +44,10 @@ record PdfLine(String text, @Nullable Shape outline, float width) {
             .replaceAll(" ")
             .strip();
     boolean otherScript =
-        clean.codePoints().anyMatch(each -> Character.isLetterOrDigit(each) && !font.hasGlyph(each))
+        clean
+                .codePoints()
+                .anyMatch(
+                    codePoint -> Character.isLetterOrDigit(codePoint) && !font.hasGlyph(codePoint))
             || Bidi.requiresBidi(clean.toCharArray(), 0, clean.length());
     PdfLine outline = otherScript ? outlineWithSystemFont(clean) : null;
     if (outline != null) {

@@ -238,14 +238,15 @@ final class GuestBooker {
    */
   @Nullable Problem correct(EventMetadata event, ImportedOrder importedOrder)
       throws InterruptedException {
-    for (ImportedOrder.Correction each : importedOrder.corrections()) {
+    for (ImportedOrder.Correction correction : importedOrder.corrections()) {
       OrderService.LoadedOrder order = orders.find(event, importedOrder.order.reference());
       Problem rejection =
           rejectionOf(
               () ->
-                  each.taken().isEmpty()
-                      ? operations.removePlaces(order, each.returned())
-                      : operations.exchangeFreeTickets(order, each.returned(), each.taken()));
+                  correction.taken().isEmpty()
+                      ? operations.removePlaces(order, correction.returned())
+                      : operations.exchangeFreeTickets(
+                          order, correction.returned(), correction.taken()));
       if (rejection != null) {
         return rejection;
       }
@@ -262,19 +263,21 @@ final class GuestBooker {
         : next;
   }
 
-  void updateBuyer(EventMetadata event, ImportedOrder imported, Buyer next)
+  void updateBuyer(EventMetadata event, ImportedOrder importedOrder, Buyer next)
       throws InterruptedException {
-    PersonalDataStore.StoredBuyer before = Objects.requireNonNull(imported.buyer);
+    PersonalDataStore.StoredBuyer before = Objects.requireNonNull(importedOrder.buyer);
     OrderService.LoadedOrder order =
-        reissuer.complete(orders.find(event, imported.order.reference()), before);
+        reissuer.complete(orders.find(event, importedOrder.order.reference()), before);
     if (!next.mail().equalsIgnoreCase(before.buyer().mail())) {
       checkoutGuard.changeAddress(order, before.buyer().mail(), next.mail(), false);
     }
     var _ =
-        reissuer.saveBuyer(order, before, updatedBuyer(imported, next), before.endsWallMillis());
+        reissuer.saveBuyer(
+            order, before, updatedBuyer(importedOrder, next), before.endsWallMillis());
   }
 
-  void sendTickets(EventMetadata metadata, ImportedOrder imported) throws InterruptedException {
-    notifications.sendTickets(orders.find(metadata, imported.order.reference()));
+  void sendTickets(EventMetadata metadata, ImportedOrder importedOrder)
+      throws InterruptedException {
+    notifications.sendTickets(orders.find(metadata, importedOrder.order.reference()));
   }
 }

@@ -48,23 +48,24 @@ final class GuestColumnHints implements ColumnHints {
   }
 
   @Override
-  public @Nullable ImportColumnKind propose(ColumnProfile column, Set<ImportColumnKind> present) {
+  public @Nullable ImportColumnKind propose(
+      ColumnProfile column, Set<ImportColumnKind> knownKinds) {
     if (keepsBarcodes
-        && !present.contains(BARCODE)
+        && !knownKinds.contains(BARCODE)
         && column.shape() == ValueShape.IDENTIFIER
         && column.isUnique()) {
       return BARCODE;
     }
     if (column.shape() == ValueShape.SMALL_NUMBER) {
-      return quantities.propose(column, present);
+      return quantities.propose(column, knownKinds);
     }
     if (!column.mayMatter()) {
       return null;
     }
-    if (!present.contains(TYPE) && column.allMatch(text -> types.exact(text) != null)) {
+    if (!knownKinds.contains(TYPE) && column.allMatch(text -> types.exact(text) != null)) {
       return TYPE;
     }
-    if (!present.contains(COMPANIONS)
+    if (!knownKinds.contains(COMPANIONS)
         && column.headingHas(QuantityHints.BRINGS)
         && column.allMatch(CellWords::isYesOrNo)) {
       return COMPANIONS;

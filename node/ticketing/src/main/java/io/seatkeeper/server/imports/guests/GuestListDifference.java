@@ -115,9 +115,10 @@ final class GuestListDifference {
         ? List.of()
         : candidates.apply(entry.party).stream()
             .filter(
-                each ->
-                    each.party == null
-                        && entry.open.stream().anyMatch(place -> each.hasUnclaimed(place.object())))
+                order ->
+                    order.party == null
+                        && entry.open.stream()
+                            .anyMatch(place -> order.hasUnclaimed(place.object())))
             .limit(1)
             .toList();
   }

@@ -198,21 +198,23 @@ final class GuestListImportEndpoint {
       }
       difference.addNotes(report);
       run.noteFailures(report);
-      List<PartyOrder> booked = run.booked();
+      List<PartyOrder> bookedOrders = run.booked();
       long mailCount =
-          booked.stream().filter(each -> options.mails() && !each.party().mail().isEmpty()).count();
+          bookedOrders.stream()
+              .filter(each -> options.mails() && !each.party().mail().isEmpty())
+              .count();
       return ApiResponse.json(
           200,
           new BroughtGuests(
-              booked.size(),
-              booked.stream().mapToInt(order -> order.party().quantity()).sum(),
+              bookedOrders.size(),
+              bookedOrders.stream().mapToInt(order -> order.party().quantity()).sum(),
               difference.matchedOrders().size(),
               (int) mailCount + unsentOrders.size(),
               run.failedCount(),
               report.notes(),
               run.changedCount(),
               difference.outdatedCount(),
-              barcodesOf(difference, booked).size(),
+              barcodesOf(difference, bookedOrders).size(),
               list.preview,
               list.openQuestions));
     }
@@ -282,7 +284,8 @@ final class GuestListImportEndpoint {
                 parseChoice(exchange, UnpaidRule.OPTION, UnpaidRule.BOOK, UnpaidRule.SKIP),
                 memory::reserveForRows),
             report);
-    ImportedOrders imported = new ImportedOrders(event, earlierOrders, personalData, removals);
+    ImportedOrders importedOrders =
+        new ImportedOrders(event, earlierOrders, personalData, removals);
     GuestListReader.Result result =
         new GuestListReader(
                 list,
@@ -292,13 +295,13 @@ final class GuestListImportEndpoint {
                     keepsBarcodes,
                     memory::reserveForPlaces),
                 report)
-            .read(imported);
+            .read(importedOrders);
     int maxPerOrder = Math.min(Limits.OBJECTS_PER_COMMAND, settings.objectsPerToken());
     GuestListDifference difference =
         new GuestListDifference(
             event,
             booker,
-            imported,
+            importedOrders,
             new GuestListDifference.Options(
                 SeatListQuery.parseFlag(exchange, UPDATE, false),
                 parseChoice(exchange, GuestListDifference.SIMILAR, "same", "new"),

@@ -232,22 +232,25 @@ final class GuestListReader {
     String name = list.personName(row);
     boolean namesPerson = !(name + list.cell(row, MAIL) + list.cell(row, ORDER)).isEmpty();
     String cancellation = list.cancellationReason(row);
-    String ended = cancellation.isEmpty() && places.hasNoTickets(row) ? "No tickets" : cancellation;
+    String skipReason =
+        cancellation.isEmpty() && places.hasNoTickets(row) ? "No tickets" : cancellation;
     String status =
         list.doubtfulStatuses(row).stream()
             .map(DoubtfulStatus::text)
             .min(Comparator.comparing(text -> !isSkipped(text)))
             .orElse("");
-    if (!ended.isEmpty() || (!status.isEmpty() && isSkipped(status))) {
-      (ended.isEmpty()
+    if (!skipReason.isEmpty() || (!status.isEmpty() && isSkipped(status))) {
+      (skipReason.isEmpty()
               ? skipped
               : cancellation.isEmpty()
                   ? withoutTickets
                   : list.saysCancelled(row) ? cancelledRows : byAnswer)
           .add(() -> "line " + row.number());
       report.addSkippedRow(
-          row, name, ended.isEmpty() ? "Not paid: " + ExampleCollector.truncate(status) : ended);
-      if (namesPerson && !ended.isEmpty()) {
+          row,
+          name,
+          skipReason.isEmpty() ? "Not paid: " + ExampleCollector.truncate(status) : skipReason);
+      if (namesPerson && !skipReason.isEmpty()) {
         GuestParty party = parseParty(row, name);
         if (parties.putIfAbsent(party.key(), party) == null) {
           withOnlyEndedRows.add(party.key());
@@ -294,9 +297,9 @@ final class GuestListReader {
   }
 
   private GuestParty findOrAddParty(SheetRow row, String name) {
-    GuestParty own = parseParty(row, name);
-    String mail = own.mail();
-    String reference = own.reference();
+    GuestParty newParty = parseParty(row, name);
+    String mail = newParty.mail();
+    String reference = newParty.reference();
     if (!mail.isEmpty() && (mail.length() > MAX_MAIL_LENGTH || !MailAddress.isValid(mail))) {
       addError(
           row,
@@ -318,7 +321,9 @@ final class GuestListReader {
     }
     GuestParty party =
         parties.merge(
-            own.key(), own, (first, _) -> withOnlyEndedRows.remove(first.key()) ? own : first);
+            newParty.key(),
+            newParty,
+            (first, _) -> withOnlyEndedRows.remove(first.key()) ? newParty : first);
     if (!(name.isEmpty() || name.equalsIgnoreCase(party.name()))
         || !(mail.isEmpty() || mail.equalsIgnoreCase(party.mail()))) {
       ignoredContacts.add(() -> "line " + row.number());

@@ -156,8 +156,8 @@ final class GuestPlaceReader {
     String seats = seatText(row);
     String placeName =
         ((list.cell(row, SECTION) + " " + list.cell(row, ROW)).strip() + " " + seats).strip();
-    String spoiled = CorruptedCellDetector.describeCorruption(seats, "seat", true);
-    List<Integer> objects = spoiled != null ? List.of() : findObjects(row);
+    String corruption = CorruptedCellDetector.describeCorruption(seats, "seat", true);
+    List<Integer> objects = corruption != null ? List.of() : findObjects(row);
     if (objects.isEmpty()
         && choosesSeats
         && placeName.isEmpty() == namesNoPlaces
@@ -177,17 +177,18 @@ final class GuestPlaceReader {
                   + " as in the seating chart, such as "
                   + venue.objectAtSpot(0).label()
                   + ".";
-      addError(row, placeName, ImportError.Code.PLACE_UNKNOWN, spoiled == null ? fault : spoiled);
+      addError(
+          row, placeName, ImportError.Code.PLACE_UNKNOWN, corruption == null ? fault : corruption);
       return;
     }
     addObjects(row, party, placeName, objects);
   }
 
   /** Seats the rows that name no seat. All parties first keep what earlier imports gave them. */
-  void chooseMissingSeats(ImportedOrders imported) {
+  void chooseMissingSeats(ImportedOrders importedOrders) {
     List<List<Integer>> keptSeats =
         unseated.stream()
-            .map(row -> chooser.keep(row.scope, row.quantity, imported.objectsOf(row.party)))
+            .map(row -> chooser.keep(row.scope, row.quantity, importedOrders.objectsOf(row.party)))
             .toList();
     ExampleCollector choices = new ExampleCollector();
     for (int i = 0; i < unseated.size(); i++) {
@@ -324,11 +325,12 @@ final class GuestPlaceReader {
             .filter(type -> prices.price(category, type.key()) != null)
             .toList();
     boolean isByColumn = list.indexesOf(COUNT).size() > 1 && quantities.isConfirmed();
-    Prices.TicketType named = typesOfHeadings.computeIfAbsent(heading, this::typeOf).orElse(null);
+    Prices.TicketType headingType =
+        typesOfHeadings.computeIfAbsent(heading, this::typeOf).orElse(null);
     String cell = list.cell(row, TYPE);
     String typeName =
-        named != null && (isByColumn || cell.isEmpty())
-            ? named.name()
+        headingType != null && (isByColumn || cell.isEmpty())
+            ? headingType.name()
             : isByColumn && cell.isEmpty() ? heading : cell;
     Prices.TicketType type = new TicketTypeMatcher(offeredTypes).exact(typeName);
     if (type != null) {

@@ -278,13 +278,14 @@ final class MemberCodeReader {
 
   /** Returns the reason that a code is no longer usable; empty if it is usable. */
   private String unusableReason(SheetRow row) {
-    String used = list.cell(row, USED);
-    boolean isCounted = used.isEmpty() || ListCells.parseWhole(used) >= 0 || CellWords.isNo(used);
+    String usedCell = list.cell(row, USED);
+    boolean isCounted =
+        usedCell.isEmpty() || ListCells.parseWhole(usedCell) >= 0 || CellWords.isNo(usedCell);
     // "Yes" or a date does not say how often, so only a code for one order is certainly used up.
     if (!isCounted && !list.hasColumn(REMAINING) && allowedUses(row) > 1) {
       report.addError(
           row.number(),
-          used,
+          usedCell,
           ImportError.Code.UNCLEAR,
           "This code has several uses. In column %s, enter how many are used."
               .formatted(list.header(USED)));

@@ -76,11 +76,12 @@ final class PlaceColumnHints {
     if (venue.spotCount() == 1) {
       return;
     }
-    SortedMap<Integer, ImportColumnKind> read = new TreeMap<>();
+    SortedMap<Integer, ImportColumnKind> readKinds = new TreeMap<>();
     PlaceTrial.KINDS.forEach(
-        kind -> columnsOf(review, kind.parameterName()).forEach(at -> read.put(at, kind)));
-    Map<ImportColumnKind, List<Integer>> fitting = fittingColumns(review, read);
-    if (fitting.values().stream().allMatch(List::isEmpty) && !read.containsValue(FIRST_SEAT)) {
+        kind -> columnsOf(review, kind.parameterName()).forEach(at -> readKinds.put(at, kind)));
+    Map<ImportColumnKind, List<Integer>> fittingColumns = fittingColumns(review, readKinds);
+    if (fittingColumns.values().stream().allMatch(List::isEmpty)
+        && !readKinds.containsValue(FIRST_SEAT)) {
       return;
     }
     PlaceSample sample =
@@ -89,21 +90,24 @@ final class PlaceColumnHints {
             labels,
             resolver,
             currentLines(review),
-            Stream.concat(read.keySet().stream(), fitting.values().stream().flatMap(List::stream))
+            Stream.concat(
+                    readKinds.keySet().stream(),
+                    fittingColumns.values().stream().flatMap(List::stream))
                 .distinct()
                 .toList());
-    Map<ImportColumnKind, List<Integer>> candidates = nearest(fitting, read.keySet());
+    Map<ImportColumnKind, List<Integer>> candidates = nearest(fittingColumns, readKinds.keySet());
 
-    PlaceTrial asRead = sample.trial(read);
+    PlaceTrial asRead = sample.trial(readKinds);
     List<PlaceTrial> trials =
-        Stream.concat(combinations(read, candidates).stream(), neighbours(read, fitting))
+        Stream.concat(
+                combinations(readKinds, candidates).stream(), neighbours(readKinds, fittingColumns))
             .distinct()
             .map(columns -> sample.trial(columns))
             .filter(trial -> mayReplace(trial, asRead))
             .toList();
     PlaceTrial best = choose(review, trials, asRead);
-    SeatBlockHints blocks = new SeatBlockHints(review, sample, read);
-    best = blocks.complete(best, fitting.getOrDefault(LAST_SEAT, List.of()));
+    SeatBlockHints blocks = new SeatBlockHints(review, sample, readKinds);
+    best = blocks.complete(best, fittingColumns.getOrDefault(LAST_SEAT, List.of()));
     SortedMap<Integer, ImportColumnKind> bestColumns = new TreeMap<>(best.columns());
     for (ImportColumnKind kind : List.of(SECTION, ROW)) {
       for (int column : candidates.getOrDefault(kind, List.of())) {
@@ -117,7 +121,7 @@ final class PlaceColumnHints {
     }
     blocks.findQuantity(best).ifPresent(column -> bestColumns.putIfAbsent(column, COUNT));
     blocks.doubtNeighbours(bestColumns);
-    bestColumns.keySet().removeAll(read.keySet());
+    bestColumns.keySet().removeAll(readKinds.keySet());
     bestColumns.forEach((column, kind) -> propose(review, column, kind));
   }
 
@@ -226,10 +230,11 @@ final class PlaceColumnHints {
 
   /** A section can take two columns, such as Balcony and Left, so it is always looked for. */
   private Map<ImportColumnKind, List<Integer>> fittingColumns(
-      ColumnReview review, Map<Integer, ImportColumnKind> read) {
+      ColumnReview review, Map<Integer, ImportColumnKind> readKinds) {
     Map<ImportColumnKind, List<Integer>> candidates = new EnumMap<>(ImportColumnKind.class);
     for (ImportColumnKind kind : List.of(SECTION, ROW, SEAT, LAST_SEAT)) {
-      boolean isRead = read.containsValue(kind) || (kind == SEAT && read.containsValue(FIRST_SEAT));
+      boolean isRead =
+          readKinds.containsValue(kind) || (kind == SEAT && readKinds.containsValue(FIRST_SEAT));
       if (kind == SECTION || !isRead) {
         candidates.put(
             kind,
@@ -259,7 +264,8 @@ final class PlaceColumnHints {
 
   /** Adjacent columns in the usual order are tried wherever they stand in a wide list. */
   private static Stream<SortedMap<Integer, ImportColumnKind>> neighbours(
-      SortedMap<Integer, ImportColumnKind> read, Map<ImportColumnKind, List<Integer>> candidates) {
+      SortedMap<Integer, ImportColumnKind> readKinds,
+      Map<ImportColumnKind, List<Integer>> candidates) {
     return candidates.getOrDefault(SEAT, List.of()).stream()
         .flatMap(
             seat -> {
@@ -268,7 +274,7 @@ final class PlaceColumnHints {
                       SECTION, within(candidates.getOrDefault(SECTION, List.of()), seat - 2, seat),
                       ROW, within(candidates.getOrDefault(ROW, List.of()), seat - 1, seat),
                       SEAT, List.of(seat));
-              return combinations(read, nearColumns).stream()
+              return combinations(readKinds, nearColumns).stream()
                   .filter(columns -> columns.get(seat) == SEAT);
             });
   }
@@ -307,8 +313,9 @@ final class PlaceColumnHints {
 
   /** The columns that are read, with at most one more for each of section, row and seat. */
   private static List<SortedMap<Integer, ImportColumnKind>> combinations(
-      SortedMap<Integer, ImportColumnKind> read, Map<ImportColumnKind, List<Integer>> candidates) {
-    List<SortedMap<Integer, ImportColumnKind>> result = new ArrayList<>(List.of(read));
+      SortedMap<Integer, ImportColumnKind> readKinds,
+      Map<ImportColumnKind, List<Integer>> candidates) {
+    List<SortedMap<Integer, ImportColumnKind>> result = new ArrayList<>(List.of(readKinds));
     for (ImportColumnKind kind : List.of(SECTION, ROW, SEAT)) {
       for (SortedMap<Integer, ImportColumnKind> columns : List.copyOf(result)) {
         candidates.getOrDefault(kind, List.of()).stream()

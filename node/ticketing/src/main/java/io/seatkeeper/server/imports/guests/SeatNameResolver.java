@@ -81,9 +81,10 @@ final class SeatNameResolver {
     if (namesLeft < 0) {
       throw tooManySeats(sheetRow);
     }
-    int whole = row.isEmpty() || cell.names().size() < 2 ? resolveSeat(section, row, seats) : NONE;
-    if (whole >= 0) {
-      return List.of(whole);
+    int singleSeat =
+        row.isEmpty() || cell.names().size() < 2 ? resolveSeat(section, row, seats) : NONE;
+    if (singleSeat >= 0) {
+      return List.of(singleSeat);
     }
     String itsSection = section.isEmpty() ? cell.section() : section;
     String itsRow = cell.row().isEmpty() ? row : cell.row();

@@ -75,11 +75,12 @@ public final class ColumnDetector {
       columns.setKind(column, detectKind(column));
     }
     for (ImportColumnKind kind : columns.kinds()) {
-      List<Integer> filled =
+      List<Integer> filledColumns =
           columns.indexesOf(kind).stream()
               .filter(column -> columnValues(column).findAny().isPresent())
               .toList();
-      int best = filled.isEmpty() ? Integer.MAX_VALUE : columns.rank(filled.getFirst());
+      int best =
+          filledColumns.isEmpty() ? Integer.MAX_VALUE : columns.rank(filledColumns.getFirst());
       columns.indexesOf(kind).stream()
           .filter(column -> !kind.isNameOrEmail() && columns.rank(column) > best)
           .forEach(column -> columns.setKind(column, null));
@@ -91,9 +92,11 @@ public final class ColumnDetector {
 
   private @Nullable ImportColumnKind detectKind(int column) {
     String header = headers.cell(column);
-    ImportColumnKind own = format.columnKind(header);
-    if (own != null && kinds.contains(own) && !(format.isComplete && columns.has(own))) {
-      return own;
+    ImportColumnKind formatKind = format.columnKind(header);
+    if (formatKind != null
+        && kinds.contains(formatKind)
+        && !(format.isComplete && columns.has(formatKind))) {
+      return formatKind;
     }
     if (format.isComplete) {
       return null;
@@ -168,11 +171,13 @@ public final class ColumnDetector {
                     + " has seat numbers or quantities."));
       }
     }
-    Set<Integer> asked =
+    Set<Integer> doubtfulColumns =
         doubts.stream().flatMap(doubt -> doubt.about().stream()).collect(Collectors.toSet());
     for (int column = 0; column < width && !format.isComplete; column++) {
       ImportColumnKind guess =
-          columns.kindOf(column) == null && !asked.contains(column) ? guessKind(column) : null;
+          columns.kindOf(column) == null && !doubtfulColumns.contains(column)
+              ? guessKind(column)
+              : null;
       if (guess != null) {
         columns.setKind(column, guess);
         doubts.add(

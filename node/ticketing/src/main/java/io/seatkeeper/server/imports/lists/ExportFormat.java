@@ -162,7 +162,7 @@ enum ExportFormat {
     if (this != SEATKEEPER_ORDERS || total < 0) {
       return lines;
     }
-    Set<String> unpaid =
+    Set<String> unpaidOrders =
         lines.stream()
             .filter(row -> row.cell(state).equals("confirmed"))
             .filter(row -> !row.cell(total).isEmpty() && !CellWords.isNo(row.cell(total)))
@@ -170,7 +170,10 @@ enum ExportFormat {
             .collect(Collectors.toSet());
     return lines.stream()
         .map(
-            row -> unpaid.contains(row.cell(order)) ? row.withCell(state, "awaiting payment") : row)
+            row ->
+                unpaidOrders.contains(row.cell(order))
+                    ? row.withCell(state, "awaiting payment")
+                    : row)
         .toList();
   }
 

@@ -43,9 +43,10 @@ final class ImportColumns {
           kind.usesAllColumns()
               ? ImportColumnKind.PLAIN
               : ImportColumnKind.headerRank(headers.cell(column)));
-      List<Integer> its = columns.computeIfAbsent(kind, _ -> new ArrayList<>());
-      its.add(column);
-      its.sort(Comparator.comparingInt(this::rank).thenComparing(Comparator.naturalOrder()));
+      List<Integer> kindColumns = columns.computeIfAbsent(kind, _ -> new ArrayList<>());
+      kindColumns.add(column);
+      kindColumns.sort(
+          Comparator.comparingInt(this::rank).thenComparing(Comparator.naturalOrder()));
     }
   }
 

@@ -235,23 +235,25 @@ public final class ListCells {
   }
 
   public void noteUnreadColumns(ListImportReport report, Set<ImportColumnKind> unused) {
-    BitSet unread = new BitSet();
+    BitSet unreadColumns = new BitSet();
     for (SheetRow row : lines) {
-      IntStream.range(0, row.width()).filter(i -> !row.cell(i).isEmpty()).forEach(unread::set);
+      IntStream.range(0, row.width())
+          .filter(i -> !row.cell(i).isEmpty())
+          .forEach(unreadColumns::set);
     }
     columns.kinds().stream()
         .filter(kind -> !unused.contains(kind))
-        .forEach(kind -> columns.indexesOf(kind).forEach(unread::clear));
-    if (!unread.isEmpty()) {
+        .forEach(kind -> columns.indexesOf(kind).forEach(unreadColumns::clear));
+    if (!unreadColumns.isEmpty()) {
       report.addNote(
-          unread.stream()
+          unreadColumns.stream()
               .limit(MAX_UNREAD)
               .mapToObj(this::header)
               .collect(
                   Collectors.joining(
                       ", ",
                       "These columns were not read: ",
-                      unread.cardinality() > MAX_UNREAD ? " and more." : ".")));
+                      unreadColumns.cardinality() > MAX_UNREAD ? " and more." : ".")));
     }
   }
 }

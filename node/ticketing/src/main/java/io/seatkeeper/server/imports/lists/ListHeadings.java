@@ -71,9 +71,11 @@ final class ListHeadings {
         || row.cells().stream().anyMatch(cell -> ValueShape.of(cell) == ValueShape.CONTACT);
   }
 
-  private static boolean areAlike(String one, String other) {
-    return one.equals(other)
-        || (hasDigitOrAt(one) && hasDigitOrAt(other) && ValueShape.of(one) == ValueShape.of(other));
+  private static boolean areAlike(String first, String other) {
+    return first.equals(other)
+        || (hasDigitOrAt(first)
+            && hasDigitOrAt(other)
+            && ValueShape.of(first) == ValueShape.of(other));
   }
 
   private static boolean hasDigitOrAt(String cell) {

@@ -188,10 +188,14 @@ public final class UploadedSpreadsheetRows {
 
   /** The first rows, with the meaning of each column. */
   private ListSample sample() {
-    ListSample read = firstRows();
-    ListSample reviewed = asks ? review.describe(read) : read;
+    ListSample rawSample = firstRows();
+    ListSample reviewedSample = asks ? review.describe(rawSample) : rawSample;
     // A repeated quantity is not read, whatever the answer says.
-    return new ListSample(read.columns(), read.lines(), reviewed.values(), reviewed.remembered());
+    return new ListSample(
+        rawSample.columns(),
+        rawSample.lines(),
+        reviewedSample.values(),
+        reviewedSample.remembered());
   }
 
   public ImportPreview preview(ListImportReport report) {

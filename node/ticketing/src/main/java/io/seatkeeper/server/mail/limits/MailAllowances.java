@@ -52,10 +52,11 @@ final class MailAllowances {
   }
 
   private SequencedMap<String, Long> mailsInLastHour(String scope, long nowMillis) {
-    SequencedMap<String, Long> counted = scopes.getOrDefault(scope, new LinkedHashMap<>());
-    while (!counted.isEmpty() && nowMillis - counted.firstEntry().getValue() >= HOUR_MILLIS) {
-      counted.pollFirstEntry();
+    SequencedMap<String, Long> recentMails = scopes.getOrDefault(scope, new LinkedHashMap<>());
+    while (!recentMails.isEmpty()
+        && nowMillis - recentMails.firstEntry().getValue() >= HOUR_MILLIS) {
+      recentMails.pollFirstEntry();
     }
-    return counted;
+    return recentMails;
   }
 }

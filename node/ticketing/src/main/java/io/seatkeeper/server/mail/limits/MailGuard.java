@@ -58,9 +58,11 @@ public final class MailGuard {
     String key = credential == null ? RequestValidator.apiKeyOrNull(exchange.request()) : null;
     if (key != null) {
       // Open routes check no key, and a test key must not lift the limits of live events.
-      Credential shown = keys.lookUp(key);
+      Credential keyCredential = keys.lookUp(key);
       credential =
-          shown != null && (shown.mode() == Mode.LIVE || !keys.hasMode(Mode.LIVE)) ? shown : null;
+          keyCredential != null && (keyCredential.mode() == Mode.LIVE || !keys.hasMode(Mode.LIVE))
+              ? keyCredential
+              : null;
     }
     if (credential != null && credential.secret()) {
       return null;

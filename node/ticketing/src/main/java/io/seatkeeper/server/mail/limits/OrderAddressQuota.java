@@ -62,14 +62,15 @@ public final class OrderAddressQuota {
     }
   }
 
-  private void add(LoadedOrder found, int addresses) throws InterruptedException {
-    String workspace = found.event().workspace();
-    String key = PersonalDataStore.key(found.event().group(), found.order().reference());
-    long ends = retention.endWallMillis(found, true);
+  private void add(LoadedOrder loadedOrder, int addresses) throws InterruptedException {
+    String workspace = loadedOrder.event().workspace();
+    String key =
+        PersonalDataStore.key(loadedOrder.event().group(), loadedOrder.order().reference());
+    long ends = retention.endWallMillis(loadedOrder, true);
     while (true) {
       PersonalDataRecord record = personalData.record(workspace, KIND, key);
       int usedCount = record == null ? 0 : KIND.parse(record).count();
-      if (addresses > 0 && usedCount >= quotaOf(found.order())) {
+      if (addresses > 0 && usedCount >= quotaOf(loadedOrder.order())) {
         throw Problem.of(
                 ProblemCode.TOO_MANY_ADDRESSES,
                 "Too many email addresses were entered for this order. Ask the organiser to enter"

@@ -226,7 +226,8 @@ final class MessageDeliveryTask {
               new Stored(
                   before.messages().stream()
                       .map(
-                          each -> each.id().equals(message.id()) ? each.withResult(delivery) : each)
+                          other ->
+                              other.id().equals(message.id()) ? other.withResult(delivery) : other)
                       .toList()));
     }
     boolean allQueued = audience.mails(message.mailKind()).count() == audience.size();

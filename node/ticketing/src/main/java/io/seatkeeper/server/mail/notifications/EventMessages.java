@@ -96,13 +96,15 @@ public final class EventMessages {
 
   /** The email of a queued message; null if a restore or a deletion has removed the message. */
   @Nullable EmailDraft draftEmail(
-      QueuedEmail email, LoadedOrder found, Buyer buyer, EmailTexts words, String pages) {
-    String workspace = found.event().workspace();
-    for (EventName event : found.event().shard().read(view -> EventName.of(view, found.order()))) {
+      QueuedEmail email, LoadedOrder loadedOrder, Buyer buyer, EmailTexts words, String pages) {
+    String workspace = loadedOrder.event().workspace();
+    for (EventName event :
+        loadedOrder.event().shard().read(view -> EventName.of(view, loadedOrder.order()))) {
       for (Message message : store.get(workspace, event.key).record().messages()) {
         if (message.mailKind().equals(email.kind())) {
           EmailBody body =
-              composeBody(event.name, message.text, buyer.name(), found.toBody(pages).url(), words);
+              composeBody(
+                  event.name, message.text, buyer.name(), loadedOrder.toBody(pages).url(), words);
           return new EmailDraft(message.subject, body, null, null);
         }
       }

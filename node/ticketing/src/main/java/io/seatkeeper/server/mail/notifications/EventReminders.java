@@ -122,8 +122,9 @@ public final class EventReminders {
 
   /** Returns an event's override, or else the workspace's setting. */
   int leadHours(EventMetadata metadata) {
-    DocumentStore.Versioned<Reminder> its = overrides.get(metadata.workspace(), metadata.key());
-    return its.revision() == 0 ? leadHours(metadata.workspace()) : its.record().hours();
+    DocumentStore.Versioned<Reminder> override =
+        overrides.get(metadata.workspace(), metadata.key());
+    return override.revision() == 0 ? leadHours(metadata.workspace()) : override.record().hours();
   }
 
   boolean hasOverride(EventMetadata metadata) {

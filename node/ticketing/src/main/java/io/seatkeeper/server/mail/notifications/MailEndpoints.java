@@ -85,18 +85,19 @@ public final class MailEndpoints {
     String kind = exchange.body(NewMail.class).kind();
     notifications.requireMailServer();
     EventMetadata metadata = orders.events().find(exchange);
-    LoadedOrder found = orders.find(metadata, OrderAccess.pathReference(exchange));
-    if (!TicketEligibility.hasTickets(found.order())) {
+    LoadedOrder loadedOrder = orders.find(metadata, OrderAccess.pathReference(exchange));
+    if (!TicketEligibility.hasTickets(loadedOrder.order())) {
       throw Problem.of(
               ProblemCode.TICKETS_NOT_READY,
               "Order %s has no tickets: it is not paid yet, or it was cancelled."
-                  .formatted(found.order().reference()))
+                  .formatted(loadedOrder.order().reference()))
           .toException();
     }
-    if (!notifications.queueForOrder(found, kind, minMailNumber(metadata, kind))) {
+    if (!notifications.queueForOrder(loadedOrder, kind, minMailNumber(metadata, kind))) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE,
-              "Order %s has no email address. Add one first.".formatted(found.order().reference()))
+              "Order %s has no email address. Add one first."
+                  .formatted(loadedOrder.order().reference()))
           .toException();
     }
     return recipientCountResponse(1);

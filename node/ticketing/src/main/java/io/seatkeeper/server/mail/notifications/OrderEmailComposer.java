@@ -219,29 +219,30 @@ public final class OrderEmailComposer {
   }
 
   private @Nullable EmailMessage composeAboutOrder(
-      Waiting waiting, OrderService.LoadedOrder found, Buyer buyer) {
+      Waiting waiting, OrderService.LoadedOrder loadedOrder, Buyer buyer) {
     QueuedEmail queuedEmail = waiting.mail();
     EmailTexts emailTexts = new EmailTexts(texts, buyer.language());
     EmailDraft draft =
         switch (queuedEmail.kind()) {
           case NotificationService.CANCELLED ->
-              unticketed.draftOrderEnded(found, buyer, emailTexts);
+              unticketed.draftOrderEnded(loadedOrder, buyer, emailTexts);
           case NotificationService.RESERVATION, NotificationService.PAYMENT_REMINDER ->
-              unticketed.draftReservation(queuedEmail, found, buyer, emailTexts);
+              unticketed.draftReservation(queuedEmail, loadedOrder, buyer, emailTexts);
           case String kind
               when kind.equals(NotificationService.CHANGED)
-                  && OrderNotificationRule.isReserved(found.order()) ->
-              unticketed.draftReservation(queuedEmail, found, buyer, emailTexts);
-          case NotificationService.CONFIRMATION -> draftConfirmation(found, buyer, emailTexts);
+                  && OrderNotificationRule.isReserved(loadedOrder.order()) ->
+              unticketed.draftReservation(queuedEmail, loadedOrder, buyer, emailTexts);
+          case NotificationService.CONFIRMATION ->
+              draftConfirmation(loadedOrder, buyer, emailTexts);
           case String kind when EventMessages.isMessage(kind) ->
-              messages.draftEmail(queuedEmail, found, buyer, emailTexts, settings.pages());
-          default -> tickets.compose(queuedEmail, found, buyer, emailTexts);
+              messages.draftEmail(queuedEmail, loadedOrder, buyer, emailTexts, settings.pages());
+          default -> tickets.compose(queuedEmail, loadedOrder, buyer, emailTexts);
         };
     if (draft == null) {
       return null;
     }
     return new EmailMessage(
-        messageId(waiting, found.keys(), found.order().link().generation()),
+        messageId(waiting, loadedOrder.keys(), loadedOrder.order().link().generation()),
         buyer.mail(),
         draft.subject(),
         draft.text(),
@@ -249,7 +250,7 @@ public final class OrderEmailComposer {
         draft.attachment(),
         queuedEmail.order() + ".pdf",
         draft.notifiedState(),
-        rateLimitKeys(found, waiting, buyer));
+        rateLimitKeys(loadedOrder, waiting, buyer));
   }
 
   /**
@@ -257,9 +258,11 @@ public final class OrderEmailComposer {
    * costs nothing.
    */
   private static List<String> rateLimitKeys(
-      OrderService.LoadedOrder found, Waiting waiting, Buyer buyer) {
+      OrderService.LoadedOrder loadedOrder, Waiting waiting, Buyer buyer) {
     return rateLimitKeys(
-        waiting, buyer, found.order().wasCaptured() && found.event().mode() != Mode.TEST);
+        waiting,
+        buyer,
+        loadedOrder.order().wasCaptured() && loadedOrder.event().mode() != Mode.TEST);
   }
 
   private static List<String> rateLimitKeys(Waiting waiting, Buyer buyer, boolean paid) {
@@ -301,14 +304,15 @@ public final class OrderEmailComposer {
    * entered the address, so it contains no other user input.
    */
   private @Nullable EmailDraft draftConfirmation(
-      OrderService.LoadedOrder found, Buyer buyer, EmailTexts emailTexts) {
-    OrderView order = found.order();
+      OrderService.LoadedOrder loadedOrder, Buyer buyer, EmailTexts emailTexts) {
+    OrderView order = loadedOrder.order();
     if (!TicketEligibility.hasTickets(order)
         || !OrderNotificationRule.awaitsConfirmation(order, buyer)) {
       return null;
     }
-    Order document = found.toBody(settings.pages());
-    String code = found.keys().mailCode(found.event().group(), order.reference(), buyer.mail());
+    Order document = loadedOrder.toBody(settings.pages());
+    String code =
+        loadedOrder.keys().mailCode(loadedOrder.event().group(), order.reference(), buyer.mail());
     // In the URL fragment, the code is not logged, and link scanners cannot confirm with it.
     String page = KeyedLinks.withFragment(document.url(), "mail=" + code);
     EmailBody body =

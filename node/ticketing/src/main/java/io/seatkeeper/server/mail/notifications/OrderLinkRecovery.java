@@ -146,7 +146,9 @@ public final class OrderLinkRecovery {
       }
     }
     return recoveredOrders.stream()
-        .sorted(Comparator.comparingLong(lost -> -lost.access.order().openedWallMillis()))
+        .sorted(
+            Comparator.comparingLong(
+                recoveredOrder -> -recoveredOrder.access.order().openedWallMillis()))
         .limit(MAX_LINKS)
         .toList();
   }
@@ -155,9 +157,10 @@ public final class OrderLinkRecovery {
   private Optional<RecoveredOrder> findBoughtOrder(String workspace, StoredBuyer record) {
     Buyer buyer = record.buyer();
     try {
-      AuthorisedOrder shown = orderAccess.findForBuyer(workspace, buyer.event(), buyer.order());
-      return isBought(shown.order().state(), buyer)
-          ? Optional.of(new RecoveredOrder(record, shown))
+      AuthorisedOrder authorisedOrder =
+          orderAccess.findForBuyer(workspace, buyer.event(), buyer.order());
+      return isBought(authorisedOrder.order().state(), buyer)
+          ? Optional.of(new RecoveredOrder(record, authorisedOrder))
           : Optional.empty();
     } catch (ProblemException e) {
       if (e.problem().status() < 500) {

@@ -66,32 +66,41 @@ public final class OrderLinksEmail {
         List.of(MailRateLimiter.addressKey(buyer.mail())));
   }
 
-  private void addOrderLink(EmailBody body, RecoveredOrder lost, EmailTexts emailTexts) {
-    OrderAccess.AuthorisedOrder shown = lost.access();
+  private void addOrderLink(EmailBody body, RecoveredOrder recoveredOrder, EmailTexts emailTexts) {
+    OrderAccess.AuthorisedOrder authorisedOrder = recoveredOrder.access();
     Order order =
-        shown
+        authorisedOrder
             .mapper()
-            .toBody(shown.order(), shown.keys(), shown.logMillis(), false, settings.pages());
+            .toBody(
+                authorisedOrder.order(),
+                authorisedOrder.keys(),
+                authorisedOrder.logMillis(),
+                false,
+                settings.pages());
     ShowTimeParser parser =
-        ShowTimeParser.of(eventDetails.get(shown.workspace(), order.event()).record());
+        ShowTimeParser.of(eventDetails.get(authorisedOrder.workspace(), order.event()).record());
     Instant starts = parser.starts();
     Instant ends = parser.lastsSeveralDays() ? parser.ends() : null;
-    String when =
+    String dateText =
         starts == null
             ? ""
             : ", " + emailTexts.ticketTexts().formatTimes(starts, ends, parser.zone());
     body.link(
-        emailTexts.orderLinkLabel(order.eventName(), order.order()) + when, orderUrl(lost, order));
+        emailTexts.orderLinkLabel(order.eventName(), order.order()) + dateText,
+        orderUrl(recoveredOrder, order));
   }
 
   /** The same link lets buyers confirm the address, where they have not done so yet. */
-  private static String orderUrl(RecoveredOrder lost, Order order) {
-    Buyer buyer = lost.stored().buyer();
-    return OrderNotificationRule.awaitsConfirmation(lost.access().order(), buyer)
+  private static String orderUrl(RecoveredOrder recoveredOrder, Order order) {
+    Buyer buyer = recoveredOrder.stored().buyer();
+    return OrderNotificationRule.awaitsConfirmation(recoveredOrder.access().order(), buyer)
         ? KeyedLinks.withFragment(
             order.url(),
             "mail="
-                + lost.access().keys().mailCode(lost.stored().group(), order.order(), buyer.mail()))
+                + recoveredOrder
+                    .access()
+                    .keys()
+                    .mailCode(recoveredOrder.stored().group(), order.order(), buyer.mail()))
         : order.url();
   }
 }

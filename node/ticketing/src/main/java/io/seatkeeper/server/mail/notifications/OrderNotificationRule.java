@@ -38,9 +38,10 @@ final class OrderNotificationRule {
     }
     NotifiedState notifiedState = buyer.told();
     if (TicketEligibility.hasTickets(order)) {
-      DueMail due = dueTicketMail(order, buyer);
-      due = due == null ? dueNotice(order, buyer, NotificationService.TRANSFERRED) : due;
-      return due == null ? dueNotice(order, buyer, NotificationService.NOT_RESOLD) : due;
+      DueMail dueMail = dueTicketMail(order, buyer);
+      dueMail =
+          dueMail == null ? dueNotice(order, buyer, NotificationService.TRANSFERRED) : dueMail;
+      return dueMail == null ? dueNotice(order, buyer, NotificationService.NOT_RESOLD) : dueMail;
     }
     if (isReserved(order)) {
       boolean known =
@@ -218,9 +219,11 @@ final class OrderNotificationRule {
                     "%d/%d/%s/%d"
                         .formatted(line.event(), line.object(), line.ticketType(), line.quantity()))
             .collect(Collectors.joining(" "));
-    long extended = order.annotations().extendedUntilWallMillis();
+    long extendedUntil = order.annotations().extendedUntilWallMillis();
     String terms =
-        isReserved(order) ? " " + order.total() + (extended == 0 ? "" : " " + extended) : "";
+        isReserved(order)
+            ? " " + order.total() + (extendedUntil == 0 ? "" : " " + extendedUntil)
+            : "";
     return new NotifiedState((places + terms).hashCode(), totalRefund(order));
   }
 }

@@ -61,20 +61,22 @@ public final class PaymentReminders {
       return;
     }
     long now = time.millis();
-    for (WorkspaceView each : catalogue.read(ShardView::workspaces)) {
-      for (OrderKey order : unpaidSearch.dueBetween(each.workspace(), now, now + DAY_MILLIS)) {
-        if (decisions.isPending(each.workspace(), order.group(), order.reference())) {
+    for (WorkspaceView workspaceView : catalogue.read(ShardView::workspaces)) {
+      for (OrderKey order :
+          unpaidSearch.dueBetween(workspaceView.workspace(), now, now + DAY_MILLIS)) {
+        if (decisions.isPending(workspaceView.workspace(), order.group(), order.reference())) {
           // After the restore point, it may have been paid, or its deadline moved with the event.
           continue;
         }
         StoredBuyer record =
             personalData.fences().isFenced(order.group())
                 ? null
-                : personalData.buyer(each.workspace(), order.group(), order.reference());
+                : personalData.buyer(workspaceView.workspace(), order.group(), order.reference());
         EventMetadata event =
             record == null
                 ? null
-                : events.findOrNull(WorkspaceScope.of(each.workspace()), record.buyer().event());
+                : events.findOrNull(
+                    WorkspaceScope.of(workspaceView.workspace()), record.buyer().event());
         if (record != null && event != null && needsReminder(record.buyer(), now)) {
           notifications.queueNext(event.workspace(), record, NotificationService.PAYMENT_REMINDER);
         }

@@ -58,19 +58,25 @@ final class TicketEmails {
 
   /** Returns null if the order has no tickets. */
   @Nullable EmailDraft compose(
-      QueuedEmail email, OrderService.LoadedOrder found, Buyer buyer, EmailTexts words) {
-    Tickets its =
-        tickets.ticketsForEmail(found.event(), found.order().reference(), settings.pages());
-    String page = its.url();
-    if (its.state() != TicketsState.VALID
-        || (its.tickets().isEmpty() && its.transferred() == null)
+      QueuedEmail email, OrderService.LoadedOrder loadedOrder, Buyer buyer, EmailTexts words) {
+    Tickets orderTickets =
+        tickets.ticketsForEmail(
+            loadedOrder.event(), loadedOrder.order().reference(), settings.pages());
+    String page = orderTickets.url();
+    if (orderTickets.state() != TicketsState.VALID
+        || (orderTickets.tickets().isEmpty() && orderTickets.transferred() == null)
         || page == null) {
       return null;
     }
-    List<Integer> events = found.order().lines().stream().map(OrderLine::event).toList();
+    List<Integer> events = loadedOrder.order().lines().stream().map(OrderLine::event).toList();
     DraftBuilder builder =
         new DraftBuilder(
-            found, buyer, words, its, page, orderEventDetails.describe(found.event(), events));
+            loadedOrder,
+            buyer,
+            words,
+            orderTickets,
+            page,
+            orderEventDetails.describe(loadedOrder.event(), events));
     return switch (email.kind()) {
       case NotificationService.TICKETS -> builder.draftTickets();
       case NotificationService.UPDATED -> builder.draftOrderUpdate();
@@ -158,8 +164,9 @@ final class TicketEmails {
 
   /** A ticket's place, with its type unless that repeats the place. */
   static String formatTicket(Ticket ticket, EmailTexts words) {
-    String named = words.formatPlace(ticket.kind(), ticket.section(), ticket.row(), ticket.seat());
-    String place = named.isEmpty() ? ticket.label() : named;
+    String placeName =
+        words.formatPlace(ticket.kind(), ticket.section(), ticket.row(), ticket.seat());
+    String place = placeName.isEmpty() ? ticket.label() : placeName;
     String type = ticket.ticketTypeName();
     return place
         + (type.isEmpty() || type.equals(place) ? "" : " (" + type + ")")

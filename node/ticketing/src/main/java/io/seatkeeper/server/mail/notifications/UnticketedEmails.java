@@ -168,36 +168,39 @@ final class UnticketedEmails {
     List<EventDescription> shows = eventsOf(loadedOrder);
     List<CalledOff> cancellations =
         shows.stream().map(EventDescription::cancellation).filter(Objects::nonNull).toList();
-    OfflinePayment unpaid = order.wasCaptured() ? null : OfflinePayment.deferredOf(order);
+    OfflinePayment deferredPayment = order.wasCaptured() ? null : OfflinePayment.deferredOf(order);
     EmailBody body =
         new EmailBody().title(name).paragraph(OrderEmailComposer.greeting(buyer, texts));
     String subject = texts.cancelledSubject(name);
-    PaymentMethod late = OrderPayment.isLate(order) ? OrderPayment.methodOf(order) : null;
-    if (late != null) {
+    PaymentMethod lateMethod = OrderPayment.isLate(order) ? OrderPayment.methodOf(order) : null;
+    if (lateMethod != null) {
       subject =
           cancellations.isEmpty() ? texts.paidLateSubject(name) : texts.eventCancelledSubject(name);
       body.paragraph(cancellations.isEmpty() ? "" : texts.eventCancelledNotice(order.reference()));
       body.paragraph(
           texts.paidLateNotice(
-              order.reference(), formatAmount(order, order.charged(), texts), late.displayName()));
+              order.reference(),
+              formatAmount(order, order.charged(), texts),
+              lateMethod.displayName()));
     } else if (!cancellations.isEmpty()) {
       subject = texts.eventCancelledSubject(name);
       body.paragraph(texts.eventCancelledNotice(order.reference()));
     } else if (OrderService.wasResoldLast(order)) {
       subject = texts.resoldSubject(name);
       body.paragraph(texts.resoldNotice(order.reference()));
-    } else if (unpaid != null && order.changedWallMillis() >= unpaid.deadlineMillis(order)) {
+    } else if (deferredPayment != null
+        && order.changedWallMillis() >= deferredPayment.deadlineMillis(order)) {
       subject = texts.expiredSubject(name);
       body.paragraph(texts.expiredNotice(order.reference()));
-    } else if (unpaid != null) {
+    } else if (deferredPayment != null) {
       body.paragraph(texts.reservationCancelled(order.reference()));
     } else {
       body.paragraph(texts.cancelledNotice(order.reference()));
     }
     cancellations.stream().map(CalledOff::note).distinct().forEach(body::paragraph);
     shows.forEach(show -> body.panel(formatEvent(order.workspace(), show, texts)));
-    body.paragraph(unpaid == null ? "" : texts.doNotPay());
-    if (late == null) {
+    body.paragraph(deferredPayment == null ? "" : texts.doNotPay());
+    if (lateMethod == null) {
       addRefundDetails(body, order, buyer, texts);
     }
     return new EmailDraft(subject, body, null, OrderNotificationRule.notifiedStateOf(order));

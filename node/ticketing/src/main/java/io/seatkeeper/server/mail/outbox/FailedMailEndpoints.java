@@ -69,34 +69,39 @@ public final class FailedMailEndpoints {
   }
 
   private ApiResponse list(Exchange exchange) {
-    List<FailedMail> all = new ArrayList<>();
+    List<FailedMail> failedMails = new ArrayList<>();
     String workspace = exchange.credential().workspace();
     for (StoredBuyer record : personalData.index().buyersWithFailedMails(workspace, MAX_LISTED)) {
       Buyer buyer = record.buyer();
       buyer
           .failedMails()
           .forEach(
-              mail -> all.add(new FailedMail(buyer.event(), buyer.order(), buyer.mail(), mail)));
+              mail ->
+                  failedMails.add(
+                      new FailedMail(buyer.event(), buyer.order(), buyer.mail(), mail)));
     }
     List<UndeliveredMails.Failure> others = outbox.undelivered().all(workspace);
     // Outsiders can cause these, and must not push buyers off the list.
     for (UndeliveredMails.Failure failure :
-        others.subList(0, Math.clamp((long) MAX_LISTED - all.size(), 0, others.size()))) {
+        others.subList(0, Math.clamp((long) MAX_LISTED - failedMails.size(), 0, others.size()))) {
       QueuedEmail email = failure.queued();
-      all.add(
+      failedMails.add(
           new FailedMail(email == null ? "" : email.event(), "", failure.mail(), failure.result()));
     }
 
     int total =
-        Math.max(all.size(), (int) personalData.index().failedMailCount(workspace) + others.size());
-    return ApiResponse.json(200, newestFirst(all.stream(), total));
+        Math.max(
+            failedMails.size(),
+            (int) personalData.index().failedMailCount(workspace) + others.size());
+    return ApiResponse.json(200, newestFirst(failedMails.stream(), total));
   }
 
   private static FailedMailList newestFirst(Stream<FailedMail> mails, int total) {
     return new FailedMailList(
         mails
             .sorted(
-                Comparator.comparing((FailedMail each) -> Instant.parse(each.mail().at()))
+                Comparator.comparing(
+                        (FailedMail failedMail) -> Instant.parse(failedMail.mail().at()))
                     .reversed())
             .limit(MAX_LISTED)
             .toList(),
@@ -126,9 +131,10 @@ public final class FailedMailEndpoints {
       current =
           current.stream()
               .flatMap(
-                  kept ->
+                  storedBuyer ->
                       Stream.ofNullable(
-                          personalData.buyer(workspace, kept.group(), kept.buyer().order())))
+                          personalData.buyer(
+                              workspace, storedBuyer.group(), storedBuyer.buyer().order())))
               .toList();
     }
   }

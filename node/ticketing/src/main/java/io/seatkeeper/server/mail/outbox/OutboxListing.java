@@ -76,14 +76,14 @@ public final class OutboxListing {
   /** Replaces the listing. During a rush, reading a long outbox takes several pauses. */
   void refresh(Stream<Waiting> outbox) {
     List<Waiting> mails = new ArrayList<>();
-    List<Waiting> accepted = new ArrayList<>();
+    List<Waiting> acceptedMails = new ArrayList<>();
     try (SlicedWork work = budget.beginSliced(BackgroundBudget.MAX_PAUSE, () -> false)) {
       outbox.forEachOrdered(
           mail -> {
             work.checkpoint();
             mails.add(mail);
             if (!backoff.isDeferred(mail)) {
-              accepted.add(mail);
+              acceptedMails.add(mail);
             }
           });
       mails.sort(SENDING_ORDER);
@@ -92,8 +92,9 @@ public final class OutboxListing {
     undispatched.clear();
     undispatched.addAll(mails);
     waiting = mails.size();
-    deferred = mails.size() - accepted.size();
-    oldestWallMillis = accepted.stream().mapToLong(mail -> mail.mail().since()).min().orElse(0);
+    deferred = mails.size() - acceptedMails.size();
+    oldestWallMillis =
+        acceptedMails.stream().mapToLong(mail -> mail.mail().since()).min().orElse(0);
     staleNanos = time.nanos() + mails.size() * NANOS_PER_MAIL;
   }
 

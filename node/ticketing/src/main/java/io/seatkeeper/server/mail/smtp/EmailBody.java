@@ -45,12 +45,15 @@ public final class EmailBody {
   }
 
   /** Sets the organiser's name, logo and color. */
-  public EmailBody withLetterhead(Letterhead its) {
-    letterhead = its;
-    accent = its.color().isEmpty() ? DEFAULT_ACCENT : Palette.of(its.color()).light();
-    Bytes logo = its.picture();
+  public EmailBody withLetterhead(Letterhead newLetterhead) {
+    letterhead = newLetterhead;
+    accent =
+        newLetterhead.color().isEmpty()
+            ? DEFAULT_ACCENT
+            : Palette.of(newLetterhead.color()).light();
+    Bytes logo = newLetterhead.picture();
     if (logo != null) {
-      attach("logo", its.pictureType(), logo);
+      attach("logo", newLetterhead.pictureType(), logo);
     }
     return this;
   }

@@ -179,7 +179,8 @@ public final class CellMover {
             cells.moves().all().stream()
                 .filter(move -> !move.phase().isSettled())
                 .map(move -> "Group " + move.group() + " is still being erased."),
-            source.participants().stream().flatMap(each -> each.unfinishedWork().stream()))
+            source.participants().stream()
+                .flatMap(participant -> participant.unfinishedWork().stream()))
         .toList();
   }
 
@@ -234,19 +235,21 @@ public final class CellMover {
    */
   private void settle(String group) throws InterruptedException {
     CellMove move = log.latest(group);
-    ShardPlacementView placed = log.placement(group);
-    OptionalInt to = Cell.ofShard(placed == null ? null : placed.movingTo());
-    if (placed != null && to.isPresent() && (move == null || move.epoch() < placed.movingEpoch())) {
+    ShardPlacementView placement = log.placement(group);
+    OptionalInt to = Cell.ofShard(placement == null ? null : placement.movingTo());
+    if (placement != null
+        && to.isPresent()
+        && (move == null || move.epoch() < placement.movingEpoch())) {
       move =
           log.advance(
               move,
               CellMove.after(
                   move,
                   group,
-                  placed.movingEpoch(),
+                  placement.movingEpoch(),
                   Phase.ABORTING,
                   to.getAsInt(),
-                  placed.shard()));
+                  placement.shard()));
     }
     while (move != null) {
       move = nextStep(move);

@@ -51,7 +51,9 @@ record GroupDocuments(DataKinds kinds, CellMoves moves) implements CommandDispat
     return shard.read(
         view ->
             view.workspaces().stream()
-                .flatMap(each -> MovingGroup.documentsNamed(view, each.workspace(), name).stream())
+                .flatMap(
+                    workspace ->
+                        MovingGroup.documentsNamed(view, workspace.workspace(), name).stream())
                 .toList());
   }
 

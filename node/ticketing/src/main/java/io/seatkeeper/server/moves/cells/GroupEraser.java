@@ -92,12 +92,15 @@ record GroupEraser(
       }
     }
     for (Shard shard : log.shards().shards()) {
-      List<StoredDocument> all = documents.list(shard, move.group(), move.events(), _ -> true);
+      List<StoredDocument> groupDocuments =
+          documents.list(shard, move.group(), move.events(), _ -> true);
       log.requireCurrent(move);
       log.sendAll(
           shard,
-          all.stream()
-              .map(each -> new RemovePaper(each.workspace(), each.name(), each.revision()))
+          groupDocuments.stream()
+              .map(
+                  document ->
+                      new RemovePaper(document.workspace(), document.name(), document.revision()))
               .toList());
     }
   }

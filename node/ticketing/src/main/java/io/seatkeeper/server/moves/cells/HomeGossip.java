@@ -83,9 +83,11 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
             .toList());
   }
 
-  private Home toHome(ShardPlacementView placed) {
+  private Home toHome(ShardPlacementView placement) {
     return new Home(
-        placed.group(), Cell.ofPlacement(placed).orElse(cells.directory().self()), placed.epoch());
+        placement.group(),
+        Cell.ofPlacement(placement).orElse(cells.directory().self()),
+        placement.epoch());
   }
 
   /** New events follow the primary cell's placements, so it must be able to learn of a move. */
@@ -113,13 +115,15 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
             .map(this::toHome)
             .toList();
     for (Cell cell : laggingCells) {
-      Set<Home> known = told.computeIfAbsent(cell.cluster(), _ -> ConcurrentHashMap.newKeySet());
-      List<Home> news = homes.stream().filter(home -> !known.contains(home)).limit(BATCH).toList();
+      Set<Home> knownHomes =
+          told.computeIfAbsent(cell.cluster(), _ -> ConcurrentHashMap.newKeySet());
+      List<Home> news =
+          homes.stream().filter(home -> !knownHomes.contains(home)).limit(BATCH).toList();
       if (news.isEmpty()) {
         completeAt.put(cell.cluster(), position);
       } else {
         PeriodicTask.runLoggingFailure(
-            "cell-moves", () -> known.addAll(tell.on(cell, new Homes(news)).all));
+            "cell-moves", () -> knownHomes.addAll(tell.on(cell, new Homes(news)).all));
       }
     }
   }
@@ -176,10 +180,11 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
 
   /** Whether a group that another cell expects here is neither here nor on its way. */
   private boolean isMissing(Home home) {
-    ShardPlacementView placed = log.placement(home.group);
+    ShardPlacementView placement = log.placement(home.group);
     CellMove move = log.latest(home.group);
     return home.cell == cells.directory().self()
-        && (placed == null || (Cell.ofPlacement(placed).isPresent() && placed.epoch() < home.epoch))
+        && (placement == null
+            || (Cell.ofPlacement(placement).isPresent() && placement.epoch() < home.epoch))
         && (move == null || move.phase().isSettled());
   }
 
@@ -197,8 +202,8 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
 
   private boolean adopt(Home home) throws InterruptedException {
     CellMove move = log.latest(home.group);
-    ShardPlacementView placed = log.placement(home.group);
-    if (placed != null && placed.epoch() >= home.epoch) {
+    ShardPlacementView placement = log.placement(home.group);
+    if (placement != null && placement.epoch() >= home.epoch) {
       return true;
     }
     // The steps of a move update the placement themselves.
@@ -208,23 +213,25 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
         && move.phase() != Phase.FROZEN) {
       return false;
     }
-    String local = placed == null || Cell.ofPlacement(placed).isPresent() ? null : placed.shard();
+    String localShard =
+        placement == null || Cell.ofPlacement(placement).isPresent() ? null : placement.shard();
     String shard = Cell.placementName(home.cell);
     if (home.cell == cells.directory().self()) {
       LOG.error(
           "Group {} moved here after this cell's restore point. Restore a later backup to get its"
               + " latest state.",
           home.group);
-      shard = Objects.requireNonNullElse(local, log.shards().eventShards().getFirst().name());
+      shard = Objects.requireNonNullElse(localShard, log.shards().eventShards().getFirst().name());
       if (move != null && !move.phase().isSettled()) {
         return false;
       }
       log.advance(move, CellMove.after(move, home.group, home.epoch, Phase.HOME, home.cell, shard));
-    } else if (local != null) {
+    } else if (localShard != null) {
       LOG.warn(
           "Group {} left after this cell's restore point; erasing the outdated copy", home.group);
       log.advance(
-          move, CellMove.after(move, home.group, home.epoch, Phase.DEPARTED, home.cell, local));
+          move,
+          CellMove.after(move, home.group, home.epoch, Phase.DEPARTED, home.cell, localShard));
     }
     log.send(log.catalogue(), new Command.UpdatePlacement(home.group, shard, home.epoch));
     return true;

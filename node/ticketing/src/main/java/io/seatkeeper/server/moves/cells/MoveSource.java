@@ -53,9 +53,9 @@ record MoveSource(
    * Runs a move until the group is active at the destination. After a failure, its record says what
    * to undo.
    */
-  void handOver(ShardPlacementView placed, Cell to, boolean pinned) throws InterruptedException {
-    String group = placed.group();
-    MoveId id = new MoveId(group, placed.movingEpoch());
+  void handOver(ShardPlacementView placement, Cell to, boolean pinned) throws InterruptedException {
+    String group = placement.group();
+    MoveId id = new MoveId(group, placement.movingEpoch());
     CellMove before = log.latest(group);
     if (before != null && before.epoch() >= id.epoch()) {
       throw MoveLog.superseded();
@@ -63,7 +63,8 @@ record MoveSource(
     CellMove move =
         log.advance(
             before,
-            CellMove.after(before, group, id.epoch(), Phase.COPYING, to.number(), placed.shard()));
+            CellMove.after(
+                before, group, id.epoch(), Phase.COPYING, to.number(), placement.shard()));
     long beganNanos = time.nanos();
     Shard shard = log.shardOf(move);
     for (MoveParticipant participant : participants) {
@@ -78,7 +79,12 @@ record MoveSource(
         destination.offer.on(
             to,
             new Offer(
-                id, cells.directory().self(), placed.epoch(), log.version(), incarnations, pinned));
+                id,
+                cells.directory().self(),
+                placement.epoch(),
+                log.version(),
+                incarnations,
+                pinned));
     if (fences.recordsOf(group).stream().anyMatch(MailOutbox.UNSENT::matches)) {
       time.sleepUntil(beganNanos + MAIL_DRAIN.toNanos());
     }
@@ -132,24 +138,25 @@ record MoveSource(
     return log.readGroup(shard, group);
   }
 
-  private void commit(CellMove frozen, Cell to) throws InterruptedException {
-    PlacementGroupExport export = log.shardOf(frozen).export(frozen.group(), frozen.epoch());
+  private void commit(CellMove frozenMove, Cell to) throws InterruptedException {
+    PlacementGroupExport export =
+        log.shardOf(frozenMove).export(frozenMove.group(), frozenMove.epoch());
     if (export == null) {
       throw MoveLog.superseded();
     }
     List<Bytes> chunks = export.chunks();
-    CellMove committingMove = frozen.in(Phase.COMMITTING);
+    CellMove committingMove = frozenMove.in(Phase.COMMITTING);
     for (int number = 0; number < chunks.size(); number++) {
-      requireShortPause(frozen.group());
+      requireShortPause(frozenMove.group());
       if (number == chunks.size() - 1) {
-        log.advance(frozen, committingMove);
+        log.advance(frozenMove, committingMove);
       }
       var _ =
           destination.chunk.on(
               to,
               new Chunk(
-                  idOf(frozen),
-                  frozen.epoch(),
+                  idOf(frozenMove),
+                  frozenMove.epoch(),
                   number,
                   chunks.size(),
                   Binary.of(chunks.get(number).toArray())));
@@ -161,10 +168,11 @@ record MoveSource(
    * Asks for the outcome of a commit whose response was lost. The group stays frozen until it is
    * known.
    */
-  CellMove resolve(CellMove committing) throws InterruptedException {
-    Cell to = cells.directory().find(committing.peer()).orElse(null);
-    boolean arrived = to != null && destination.decide.on(to, idOf(committing)).arrived();
-    return log.advance(committing, committing.in(arrived ? Phase.DEPARTED : Phase.ABORTING));
+  CellMove resolve(CellMove committingMove) throws InterruptedException {
+    Cell to = cells.directory().find(committingMove.peer()).orElse(null);
+    boolean arrived = to != null && destination.decide.on(to, idOf(committingMove)).arrived();
+    return log.advance(
+        committingMove, committingMove.in(arrived ? Phase.DEPARTED : Phase.ABORTING));
   }
 
   /** Needs no other cell. */

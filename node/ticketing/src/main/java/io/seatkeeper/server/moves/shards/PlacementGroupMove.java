@@ -178,9 +178,10 @@ record PlacementGroupMove(
   }
 
   /** Whether a frozen copy is obsolete: the group is placed elsewhere, and is not moving back. */
-  static boolean isLeftover(PlacementGroupView frozen, Shard shard, ShardPlacementView placement) {
-    return frozen.state() == GroupState.FROZEN
-        && placement.epoch() >= frozen.epoch()
+  static boolean isLeftover(
+      PlacementGroupView frozenGroup, Shard shard, ShardPlacementView placement) {
+    return frozenGroup.state() == GroupState.FROZEN
+        && placement.epoch() >= frozenGroup.epoch()
         && !placement.shard().equals(shard.name())
         && !shard.name().equals(placement.movingTo());
   }

@@ -175,13 +175,15 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
     }
   }
 
-  private void driveMove(ShardPlacementView moving) throws InterruptedException {
-    String group = moving.group();
-    Shard from = shards.named(moving.shard());
-    Shard to = shards.named(String.valueOf(moving.movingTo()));
+  private void driveMove(ShardPlacementView placement) throws InterruptedException {
+    String group = placement.group();
+    Shard from = shards.named(placement.shard());
+    Shard to = shards.named(String.valueOf(placement.movingTo()));
     if (from == null || to == null) {
       LOG.error(
-          "Group {} is moving from or to a shard that this node does not have: {}", group, moving);
+          "Group {} is moving from or to a shard that this node does not have: {}",
+          group,
+          placement);
       return;
     }
     try {
@@ -190,7 +192,7 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
               from,
               to,
               group,
-              moving.movingEpoch(),
+              placement.movingEpoch(),
               this::submit,
               steps,
               lastFrozenMillis::set,

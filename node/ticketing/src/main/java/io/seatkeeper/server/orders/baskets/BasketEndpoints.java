@@ -116,7 +116,8 @@ record BasketEndpoints(
     boolean alike =
         orders.stream()
             .allMatch(
-                each -> each.state() == first.state() || (each.total() == 0 && first.total() > 0));
+                order ->
+                    order.state() == first.state() || (order.total() == 0 && first.total() > 0));
     return ApiResponse.json(
         status,
         new Basket(

@@ -54,9 +54,10 @@ record BasketOpener(HomeCalls calls, BasketService baskets, BasketOperations ope
             ? baskets.findInAll(
                 new Query(requester, possibleNames(key), token.lease().token(), true))
             : baskets.findIn(cellsOf(parts), new Query(requester, possibleNames(key), null, true));
-    for (HeldEvent held : lookup.held()) {
+    for (HeldEvent heldEvent : lookup.held()) {
       parts.putIfAbsent(
-          EventDirectory.groupOf(held.key()), new Part(held.cell(), held.key(), List.of()));
+          EventDirectory.groupOf(heldEvent.key()),
+          new Part(heldEvent.cell(), heldEvent.key(), List.of()));
     }
     List<Member> existingOrders = lookup.orders();
     String basket =

@@ -117,10 +117,11 @@ record BasketOperations(BasketService baskets) {
     boolean known = false;
     boolean retry = false;
     for (Member member : orders) {
-      for (Refund recorded : Objects.requireNonNull(member.body().refunds())) {
-        if (recorded.refund().equals(refund)) {
+      for (Refund recordedRefund : Objects.requireNonNull(member.body().refunds())) {
+        if (recordedRefund.refund().equals(refund)) {
           known = true;
-          retry |= baskets.wasApplied(member.cell(), change.apply(member, recorded.payment()));
+          retry |=
+              baskets.wasApplied(member.cell(), change.apply(member, recordedRefund.payment()));
         }
       }
     }

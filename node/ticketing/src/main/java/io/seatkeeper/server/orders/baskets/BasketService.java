@@ -38,16 +38,18 @@ final class BasketService {
   /**
    * @param orderKeys by workspace
    */
-  BasketService(HomeCalls calls, LocalBasketOrders local, Function<String, OrderKeys> orderKeys) {
+  BasketService(
+      HomeCalls calls, LocalBasketOrders localOrders, Function<String, OrderKeys> orderKeys) {
     this.calls = calls;
     this.orderKeys = orderKeys;
     Cells cells = calls.cells();
-    this.find = cells.define("basket-find", Query.class, Found.class, local::find);
-    this.validate = cells.define("basket-validate", Opening.class, Empty.class, local::validate);
-    this.open = cells.define("basket-open", Opening.class, Empty.class, local::open);
-    this.apply = cells.define("basket-apply", Change.class, Empty.class, local::apply);
+    this.find = cells.define("basket-find", Query.class, Found.class, localOrders::find);
+    this.validate =
+        cells.define("basket-validate", Opening.class, Empty.class, localOrders::validate);
+    this.open = cells.define("basket-open", Opening.class, Empty.class, localOrders::open);
+    this.apply = cells.define("basket-apply", Change.class, Empty.class, localOrders::apply);
     this.wasApplied =
-        cells.define("basket-applied", Change.class, Applied.class, local::wasApplied);
+        cells.define("basket-applied", Change.class, Applied.class, localOrders::wasApplied);
   }
 
   /** Returns all of a basket's orders, free ones last, or fails if some may be unreachable. */
@@ -96,7 +98,8 @@ final class BasketService {
     OrderKeys keys = orderKeys.apply(requester.workspace());
     return !orders.isEmpty()
         && orders.stream()
-            .allMatch(each -> keys.deriveIds(each.group(), seed, 0).opened(each.idempotencyId()));
+            .allMatch(
+                member -> keys.deriveIds(member.group(), seed, 0).opened(member.idempotencyId()));
   }
 
   Found findInAll(Query query) throws InterruptedException {

@@ -100,9 +100,9 @@ record LocalBasketOrders(
 
   private Member toMember(Requester requester, Entry entry) {
     homes.requireNotPaused(entry.event);
-    LoadedOrder found =
+    LoadedOrder loadedOrder =
         orders.find(WorkspaceScope.of(requester.workspace()), entry.event, entry.reference);
-    OrderView order = found.order();
+    OrderView order = loadedOrder.order();
     return new Member(
         shards.cells().self(),
         entry.event,
@@ -110,7 +110,9 @@ record LocalBasketOrders(
         order.state() == OrderState.OPEN,
         order.wasCaptured() && order.receipt() > 0,
         order.idempotencyId(),
-        found.mapper().toBody(order, found.keys(), found.logMillis(), true, requester.origin()));
+        loadedOrder
+            .mapper()
+            .toBody(order, loadedOrder.keys(), loadedOrder.logMillis(), true, requester.origin()));
   }
 
   /** Rejects unknown events and labels, without opening anything. */
@@ -136,19 +138,19 @@ record LocalBasketOrders(
 
   Empty open(Opening opening) throws InterruptedException {
     NewBasket body = opening.body();
-    Items resolved = resolve(opening);
+    Items resolvedItems = resolve(opening);
     ShopNote note =
         OrderMetadataMapper.toShopNote(
             body.reference(), body.metadata(), opening.basket(), body.source());
     OrderOpener.OrderSpec spec =
         new OrderOpener.OrderSpec(
-            opening.token(), resolved.items, null, null, false, false, body.payMillis(), note);
+            opening.token(), resolvedItems.items, null, null, false, false, body.payMillis(), note);
     return opening
         .requester()
         .call(
             () -> {
               opener.openAsOrganiser(
-                  resolved.event,
+                  resolvedItems.event,
                   spec,
                   opening.key().toRequestKey(),
                   opening.seed().toRequestKey());

@@ -113,15 +113,21 @@ public final class AddressLimit {
     long ends = retention.endWallMillis(workspace, event.key, true);
     while (true) {
       List<PersonalDataRecord> records = personalData.records(workspace, KIND, prefix);
-      PersonalDataRecord own = findOwn(records, reference);
+      PersonalDataRecord ownRecord = findOwn(records, reference);
       if (enforced) {
         requireWithin(order, event, records);
       }
-      String key = own == null ? recordKey(prefix, nextNumber(prefix, records)) : own.key();
+      String key =
+          ownRecord == null ? recordKey(prefix, nextNumber(prefix, records)) : ownRecord.key();
       if (CommandDispatcher.tryRun(
           () ->
               personalData.store(
-                  workspace, KIND, key, own == null ? 0 : own.revision(), ends, purchase),
+                  workspace,
+                  KIND,
+                  key,
+                  ownRecord == null ? 0 : ownRecord.revision(),
+                  ends,
+                  purchase),
           Rejection.PAPER_CHANGED)) {
         return;
       }
@@ -152,9 +158,10 @@ public final class AddressLimit {
   }
 
   /** Counts those orders that have an address but no record yet, even above the limit. */
-  void countMissing(EventMetadata home, LimitedEvent event, List<OrderView> wanted)
+  void countMissing(EventMetadata home, LimitedEvent event, List<OrderView> wantedOrders)
       throws InterruptedException {
-    for (List<OrderView> batch : wanted.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+    for (List<OrderView> batch :
+        wantedOrders.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
       while (!CommandDispatcher.tryRun(
           () -> personalData.apply(missingRecords(home, event, batch)), Rejection.PAPER_CHANGED)) {
         personalData.catchUp(home.workspace());
@@ -166,7 +173,7 @@ public final class AddressLimit {
       EventMetadata home, LimitedEvent event, List<OrderView> batch) {
     String workspace = home.workspace();
     Map<String, Integer> lastNumbers = new HashMap<>();
-    Map<String, Set<String>> counted = new HashMap<>();
+    Map<String, Set<String>> countedOrders = new HashMap<>();
     List<PersonalDataChange> changes = new ArrayList<>();
     for (OrderView order : batch) {
       String reference = order.reference();
@@ -177,7 +184,9 @@ public final class AddressLimit {
       }
       String prefix = keyPrefix(home, event, mail);
       List<PersonalDataRecord> records = personalData.records(workspace, KIND, prefix);
-      if (!counted.computeIfAbsent(prefix, _ -> orderReferences(records)).contains(reference)) {
+      if (!countedOrders
+          .computeIfAbsent(prefix, _ -> orderReferences(records))
+          .contains(reference)) {
         int number = lastNumbers.merge(prefix, nextNumber(prefix, records), (last, _) -> last + 1);
         changes.add(
             KIND.put(

@@ -124,7 +124,7 @@ final class AttendeeEndpoints {
           .flatMap(order -> Stream.ofNullable(buyerOf(order)))
           .flatMap(buyer -> buyer.checkoutOrNone().answers().stream())
           .forEach(answer -> questions.putIfAbsent(answer.key(), answer.question()));
-      Stream<String> fixed =
+      Stream<String> fixedColumns =
           Stream.of(
               "name",
               "email",
@@ -139,7 +139,8 @@ final class AttendeeEndpoints {
               "language",
               "marketing consent" + table.timeZoneSuffix(),
               "terms accepted" + table.timeZoneSuffix());
-      table.headerRow(Stream.concat(fixed, questions.values().stream()).toArray(String[]::new));
+      table.headerRow(
+          Stream.concat(fixedColumns, questions.values().stream()).toArray(String[]::new));
     }
 
     private @Nullable Buyer buyerOf(OrderView order) {
@@ -171,23 +172,29 @@ final class AttendeeEndpoints {
     }
 
     /**
-     * @param received one of the tickets if a recipient holds them, to whom the buyer's answers do
-     *     not apply
+     * @param receivedTicket one of the tickets if a recipient holds them, to whom the buyer's
+     *     answers do not apply
      */
     private void writeRow(
         OrderView order,
         @Nullable Buyer orderedBy,
         OrderLine tickets,
-        @Nullable HeldTicket received) {
+        @Nullable HeldTicket receivedTicket) {
       if (tickets.event() != event.number()) {
         return;
       }
       Line line = mapper.mapLines(List.of(tickets)).getFirst();
-      Buyer buyer = received == null ? orderedBy : null;
+      Buyer buyer = receivedTicket == null ? orderedBy : null;
       CheckoutRecord checkout = buyer == null ? CheckoutRecord.NONE : buyer.checkoutOrNone();
       table
-          .cell(received != null ? received.recipientName() : buyer == null ? "" : buyer.name())
-          .cell(received != null ? received.recipientMail() : buyer == null ? "" : buyer.mail())
+          .cell(
+              receivedTicket != null
+                  ? receivedTicket.recipientName()
+                  : buyer == null ? "" : buyer.name())
+          .cell(
+              receivedTicket != null
+                  ? receivedTicket.recipientMail()
+                  : buyer == null ? "" : buyer.mail())
           .cell(order.reference())
           .cell(order.awaitsPayment() ? "awaiting payment" : order.isFree() ? "free" : "paid")
           .cell(line.ticketTypeName())
@@ -198,7 +205,7 @@ final class AttendeeEndpoints {
           .timeCell(order.openedWallMillis())
           .cell(buyer == null ? "" : buyer.language());
       writeTime(
-          received == null && MarketingConsents.isVerified(order, buyer)
+          receivedTicket == null && MarketingConsents.isVerified(order, buyer)
               ? consents.givenAt(order.workspace(), order.group(), order.reference())
               : null);
       writeTime(checkout.termsAcceptedAt());

@@ -39,7 +39,8 @@ public final class CheckoutEndpoints {
             events,
             store,
             this::validateSettings,
-            (_, event, kept) -> ApiResponse.json(200, kept.record().withDefaultsOf(event.mode())),
+            (_, event, document) ->
+                ApiResponse.json(200, document.record().withDefaultsOf(event.mode())),
             time)
         .routes("/v1/events/{event}/checkout", RouteAccess.OPEN, CheckoutSettings.class);
   }

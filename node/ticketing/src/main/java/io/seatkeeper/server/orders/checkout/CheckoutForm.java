@@ -35,8 +35,9 @@ public final class CheckoutForm {
 
   /** The record after a request; what the request omits stays as it was. */
   public CheckoutRecord applyRequest(LoadedOrder order, NewBuyer request, CheckoutRecord before) {
-    Map<String, String> typed = request.answers();
-    List<CheckoutAnswer> answers = typed == null ? before.answers() : validateAnswers(order, typed);
+    Map<String, String> inputs = request.answers();
+    List<CheckoutAnswer> answers =
+        inputs == null ? before.answers() : validateAnswers(order, inputs);
     String terms =
         Objects.requireNonNullElse(sellers.sellerOf(order.event().workspace()).terms(), "");
     Boolean accepts = request.acceptsTerms();

@@ -146,15 +146,18 @@ public final class CheckoutGuard {
   boolean isWithinLimit(LoadedOrder order, String mail) {
     return limitedEvents(order).stream()
         .allMatch(
-            each ->
-                limit.usedQuantity(order.event(), each, mail) + each.orderedIn(order.order())
-                    <= each.limit());
+            limitedEvent ->
+                limit.usedQuantity(order.event(), limitedEvent, mail)
+                        + limitedEvent.orderedIn(order.order())
+                    <= limitedEvent.limit());
   }
 
   /** Whether an address can still buy so many tickets for an event. */
   public boolean isWithinLimit(EventMetadata event, String mail, int tickets) {
     return AddressLimit.limitedEvents(event, List.of(event.number())).stream()
-        .allMatch(each -> limit.usedQuantity(event, each, mail) + tickets <= each.limit());
+        .allMatch(
+            limitedEvent ->
+                limit.usedQuantity(event, limitedEvent, mail) + tickets <= limitedEvent.limit());
   }
 
   /**

@@ -92,9 +92,11 @@ public final class MarketingConsents {
   }
 
   private @Nullable Consent find(String workspace, String group, String order) {
-    PersonalDataRecord given = personalData.record(workspace, KIND, GIVEN + order + "/" + group);
+    PersonalDataRecord consent = personalData.record(workspace, KIND, GIVEN + order + "/" + group);
     PersonalDataRecord record =
-        given == null ? personalData.record(workspace, KIND, PENDING + order + "/" + group) : given;
+        consent == null
+            ? personalData.record(workspace, KIND, PENDING + order + "/" + group)
+            : consent;
     return record == null ? null : KIND.parse(record);
   }
 
@@ -201,13 +203,15 @@ public final class MarketingConsents {
     if (personalData.fences().isFenced(EventDirectory.groupOf(consent.event))) {
       return List.of();
     }
-    LoadedOrder found = orders.findOrNull(workspace, consent.event, consent.order);
+    LoadedOrder loadedOrder = orders.findOrNull(workspace, consent.event, consent.order);
     StoredBuyer storedBuyer = buyerOf(workspace, consent);
     if (storedBuyer == null) {
       return List.of(KIND.erase(workspace, record.key(), record.revision()));
     }
     byte[] bytes = record.bytes().toArray();
-    if (found == null || !found.isBought() || !isVerified(found.order(), storedBuyer.buyer())) {
+    if (loadedOrder == null
+        || !loadedOrder.isBought()
+        || !isVerified(loadedOrder.order(), storedBuyer.buyer())) {
       return record.endsWallMillis() == storedBuyer.endsWallMillis()
           ? List.of()
           : List.of(

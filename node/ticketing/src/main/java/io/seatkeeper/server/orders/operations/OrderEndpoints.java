@@ -133,12 +133,13 @@ public final class OrderEndpoints {
   private OrderService.LoadedOrder findByReturnToken(
       Exchange exchange, String reference, String token) {
     EventMetadata event = orderService.findEvent(exchange, reference);
-    OrderService.LoadedOrder found =
+    OrderService.LoadedOrder loadedOrder =
         orderService.keysOf(event).isReturnToken(event.group(), reference, token)
             ? orderService.find(event, reference)
             : null;
-    if (found == null
-        || found.logMillis() - found.order().payByLogMillis() > RETURN_TOKEN_GRACE.toMillis()) {
+    if (loadedOrder == null
+        || loadedOrder.logMillis() - loadedOrder.order().payByLogMillis()
+            > RETURN_TOKEN_GRACE.toMillis()) {
       throw Problem.of(
               ProblemCode.ORDER_KEY_NEEDED,
               "Send the order's returnToken, which ends an hour after the payment deadline. After"
@@ -146,7 +147,7 @@ public final class OrderEndpoints {
           .withField("key")
           .toException();
     }
-    return found;
+    return loadedOrder;
   }
 
   private ApiResponse cancel(Exchange exchange) throws InterruptedException {
@@ -172,12 +173,13 @@ public final class OrderEndpoints {
     String reference = OrderAccess.pathReference(exchange);
     EventMetadata metadata = orderService.findEvent(exchange, reference);
     orderAccess.authorise(metadata, reference, exchange.credential(), body.key());
-    OrderService.LoadedOrder found = orderService.findLatest(metadata, reference);
-    if (OfflinePayment.deferredOf(found.order()) == null) {
-      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, found.order().state().name())
+    OrderService.LoadedOrder loadedOrder = orderService.findLatest(metadata, reference);
+    if (OfflinePayment.deferredOf(loadedOrder.order()) == null) {
+      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, loadedOrder.order().state().name())
           .toException();
     }
-    return orderResponse(exchange, 200, metadata, reference, operations.voidPayment(found, null));
+    return orderResponse(
+        exchange, 200, metadata, reference, operations.voidPayment(loadedOrder, null));
   }
 
   private ApiResponse orderResponse(

@@ -391,11 +391,12 @@ public final class OrderOperations {
    * @param payment the reference to confirm it with, unless it is free
    */
   public static OrderCommand closingCommand(
-      int event, OrderView openOrder, OrderView later, String payment) {
-    if (later.state() == OrderState.FAILED) {
+      int event, OrderView openOrder, OrderView laterOrder, String payment) {
+    if (laterOrder.state() == OrderState.FAILED) {
       return new FailOrder(event, openOrder.reference());
     }
-    if ((later.payment().isEmpty() && !later.state().isBooked()) || OrderPayment.isLate(later)) {
+    if ((laterOrder.payment().isEmpty() && !laterOrder.state().isBooked())
+        || OrderPayment.isLate(laterOrder)) {
       return new CancelOrder(event, openOrder.reference());
     }
     return new ConfirmOrder(event, openOrder.reference(), openOrder.isFree() ? "" : payment);

@@ -91,15 +91,17 @@ record PurchaseEndpoint(
                 ? spec.items()
                 : List.of(new OrderItem(event.number(), 0, best.count(), type)),
             (shard, openOrder) -> new StartPurchase(hold.apply(shard), openOrder, type));
-    OrderService.LoadedOrder found = orders.find(event, ((OrderOpened) reply.outcome()).order());
+    OrderService.LoadedOrder loadedOrder =
+        orders.find(event, ((OrderOpened) reply.outcome()).order());
     Order order =
         queueStatus.withPosition(
-            event.key(), found.toBody(exchange, exchange.credential().secret()));
-    long remaining = tokenRemainingMillis(found);
+            event.key(), loadedOrder.toBody(exchange, exchange.credential().secret()));
+    long remaining = tokenRemainingMillis(loadedOrder);
     boolean late = givenToken == null && (reply.repeated() || remaining == 0);
-    HoldToken shown = late ? tokens.limitLifetime(exchange.credential(), token, remaining) : token;
+    HoldToken shownToken =
+        late ? tokens.limitLifetime(exchange.credential(), token, remaining) : token;
     return CommandDispatcher.withCausalToken(
-        ApiResponse.json(201, new StartedPurchase(shown.text(), remaining, order)), reply);
+        ApiResponse.json(201, new StartedPurchase(shownToken.text(), remaining, order)), reply);
   }
 
   private static void validate(NewPurchase body) {
@@ -140,10 +142,11 @@ record PurchaseEndpoint(
         event.number(), Arrays.copyOf(objects, count), Arrays.copyOf(quantities, count));
   }
 
-  private static long tokenRemainingMillis(OrderService.LoadedOrder found) {
-    TokenView token = found.event().shard().read(view -> view.token(found.order().token()));
+  private static long tokenRemainingMillis(OrderService.LoadedOrder loadedOrder) {
+    TokenView token =
+        loadedOrder.event().shard().read(view -> view.token(loadedOrder.order().token()));
     return token == null || token.ended()
         ? 0
-        : Math.max(0, token.deadlineLogMillis() - found.logMillis());
+        : Math.max(0, token.deadlineLogMillis() - loadedOrder.logMillis());
   }
 }

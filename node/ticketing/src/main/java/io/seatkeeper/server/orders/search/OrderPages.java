@@ -71,10 +71,10 @@ public final class OrderPages {
       Function<OrderView, @Nullable String> position) {
     String next = rows.size() > limit ? rows.get(limit - 1).position : null;
     SortedMap<String, LocatedOrder> page = new TreeMap<>();
-    for (LocatedOrder each : orderIndex.read(rows.stream().limit(limit).map(Row::key).toList())) {
-      String cursor = position.apply(each.order());
+    for (LocatedOrder order : orderIndex.read(rows.stream().limit(limit).map(Row::key).toList())) {
+      String cursor = position.apply(order.order());
       if (cursor != null && (next == null || cursor.compareTo(next) <= 0)) {
-        page.put(cursor, each);
+        page.put(cursor, order);
       }
     }
     OrderKeys keys = orderService.keysOf(exchange.credential().workspace());
@@ -113,7 +113,9 @@ public final class OrderPages {
                 order ->
                     Stream.ofNullable(
                         personalData.buyer(order.workspace(), order.group(), order.reference())))
-            .map(kept -> new BuyerName(kept.buyer().order(), kept.buyer().name()))
+            .map(
+                storedBuyer ->
+                    new BuyerName(storedBuyer.buyer().order(), storedBuyer.buyer().name()))
             .filter(buyer -> !buyer.name().isEmpty())
             .toList();
     return names.isEmpty() ? null : names;

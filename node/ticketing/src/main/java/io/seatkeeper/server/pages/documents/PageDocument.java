@@ -100,8 +100,9 @@ public final class PageDocument {
   }
 
   private String readSource() {
-    byte[] newer = liveReload.read(file);
-    return new String(newer == null ? WebLibrary.read(StaticFiles.PAGE + file) : newer, UTF_8);
+    byte[] newSource = liveReload.read(file);
+    return new String(
+        newSource == null ? WebLibrary.read(StaticFiles.PAGE + file) : newSource, UTF_8);
   }
 
   private static PageFile shippedFile(String path) {

@@ -124,7 +124,9 @@ public final class EmbedHandler implements Handler<HttpServerRequest> {
     return Content.notice(
         403,
         words.text("shows.embedDenied"),
-        site.map(named -> words.text("shows.embedDeniedHint").replace("{site}", named.canonical()))
+        site.map(
+                website ->
+                    words.text("shows.embedDeniedHint").replace("{site}", website.canonical()))
             .orElseGet(() -> words.text("shows.embedNoSiteHint")));
   }
 

@@ -23,12 +23,13 @@ record BundledFiles(Map<String, PageFile> standalone, Map<String, PageFile> chun
   private static final String CONTENTS = "contents.txt";
   private static final String ALONE = "alone/";
 
-  static BundledFiles of(Map<String, PageFile> own) {
+  static BundledFiles of(Map<String, PageFile> ownFiles) {
     BundledFiles files = new BundledFiles(new HashMap<>(), new HashMap<>());
     if (BundledFiles.class.getResource(FOLDER + CONTENTS) == null) {
       return files;
     }
-    for (String name : currentNames(new String(WebLibrary.read(FOLDER + CONTENTS), UTF_8), own)) {
+    for (String name :
+        currentNames(new String(WebLibrary.read(FOLDER + CONTENTS), UTF_8), ownFiles)) {
       (name.startsWith(ALONE) ? files.standalone : files.chunks)
           .put(
               StaticFiles.PAGE + name.substring(name.indexOf('/') + 1),

@@ -49,8 +49,9 @@ public record StaticFiles(String folder, Map<String, PageFile> files) {
   }
 
   private static String contentHash(Map<String, PageFile> sortedFiles) {
-    StringBuilder all = new StringBuilder();
-    sortedFiles.forEach((path, file) -> all.append(path).append(file.etag()));
-    return HexFormat.of().formatHex(PageFile.sha256(all.toString().getBytes(UTF_8)), 0, NAME_BYTES);
+    StringBuilder text = new StringBuilder();
+    sortedFiles.forEach((path, file) -> text.append(path).append(file.etag()));
+    return HexFormat.of()
+        .formatHex(PageFile.sha256(text.toString().getBytes(UTF_8)), 0, NAME_BYTES);
   }
 }

@@ -142,7 +142,8 @@ public final class EventListingCache implements EventListingSource {
           new Lookup(
               events
                   .findAsync(WorkspaceScope.any(), event)
-                  .thenApplyAsync(found -> found.flatMap(this::readOne), Thread::startVirtualThread)
+                  .thenApplyAsync(
+                      metadata -> metadata.flatMap(this::readOne), Thread::startVirtualThread)
                   .toCompletableFuture(),
               time.nanos(),
               writes);
@@ -238,20 +239,28 @@ public final class EventListingCache implements EventListingSource {
     Letterhead letterhead = profiles.letterhead(event.workspace());
     List<String> hiddenTypes = codes.get(event).hidden();
     CalledOff cancellation = cancellations.find(event.workspace(), key);
-    LegalPages legal = sellers.get(event.workspace(), "workspace").record();
+    LegalPages legalPages = sellers.get(event.workspace(), "workspace").record();
     boolean closed = onlineSale.isClosed(event);
     return event
         .shard()
         .read(
             view -> {
-              EventView seen = view.event(event.number());
-              if (seen == null || seen.sale().isUnannounced()) {
+              EventView eventView = view.event(event.number());
+              if (eventView == null || eventView.sale().isUnannounced()) {
                 return null;
               }
               Prices prices =
-                  TierAvailability.of(seen, time.millis()).advertisedPrices(hiddenTypes);
+                  TierAvailability.of(eventView, time.millis()).advertisedPrices(hiddenTypes);
               return new PricedListing(
-                  toListing(seen, details, cancellation, closed, prices, listed, letterhead, legal),
+                  toListing(
+                      eventView,
+                      details,
+                      cancellation,
+                      closed,
+                      prices,
+                      listed,
+                      letterhead,
+                      legalPages),
                   prices);
             });
   }

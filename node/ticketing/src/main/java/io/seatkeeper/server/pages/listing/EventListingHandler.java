@@ -148,9 +148,10 @@ public final class EventListingHandler {
   }
 
   private static void withListings(
-      CompletionStage<List<PublicEventListing>> listings, Consumer<List<PublicEventListing>> then) {
+      CompletionStage<List<PublicEventListing>> listings,
+      Consumer<List<PublicEventListing>> callback) {
     Future.fromCompletionStage(listings, Vertx.currentContext())
-        .onComplete(result -> then.accept(result.succeeded() ? result.result() : List.of()));
+        .onComplete(result -> callback.accept(result.succeeded() ? result.result() : List.of()));
   }
 
   private static void send(HttpServerRequest request, String type, byte[] body) {

@@ -162,7 +162,8 @@ public final class DisputeStore implements DisputeSink {
   }
 
   public boolean isUndecided(String workspace, String group, String order) {
-    return index.disputesOf(workspace, group, order).stream().anyMatch(each -> !each.isClosed());
+    return index.disputesOf(workspace, group, order).stream()
+        .anyMatch(dispute -> !dispute.isClosed());
   }
 
   /** The last time at which an order had an undecided dispute, which may be now; 0 for never. */
@@ -275,8 +276,9 @@ public final class DisputeStore implements DisputeSink {
 
   /** An event's key may have passed to another workspace since the order was paid. */
   private @Nullable String workspaceOf(OrderName order) {
-    List<EventArchive.PastEvent> deleted = archive.findDeleted(WorkspaceScope.any(), order.event());
-    for (EventArchive.PastEvent event : deleted) {
+    List<EventArchive.PastEvent> deletedEvents =
+        archive.findDeleted(WorkspaceScope.any(), order.event());
+    for (EventArchive.PastEvent event : deletedEvents) {
       if (event.order(order.reference()) != null) {
         return event.name().workspace();
       }
@@ -287,7 +289,7 @@ public final class DisputeStore implements DisputeSink {
       if (e.problem().status() != 404) {
         throw e;
       }
-      return deleted.isEmpty() ? null : deleted.getFirst().name().workspace();
+      return deletedEvents.isEmpty() ? null : deletedEvents.getFirst().name().workspace();
     }
   }
 
@@ -295,9 +297,10 @@ public final class DisputeStore implements DisputeSink {
     String oldest = time.instant().minus(RETENTION).toString();
     for (Map.Entry<String, Versioned<KeptDispute>> document :
         documents.list(workspace).entrySet()) {
-      KeptDispute kept = document.getValue().record();
-      if (kept.isClosed()
-          && Objects.requireNonNullElse(kept.closedAt(), kept.openedAt()).compareTo(oldest) < 0) {
+      KeptDispute dispute = document.getValue().record();
+      if (dispute.isClosed()
+          && Objects.requireNonNullElse(dispute.closedAt(), dispute.openedAt()).compareTo(oldest)
+              < 0) {
         documents.delete(workspace, document.getKey());
       }
     }

@@ -50,9 +50,12 @@ public record EnabledMethods(
   }
 
   /** Another choice, without a new check. */
-  public EnabledMethods withMethods(List<String> chosen) {
+  public EnabledMethods withMethods(List<String> chosenMethods) {
     return new EnabledMethods(
-        chosen, account, country, suspended.stream().filter(chosen::contains).toList());
+        chosenMethods,
+        account,
+        country,
+        suspended.stream().filter(chosenMethods::contains).toList());
   }
 
   /** The same choice after a check. */

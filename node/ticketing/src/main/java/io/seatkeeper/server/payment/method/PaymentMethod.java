@@ -76,7 +76,9 @@ public enum PaymentMethod {
     String domestic = KLARNA_DOMESTIC.get(country);
     return domestic != null
         ? List.of(domestic)
-        : currencies().stream().filter(each -> !KLARNA_DOMESTIC.containsValue(each)).toList();
+        : currencies().stream()
+            .filter(currency -> !KLARNA_DOMESTIC.containsValue(currency))
+            .toList();
   }
 
   /** Whether an account in a country can take a currency with it. */

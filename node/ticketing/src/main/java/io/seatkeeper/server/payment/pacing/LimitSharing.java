@@ -60,7 +60,8 @@ public final class LimitSharing {
       demand.forEach(
           (key, ownDemand) -> {
             if (key.startsWith(prefix(mode))) {
-              List<Double> rest = others.stream().map(each -> each.getOrDefault(key, 0.0)).toList();
+              List<Double> rest =
+                  others.stream().map(other -> other.getOrDefault(key, 0.0)).toList();
               shares.put(key.substring(prefix(mode).length()), share(ownDemand, rest, capacity));
             }
           });

@@ -48,10 +48,10 @@ public final class PayLaterBooker {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when it cannot be paid that way
    */
-  public void book(OrderService.LoadedOrder found, Way way, RequestKey key)
+  public void book(OrderService.LoadedOrder loadedOrder, Way way, RequestKey key)
       throws InterruptedException {
-    EventMetadata metadata = found.event();
-    OrderView order = found.order();
+    EventMetadata metadata = loadedOrder.event();
+    OrderView order = loadedOrder.order();
     if (order.state() != OrderState.OPEN) {
       return;
     }
@@ -80,7 +80,7 @@ public final class PayLaterBooker {
     String payment = OfflinePayment.dueBy(way, until.toEpochMilli(), order.reference()).reference();
     // Another request for the order may have been quicker: how it was paid then counts.
     CommandDispatcher.tryRun(
-        () -> operations.confirm(found, payment, key), Rejection.PAYMENT_DIFFERS);
+        () -> operations.confirm(loadedOrder, payment, key), Rejection.PAYMENT_DIFFERS);
     // The buyer may have begun with a card before.
     payments.reconcileLater(new OrderName(metadata.key(), order.reference()));
   }

@@ -214,12 +214,13 @@ public final class PaymentProcessor implements AutoCloseable {
     if (context != null && isPollDeferred(name, context)) {
       return ReconcileResult.RECONCILED;
     }
-    OfflinePayment own = context == null ? null : OfflinePayment.of(context.order());
-    if (context == null || own == null) {
+    OfflinePayment offlinePayment = context == null ? null : OfflinePayment.of(context.order());
+    if (context == null || offlinePayment == null) {
       return reconcileWithProvider(name);
     }
-    if (!own.method().isDeferred() && AWAITS_RECORD.contains(context.order().state())) {
-      submitWithRetry(name, (event, order) -> new RecordPayment(event, order, own.reference()));
+    if (!offlinePayment.method().isDeferred() && AWAITS_RECORD.contains(context.order().state())) {
+      submitWithRetry(
+          name, (event, order) -> new RecordPayment(event, order, offlinePayment.reference()));
     }
     return context.order().annotations().attempt().isNone()
         ? ReconcileResult.NO_PAYMENT

@@ -79,7 +79,8 @@ final class PendingPaymentChecks implements AutoCloseable {
         hint.drainPermits();
         if (!tryCheck(order)) {
           failures = hinted ? 1 : failures + 1;
-        } else if (hints.computeIfPresent(order, (_, own) -> keepIfSignalled(own)) == null) {
+        } else if (hints.computeIfPresent(order, (_, semaphore) -> keepIfSignalled(semaphore))
+            == null) {
           return;
         }
       }

@@ -61,12 +61,14 @@ final class PriceDifferencePayments {
       PriceDifferencePaymentAttempt attempt =
           PriceDifferencePaymentAttempt.of(context.order(), tries);
       Charge charge = chargeFor(order, context, attempt);
-      Standing known = calls.call(() -> provider.find(charge));
-      if (known instanceof Declined || known instanceof GivenUp || known instanceof Returned) {
+      Standing standing = calls.call(() -> provider.find(charge));
+      if (standing instanceof Declined
+          || standing instanceof GivenUp
+          || standing instanceof Returned) {
         continue;
       }
-      boolean taken = known instanceof Authorised || known instanceof Taken;
-      Standing now = taken ? known : calls.call(() -> provider.authorise(charge, card));
+      boolean taken = standing instanceof Authorised || standing instanceof Taken;
+      Standing now = taken ? standing : calls.call(() -> provider.authorise(charge, card));
       // Another node knows that this try was declined, and its provider gave it up.
       if (!(now instanceof GivenUp)) {
         return runSteps(charge, attempt, provider, now, key);

@@ -67,10 +67,10 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
   }
 
   @Override
-  public void payment(OrderName order, Standing seen) {
+  public void payment(OrderName order, Standing standing) {
     PeriodicTask.after(
         time,
-        completesRedirect(order, seen) ? 0 : GRACE_MILLIS,
+        completesRedirect(order, standing) ? 0 : GRACE_MILLIS,
         () -> {
           try {
             if (orders.isInAnotherCell(order)) {
@@ -78,7 +78,8 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
             }
             OrderContext context = orders.find(order);
             if (context == null
-                || NextPaymentStep.decide(context.order(), seen) != NextPaymentStep.Step.NOTHING) {
+                || NextPaymentStep.decide(context.order(), standing)
+                    != NextPaymentStep.Step.NOTHING) {
               reconcileLater.accept(order);
             }
           } catch (ProblemException e) {

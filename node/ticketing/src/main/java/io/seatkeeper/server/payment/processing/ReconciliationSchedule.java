@@ -223,15 +223,16 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   }
 
   /** Schedules an order's next check, unless the order has changed in the meantime. */
-  void reschedule(DueCheck due, PaymentProcessor.ReconcileResult result) {
-    if (!due.equals(current.get(due.ref()))) {
+  void reschedule(DueCheck check, PaymentProcessor.ReconcileResult result) {
+    if (!check.equals(current.get(check.ref()))) {
       return;
     }
     switch (result) {
-      case NO_PAYMENT -> current.remove(due.ref(), due);
-      case UNKNOWN -> scheduleNext(due, due.checks, due.failures + 1);
-      case ON_HOLD -> scheduleNext(due, due.checks, Math.min(due.failures + 1, MAX_DOUBLINGS));
-      case RECONCILED -> scheduleNext(due, due.checks + 1, 0);
+      case NO_PAYMENT -> current.remove(check.ref(), check);
+      case UNKNOWN -> scheduleNext(check, check.checks, check.failures + 1);
+      case ON_HOLD ->
+          scheduleNext(check, check.checks, Math.min(check.failures + 1, MAX_DOUBLINGS));
+      case RECONCILED -> scheduleNext(check, check.checks + 1, 0);
     }
   }
 

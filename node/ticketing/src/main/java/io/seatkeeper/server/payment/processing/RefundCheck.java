@@ -91,10 +91,12 @@ final class RefundCheck {
         && !order.annotations().failedRefunds().contains(refund.refund());
   }
 
-  private static Step failureStep(OrderView order, MadeRefund made) {
+  private static Step failureStep(OrderView order, MadeRefund refund) {
     LOG.warn(
-        "Refund {} of order {} failed; the money is owed again", made.refund(), order.reference());
-    return (event, reference) -> new RecordRefundFailure(event, reference, made.refund());
+        "Refund {} of order {} failed; the money is owed again",
+        refund.refund(),
+        order.reference());
+    return (event, reference) -> new RecordRefundFailure(event, reference, refund.refund());
   }
 
   /** Records a duplicate payment whose immediate refund failed, so that it becomes due. */
@@ -110,20 +112,21 @@ final class RefundCheck {
   }
 
   /** Records a refund that was pending, or was made directly at the provider. */
-  private static @Nullable Step refundStep(OrderView order, String payment, MadeRefund made) {
-    long due = order.refundDueOf(payment);
-    if (due == 0) {
+  private static @Nullable Step refundStep(OrderView order, String payment, MadeRefund refund) {
+    long amountDue = order.refundDueOf(payment);
+    if (amountDue == 0) {
       boolean known = payment.equals(order.payment()) || order.extraPaymentAmount(payment) > 0;
       if (known && order.state().isBooked()) {
         LOG.warn(
             "The provider made refund {} for order {}, where none is due; the order keeps its"
                 + " tickets until it is cancelled",
-            made.refund(),
+            refund.refund(),
             order.reference());
       }
       return null;
     }
     return (event, reference) ->
-        new RecordRefund(event, reference, made.refund(), payment, Math.min(due, made.amount()));
+        new RecordRefund(
+            event, reference, refund.refund(), payment, Math.min(amountDue, refund.amount()));
   }
 }

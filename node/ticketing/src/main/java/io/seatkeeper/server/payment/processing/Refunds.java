@@ -85,7 +85,9 @@ final class Refunds {
     }
     OrderView order = context.order();
     List<String> payments =
-        order.paymentsToRefund().stream().filter(each -> obstacle(context, each) == null).toList();
+        order.paymentsToRefund().stream()
+            .filter(candidate -> obstacle(context, candidate) == null)
+            .toList();
     PaymentProvider provider = providers.of(context.mode());
     if (payments.isEmpty() || provider == null) {
       rejectUnlessRefunded(name, context);
@@ -189,11 +191,12 @@ final class Refunds {
     List<MadeRefund> result = new ArrayList<>();
     for (String payment : first.order().paymentsToRefund()) {
       if (provider != null && OfflinePayment.of(payment, name.reference()) == null) {
-        List<MadeRefund> made = calls.call(() -> provider.refunds(first.toCharge(name), payment));
+        List<MadeRefund> providerRefunds =
+            calls.call(() -> provider.refunds(first.toCharge(name), payment));
         if (!orders.isOnHold(name)) {
-          check.recordOutcomes(name, payment, made);
+          check.recordOutcomes(name, payment, providerRefunds);
         }
-        result.addAll(made);
+        result.addAll(providerRefunds);
       }
     }
     OrderContext now = Objects.requireNonNullElse(orders.find(name), first);
@@ -241,11 +244,11 @@ final class Refunds {
    */
   private boolean refundParts(OrderName name, String payment, PaymentProvider provider)
       throws InterruptedException {
-    List<MadeRefund> pending = new ArrayList<>();
+    List<MadeRefund> pendingRefunds = new ArrayList<>();
     for (int parts = 0; parts < MAX_PARTS; parts++) {
       OrderContext context = findLatest(name);
       long amountDue = context.order().refundDueOf(payment);
-      long shortfall = amountDue - unrecordedAmount(context.order(), pending);
+      long shortfall = amountDue - unrecordedAmount(context.order(), pendingRefunds);
       if (shortfall <= 0) {
         return amountDue == 0;
       }
@@ -254,22 +257,25 @@ final class Refunds {
                   context.order().refunds().stream()
                       .filter(refund -> refund.payment().equals(payment))
                       .map(OrderLedger.Refund::refund),
-                  pending.stream().map(MadeRefund::refund))
+                  pendingRefunds.stream().map(MadeRefund::refund))
               .collect(Collectors.toUnmodifiableSet());
       Charge charge = context.toCharge(name).withPayment(payment);
       PartRefund part = calls.call(() -> provider.refundPart(charge, shortfall, knownRefunds));
       if (part == null) {
-        throw pending.isEmpty() ? RefundObstacle.UNSUPPORTED.toException() : refundPendingProblem();
+        throw pendingRefunds.isEmpty()
+            ? RefundObstacle.UNSUPPORTED.toException()
+            : refundPendingProblem();
       }
       if (part.finished()) {
         long amount = Math.min(part.amount(), amountDue);
         recordRefund(
             name, (event, order) -> new RecordRefund(event, order, part.refund(), payment, amount));
       } else {
-        pending.add(new MadeRefund(part.refund(), part.amount(), MadeRefund.State.UNDER_WAY));
+        pendingRefunds.add(
+            new MadeRefund(part.refund(), part.amount(), MadeRefund.State.UNDER_WAY));
       }
     }
-    return pending.isEmpty();
+    return pendingRefunds.isEmpty();
   }
 
   private void recordRefund(OrderName name, PaymentOrderAccess.Step step)

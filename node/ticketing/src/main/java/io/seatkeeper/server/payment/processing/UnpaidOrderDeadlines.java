@@ -89,11 +89,12 @@ final class UnpaidOrderDeadlines extends LeaderOrderTracker {
     return unpaidOrders;
   }
 
-  private static void addIfUnpaid(List<UnpaidOrder> found, EventView event, OrderView order) {
+  private static void addIfUnpaid(
+      List<UnpaidOrder> unpaidOrders, EventView event, OrderView order) {
     OfflinePayment payment =
         order.state() == OrderState.CONFIRMED ? OfflinePayment.of(order) : null;
     if (payment != null && payment.method().isDeferred()) {
-      found.add(
+      unpaidOrders.add(
           new UnpaidOrder(
               new OrderName(event.key(), order.reference()), payment.deadlineMillis(order)));
     }

@@ -83,13 +83,17 @@ final class AccountErrorCounter {
     LOG.error("{} cannot be paid. {} Correct the prices.", order, fault);
   }
 
-  private void countAndLog(String what, StripeException e) {
+  private void countAndLog(String subject, StripeException e) {
     count.incrementAndGet();
     long now = time.nanos();
     long before = loggedNanos.get();
     if (now - before >= QUIET_NANOS && loggedNanos.compareAndSet(before, now)) {
       LOG.error(
-          "{}: {} (HTTP {}, request {})", what, e.getCode(), e.getStatusCode(), e.getRequestId());
+          "{}: {} (HTTP {}, request {})",
+          subject,
+          e.getCode(),
+          e.getStatusCode(),
+          e.getRequestId());
     }
   }
 

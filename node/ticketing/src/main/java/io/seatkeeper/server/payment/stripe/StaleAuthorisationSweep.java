@@ -106,9 +106,12 @@ final class StaleAuthorisationSweep {
   private void reportAuthorised(Consumer<OrderName> listener, PaymentIntent intent) {
     OrderName name = orderNameOf(intent);
     if (name != null) {
-      CachedPayment its = cache.get(name);
+      CachedPayment cacheEntry = cache.get(name);
       notifyListener(
-          listener, name, intent, its == null || !(its.standing() instanceof Authorised));
+          listener,
+          name,
+          intent,
+          cacheEntry == null || !(cacheEntry.standing() instanceof Authorised));
     }
   }
 

@@ -100,8 +100,11 @@ final class StripeAccount implements MerchantAccount {
             () -> client.v1().paymentMethodConfigurations().list(params))
         .objects("data")
         .stream()
-        .filter(each -> each.isTrue("is_default") && each.isTrue("active"))
-        .min(Comparator.comparing(each -> each.has("application") || each.has("parent")))
+        .filter(
+            configuration -> configuration.isTrue("is_default") && configuration.isTrue("active"))
+        .min(
+            Comparator.comparing(
+                configuration -> configuration.has("application") || configuration.has("parent")))
         .orElseGet(() -> new StripeFields(Map.of()));
   }
 

@@ -385,13 +385,14 @@ final class StripeApiClient {
   private <T extends HasId> List<T> fetchAllPages(
       Function<@Nullable String, Call<StripeCollection<T>>> pages)
       throws StripeException, InterruptedException {
-    List<T> all = new ArrayList<>();
+    List<T> items = new ArrayList<>();
     StripeCollection<T> page;
     do {
       page =
-          callWithRetry(Endpoint.LIST, pages.apply(all.isEmpty() ? null : all.getLast().getId()));
-      all.addAll(page.getData());
+          callWithRetry(
+              Endpoint.LIST, pages.apply(items.isEmpty() ? null : items.getLast().getId()));
+      items.addAll(page.getData());
     } while (Boolean.TRUE.equals(page.getHasMore()) && !page.getData().isEmpty());
-    return all;
+    return items;
   }
 }

@@ -116,9 +116,11 @@ final class StripeEvents {
 
   private void onPayment(StripeFields intent) {
     StripeFields metadata = intent.object("metadata");
-    OrderName its = orderOf(metadata);
+    OrderName orderName = orderOf(metadata);
     OrderName order =
-        its == null ? null : its.withDifference(metadata.text(StripeApiClient.DIFFERENCE));
+        orderName == null
+            ? null
+            : orderName.withDifference(metadata.text(StripeApiClient.DIFFERENCE));
     Standing standing = paymentStatus(intent);
     if (order == null || standing instanceof Pending) {
       return;

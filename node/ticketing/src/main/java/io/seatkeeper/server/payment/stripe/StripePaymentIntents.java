@@ -59,11 +59,12 @@ final class StripePaymentIntents {
   /**
    * Authorises a payment with a card, unless one has already been tried.
    *
-   * @param begun the ID of the order's payment; empty if none is known
+   * @param knownPayment the ID of the order's payment; empty if none is known
    */
-  Standing authorise(Charge charge, String begun, Card card, List<PaymentMethod> methods)
+  Standing authorise(Charge charge, String knownPayment, Card card, List<PaymentMethod> methods)
       throws StripeException, InterruptedException {
-    PaymentIntent intent = begun.isEmpty() ? create(charge) : client.fetchPayment(begun);
+    PaymentIntent intent =
+        knownPayment.isEmpty() ? create(charge) : client.fetchPayment(knownPayment);
     cache.invalidate(charge.name(), intent.getId());
     boolean fresh = intent.getStatus().equals(UNPAID) && intent.getLastPaymentError() == null;
     boolean mayEnd = charge.name().difference().isEmpty();

@@ -28,12 +28,15 @@ final class StripeRefunds {
    */
   @Nullable String refundRemainder(Charge charge, PaymentIntent intent)
       throws StripeException, InterruptedException {
-    List<Refund> all = client.listRefunds(intent.getId());
+    List<Refund> refunds = client.listRefunds(intent.getId());
     List<Refund> liveRefunds =
-        new ArrayList<>(all.stream().filter(one -> !hasStatus(one, "failed", "canceled")).toList());
+        new ArrayList<>(
+            refunds.stream()
+                .filter(candidate -> !hasStatus(candidate, "failed", "canceled"))
+                .toList());
     // Somebody may have returned a part in Stripe's Dashboard.
     if (liveRefunds.stream().mapToLong(Refund::getAmount).sum() < intent.getAmount()) {
-      int failedCount = all.size() - liveRefunds.size();
+      int failedCount = refunds.size() - liveRefunds.size();
       String key = charge.idempotencyId() + ":refund:" + failedCount;
       liveRefunds.addFirst(client.refund(intent.getId(), key));
     }
@@ -43,12 +46,15 @@ final class StripeRefunds {
   }
 
   /** Refunds part of a payment, or returns an existing refund that the order does not know. */
-  PartRefund refundPart(Charge charge, long amount, Set<String> known)
+  PartRefund refundPart(Charge charge, long amount, Set<String> knownRefunds)
       throws StripeException, InterruptedException {
     List<Refund> before = client.listRefunds(charge.payment());
     Refund refund =
         before.stream()
-            .filter(one -> !hasStatus(one, "failed", "canceled") && !known.contains(one.getId()))
+            .filter(
+                candidate ->
+                    !hasStatus(candidate, "failed", "canceled")
+                        && !knownRefunds.contains(candidate.getId()))
             .findFirst()
             .orElse(null);
     if (refund == null) {

@@ -101,17 +101,19 @@ public final class StripeSandboxCheck {
   /**
    * Returns whether there was no mismatch.
    *
-   * @param chosen the methods beside cards; null for all that the account has
+   * @param chosenMethods the methods beside cards; null for all that the account has
    * @param currency for cards, and for each method that takes it
    * @param approvalTime how long to wait for a person to approve each redirect; zero to only cancel
    *     them
    */
-  public boolean run(@Nullable List<PaymentMethod> chosen, String currency, Duration approvalTime)
+  public boolean run(
+      @Nullable List<PaymentMethod> chosenMethods, String currency, Duration approvalTime)
       throws InterruptedException {
     checkCards(currency);
-    if (chosen == null || !chosen.isEmpty()) {
+    if (chosenMethods == null || !chosenMethods.isEmpty()) {
       try {
-        checkMethods(chosen, provider.merchantAccount().capabilities(), currency, approvalTime);
+        checkMethods(
+            chosenMethods, provider.merchantAccount().capabilities(), currency, approvalTime);
       } catch (AccountException e) {
         report(Result.MISMATCH, "Account: " + e.getMessage());
       }
@@ -159,19 +161,20 @@ public final class StripeSandboxCheck {
   }
 
   private void checkMethods(
-      @Nullable List<PaymentMethod> chosen,
+      @Nullable List<PaymentMethod> chosenMethods,
       Capabilities account,
       String preferredCurrency,
       Duration approvalTime)
       throws InterruptedException {
     List<PaymentMethod> availableMethods = new ArrayList<>();
-    for (PaymentMethod method : chosen == null ? List.of(PaymentMethod.values()) : chosen) {
+    for (PaymentMethod method :
+        chosenMethods == null ? List.of(PaymentMethod.values()) : chosenMethods) {
       String advice = account.unavailable().get(method);
       if (advice == null) {
         availableMethods.add(method);
       } else {
         report(
-            chosen == null ? Result.SKIPPED : Result.MISMATCH,
+            chosenMethods == null ? Result.SKIPPED : Result.MISMATCH,
             method.displayName() + ": not available. " + advice);
       }
     }
@@ -183,7 +186,9 @@ public final class StripeSandboxCheck {
               ? preferredCurrency
               : method.currenciesIn(country).getFirst();
       List<PaymentMethod> form =
-          availableMethods.stream().filter(each -> each.acceptsIn(country, currency)).toList();
+          availableMethods.stream()
+              .filter(candidate -> candidate.acceptsIn(country, currency))
+              .toList();
       if (currencies.add(currency)) {
         check(
             "Card beside the methods for " + currency + ": pay and refund",
@@ -288,16 +293,18 @@ public final class StripeSandboxCheck {
       throw new ScenarioException(Result.SKIPPED, "nobody approved it in time");
     }
     Standing approval = pollWhile(Pending.class, SETTLE_TIME, () -> provider.find(charge));
-    Charge paid = charge.reserved(provider.attemptOf(charge).payment());
+    Charge paidCharge = charge.reserved(provider.attemptOf(charge).payment());
     if (method.isImmediate()) {
       expect("approval", Taken.class, approval);
     } else {
       expect("approval", Authorised.class, approval);
-      var _ = provider.capture(paid);
+      var _ = provider.capture(paidCharge);
       expect(
-          "capture", Taken.class, pollWhile(Pending.class, SETTLE_TIME, () -> provider.find(paid)));
+          "capture",
+          Taken.class,
+          pollWhile(Pending.class, SETTLE_TIME, () -> provider.find(paidCharge)));
     }
-    refund(paid);
+    refund(paidCharge);
   }
 
   private void refund(Charge paidCharge) throws InterruptedException {
@@ -318,12 +325,13 @@ public final class StripeSandboxCheck {
     expect("refund", Returned.class, result);
   }
 
-  private Standing pollWhile(Class<? extends Standing> waiting, Duration timeout, Lookup lookup)
+  private Standing pollWhile(
+      Class<? extends Standing> waitingState, Duration timeout, Lookup lookup)
       throws InterruptedException {
     TimeSource time = scheduler.time();
     long deadline = time.nanos() + timeout.toNanos();
     Standing standing = lookup.get();
-    while (waiting.isInstance(standing) && time.nanos() - deadline < 0) {
+    while (waitingState.isInstance(standing) && time.nanos() - deadline < 0) {
       time.sleepUntil(time.nanos() + POLL.toNanos());
       standing = lookup.get();
     }

@@ -87,12 +87,13 @@ public final class StripeStatement {
                     Refund::getPaymentIntent, LinkedHashMap::new, Collectors.toList()));
     for (Map.Entry<String, List<Refund>> ofPayment : refunds.entrySet()) {
       if (!intents.containsKey(ofPayment.getKey())) {
-        PaymentIntent older = client.fetchPayment(ofPayment.getKey());
+        PaymentIntent olderIntent = client.fetchPayment(ofPayment.getKey());
         boolean hasMethod =
-            StaleAuthorisationSweep.orderNameOf(older) != null
-                && older.getPaymentMethodTypes().size() > 1;
+            StaleAuthorisationSweep.orderNameOf(olderIntent) != null
+                && olderIntent.getPaymentMethodTypes().size() > 1;
         intents.put(
-            older.getId(), hasMethod ? client.fetchPaymentWithMethod(older.getId()) : older);
+            olderIntent.getId(),
+            hasMethod ? client.fetchPaymentWithMethod(olderIntent.getId()) : olderIntent);
         ofPayment.setValue(client.listRefunds(ofPayment.getKey()));
       }
     }
@@ -154,8 +155,10 @@ public final class StripeStatement {
   }
 
   private static String methodOf(PaymentIntent intent) {
-    var used = intent.getPaymentMethodObject();
-    return used == null || PaymentMethod.fromApiName(used.getType()) == null ? "" : used.getType();
+    var method = intent.getPaymentMethodObject();
+    return method == null || PaymentMethod.fromApiName(method.getType()) == null
+        ? ""
+        : method.getType();
   }
 
   private static String returnUrlOf(PaymentIntent intent) {

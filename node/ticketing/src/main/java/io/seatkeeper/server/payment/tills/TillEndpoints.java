@@ -159,34 +159,38 @@ public final class TillEndpoints {
     return settleAndRespond(exchange, metadata, till, reference);
   }
 
-  private void takePayment(LoadedOrder loadedOrder, OfflinePayment wanted, RequestKey key)
+  private void takePayment(LoadedOrder loadedOrder, OfflinePayment newPayment, RequestKey key)
       throws InterruptedException {
     OrderView order = loadedOrder.order();
     if (order.state() == OrderState.OPEN && order.isFree()) {
       operations.confirm(loadedOrder, "", key);
     } else if (order.state() == OrderState.OPEN) {
       // Unlike a shop, a clerk can still decline the money: an order that has ended is refused.
-      operations.confirm(loadedOrder, wanted.reference(), null);
+      operations.confirm(loadedOrder, newPayment.reference(), null);
       LoadedOrder confirmedOrder = orderService.find(loadedOrder.event(), order.reference());
-      operations.capture(confirmedOrder, wanted.reference(), 0, key);
+      operations.capture(confirmedOrder, newPayment.reference(), 0, key);
     } else if (order.state() == OrderState.CONFIRMED && OfflinePayment.deferredOf(order) != null) {
       tills.claimOrder(
-          order.workspace(), TillTotals.claimName(order), wanted.deadlineOrTill(), wanted.method());
+          order.workspace(),
+          TillTotals.claimName(order),
+          newPayment.deadlineOrTill(),
+          newPayment.method());
       operations.capture(loadedOrder, order.payment(), 0, key);
     } else if (order.owed() > 0) {
-      String payment = wanted.reference() + "/" + (order.corrections().payments().size() + 1);
+      String payment = newPayment.reference() + "/" + (order.corrections().payments().size() + 1);
       operations.capture(loadedOrder, payment, order.owed(), key);
-    } else if (wanted.equals(OfflinePayment.of(order))) {
+    } else if (newPayment.equals(OfflinePayment.of(order))) {
       operations.capture(loadedOrder, order.payment(), 0, key);
-    } else if (!isLastPaidAt(order, wanted)) {
+    } else if (!isLastPaidAt(order, newPayment)) {
       throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).toException();
     }
   }
 
   /** Detects a repeated request to pay the difference. */
   private static boolean isLastPaidAt(OrderView order, OfflinePayment payment) {
-    List<FurtherPayment> further = order.corrections().payments();
-    return !further.isEmpty() && further.getLast().payment().startsWith(payment.reference() + "/");
+    List<FurtherPayment> payments = order.corrections().payments();
+    return !payments.isEmpty()
+        && payments.getLast().payment().startsWith(payment.reference() + "/");
   }
 
   private ApiResponse refund(Exchange exchange) throws InterruptedException {

@@ -266,7 +266,7 @@ public final class TillStore {
    *
    * @throws ProblemException when there is none
    */
-  Till close(String workspace, String id, long counted) throws InterruptedException {
+  Till close(String workspace, String id, long countedAmount) throws InterruptedException {
     Versioned<KeptTill> record = tills.get(workspace, id);
     if (record.revision() == 0) {
       throw unknownTill(id);
@@ -279,7 +279,13 @@ public final class TillStore {
       }
       KeptTill closedTill =
           new KeptTill(
-              till.name(), till.currency(), till.change(), till.openedAt(), now(), counted, null);
+              till.name(),
+              till.currency(),
+              till.change(),
+              till.openedAt(),
+              now(),
+              countedAmount,
+              null);
       tills.store(workspace, id, record.revision(), closedTill);
     }
     if (till.sums() == null) {
@@ -299,9 +305,10 @@ public final class TillStore {
   private Empty storeTotals(TillId till) throws InterruptedException {
     while (true) {
       Versioned<KeptTill> record = tills.get(till.workspace, till.id);
-      KeptTill counted = record.record().withSums(clusterTotals.sumClosed(till.workspace, till.id));
+      KeptTill countedTill =
+          record.record().withSums(clusterTotals.sumClosed(till.workspace, till.id));
       if (CommandDispatcher.tryRun(
-          () -> tills.store(till.workspace, till.id, record.revision(), counted),
+          () -> tills.store(till.workspace, till.id, record.revision(), countedTill),
           Rejection.PAPER_CHANGED)) {
         return new Empty();
       }

@@ -226,7 +226,7 @@ public final class BuyerEndpoints {
   private boolean save(Exchange exchange, NewBuyer body, EventMetadata event, String order)
       throws InterruptedException {
     StoredBuyer before = personalData.buyer(event.workspace(), event.group(), order);
-    LoadedOrder found = reissuer.complete(orders.find(event, order), before);
+    LoadedOrder loadedOrder = reissuer.complete(orders.find(event, order), before);
     String name = NormalizedText.stripInvisible(stripOrEmpty(body.name()));
     String mail = MailAddress.parseOptional(stripOrEmpty(body.mail()), "/mail");
     if (NormalizedText.hasControls(name)) {
@@ -237,12 +237,12 @@ public final class BuyerEndpoints {
     if (anonymous
         && before != null
         && !(before.buyer().name() + before.buyer().mail()).isEmpty()
-        && found.order().state() != OrderState.OPEN) {
+        && loadedOrder.order().state() != OrderState.OPEN) {
       requireErasable(exchange, BuyerLocation.of(event), order);
     }
     CheckoutRecord checkout =
         form.applyRequest(
-            found,
+            loadedOrder,
             body,
             before == null || anonymous ? CheckoutRecord.NONE : before.buyer().checkoutOrNone());
     if (anonymous && checkout.equals(CheckoutRecord.NONE)) {
@@ -250,7 +250,7 @@ public final class BuyerEndpoints {
       erasure.clearDetails(event.workspace(), event.group(), order);
       return false;
     }
-    boolean bought = found.isBought();
+    boolean bought = loadedOrder.isBought();
     boolean byBuyer = !exchange.credential().secret();
     String oldAddress = before == null ? "" : before.buyer().mail();
     boolean changesAddress = !oldAddress.equalsIgnoreCase(mail);
@@ -270,14 +270,18 @@ public final class BuyerEndpoints {
     CommandDispatcher.Attempt<LoadedOrder> store =
         () -> {
           if (changesAddress && (bought || !oldAddress.isEmpty())) {
-            checkoutGuard.changeAddress(found, oldAddress, mail, byBuyer);
+            checkoutGuard.changeAddress(loadedOrder, oldAddress, mail, byBuyer);
           }
-          return reissuer.saveBuyer(found, before, buyer, retention.endWallMillis(found, bought));
+          return reissuer.saveBuyer(
+              loadedOrder, before, buyer, retention.endWallMillis(loadedOrder, bought));
         };
     // An open order sends no email, so its address can be corrected freely.
     boolean counts =
-        byBuyer && changesAddress && !mail.isEmpty() && found.order().state() != OrderState.OPEN;
-    var _ = counts ? mailGuard.withNewAddress(found, store) : store.run();
+        byBuyer
+            && changesAddress
+            && !mail.isEmpty()
+            && loadedOrder.order().state() != OrderState.OPEN;
+    var _ = counts ? mailGuard.withNewAddress(loadedOrder, store) : store.run();
     consents.update(event, buyer, body.marketingConsent(), byBuyer);
     recipients.updateBuyerAddress(event.workspace(), event.group(), order, mail);
     // The order may have been paid since it was read.
@@ -403,8 +407,9 @@ public final class BuyerEndpoints {
   }
 
   private static FoundBuyers mergeMatches(List<FoundBuyers> parts) {
-    List<KeptBuyer> all = parts.stream().flatMap(part -> part.items().stream()).toList();
-    boolean more = all.size() > MAX_FOUND || parts.stream().anyMatch(part -> part.more() != null);
-    return new FoundBuyers(all.stream().limit(MAX_FOUND).toList(), more ? true : null);
+    List<KeptBuyer> buyers = parts.stream().flatMap(part -> part.items().stream()).toList();
+    boolean more =
+        buyers.size() > MAX_FOUND || parts.stream().anyMatch(part -> part.more() != null);
+    return new FoundBuyers(buyers.stream().limit(MAX_FOUND).toList(), more ? true : null);
   }
 }

@@ -43,9 +43,10 @@ record BuyerErasure(PersonalDataStore personalData, InvoiceRetention invoices) {
   }
 
   private Forgotten erase(List<PersonalDataRecord> records) throws InterruptedException {
-    List<PersonalDataChange> kept = invoices.keepAmong(records);
-    personalData.eraseOnRequest(records, kept);
-    Set<String> keptKeys = kept.stream().map(PersonalDataChange::key).collect(Collectors.toSet());
+    List<PersonalDataChange> invoiceChanges = invoices.keepAmong(records);
+    personalData.eraseOnRequest(records, invoiceChanges);
+    Set<String> keptKeys =
+        invoiceChanges.stream().map(PersonalDataChange::key).collect(Collectors.toSet());
     return Forgotten.of(
         records.size(),
         records.stream()

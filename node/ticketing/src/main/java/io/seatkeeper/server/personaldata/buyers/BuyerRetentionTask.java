@@ -203,27 +203,31 @@ public final class BuyerRetentionTask {
   }
 
   /** The change for a buyer whose order has been paid or abandoned. */
-  private Optional<PersonalDataChange> followOrder(String workspace, StoredBuyer kept) {
-    LoadedOrder found = orders.findOrNull(workspace, kept.buyer().event(), kept.buyer().order());
-    if (found != null && found.isBought()) {
+  private Optional<PersonalDataChange> followOrder(String workspace, StoredBuyer record) {
+    LoadedOrder loadedOrder =
+        orders.findOrNull(workspace, record.buyer().event(), record.buyer().order());
+    if (loadedOrder != null && loadedOrder.isBought()) {
       // Shortening is left to the event's update, which knows when the day of grace began.
-      long end = Math.max(kept.endsWallMillis(), retention.endWallMillis(found, true));
-      return Optional.of(retainUntil(workspace, kept, end));
+      long end = Math.max(record.endsWallMillis(), retention.endWallMillis(loadedOrder, true));
+      return Optional.of(retainUntil(workspace, record, end));
     }
-    if (retention.erasedByWallMillis(kept, found) == kept.endsWallMillis()
-        || (found != null && found.order().state() == OrderState.OPEN)) {
+    if (retention.erasedByWallMillis(record, loadedOrder) == record.endsWallMillis()
+        || (loadedOrder != null && loadedOrder.order().state() == OrderState.OPEN)) {
       return Optional.empty();
     }
-    long since = found == null ? time.millis() : found.order().changedWallMillis();
+    long since = loadedOrder == null ? time.millis() : loadedOrder.order().changedWallMillis();
     long claimEnd =
         claims.endWallMillis(
-            workspace, kept.group(), kept.buyer().order(), found == null ? null : found.order());
+            workspace,
+            record.group(),
+            record.buyer().order(),
+            loadedOrder == null ? null : loadedOrder.order());
     long end = Math.max(since + BuyerRetentionPolicy.UNPAID.toMillis(), claimEnd);
-    if (end >= kept.endsWallMillis()) {
+    if (end >= record.endsWallMillis()) {
       return Optional.empty();
     }
-    StoredBuyer sooner = new StoredBuyer(kept.group(), kept.revision(), end, kept.buyer());
-    return Optional.of(PersonalDataStore.replaceBuyerChange(workspace, sooner, kept.buyer()));
+    StoredBuyer sooner = new StoredBuyer(record.group(), record.revision(), end, record.buyer());
+    return Optional.of(PersonalDataStore.replaceBuyerChange(workspace, sooner, record.buyer()));
   }
 
   private void updateEvent(String workspace, String event) throws InterruptedException {
@@ -326,11 +330,12 @@ public final class BuyerRetentionTask {
                 order.event().group(),
                 order.order().reference(),
                 order.order());
-    long changed =
+    long changedMillis =
         order == null || order.order().events().size() == 1
             ? eventChanged
             : retention.changedWallMillis(order.event().workspace(), order.eventKeys());
-    return retention.withGrace(Math.max(end, Math.min(storedEnd, claimEnd)), storedEnd, changed);
+    return retention.withGrace(
+        Math.max(end, Math.min(storedEnd, claimEnd)), storedEnd, changedMillis);
   }
 
   private static PersonalDataChange retainUntil(

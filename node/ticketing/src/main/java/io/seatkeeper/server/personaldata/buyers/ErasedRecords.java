@@ -13,11 +13,12 @@ public final class ErasedRecords {
   private ErasedRecords() {}
 
   public static List<PersonalDataRecord> among(
-      Collection<PersonalDataRecord> records, Set<Name> erased) {
+      Collection<PersonalDataRecord> records, Set<Name> erasedNames) {
     return records.stream()
         .filter(
             record ->
-                erased.contains(Erasure.nameOf(record)) || erased.contains(confirmedName(record)))
+                erasedNames.contains(Erasure.nameOf(record))
+                    || erasedNames.contains(confirmedName(record)))
         .toList();
   }
 

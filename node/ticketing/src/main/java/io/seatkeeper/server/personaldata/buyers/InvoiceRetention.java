@@ -64,15 +64,15 @@ public record InvoiceRetention(
                     invoice));
   }
 
-  private Optional<OrderView> findOrder(String workspace, RecipientRecord stored) {
-    String reference = stored.recipient().order();
-    return orders.read(List.of(new OrderKey(stored.group(), reference))).stream()
+  private Optional<OrderView> findOrder(String workspace, RecipientRecord recipient) {
+    String reference = recipient.recipient().order();
+    return orders.read(List.of(new OrderKey(recipient.group(), reference))).stream()
         .map(LocatedOrder::order)
         .findFirst()
         .or(
             () ->
                 archive
-                    .findDeleted(WorkspaceScope.of(workspace), stored.recipient().event())
+                    .findDeleted(WorkspaceScope.of(workspace), recipient.recipient().event())
                     .stream()
                     .flatMap(event -> Stream.ofNullable(event.order(reference)))
                     .findFirst());

@@ -121,9 +121,9 @@ public final class PersonalDataExportEndpoint {
 
   /** Also finds orders of deleted events. Returns null if only the buyer is still stored. */
   private @Nullable PersonsOrder exportOrder(Exchange exchange, OrderName name) {
-    AuthorisedOrder shown;
+    AuthorisedOrder authorisedOrder;
     try {
-      shown =
+      authorisedOrder =
           orderAccess.findAuthorised(name.event(), name.reference(), exchange.credential(), null);
     } catch (ProblemException e) {
       if (e.problem().status() == NOT_FOUND) {
@@ -132,12 +132,17 @@ public final class PersonalDataExportEndpoint {
       throw e;
     }
     return new PersonsOrder(
-        shown
+        authorisedOrder
             .mapper()
-            .toBody(shown.order(), shown.keys(), shown.logMillis(), true, exchange.buyersOrigin()),
-        capturedPayments(shown.order()),
-        receipts.receiptsOf(shown, exchange.buyersOrigin()),
-        checkIns.listScans(shown));
+            .toBody(
+                authorisedOrder.order(),
+                authorisedOrder.keys(),
+                authorisedOrder.logMillis(),
+                true,
+                exchange.buyersOrigin()),
+        capturedPayments(authorisedOrder.order()),
+        receipts.receiptsOf(authorisedOrder, exchange.buyersOrigin()),
+        checkIns.listScans(authorisedOrder));
   }
 
   private static List<MadePayment> capturedPayments(OrderView order) {
@@ -155,11 +160,13 @@ public final class PersonalDataExportEndpoint {
   }
 
   private static ApiResponse mergeExports(CellResponses responses) {
-    JsonObject all = JsonObject.of("items", new JsonArray(), "orders", new JsonArray());
+    JsonObject result = JsonObject.of("items", new JsonArray(), "orders", new JsonArray());
     for (Buffer body : responses.requireAll()) {
       JsonObject part = new JsonObject(body);
-      all.fieldNames().forEach(list -> all.getJsonArray(list).addAll(part.getJsonArray(list)));
+      result
+          .fieldNames()
+          .forEach(list -> result.getJsonArray(list).addAll(part.getJsonArray(list)));
     }
-    return ApiResponse.json(200, all.toBuffer().getBytes());
+    return ApiResponse.json(200, result.toBuffer().getBytes());
   }
 }

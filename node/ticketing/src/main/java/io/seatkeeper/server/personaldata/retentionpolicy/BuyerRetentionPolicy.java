@@ -147,18 +147,22 @@ public final class BuyerRetentionPolicy {
   /** Adjusts the buyer's event and retention period after an exchange. */
   public void updateAfterExchange(LoadedOrder loadedOrder) throws InterruptedException {
     EventMetadata event = loadedOrder.event();
-    StoredBuyer kept =
+    StoredBuyer record =
         personalData.buyer(event.workspace(), event.group(), loadedOrder.order().reference());
-    List<String> its = loadedOrder.eventKeys();
-    if (kept == null || its.isEmpty() || its.equals(List.of(kept.buyer().event()))) {
+    List<String> eventKeys = loadedOrder.eventKeys();
+    if (record == null
+        || eventKeys.isEmpty()
+        || eventKeys.equals(List.of(record.buyer().event()))) {
       return;
     }
     Buyer movedBuyer =
-        its.contains(kept.buyer().event()) ? kept.buyer() : kept.buyer().withEvent(its.getFirst());
+        eventKeys.contains(record.buyer().event())
+            ? record.buyer()
+            : record.buyer().withEvent(eventKeys.getFirst());
     personalData.saveBuyer(
         event.workspace(),
         event.group(),
-        kept.revision(),
+        record.revision(),
         endWallMillis(loadedOrder, movedBuyer.bought()),
         movedBuyer);
   }

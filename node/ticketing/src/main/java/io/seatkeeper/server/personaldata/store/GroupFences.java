@@ -176,7 +176,10 @@ public final class GroupFences {
   public void lift(String group, long epoch) throws InterruptedException {
     var _ =
         replace(
-            group, fence -> fence.filter(each -> each.epoch <= epoch).isPresent(), null, List.of());
+            group,
+            fence -> fence.filter(current -> current.epoch <= epoch).isPresent(),
+            null,
+            List.of());
   }
 
   /** Scans all records. Includes hidden ones. */

@@ -183,8 +183,8 @@ public final class MailOutbox {
     }
     QueuedEmail mail = waiting.mail;
     BuyerMail became = new BuyerMail(mail.kind(), mail.number(), result.state, now, result.reason);
-    StoredBuyer stored = personalData.buyer(waiting.workspace, waiting.group, mail.order());
-    if (stored == null) {
+    StoredBuyer storedBuyer = personalData.buyer(waiting.workspace, waiting.group, mail.order());
+    if (storedBuyer == null) {
       List<PersonalDataChange> changes = new ArrayList<>(List.of(dequeueChange(waiting)));
       // A buyer without a record was erased, and must not come back as a failure.
       if (mail.kind().startsWith(QueuedEmail.TO_CONTACT)) {
@@ -199,13 +199,15 @@ public final class MailOutbox {
       }
       return changes;
     }
-    if (!result.address.isEmpty() && !result.address.equalsIgnoreCase(stored.buyer().mail())) {
+    if (!result.address.isEmpty() && !result.address.equalsIgnoreCase(storedBuyer.buyer().mail())) {
       // The address was corrected meanwhile, and the new one has not had this email.
       return List.of(dequeueChange(waiting));
     }
     return List.of(
         PersonalDataStore.replaceBuyerChange(
-            waiting.workspace, stored, stored.buyer().withMailResult(became, result.notifiedState)),
+            waiting.workspace,
+            storedBuyer,
+            storedBuyer.buyer().withMailResult(became, result.notifiedState)),
         dequeueChange(waiting));
   }
 

@@ -181,10 +181,13 @@ public final class TicketRecipientStore {
       List<StoredRecipient> invitations, TimeSource time) {
     UndeliveredMails failures = new UndeliveredMails(personalData, time);
     List<PersonalDataChange> changes = new ArrayList<>();
-    for (StoredRecipient each : invitations) {
-      changes.add(each.eraseChange());
+    for (StoredRecipient storedRecipient : invitations) {
+      changes.add(storedRecipient.eraseChange());
       changes.addAll(
-          failures.erasureChanges(each.workspace(), each.group(), each.recipient().outboxKey()));
+          failures.erasureChanges(
+              storedRecipient.workspace(),
+              storedRecipient.group(),
+              storedRecipient.recipient().outboxKey()));
     }
     return changes;
   }

@@ -78,11 +78,16 @@ public record UndeliveredMails(PersonalDataStore personalData, TimeSource time) 
     List<PersonalDataChange> changes = new ArrayList<>();
     for (PersonalDataRecord record : personalData.scan(workspace, KIND, "")) {
       Failure failure = KIND.parse(record);
-      QueuedEmail was = failure.queued;
-      if (was != null) {
+      QueuedEmail oldEmail = failure.queued;
+      if (oldEmail != null) {
         QueuedEmail newEmail =
             new QueuedEmail(
-                was.event(), was.order(), was.kind(), was.number(), time.millis(), was.byStaff());
+                oldEmail.event(),
+                oldEmail.order(),
+                oldEmail.kind(),
+                oldEmail.number(),
+                time.millis(),
+                oldEmail.byStaff());
         changes.add(
             MailOutbox.enqueueChange(workspace, failure.group, newEmail, record.endsWallMillis()));
         changes.add(KIND.erase(workspace, record.key()));

@@ -253,27 +253,28 @@ public final class ClusterRestore {
   private void reconcile(OfflineCluster cluster, long pointMillis, BackupContents end, int series)
       throws IOException {
     BackupEvents restoredEvents = new BackupEvents(cluster.contents);
-    BackupEvents later = new BackupEvents(end);
+    BackupEvents laterEvents = new BackupEvents(end);
     // First, so that an order that was only reissued is no later sale.
-    new Revocations(cluster, end.catalogue()).withdrawOrderLinks(restoredEvents, later);
-    List<SaleDifference> differences = SaleDifference.between(restoredEvents, later);
+    new Revocations(cluster, end.catalogue()).withdrawOrderLinks(restoredEvents, laterEvents);
+    List<SaleDifference> differences = SaleDifference.between(restoredEvents, laterEvents);
     new Revocations(cluster, end.catalogue()).reapply(sealingKeys);
     LaterAnnouncements announcements = new LaterAnnouncements(cluster, end.catalogue());
-    LaterSalePlan.closeOpenOrders(cluster, restoredEvents, later);
-    LaterEvents events = new LaterEvents(cluster, restoredEvents, later, end.catalogue());
+    LaterSalePlan.closeOpenOrders(cluster, restoredEvents, laterEvents);
+    LaterEvents events = new LaterEvents(cluster, restoredEvents, laterEvents, end.catalogue());
     for (SaleDifference difference : differences) {
       for (int event : difference.events()) {
         events.recreateIfMissing(event);
       }
     }
-    new LaterAttempts(cluster, later, events).carryOver(restoredEvents);
-    new LaterFacts(cluster, later, end.catalogue(), events).carryOver(differences);
+    new LaterAttempts(cluster, laterEvents, events).carryOver(restoredEvents);
+    new LaterFacts(cluster, laterEvents, end.catalogue(), events).carryOver(differences);
     events.reportDropped();
-    new Revocations(cluster, end.catalogue()).revokeScannerCodes(pointMillis, later);
-    List<LaterWaitingList> waitingLists = LaterWaitingList.closeAll(cluster, restoredEvents, later);
-    new LaterSalePlan(cluster, end, later, events, series).store(differences);
+    new Revocations(cluster, end.catalogue()).revokeScannerCodes(pointMillis, laterEvents);
+    List<LaterWaitingList> waitingLists =
+        LaterWaitingList.closeAll(cluster, restoredEvents, laterEvents);
+    new LaterSalePlan(cluster, end, laterEvents, events, series).store(differences);
     // A stopped sale makes no offers when its waiting list reopens.
-    announcements.holdForDecision(restoredEvents, later);
+    announcements.holdForDecision(restoredEvents, laterEvents);
     for (LaterWaitingList list : waitingLists) {
       list.reopen();
     }

@@ -75,10 +75,11 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
       LocatedEvent start, @Nullable EventView end, List<EventView> restoredRun, List<EventView> run)
       throws IOException {
     EventView event = start.event();
-    Show restored =
+    Show restoredShow =
         Objects.requireNonNullElse(
             read(cluster.catalogue(), EventDetailsStore.KIND, event), Show.NONE);
-    Show shown = Objects.requireNonNullElse(read(later, EventDetailsStore.KIND, end), restored);
+    Show laterShow =
+        Objects.requireNonNullElse(read(later, EventDetailsStore.KIND, end), restoredShow);
     CalledOff cancellation =
         read(cluster.catalogue(), EventCancellationStore.KIND, event) == null
             ? read(later, EventCancellationStore.KIND, end)
@@ -88,7 +89,7 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
     for (EventChange change : EventChange.values()) {
       boolean happened =
           switch (change) {
-            case DATE, VENUE -> change.separates(restored, shown);
+            case DATE, VENUE -> change.separates(restoredShow, laterShow);
             case CAPACITY -> !capacities.isEmpty();
             case CANCELLATION -> cancellation != null;
             case DELETION -> end == null || end.deleted();
@@ -97,48 +98,52 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
         changes.add(change);
         addNotice(
             event,
-            describe(change, restored, shown, capacities) + ". It sells nothing until you decide");
+            describe(change, restoredShow, laterShow, capacities)
+                + ". It sells nothing until you decide");
       }
     }
     if (changes.isEmpty()) {
       return;
     }
     // An earlier restore may have stopped the sale for changes that are still undecided.
-    LaterEventChanges earlier =
+    LaterEventChanges earlierChanges =
         Objects.requireNonNullElse(
             read(cluster.catalogue(), LaterEventChanges.KIND, event),
             LaterEventChanges.KIND.absent());
-    List<String> sameTimeAs = earlier.sameTimeAs();
+    List<String> sameTimeAs = earlierChanges.sameTimeAs();
     if (changes.contains(EventChange.CANCELLATION) || changes.contains(EventChange.DELETION)) {
       // A date that has its start at the end of the backup is its replacement.
       sameTimeAs = List.of();
     } else if (changes.contains(EventChange.DATE)) {
-      sameTimeAs = findSameTimeDates(later, event, shown, run);
+      sameTimeAs = findSameTimeDates(later, event, laterShow, run);
     }
     // While a change is undecided, another date may have its start without anybody's consent.
     List<String> restoredSameTimeAs =
-        earlier.leavesEventInDoubt()
-            ? earlier.restoredSameTimeAs()
-            : findSameTimeDates(cluster.catalogue(), event, restored, restoredRun);
-    if (earlier.changes().contains(EventChange.CAPACITY)) {
+        earlierChanges.leavesEventInDoubt()
+            ? earlierChanges.restoredSameTimeAs()
+            : findSameTimeDates(cluster.catalogue(), event, restoredShow, restoredRun);
+    if (earlierChanges.changes().contains(EventChange.CAPACITY)) {
       List<String> labels = capacities.stream().map(LaterCapacity::label).toList();
-      earlier.capacities().stream()
+      earlierChanges.capacities().stream()
           .filter(area -> !labels.contains(area.label()))
           .forEach(capacities::add);
     }
-    Show announced = shown;
-    for (EventChange change : earlier.changes()) {
-      announced = changes.add(change) ? change.applyTo(announced, earlier.later()) : announced;
+    Show announcedShow = laterShow;
+    for (EventChange change : earlierChanges.changes()) {
+      announcedShow =
+          changes.add(change)
+              ? change.applyTo(announcedShow, earlierChanges.later())
+              : announcedShow;
     }
     EventSale sale = event.sale().withEnded(false);
     stopSale(
         start,
         new LaterEventChanges(
             changes.stream().map(EventChange::apiName).toList(),
-            restored,
-            announced,
-            cancellation == null ? earlier.cancellation() : cancellation,
-            sale.stopped() ? earlier.saleState() : sale.state().name(),
+            restoredShow,
+            announcedShow,
+            cancellation == null ? earlierChanges.cancellation() : cancellation,
+            sale.stopped() ? earlierChanges.saleState() : sale.state().name(),
             capacities,
             sameTimeAs,
             restoredSameTimeAs));
@@ -160,11 +165,12 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
   }
 
   private static String describe(
-      EventChange change, Show restoredShow, Show later, List<LaterCapacity> capacities) {
+      EventChange change, Show restoredShow, Show laterShow, List<LaterCapacity> capacities) {
     return switch (change) {
       case DATE, VENUE ->
           "got another %s after the restore point (%s), and is back to what it was (%s)"
-              .formatted(change.apiName(), change.describe(later), change.describe(restoredShow));
+              .formatted(
+                  change.apiName(), change.describe(laterShow), change.describe(restoredShow));
       case CAPACITY ->
           "got another capacity after the restore point (%s), and is back to what it was"
               .formatted(LaterCapacity.describe(capacities));
@@ -256,7 +262,8 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
   }
 
   /** An intruder may have written these texts, and they go to a terminal. */
-  private void addNotice(EventView event, String what) {
-    cluster.notices.add("The event %s %s.".formatted(event.key(), what.replaceAll("\\p{Cc}", " ")));
+  private void addNotice(EventView event, String notice) {
+    cluster.notices.add(
+        "The event %s %s.".formatted(event.key(), notice.replaceAll("\\p{Cc}", " ")));
   }
 }

@@ -88,24 +88,26 @@ public final class LaterErasures {
 
   private static int repeat(OfflineCluster cluster, Source source, boolean copies)
       throws IOException {
-    Map<Name, PersonalDataRecord> restored = byName(cluster.personalData());
+    Map<Name, PersonalDataRecord> restoredRecords = byName(cluster.personalData());
     List<PersonalDataRecord> traces =
         source.traces.stream()
             .filter(trace -> Erasure.KIND.parse(trace).copy() == copies)
-            .filter(trace -> Erasure.KIND.parse(trace).isLaterThan(restored.get(trace.name())))
+            .filter(
+                trace -> Erasure.KIND.parse(trace).isLaterThan(restoredRecords.get(trace.name())))
             .collect(Collectors.toCollection(ArrayList::new));
     if (copies
-        && traces.removeIf(trace -> concernsAnInvoice(trace, restored))
+        && traces.removeIf(trace -> concernsAnInvoice(trace, restoredRecords))
         && !cluster.notices.contains(AWAITS_CELL)) {
       cluster.notices.add(AWAITS_CELL);
     }
-    Set<Name> named = traces.stream().map(LaterErasures::erasedName).collect(Collectors.toSet());
+    Set<Name> tracedNames =
+        traces.stream().map(LaterErasures::erasedName).collect(Collectors.toSet());
     List<Name> erasedNames =
-        ErasedRecords.among(restored.values(), named).stream()
+        ErasedRecords.among(restoredRecords.values(), tracedNames).stream()
             .map(PersonalDataRecord::name)
             .sorted()
             .toList();
-    if (erasedNames.isEmpty() && Collections.disjoint(source.buyers, restored.keySet())) {
+    if (erasedNames.isEmpty() && Collections.disjoint(source.buyers, restoredRecords.keySet())) {
       return 0;
     }
     for (Name name : erasedNames) {
@@ -115,7 +117,8 @@ public final class LaterErasures {
                   name.workspace(), name.kind(), name.key(), PersonalDataChange.ANY_REVISION)
               .toCommand());
     }
-    Set<Name> present = restored.values().stream().map(Erasure::nameOf).collect(Collectors.toSet());
+    Set<Name> presentNames =
+        restoredRecords.values().stream().map(Erasure::nameOf).collect(Collectors.toSet());
     // The traces serve the next restore, after their own backup has expired.
     for (PersonalDataRecord trace : traces) {
       Erasure erasure = Erasure.KIND.parse(trace);
@@ -127,7 +130,7 @@ public final class LaterErasures {
               trace.key(),
               PersonalDataChange.ANY_REVISION,
               trace.endsWallMillis(),
-              erasure.inCell(!copies || present.contains(name))));
+              erasure.inCell(!copies || presentNames.contains(name))));
       PersonalDataRecord invoice =
           source.invoices.get(new Name(name.workspace(), KeptInvoice.KIND.name(), name.key()));
       if (invoice != null) {

@@ -75,15 +75,16 @@ final class LaterEvents {
     if (end != null && restored.find(event) == null && !numbers.containsKey(event)) {
       int number = recreate(end);
       numbers.put(event, number);
-      String found =
+      String notice =
           "The event %s was created after the restore point and has sales. "
               .formatted(end.event().key());
       if (number == 0) {
         cluster.losses.add(
-            found + "It cannot be recreated, because its workspace, key or seating chart differs.");
+            notice
+                + "It cannot be recreated, because its workspace, key or seating chart differs.");
       } else {
         cluster.notices.add(
-            found
+            notice
                 + "It is recreated %s, without blocks or channels."
                     .formatted(
                         end.event().sale().isUnannounced()
@@ -177,9 +178,11 @@ final class LaterEvents {
         var _ = cluster.tryApply(log, chunk);
       }
     }
-    ChartView there = cluster.shard(log).chart(chart.workspace(), chart.chart(), chart.version());
-    return there != null
-        && Arrays.equals(VenueCodec.encode(there.venue()), VenueCodec.encode(chart.venue()));
+    ChartView existingChart =
+        cluster.shard(log).chart(chart.workspace(), chart.chart(), chart.version());
+    return existingChart != null
+        && Arrays.equals(
+            VenueCodec.encode(existingChart.venue()), VenueCodec.encode(chart.venue()));
   }
 
   private void copyDocuments(EventView event, int number) throws IOException {
@@ -198,15 +201,16 @@ final class LaterEvents {
   /** The documents in memory and those of the event's archive; no other archive is opened. */
   private List<StoredDocument> candidateDocuments(EventView event) {
     ShardView.Indexes indexes = laterCatalogue.indexes();
-    List<StoredDocument> all = new ArrayList<>(indexes.residentDocuments(event.workspace(), ""));
+    List<StoredDocument> documents =
+        new ArrayList<>(indexes.residentDocuments(event.workspace(), ""));
     String name = ArchiveCommand.nameOfDocuments(event.workspace(), event.key());
     if (indexes.archive(name) instanceof ArchivedDocuments archive) {
       for (ArchivedDocuments.Prefix folder : archive.prefixes()) {
-        all.addAll(
+        documents.addAll(
             laterCatalogue.documentWithParts(event.workspace(), folder.name() + event.key()));
       }
     }
-    return all;
+    return documents;
   }
 
   /** An order with the numbers that its events have in the restored cluster. */
@@ -260,7 +264,9 @@ final class LaterEvents {
         corrections.charged(),
         renumberEvents(corrections.returned()),
         corrections.adjustments().stream()
-            .map(each -> new Adjustment(restoredNumber(each.event()), each.amount()))
+            .map(
+                adjustment ->
+                    new Adjustment(restoredNumber(adjustment.event()), adjustment.amount()))
             .toList(),
         corrections.retainedAtEnd(),
         corrections.payments());

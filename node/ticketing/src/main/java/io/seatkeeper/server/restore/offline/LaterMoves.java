@@ -30,9 +30,9 @@ record LaterMoves(OfflineCluster cluster, ShardView later) {
     for (StoredDocument document :
         ClusterDocuments.oldestFirst(later, CellMove.KIND.prefix()).reversed()) {
       CellMove end = CellMove.parse(document);
-      CellMove restored = CellMove.readFrom(cluster.catalogue(), end.group());
+      CellMove restoredMove = CellMove.readFrom(cluster.catalogue(), end.group());
       ShardPlacementView placement = later.placement(end.group());
-      if (end.equals(restored) || placement == null) {
+      if (end.equals(restoredMove) || placement == null) {
         continue;
       }
       if (end.phase() == CellMove.Phase.COMMITTING) {
@@ -46,7 +46,8 @@ record LaterMoves(OfflineCluster cluster, ShardView later) {
         evict(end, Cell.placementName(end.peer()), end.epoch());
       } else if (Cell.ofPlacement(placement).isPresent()) {
         evict(end, placement.shard(), placement.epoch());
-      } else if (end.origin().revision() != (restored == null ? 0 : restored.origin().revision())) {
+      } else if (end.origin().revision()
+          != (restoredMove == null ? 0 : restoredMove.origin().revision())) {
         throw new ArrivedLaterException(end.group(), document.storedWallMillis());
       }
     }

@@ -59,9 +59,11 @@ public record LaterReceipts(ShardView restored, ShardView later) {
       String name = TaxStore.KIND.prefix() + number;
       TaxHistory before = DocumentStore.read(restored, workspace, name, TaxHistory.class);
       TaxVersion current = before == null ? null : before.latest();
-      TaxVersion abandoned = taxes.latest();
-      if (current != null && abandoned != null && !current.taxes().equals(abandoned.taxes())) {
-        long since = Math.max(lastIssuedMillis, abandoned.sinceWallMillis()) + 1;
+      TaxVersion abandonedVersion = taxes.latest();
+      if (current != null
+          && abandonedVersion != null
+          && !current.taxes().equals(abandonedVersion.taxes())) {
+        long since = Math.max(lastIssuedMillis, abandonedVersion.sinceWallMillis()) + 1;
         taxes = taxes.withVersion(since, current.taxes());
       }
       documents.add(DocumentStore.replaceCommand(workspace, name, TaxHistory.class, taxes));

@@ -83,21 +83,24 @@ final class LaterSalePlan {
    * Ends or confirms the orders that were open at the restore point and did not stay so. Otherwise
    * they would expire, and their shops would be told that a paid order had.
    */
-  static void closeOpenOrders(OfflineCluster cluster, BackupEvents restored, BackupEvents later)
+  static void closeOpenOrders(
+      OfflineCluster cluster, BackupEvents restoredEvents, BackupEvents laterEvents)
       throws IOException {
-    for (LocatedEvent end : later.all()) {
-      LocatedEvent start = restored.find(end.event().event());
+    for (LocatedEvent end : laterEvents.all()) {
+      LocatedEvent start = restoredEvents.find(end.event().event());
       if (start == null || start.event().archived()) {
         continue;
       }
       for (OrderView after : end.orders().get()) {
-        OrderView open = start.shard().order(end.event().event(), after.reference());
-        if (open != null && open.state() == OrderState.OPEN && after.state() != OrderState.OPEN) {
+        OrderView openOrder = start.shard().order(end.event().event(), after.reference());
+        if (openOrder != null
+            && openOrder.state() == OrderState.OPEN
+            && after.state() != OrderState.OPEN) {
           String payment = after.payment().isEmpty() ? LaterSale.BY_RESTORE : after.payment();
           var _ =
               cluster.tryApply(
                   start.log(),
-                  OrderOperations.closingCommand(end.event().event(), open, after, payment));
+                  OrderOperations.closingCommand(end.event().event(), openOrder, after, payment));
         }
       }
     }
@@ -163,7 +166,8 @@ final class LaterSalePlan {
 
   private LaterSale saleOf(SaleDifference difference) {
     EventView event = difference.event();
-    boolean lost = difference.events().stream().anyMatch(each -> events.restoredNumber(each) == 0);
+    boolean lost =
+        difference.events().stream().anyMatch(number -> events.restoredNumber(number) == 0);
     OrderView after = difference.after();
     OrderView order = after == null ? null : events.renumberEvents(after);
     return new LaterSale(
@@ -234,10 +238,11 @@ final class LaterSalePlan {
             : event.areaShares(object);
     for (AreaShareView hold : holds) {
       if (hold.token() != 0) {
-        Selection held =
+        Selection selection =
             Selection.withQuantities(
                 place.event(), new int[] {object}, new int[] {hold.quantity()});
-        var _ = cluster.tryApply(home.log(), new ReleaseObjects(hold.token(), "", List.of(held)));
+        var _ =
+            cluster.tryApply(home.log(), new ReleaseObjects(hold.token(), "", List.of(selection)));
       }
     }
   }

@@ -47,14 +47,16 @@ final class LaterWaitingList {
 
   /** Closes every list that is open or paused. Each must be {@linkplain #reopen reopened}. */
   static List<LaterWaitingList> closeAll(
-      OfflineCluster cluster, BackupEvents restoredEvents, BackupEvents later) throws IOException {
+      OfflineCluster cluster, BackupEvents restoredEvents, BackupEvents laterEvents)
+      throws IOException {
     List<LaterWaitingList> lists = new ArrayList<>();
     for (LocatedEvent start : restoredEvents.all()) {
       EventView event = start.event();
       if (!event.archived()
           && !event.deleted()
           && event.waitingList().header().mode() != Mode.CLOSED) {
-        LaterWaitingList list = new LaterWaitingList(cluster, start, later.find(event.event()));
+        LaterWaitingList list =
+            new LaterWaitingList(cluster, start, laterEvents.find(event.event()));
         list.close();
         lists.add(list);
       }
@@ -99,15 +101,17 @@ final class LaterWaitingList {
    * A fan whose offer expired later keeps the position: that may be the damage that the restore
    * undoes.
    */
-  private void carryOverEntry(WaitingListEntry later) throws IOException {
-    WaitingListEntry restoredEntry = event().waitingList().entry(later.id());
-    boolean joinedLater = restoredEntry == null || restoredEntry.sequence() != later.sequence();
+  private void carryOverEntry(WaitingListEntry laterEntry) throws IOException {
+    WaitingListEntry restoredEntry = event().waitingList().entry(laterEntry.id());
+    boolean joinedLater =
+        restoredEntry == null || restoredEntry.sequence() != laterEntry.sequence();
     if (restoredEntry != null
-        && (joinedLater || !(later.status().isActive() || later.status() == Status.EXPIRED))) {
-      tryApply(new LeaveWaitingList(number, later.id()));
+        && (joinedLater
+            || !(laterEntry.status().isActive() || laterEntry.status() == Status.EXPIRED))) {
+      tryApply(new LeaveWaitingList(number, laterEntry.id()));
     }
-    if (joinedLater && later.status().isActive()) {
-      tryApply(new JoinWaitingList(number, later.id(), later.demand()));
+    if (joinedLater && laterEntry.status().isActive()) {
+      tryApply(new JoinWaitingList(number, laterEntry.id(), laterEntry.demand()));
     }
   }
 

@@ -36,14 +36,15 @@ record RestoredKeys(OfflineCluster cluster, SealingKeys given, TimeSource time) 
               + " links to single tickets and waiting rooms have ended.");
     }
     List<WorkspaceView> workspaces = cluster.catalogue().workspaces();
-    for (WorkspaceView each : workspaces) {
+    for (WorkspaceView workspaceView : workspaces) {
       StoredSigningKey version =
           keyring.newVersion(
-              each.workspace(),
+              workspaceView.workspace(),
               fromMillis + 1,
               false,
               secret -> SigningKey.ofTickets(secret).publicKeyText());
-      cluster.apply(DataDirectory.MAIN, version.activated().storeCommand(each.workspace()));
+      cluster.apply(
+          DataDirectory.MAIN, version.activated().storeCommand(workspaceView.workspace()));
       keyring.refresh();
     }
     String workspace = ApiKeyCache.primaryWorkspace(workspaces).workspace();

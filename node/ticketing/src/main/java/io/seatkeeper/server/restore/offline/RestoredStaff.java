@@ -81,7 +81,7 @@ public final class RestoredStaff {
             .max(Comparator.comparingLong(PersonalDataRecord::revision))
             .map(PersonalDataRecord::workspace)
             .orElse(workspace);
-    List<PersonalDataChange> erased = new ArrayList<>();
+    List<PersonalDataChange> erasures = new ArrayList<>();
     List<PersonalDataChange> writes = new ArrayList<>();
     List<Grant> grants = new ArrayList<>();
     Set<String> removed = new TreeSet<>(atPoint.keySet());
@@ -92,7 +92,7 @@ public final class RestoredStaff {
         account = restore(StaffStore.KIND.parse(record));
       }
       // Also the failed logins, or an intruder's lock-out of the owner would outlast the restore.
-      erased.addAll(StaffStore.erasureChanges(record.workspace(), record.key()));
+      erasures.addAll(StaffStore.erasureChanges(record.workspace(), record.key()));
       if (account != null) {
         writes.add(
             StaffStore.KIND.put(
@@ -104,7 +104,8 @@ public final class RestoredStaff {
     }
     removed.forEach(id -> notices.accept("The staff account %s stays removed.".formatted(id)));
     return new Changes(
-        Stream.concat(erased.stream(), writes.stream()).toList(), grantCommands(workspace, grants));
+        Stream.concat(erasures.stream(), writes.stream()).toList(),
+        grantCommands(workspace, grants));
   }
 
   private List<PaperCommand> grantCommands(String leading, List<Grant> grants) {
@@ -224,7 +225,8 @@ public final class RestoredStaff {
         || (role == KeyRole.BOX_OFFICE && other != KeyRole.OWNER);
   }
 
-  private void addNotice(StaffAccount account, String what) {
-    notices.accept("The staff account %s (%s) %s.".formatted(account.id(), account.login(), what));
+  private void addNotice(StaffAccount account, String notice) {
+    notices.accept(
+        "The staff account %s (%s) %s.".formatted(account.id(), account.login(), notice));
   }
 }

@@ -55,9 +55,10 @@ record Revocations(OfflineCluster cluster, ShardView later) {
   }
 
   /** Repeats the reissues of orders. An order that the restore point lacks keeps its later link. */
-  void withdrawOrderLinks(BackupEvents restored, BackupEvents laterEvents) throws IOException {
+  void withdrawOrderLinks(BackupEvents restoredEvents, BackupEvents laterEvents)
+      throws IOException {
     for (LocatedEvent end : laterEvents.all()) {
-      LocatedEvent start = restored.find(end.event().event());
+      LocatedEvent start = restoredEvents.find(end.event().event());
       if (start == null || start.isSameAs(end)) {
         continue;
       }
@@ -146,22 +147,24 @@ record Revocations(OfflineCluster cluster, ShardView later) {
     }
   }
 
-  private void revokeKeys(WorkspaceView restored, WorkspaceView end) throws IOException {
-    List<WorkspaceKey> revokedKeys = keysNotIn(restored.keys(), end.keys());
+  private void revokeKeys(WorkspaceView restoredWorkspace, WorkspaceView end) throws IOException {
+    List<WorkspaceKey> revokedKeys = keysNotIn(restoredWorkspace.keys(), end.keys());
     boolean lockedOut =
-        keysNotIn(restored.keys(), revokedKeys).stream().noneMatch(WorkspaceKey::isOwnerKey);
+        keysNotIn(restoredWorkspace.keys(), revokedKeys).stream()
+            .noneMatch(WorkspaceKey::isOwnerKey);
     for (WorkspaceKey key : revokedKeys) {
-      RevokeKey revoke = new RevokeKey(restored.workspace(), key.name());
+      RevokeKey revoke = new RevokeKey(restoredWorkspace.workspace(), key.name());
       if (cluster.tryApply(DataDirectory.MAIN, revoke) instanceof Refused) {
         // A workspace must have an owner's key, so it gets one that nobody has.
         String hash = WorkspaceKeys.storedHash("sk_" + UUID.randomUUID(), true);
         String name = "unusable-" + hash.substring(hash.length() - 8);
-        cluster.apply(DataDirectory.MAIN, new AddKey(restored.workspace(), name, true, hash));
+        cluster.apply(
+            DataDirectory.MAIN, new AddKey(restoredWorkspace.workspace(), name, true, hash));
         cluster.apply(DataDirectory.MAIN, revoke);
       }
       cluster.notices.add("The key %s stays revoked.".formatted(key.name()));
     }
-    for (WorkspaceKey key : keysNotIn(end.keys(), restored.keys())) {
+    for (WorkspaceKey key : keysNotIn(end.keys(), restoredWorkspace.keys())) {
       cluster.notices.add(
           "The key %s was created after the restore point, and is not restored."
               .formatted(key.name()));
@@ -178,9 +181,10 @@ record Revocations(OfflineCluster cluster, ShardView later) {
         .toList();
   }
 
-  private void revokeIntegrationSecrets(String workspace, SealingKeys sealing) throws IOException {
+  private void revokeIntegrationSecrets(String workspace, SealingKeys sealingKeys)
+      throws IOException {
     for (Map.Entry<String, String> entry :
-        RestoredConnections.withdrawnSecrets(cluster.catalogue(), later, workspace, sealing)
+        RestoredConnections.withdrawnSecrets(cluster.catalogue(), later, workspace, sealingKeys)
             .entrySet()) {
       cluster.storeDocument(new RemovePaper(workspace, entry.getKey(), PaperCommand.ANY_REVISION));
       cluster.notices.add(

@@ -40,15 +40,17 @@ record SaleDifference(
 
   /** All differences, by event and reference. Abandoned checkouts are not among them. */
   static List<SaleDifference> between(BackupEvents restoredEvents, BackupEvents laterEvents) {
-    Map<String, SaleDifference> found = new LinkedHashMap<>();
+    Map<String, SaleDifference> differences = new LinkedHashMap<>();
     for (LocatedEvent end : laterEvents.all()) {
       LocatedEvent start = restoredEvents.find(end.event().event());
       if (start == null || !start.isSameAs(end)) {
-        end.orders().get().forEach(order -> addOrder(found, restoredEvents, laterEvents, order));
-        addBookings(found, start, end);
+        end.orders()
+            .get()
+            .forEach(order -> addOrder(differences, restoredEvents, laterEvents, order));
+        addBookings(differences, start, end);
       }
     }
-    return found.values().stream()
+    return differences.values().stream()
         .sorted(
             Comparator.comparing((SaleDifference difference) -> difference.event.key())
                 .thenComparing(SaleDifference::reference))
@@ -129,8 +131,10 @@ record SaleDifference(
       references.addAll(after.keySet());
       for (String reference : references) {
         int oldQuantity = before.getOrDefault(reference, 0);
-        int has = after.getOrDefault(reference, 0);
-        if (oldQuantity != has && !orders.contains(reference) && !LaterSale.isWithheld(reference)) {
+        int newQuantity = after.getOrDefault(reference, 0);
+        if (oldQuantity != newQuantity
+            && !orders.contains(reference)
+            && !LaterSale.isWithheld(reference)) {
           String label = event.venue().object(object).label();
           differences
               .computeIfAbsent(
@@ -143,7 +147,7 @@ record SaleDifference(
                       object,
                       label,
                       oldQuantity,
-                      has,
+                      newQuantity,
                       quantityByChannel(event, object, reference)));
         }
       }

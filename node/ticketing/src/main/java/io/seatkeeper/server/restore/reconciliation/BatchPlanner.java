@@ -130,20 +130,22 @@ final class BatchPlanner {
       if (full && shortSale != null) {
         break;
       }
-      Shortage each = iterator.next();
-      int shortfall = WithheldSeats.shortfall(view, each.sale, each.place);
-      if (shortfall <= 0 || isDecided.test(each.sale)) {
+      Shortage shortage = iterator.next();
+      int shortfall = WithheldSeats.shortfall(view, shortage.sale, shortage.place);
+      if (shortfall <= 0 || isDecided.test(shortage.sale)) {
         iterator.remove();
-      } else if (!batch.contains(each.sale.reference())) {
+      } else if (!batch.contains(shortage.sale.reference())) {
         List<RestoredAllocation> channels =
-            WithheldSeats.allocations(view, each.sale, each.place, each.sale.withheldReference());
+            WithheldSeats.allocations(
+                view, shortage.sale, shortage.place, shortage.sale.withheldReference());
         int quantity = full ? 0 : Math.min(shortfall, forecast.withholdableQuantity(channels));
         if (quantity > 0) {
-          bookings.add(WithheldSeats.withheldBooking(view, each.sale, each.place, quantity));
+          bookings.add(
+              WithheldSeats.withheldBooking(view, shortage.sale, shortage.place, quantity));
           allocations.addAll(channels);
           forecast.book(quantity, channels);
         }
-        shortSale = shortSale == null && quantity < shortfall ? each.sale : shortSale;
+        shortSale = shortSale == null && quantity < shortfall ? shortage.sale : shortSale;
       }
     }
     return shortSale;

@@ -78,14 +78,16 @@ public record LaterStarts(DocumentStore<LaterEventChanges> undecided, RunSchedul
   private boolean waitsFor(
       String workspace,
       String key,
-      String awaited,
+      String awaitedKey,
       Map<Instant, List<String>> dates,
-      Set<String> seen) {
+      Set<String> seenKeys) {
     return isLeaving(workspace, key)
-        && seen.add(key)
+        && seenKeys.add(key)
         && obstaclesOf(workspace, key, dates).stream()
             .anyMatch(
-                other -> other.equals(awaited) || waitsFor(workspace, other, awaited, dates, seen));
+                other ->
+                    other.equals(awaitedKey)
+                        || waitsFor(workspace, other, awaitedKey, dates, seenKeys));
   }
 
   /** The dates that have a date's later start, and did not share it at the end of the backup. */

@@ -131,13 +131,14 @@ final class PendingResales {
   /** A standing area once a batch is applied, or else discarded. */
   AreaForecast forecast(ShardView shard, PlaceKey area, List<LaterSale> batch, boolean apply) {
     EventView event = Objects.requireNonNull(shard.event(area.event()));
-    List<LaterSale> applied = apply ? batch : List.of();
+    List<LaterSale> appliedSales = apply ? batch : List.of();
     AreaForecast forecast =
-        new AreaForecast(event, area.object(), countOffers(event, area, applied));
+        new AreaForecast(event, area.object(), countOffers(event, area, appliedSales));
     forEachPlace(batch, area, (sale, _) -> forecast.release(sale.withheldReference(), 0));
-    forEachPlace(applied, area, (sale, place) -> forecast.release(sale.reference(), place.after()));
     forEachPlace(
-        applied,
+        appliedSales, area, (sale, place) -> forecast.release(sale.reference(), place.after()));
+    forEachPlace(
+        appliedSales,
         area,
         (sale, place) ->
             forecast.book(
@@ -217,16 +218,19 @@ final class PendingResales {
     List<String> orders = new ArrayList<>();
     for (LaterPlace place : sale.places()) {
       EventView event = WithheldSeats.eventOf(shard, place);
-      for (TicketChange later : laterOffers(sale, place).toList()) {
+      for (TicketChange laterOffer : laterOffers(sale, place).toList()) {
         Stream<String> candidates =
             event == null || WithheldSeats.isArea(shard, place)
                 ? restoredOffers(shard, sale)
                     .filter(
-                        offer -> offer.isForTicket(later.event(), later.object(), later.ordinal()))
+                        offer ->
+                            offer.isForTicket(
+                                laterOffer.event(), laterOffer.object(), laterOffer.ordinal()))
                     .map(TicketChange::buyerOrder)
                 : Stream.of(event.order(place.object()));
         candidates
-            .filter(order -> !List.of("", sale.reference(), later.buyerOrder()).contains(order))
+            .filter(
+                order -> !List.of("", sale.reference(), laterOffer.buyerOrder()).contains(order))
             .filter(order -> WithheldSeats.bookedQuantity(shard, place, order) > 0)
             .forEach(orders::add);
       }
@@ -252,7 +256,8 @@ final class PendingResales {
   }
 
   private static Stream<Offer> currentOffers(EventView event, int object) {
-    return Stream.of(true, false).flatMap(claimed -> event.returnOffers(object, claimed).stream());
+    return Stream.of(true, false)
+        .flatMap(isClaimed -> event.returnOffers(object, isClaimed).stream());
   }
 
   private static List<TicketChange> offersOf(OrderView order) {

@@ -122,9 +122,10 @@ public final class Reconciliation {
   public void releaseLeftovers(Set<String> pendingKeys) throws InterruptedException {
     List<LaterSale> pendingSales =
         group.stream().filter(sale -> pendingKeys.contains(sale.key())).toList();
-    List<LaterSale> settled =
+    List<LaterSale> settledSales =
         group.stream().filter(sale -> !pendingKeys.contains(sale.key())).toList();
-    for (List<LaterSale> batch : settled.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+    for (List<LaterSale> batch :
+        settledSales.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
       List<RestoredBooking> withheld =
           shard.read(
               view ->
@@ -136,11 +137,12 @@ public final class Reconciliation {
         var _ = submit(batch.getFirst().series(), List.of(release));
       }
     }
-    for (int event : settled.stream().flatMap(Reconciliation::eventsOf).distinct().toList()) {
+    for (int event : settledSales.stream().flatMap(Reconciliation::eventsOf).distinct().toList()) {
       var _ =
           submit(
-              settled.getFirst().series(),
-              shard.read(view -> PendingSaleBlocks.handOver(view, event, settled, pendingSales)));
+              settledSales.getFirst().series(),
+              shard.read(
+                  view -> PendingSaleBlocks.handOver(view, event, settledSales, pendingSales)));
     }
   }
 
@@ -190,7 +192,7 @@ public final class Reconciliation {
     swaps.removeIf(sale -> unavailablePlaces(sale).isEmpty() && prerequisites(sale).isEmpty());
     boolean pruned = true;
     while (pruned) {
-      Set<PlaceKey> released =
+      Set<PlaceKey> releasedPlaces =
           swaps.stream()
               .flatMap(sale -> sale.places().stream())
               .filter(place -> place.after() < place.before())
@@ -200,7 +202,9 @@ public final class Reconciliation {
       pruned =
           swaps.removeIf(
               sale ->
-                  !unavailablePlaces(sale).stream().map(PlaceKey::of).allMatch(released::contains)
+                  !unavailablePlaces(sale).stream()
+                          .map(PlaceKey::of)
+                          .allMatch(releasedPlaces::contains)
                       || !references.containsAll(prerequisites(sale)));
     }
     return swaps;
@@ -289,17 +293,19 @@ public final class Reconciliation {
       // An audit record names the restore whose history belongs to it.
       return new Refused(Rejection.MALFORMED_COMMAND, "sales of different restores");
     }
-    Refused refused = apply ? shard.read(view -> checkResales(view, batch)) : null;
-    refused =
-        refused == null ? submit(series, shard.read(view -> planner.plan(view, batch))) : refused;
-    refused =
-        refused == null
+    Refused rejection = apply ? shard.read(view -> checkResales(view, batch)) : null;
+    rejection =
+        rejection == null
+            ? submit(series, shard.read(view -> planner.plan(view, batch)))
+            : rejection;
+    rejection =
+        rejection == null
             ? submit(series, shard.read(view -> WithheldSeats.unblock(view, batch)))
-            : refused;
-    if (refused == null) {
+            : rejection;
+    if (rejection == null) {
       batch.forEach(sale -> decided.add(sale.key()));
     }
-    return refused;
+    return rejection;
   }
 
   private @Nullable Refused checkResales(ShardView view, List<LaterSale> batch) {

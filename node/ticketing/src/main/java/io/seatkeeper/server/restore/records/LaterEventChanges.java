@@ -119,7 +119,9 @@ public record LaterEventChanges(
   public boolean raises(VenueObject area) {
     return changes().contains(EventChange.CAPACITY)
         && capacities.stream()
-            .anyMatch(each -> each.label.equals(area.label()) && each.later > area.capacity());
+            .anyMatch(
+                capacity ->
+                    capacity.label.equals(area.label()) && capacity.later > area.capacity());
   }
 
   public LaterEventChanges without(EventChange change) {

@@ -144,7 +144,9 @@ public final class LaterSales implements MoveParticipant {
     Set<String> restores =
         records.stream()
             .map(record -> record.change().by())
-            .filter(by -> by.startsWith(LaterSale.BY_RESTORE) && !by.equals(LaterSale.BY_RESTORE))
+            .filter(
+                actor ->
+                    actor.startsWith(LaterSale.BY_RESTORE) && !actor.equals(LaterSale.BY_RESTORE))
             .collect(Collectors.toSet());
     if (restores.isEmpty()) {
       return records;
@@ -161,7 +163,8 @@ public final class LaterSales implements MoveParticipant {
             .filter(
                 record ->
                     !record.change().by().startsWith(LaterSale.BY_RESTORE)
-                        && appliedRecords.stream().noneMatch(later -> isSameResale(record, later)));
+                        && appliedRecords.stream()
+                            .noneMatch(laterRecord -> isSameResale(record, laterRecord)));
     return Stream.concat(ownRecords, appliedRecords.stream())
         .sorted(Comparator.comparingLong(AuditRecord::wallMillis))
         .toList();

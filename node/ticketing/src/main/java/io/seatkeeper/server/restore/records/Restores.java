@@ -117,11 +117,14 @@ public final class Restores implements PendingDecisions, Timeline {
   private List<StoredRestore> read(ShardView view) {
     List<StoredRestore> restores =
         view.workspaces().stream()
-            .flatMap(each -> view.documents(each.workspace(), RestoreRecord.KIND.prefix()).stream())
+            .flatMap(
+                workspace ->
+                    view.documents(workspace.workspace(), RestoreRecord.KIND.prefix()).stream())
             .sorted(Comparator.comparingLong(StoredDocument::revision))
             .map(
-                each ->
-                    new StoredRestore(each.workspace(), RECORD.fromJson(each.bytes().toArray())))
+                document ->
+                    new StoredRestore(
+                        document.workspace(), RECORD.fromJson(document.bytes().toArray())))
             .toList();
     quarantined = !restores.isEmpty() && restores.getLast().restore.quarantined();
     if (!quarantined && !view.workspaces().isEmpty()) {

@@ -75,8 +75,9 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
     String plainCode = normalise(input);
     for (KeptCode code : codes) {
       if (code.plain().equals(plainCode)) {
-        Integer most = code.terms().mostOrders();
-        return new CodeMatch(code.code(), code.terms(), most == null ? 0 : most, code.ended());
+        Integer maxOrders = code.terms().mostOrders();
+        return new CodeMatch(
+            code.code(), code.terms(), maxOrders == null ? 0 : maxOrders, code.ended());
       }
     }
     KeptList list = listContaining(SignedPromoCodes.parseNumber(plainCode));

@@ -231,11 +231,11 @@ public final class PromoCodeEndpoints {
 
   /** Returns a new list, or the existing one with new terms and the same codes. */
   private static KeptList buildList(
-      EventPromoCodes kept, String key, NewCodeList wanted, String signing) {
+      EventPromoCodes promoCodes, String key, NewCodeList request, String signingKey) {
     int next = 0;
-    for (KeptList list : kept.lists()) {
+    for (KeptList list : promoCodes.lists()) {
       if (list.list().equals(key)) {
-        if (list.codes() != wanted.codes()) {
+        if (list.codes() != request.codes()) {
           throw Problems.invalidValue(
               "/codes",
               list.isImported()
@@ -246,11 +246,12 @@ public final class PromoCodeEndpoints {
                       + " list.");
         }
         return new KeptList(
-            key, wanted.name(), list.first(), list.codes(), list.key(), wanted.terms(), false);
+            key, request.name(), list.first(), list.codes(), list.key(), request.terms(), false);
       }
       next = list.isImported() ? next : Math.max(next, list.first() + list.codes());
     }
-    if (kept.lists().size() >= MAX_LISTS || next + wanted.codes() > SignedPromoCodes.MAX_CODES) {
+    if (promoCodes.lists().size() >= MAX_LISTS
+        || next + request.codes() > SignedPromoCodes.MAX_CODES) {
       throw limitExceeded(
           "An event can have at most "
               + MAX_LISTS
@@ -258,8 +259,9 @@ public final class PromoCodeEndpoints {
               + SignedPromoCodes.MAX_CODES
               + " codes in total.");
     }
-    int first = wanted.codes() == 0 ? KeptList.IMPORTED : next;
-    return new KeptList(key, wanted.name(), first, wanted.codes(), signing, wanted.terms(), false);
+    int first = request.codes() == 0 ? KeptList.IMPORTED : next;
+    return new KeptList(
+        key, request.name(), first, request.codes(), signingKey, request.terms(), false);
   }
 
   private static RuntimeException limitExceeded(String detail) {
@@ -295,13 +297,14 @@ public final class PromoCodeEndpoints {
   }
 
   private ApiResponse codesResponse(Exchange exchange, EventMetadata metadata) {
-    EventPromoCodes kept = store.get(metadata);
+    EventPromoCodes promoCodes = store.get(metadata);
     PromoCodeExport.UsageState usage = PromoCodeExport.readUsage(metadata);
     Map<String, PromoCodeUsage> ofCodes = new HashMap<>();
     Map<String, List<PromoCodeUsage>> ofLists = new HashMap<>();
     for (PromoCodeUsage use : usage.used()) {
       KeptList list =
-          kept.listContaining(SignedPromoCodes.parseNumber(EventPromoCodes.normalise(use.code())));
+          promoCodes.listContaining(
+              SignedPromoCodes.parseNumber(EventPromoCodes.normalise(use.code())));
       list = list == null ? store.findImportedList(metadata, use.code()) : list;
       ofCodes.put(use.code(), use);
       if (list != null) {
@@ -311,7 +314,7 @@ public final class PromoCodeEndpoints {
     return ApiResponse.json(
         200,
         new Codes(
-            kept.codes().stream()
+            promoCodes.codes().stream()
                 .map(
                     code ->
                         describe(
@@ -320,7 +323,7 @@ public final class PromoCodeEndpoints {
                                 code.code(), new PromoCodeUsage(code.code(), 0, 0)),
                             PromoCodeExport.linkWithCode(exchange, metadata, code.code())))
                 .toList(),
-            kept.lists().stream()
+            promoCodes.lists().stream()
                 .map(list -> describe(metadata, list, ofLists.getOrDefault(list.list(), List.of())))
                 .toList(),
             usage.prices().currency(),

@@ -96,16 +96,18 @@ public final class PromoCodeStore {
     return event.key() + ArchiveDocuments.PART + list.list();
   }
 
-  public static Prices withoutTypes(Prices prices, List<String> hidden) {
-    return hidden.isEmpty()
+  public static Prices withoutTypes(Prices prices, List<String> hiddenTypes) {
+    return hiddenTypes.isEmpty()
         ? prices
         : new Prices(
             prices.currency(),
             prices.feePerTicket(),
             prices.feePerOrder(),
-            prices.ticketTypes().stream().filter(type -> !hidden.contains(type.key())).toList(),
+            prices.ticketTypes().stream()
+                .filter(type -> !hiddenTypes.contains(type.key()))
+                .toList(),
             prices.prices().stream()
-                .filter(price -> !hidden.contains(price.ticketType()))
+                .filter(price -> !hiddenTypes.contains(price.ticketType()))
                 .toList());
   }
 

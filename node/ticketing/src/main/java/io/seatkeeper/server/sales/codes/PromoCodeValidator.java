@@ -135,16 +135,17 @@ public final class PromoCodeValidator {
       List<OrderItem> items,
       @Nullable String input) {
     CodeMatch code = input == null ? null : requireValid(exchange, event, input);
-    List<RequestedTicket> wanted = event.shard().read(view -> requestedTickets(view, token, items));
+    List<RequestedTicket> requestedTickets =
+        event.shard().read(view -> requestedTickets(view, token, items));
     if (!exchange.credential().secret()) {
-      wanted.forEach(ticket -> requireUnlocked(event, ticket, code));
+      requestedTickets.forEach(ticket -> requireUnlocked(event, ticket, code));
     }
     if (code == null) {
       return OrderCode.NONE;
     }
     CodeTerms terms = code.terms();
     int tickets =
-        wanted.stream()
+        requestedTickets.stream()
             .filter(
                 ticket ->
                     ticket.event() == event.number() && appliesToType(terms, ticket.ticketType()))
@@ -193,10 +194,11 @@ public final class PromoCodeValidator {
   private void requireUnlocked(
       EventMetadata event, RequestedTicket ticket, @Nullable CodeMatch code) {
     boolean own = ticket.event() == event.number();
-    List<String> hidden = own ? store.get(event).hidden() : hiddenTypesOf(event, ticket.event());
+    List<String> hiddenTypes =
+        own ? store.get(event).hidden() : hiddenTypesOf(event, ticket.event());
     boolean opened =
         own && code != null && code.terms().unlockedTypes().contains(ticket.ticketType());
-    if (hidden.contains(ticket.ticketType()) && !opened) {
+    if (hiddenTypes.contains(ticket.ticketType()) && !opened) {
       throw Problem.of(
               ProblemCode.TICKET_TYPE_NEEDS_CODE,
               "The ticket type "
@@ -248,8 +250,9 @@ public final class PromoCodeValidator {
   /** An empty ticket type means the event's first. */
   private static RequestedTicket requestedTicket(
       ShardView view, int event, String ticketType, int quantity) {
-    EventView seen = ticketType.isEmpty() ? view.event(event) : null;
-    List<Prices.TicketType> types = seen == null ? List.of() : seen.prices().ticketTypes();
+    EventView eventView = ticketType.isEmpty() ? view.event(event) : null;
+    List<Prices.TicketType> types =
+        eventView == null ? List.of() : eventView.prices().ticketTypes();
     return new RequestedTicket(
         event, types.isEmpty() ? ticketType : types.getFirst().key(), quantity);
   }

@@ -73,8 +73,9 @@ public final class PriceBodies {
           @Nullable Long tiersChangeInMillis) {
     /** The prices that everybody may see. */
     public static PriceList of(TierAvailability tiers, EventPromoCodes codes) {
-      Prices shown = PromoCodeStore.withoutTypes(tiers.prices(), codes.hidden());
-      return of(shown, tiers, describeTypes(shown, List.of()), null, codes, null, null);
+      Prices visiblePrices = PromoCodeStore.withoutTypes(tiers.prices(), codes.hidden());
+      return of(
+          visiblePrices, tiers, describeTypes(visiblePrices, List.of()), null, codes, null, null);
     }
 
     /** All prices, for the organiser. */
@@ -88,10 +89,11 @@ public final class PriceBodies {
     public static PriceList withCode(
         TierAvailability tiers, EventPromoCodes codes, EventPromoCodes.CodeMatch code) {
       Prices prices = tiers.prices();
-      List<String> opened = code.terms().unlockedTypes();
+      List<String> unlockedTypes = code.terms().unlockedTypes();
       Prices visiblePrices =
           PromoCodeStore.withoutTypes(
-              prices, codes.hidden().stream().filter(type -> !opened.contains(type)).toList());
+              prices,
+              codes.hidden().stream().filter(type -> !unlockedTypes.contains(type)).toList());
       OrderCode reducing = PromoCodeValidator.toOrderCode(code);
       Prices reducedPrices =
           new Prices(
@@ -115,7 +117,7 @@ public final class PriceBodies {
           codes,
           new TakenCode(
               code.name(),
-              opened,
+              unlockedTypes,
               code.maxOrders() == 0 ? null : Integer.valueOf(code.maxOrders()),
               code.terms().mostTickets()),
           describePrices(visiblePrices));

@@ -155,10 +155,11 @@ public final class PriceEndpoints {
    * Sets prices along with a change of the hidden types. A type is hidden before it gets its price,
    * and revealed only afterwards.
    */
-  private Reply set(EventMetadata metadata, Prices prices, List<String> before, List<String> hidden)
+  private Reply set(
+      EventMetadata metadata, Prices prices, List<String> before, List<String> hiddenTypes)
       throws InterruptedException {
     Set<String> union = new LinkedHashSet<>(before);
-    union.addAll(hidden);
+    union.addAll(hiddenTypes);
     setHiddenTypes(metadata, List.copyOf(union));
     try {
       dispatcher.retryWhileMoving(() -> set(metadata, rotatePrices(prices)));
@@ -166,7 +167,7 @@ public final class PriceEndpoints {
       setHiddenTypes(metadata, before);
       throw e;
     }
-    setHiddenTypes(metadata, hidden);
+    setHiddenTypes(metadata, hiddenTypes);
     return dispatcher.retryWhileMoving(() -> set(metadata, prices));
   }
 

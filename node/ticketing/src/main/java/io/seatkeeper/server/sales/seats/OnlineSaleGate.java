@@ -80,14 +80,17 @@ public final class OnlineSaleGate {
       return null;
     }
     for (EventMetadata event : request.events()) {
-      Closure closed = cachedClosure(event);
+      Closure closure = cachedClosure(event);
       // New prices must open the sale at once, and do not expire the cache.
-      if (closed == null || (closed == Closure.UNTIL_PRICED && excludesCaller(closed, exchange))) {
+      if (closure == null
+          || (closure == Closure.UNTIL_PRICED && excludesCaller(closure, exchange))) {
         return () ->
-            request.events().forEach(each -> rejectIfClosed(request, each, evaluateRule(each)));
+            request
+                .events()
+                .forEach(metadata -> rejectIfClosed(request, metadata, evaluateRule(metadata)));
       }
-      if (excludesCaller(closed, exchange)) {
-        return () -> rejectIfClosed(request, event, closed);
+      if (excludesCaller(closure, exchange)) {
+        return () -> rejectIfClosed(request, event, closure);
       }
     }
     return null;
@@ -95,16 +98,18 @@ public final class OnlineSaleGate {
 
   /** Returns null to the one request that must refresh it; others use the old value meanwhile. */
   private @Nullable Closure cachedClosure(EventMetadata event) {
-    CacheEntry known = cache.get(event.number());
-    if (known == null || known.changes != changes.getAsLong()) {
+    CacheEntry cacheEntry = cache.get(event.number());
+    if (cacheEntry == null || cacheEntry.changes != changes.getAsLong()) {
       return null;
     }
     long now = time.millis();
     boolean renews =
-        Math.abs(now - known.atMillis) > FRESH_MILLIS
+        Math.abs(now - cacheEntry.atMillis) > FRESH_MILLIS
             && cache.replace(
-                event.number(), known, new CacheEntry(known.closed, now, known.changes));
-    return renews ? null : known.closed;
+                event.number(),
+                cacheEntry,
+                new CacheEntry(cacheEntry.closed, now, cacheEntry.changes));
+    return renews ? null : cacheEntry.closed;
   }
 
   private Closure evaluateRule(EventMetadata event) {

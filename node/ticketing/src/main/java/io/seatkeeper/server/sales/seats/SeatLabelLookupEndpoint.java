@@ -61,15 +61,16 @@ public final class SeatLabelLookupEndpoint {
       return List.of(text.strip());
     }
     Set<String> parts = new LinkedHashSet<>();
-    List<String> unknown = new ArrayList<>();
+    List<String> unknownLabels = new ArrayList<>();
     for (String part : text.split(separators.getFirst(), -1)) {
-      unknown.addAll(matchLabels(metadata, part, separators.subList(1, separators.size()), parts));
+      unknownLabels.addAll(
+          matchLabels(metadata, part, separators.subList(1, separators.size()), parts));
     }
     // Split at spaces only if every part is a label, so that "row 5" is reported as written.
-    if (separators.size() == 1 && !unknown.isEmpty()) {
+    if (separators.size() == 1 && !unknownLabels.isEmpty()) {
       return List.of(text.strip());
     }
     labels.addAll(parts);
-    return unknown;
+    return unknownLabels;
   }
 }

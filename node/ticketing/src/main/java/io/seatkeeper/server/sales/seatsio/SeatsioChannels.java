@@ -82,11 +82,12 @@ final class SeatsioChannels {
 
   /** The channels that were named here, then those that only the engine has. */
   static List<NamedChannel> all(SeatsioEventConfig config, SeatsioInventory inventory) {
-    List<NamedChannel> all = new ArrayList<>(config.channels());
-    Set<String> unnamed = inventory.channels();
-    all.forEach(channel -> unnamed.remove(channel.key()));
-    unnamed.forEach(key -> all.add(new NamedChannel("ch_" + key, key, key, DEFAULT_COLOR, null)));
-    return all;
+    List<NamedChannel> channels = new ArrayList<>(config.channels());
+    Set<String> unnamedChannels = inventory.channels();
+    channels.forEach(channel -> unnamedChannels.remove(channel.key()));
+    unnamedChannels.forEach(
+        key -> channels.add(new NamedChannel("ch_" + key, key, key, DEFAULT_COLOR, null)));
+    return channels;
   }
 
   static List<JsonObject> toJson(SeatsioEventConfig config, SeatsioInventory inventory) {
@@ -122,9 +123,10 @@ final class SeatsioChannels {
 
   static Edit replace(List<SeatsioRequest> requests) {
     return (config, inventory) -> {
-      Set<String> assigned = inventory.channels();
+      Set<String> assignedChannels = inventory.channels();
       for (int object = 0; object < inventory.venue.objectCount(); object++) {
-        for (String key : inventory.isArea(object) ? assigned : Set.of(inventory.channel(object))) {
+        for (String key :
+            inventory.isArea(object) ? assignedChannels : Set.of(inventory.channel(object))) {
           inventory.removeFromChannel(object, key);
         }
       }

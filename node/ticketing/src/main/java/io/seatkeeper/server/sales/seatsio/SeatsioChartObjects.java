@@ -101,13 +101,13 @@ final class SeatsioChartObjects {
     Set<String> seenTables = new HashSet<>();
     List<VenueObject> objects = new ArrayList<>();
     for (int spot = 0; spot < venue.spotCount(); spot++) {
-      VenueObject drawn = venue.objectAtSpot(spot);
+      VenueObject venueObject = venue.objectAtSpot(spot);
       DrawnTable table =
-          drawn.kind() == ObjectKind.TABLE
-              ? tables.get(drawn.label())
-              : details.tablesOfChairs.get(drawn.label());
+          venueObject.kind() == ObjectKind.TABLE
+              ? tables.get(venueObject.label())
+              : details.tablesOfChairs.get(venueObject.label());
       if (table == null || wholeTables.equals("chart")) {
-        objects.add(drawn);
+        objects.add(venueObject);
       } else if (seenTables.add(table.label())) {
         if (!wholeTables.equals("true")) {
           table
@@ -116,12 +116,16 @@ final class SeatsioChartObjects {
                   chair ->
                       objects.add(
                           tableOrChair(
-                              drawn, chair.label(), chair.category(), ObjectKind.SEAT, 1)));
+                              venueObject, chair.label(), chair.category(), ObjectKind.SEAT, 1)));
         }
         if (!wholeTables.equals("false")) {
           objects.add(
               tableOrChair(
-                  drawn, table.label(), table.category(), ObjectKind.TABLE, table.chairs().size()));
+                  venueObject,
+                  table.label(),
+                  table.category(),
+                  ObjectKind.TABLE,
+                  table.chairs().size()));
         }
       }
     }
@@ -191,21 +195,24 @@ final class SeatsioChartObjects {
   /**
    * @param object -1 for a table or a chair that is not for sale
    */
-  private JsonObject labelsAndIds(VenueObject drawn, int object, Section section) {
+  private JsonObject labelsAndIds(VenueObject venueObject, int object, Section section) {
     String ownLabel =
         stripPrefix(
-            SeatLabelRowSplitter.displayedLabel(drawn),
+            SeatLabelRowSplitter.displayedLabel(venueObject),
             SeatLabelRowSplitter.displayedLabel(section));
-    String ownId = stripPrefix(drawn.label(), section.label());
+    String ownId = stripPrefix(venueObject.label(), section.label());
     DrawnTable table =
-        drawn.kind() == ObjectKind.SEAT ? details.tablesOfChairs.get(drawn.label()) : null;
+        venueObject.kind() == ObjectKind.SEAT
+            ? details.tablesOfChairs.get(venueObject.label())
+            : null;
     String row =
         object >= 0
             ? rows.rowOf(object)
             : table == null ? "" : stripPrefix(table.label(), section.label());
     JsonObject labels =
         JsonObject.of(
-            "own", JsonObject.of("label", stripPrefix(ownLabel, row), "type", objectType(drawn)));
+            "own",
+            JsonObject.of("label", stripPrefix(ownLabel, row), "type", objectType(venueObject)));
     int dash =
         row.isEmpty() ? -1 : ownId.startsWith(row + "-") ? row.length() : ownId.lastIndexOf('-');
     JsonObject ids = JsonObject.of("own", ownId.substring(dash + 1));
@@ -224,7 +231,7 @@ final class SeatsioChartObjects {
         : label;
   }
 
-  private JsonObject addSeatFields(JsonObject info, VenueObject drawn, int object) {
+  private JsonObject addSeatFields(JsonObject info, VenueObject venueObject, int object) {
     int spot = object < 0 ? -1 : venue.spotOf(object);
     int run = spot < 0 ? -1 : venue.runAt(spot);
     if (run >= 0 && spot > venue.runStart(run)) {
@@ -235,9 +242,10 @@ final class SeatsioChartObjects {
     }
     MARKS.forEach(
         (field, mark) ->
-            info.put(field, details.marks.getOrDefault(mark, Set.of()).contains(drawn.label())));
-    return info.put("isAccessible", drawn.accessible())
-        .put("isCompanionSeat", drawn.companion())
-        .put("hasRestrictedView", drawn.restrictedView());
+            info.put(
+                field, details.marks.getOrDefault(mark, Set.of()).contains(venueObject.label())));
+    return info.put("isAccessible", venueObject.accessible())
+        .put("isCompanionSeat", venueObject.companion())
+        .put("hasRestrictedView", venueObject.restrictedView());
   }
 }

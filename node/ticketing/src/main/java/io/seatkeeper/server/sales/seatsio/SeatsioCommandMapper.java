@@ -224,7 +224,7 @@ final class SeatsioCommandMapper {
     EventMetadata first = targets.getFirst().event();
     RequestKey key = exchange.keys().requestKey(first.group(), null);
     boolean repeated = first.shard().read(view -> view.outcomeOf(key)) != null;
-    Map<Integer, Map<Integer, Integer>> wanted = new LinkedHashMap<>();
+    Map<Integer, Map<Integer, Integer>> quantities = new LinkedHashMap<>();
     List<NoteUpdate> notes = new ArrayList<>();
     for (Target target : targets) {
       SeatsioStatusChange targetChange = target.change();
@@ -241,13 +241,15 @@ final class SeatsioCommandMapper {
       }
       notes.add(heldNote(target, now));
       if (now.token() != change.tokenNumber()) {
-        wanted
+        quantities
             .computeIfAbsent(target.event().number(), _ -> new LinkedHashMap<>())
             .merge(target.object(), target.quantity(), target.isArea() ? Integer::sum : Math::max);
       }
     }
     List<Selection> selections =
-        wanted.entrySet().stream().map(each -> selection(each.getKey(), each.getValue())).toList();
+        quantities.entrySet().stream()
+            .map(entry -> selection(entry.getKey(), entry.getValue()))
+            .toList();
     HoldToken token = Objects.requireNonNull(change.token());
     if (!selections.isEmpty()) {
       ChannelAccess access = change.channelAccessFor(eventsOf(targets));
@@ -328,8 +330,8 @@ final class SeatsioCommandMapper {
             ? Objects.requireNonNull(change.token())
             : tokenLeaseConverter.reissue(
                 exchange.credential().tokens(), key.identityLow() | 1, BRIDGE_MILLIS, "");
-    Selection found = holdBestAvailable(exchange, event, token, change, bestAvailable);
-    List<Target> targets = bestAvailable.toTargets(event, found, change.withHoldToken(token));
+    Selection selection = holdBestAvailable(exchange, event, token, change, bestAvailable);
+    List<Target> targets = bestAvailable.toTargets(event, selection, change.withHoldToken(token));
     try {
       if (change.isHold()) {
         storeNotesAfterHold(
@@ -351,7 +353,8 @@ final class SeatsioCommandMapper {
                         event,
                         _ ->
                             Request.unkeyed(
-                                new ReleaseObjects(token.lease().token(), "", List.of(found)))));
+                                new ReleaseObjects(
+                                    token.lease().token(), "", List.of(selection)))));
       }
       throw e;
     }
@@ -362,10 +365,11 @@ final class SeatsioCommandMapper {
       EventMetadata event,
       HoldToken token,
       SeatsioStatusChange change,
-      SeatsioBestAvailable available)
+      SeatsioBestAvailable bestAvailable)
       throws InterruptedException {
     RequestKey key = exchange.keys().requestKey(event.group(), null, 1);
-    List<String> sections = available.sections().isEmpty() ? List.of("") : available.sections();
+    List<String> sections =
+        bestAvailable.sections().isEmpty() ? List.of("") : bestAvailable.sections();
     for (String section : sections) {
       try {
         Reply reply =
@@ -376,11 +380,11 @@ final class SeatsioCommandMapper {
                     new HoldBestAvailable(
                         leaseOn(at.shard(), token),
                         at.number(),
-                        available.number(),
-                        available.categories(),
+                        bestAvailable.number(),
+                        bestAvailable.categories(),
                         section.isEmpty() ? null : section,
-                        available.zone().isEmpty() ? null : available.zone(),
-                        available.accessible(),
+                        bestAvailable.zone().isEmpty() ? null : bestAvailable.zone(),
+                        bestAvailable.accessible(),
                         true,
                         true,
                         true,

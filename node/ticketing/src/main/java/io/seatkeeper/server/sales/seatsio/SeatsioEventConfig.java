@@ -62,7 +62,10 @@ record SeatsioEventConfig(
     return Stream.concat(
             venue.categories().stream(),
             categories.stream()
-                .map(own -> new Category(own.key, own.label, own.color, own.accessible)))
+                .map(
+                    category ->
+                        new Category(
+                            category.key, category.label, category.color, category.accessible)))
         .toList();
   }
 
@@ -94,11 +97,12 @@ record SeatsioEventConfig(
     Map<String, String> byLabel =
         new LinkedHashMap<>(
             request.json().containsKey("objectCategories") ? Map.of() : objectCategories);
-    JsonObject given = request.object("objectCategories");
-    if (given != null) {
-      for (String label : given.fieldNames()) {
+    JsonObject assignments = request.object("objectCategories");
+    if (assignments != null) {
+      for (String label : assignments.fieldNames()) {
         var _ = SeatsioInventory.indexOf(venue, label);
-        byLabel.put(label, SeatsioRequest.text("Each of objectCategories", given.getValue(label)));
+        byLabel.put(
+            label, SeatsioRequest.text("Each of objectCategories", assignments.getValue(label)));
       }
     }
     SeatsioEventConfig next = new SeatsioEventConfig(channels, forSale, ownCategories, byLabel);

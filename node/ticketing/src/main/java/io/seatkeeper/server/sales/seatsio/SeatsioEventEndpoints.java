@@ -150,15 +150,18 @@ final class SeatsioEventEndpoints {
     List<Outer> outers = new ArrayList<>();
     for (SeatsioRequest request : requests) {
       RequestKey key = exchange.keys().requestKey(workspace, null, outers.size());
-      String given = request.text("eventKey");
+      String eventKey = request.text("eventKey");
       Outer outer =
           new Outer(
-              given.isEmpty() ? new UUID(key.identityHigh(), key.identityLow()).toString() : given,
+              eventKey.isEmpty()
+                  ? new UUID(key.identityHigh(), key.identityLow()).toString()
+                  : eventKey,
               parseDate(request),
               request.text("name").isEmpty(),
               null);
-      EventMetadata there = events.findOrNull(workspace, outer.key());
-      if (there != null && there.shard().read(view -> view.outcomeOf(key)) == null) {
+      EventMetadata existingEvent = events.findOrNull(workspace, outer.key());
+      if (existingEvent != null
+          && existingEvent.shard().read(view -> view.outcomeOf(key)) == null) {
         throw Problem.of(Rejection.EVENT_EXISTS, outer.key()).toException();
       }
       if (outers.stream().anyMatch(other -> other.key().equals(outer.key()))) {
@@ -231,8 +234,10 @@ final class SeatsioEventEndpoints {
       SeatsioEventConfig config = before.withCategories(request, inventory.venue);
       JsonObject forSale = request.object("forSaleConfig");
       if (forSale != null) {
-        SeatsioRequest listed = new SeatsioRequest(forSale);
-        config = config.withForSale(SeatsioForSale.parseConfig(listed, listed.flag("forSale")));
+        SeatsioRequest forSaleRequest = new SeatsioRequest(forSale);
+        config =
+            config.withForSale(
+                SeatsioForSale.parseConfig(forSaleRequest, forSaleRequest.flag("forSale")));
       }
       config = SeatsioForSale.reapply(config, inventory);
       return request.has("channels")

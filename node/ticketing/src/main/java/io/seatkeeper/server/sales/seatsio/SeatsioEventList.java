@@ -52,7 +52,8 @@ final class SeatsioEventList {
             "seatsio-describe",
             Summaries.class,
             Binary.class,
-            wanted -> Binary.of(new JsonArray(describeLocal(wanted.events)).toBuffer().getBytes()));
+            request ->
+                Binary.of(new JsonArray(describeLocal(request.events)).toBuffer().getBytes()));
   }
 
   /** The events of a workspace, by descending number. */
@@ -95,7 +96,7 @@ final class SeatsioEventList {
     if (!cells.directory().isDivided()) {
       return describeLocal(summaries);
     }
-    Map<EventSummary, JsonObject> described = new HashMap<>();
+    Map<EventSummary, JsonObject> descriptions = new HashMap<>();
     for (List<EventSummary> ofCell :
         summaries.stream().collect(Collectors.groupingBy(EventSummary::cell)).values()) {
       Cell cell = cells.numbered(ofCell.getFirst().cell);
@@ -104,11 +105,13 @@ final class SeatsioEventList {
         JsonArray items =
             new JsonArray(Buffer.buffer(describe.on(cell, new Summaries(batch)).toBytes()));
         for (int i = 0; i < batch.size(); i++) {
-          described.put(batch.get(i), items.getJsonObject(i));
+          descriptions.put(batch.get(i), items.getJsonObject(i));
         }
       }
     }
-    return summaries.stream().map(event -> Objects.requireNonNull(described.get(event))).toList();
+    return summaries.stream()
+        .map(event -> Objects.requireNonNull(descriptions.get(event)))
+        .toList();
   }
 
   private List<JsonObject> describeLocal(List<EventSummary> summaries) {

@@ -266,9 +266,10 @@ final class SeatsioForSale {
           namedObjects.add(object);
           if (inventory.isArea(object) && item.has("quantity")) {
             int capacity = inventory.venue.object(object).capacity();
-            int listed = objects.remove(label) ? capacity : places.getOrDefault(label, 0);
+            int listedCount = objects.remove(label) ? capacity : places.getOrDefault(label, 0);
             long quantity = Math.max(0, item.number("quantity", 0));
-            places.put(label, Math.clamp(listed + (lists ? quantity : -quantity), 0, capacity));
+            places.put(
+                label, Math.clamp(listedCount + (lists ? quantity : -quantity), 0, capacity));
             places.remove(label, 0);
           } else {
             var _ = lists ? objects.add(label) : objects.remove(label);
@@ -322,15 +323,17 @@ final class SeatsioForSale {
               || (!section.isEmpty() && labels.contains(section))
               || categories.contains(category.key())
               || categories.contains(category.label());
-      int all = venueObject.capacity();
-      int listedCount = Math.min(all, listed.areaPlaces().getOrDefault(venueObject.label(), 0));
-      int count = whole || (listedCount > 0 && !inventory.isArea(object)) ? all : listedCount;
-      int closed = listed.forSale() ? all - count : count;
-      inventory.setForSale(object, closed < all);
+      int capacity = venueObject.capacity();
+      int listedCount =
+          Math.min(capacity, listed.areaPlaces().getOrDefault(venueObject.label(), 0));
+      int count = whole || (listedCount > 0 && !inventory.isArea(object)) ? capacity : listedCount;
+      int closedCount = listed.forSale() ? capacity - count : count;
+      inventory.setForSale(object, closedCount < capacity);
       if (inventory.isArea(object)) {
-        inventory.setAllotment(object, SeatsioInventory.NOT_FOR_SALE, closed < all ? closed : 0);
+        inventory.setAllotment(
+            object, SeatsioInventory.NOT_FOR_SALE, closedCount < capacity ? closedCount : 0);
       }
-      return closed < all;
+      return closedCount < capacity;
     }
   }
 }

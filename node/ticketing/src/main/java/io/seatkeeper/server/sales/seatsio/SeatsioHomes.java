@@ -193,16 +193,17 @@ final class SeatsioHomes {
   }
 
   private List<Match> search(Lookup request) throws InterruptedException {
-    List<Match> local = findAllLocal(request);
-    if (allMatch(request, local, Set.of(OWN_GROUP))) {
-      return local;
+    List<Match> localMatches = findAllLocal(request);
+    if (allMatch(request, localMatches, Set.of(OWN_GROUP))) {
+      return localMatches;
     }
     try {
       return searchCells(request);
     } catch (ProblemException e) {
       // An isolated cell keeps selling the events that were created with these keys.
-      if (e.problem().status() == 503 && allMatch(request, local, Set.of(OWN_GROUP, GONE_LIVE))) {
-        return local;
+      if (e.problem().status() == 503
+          && allMatch(request, localMatches, Set.of(OWN_GROUP, GONE_LIVE))) {
+        return localMatches;
       }
       throw e;
     }

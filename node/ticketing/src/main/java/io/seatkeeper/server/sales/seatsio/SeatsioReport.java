@@ -154,9 +154,10 @@ final class SeatsioReport {
     groups.keySet().removeIf(name -> onlyGroup != null && !onlyGroup.equals(name));
     Buffer json = Buffer.buffer("{");
     groups.forEach(
-        (name, its) ->
+        (name, groupItems) ->
             appendJsonArray(
-                json.appendString((json.length() == 1 ? "" : ",") + Json.encode(name) + ":"), its));
+                json.appendString((json.length() == 1 ? "" : ",") + Json.encode(name) + ":"),
+                groupItems));
     return new ApiResponse(200, ApiResponse.JSON, json.appendString("}"), List.of());
   }
 
@@ -196,8 +197,9 @@ final class SeatsioReport {
     JsonObject result = new JsonObject();
     groupBy(items, dimensionName)
         .forEach(
-            (name, its) -> {
-              JsonObject summary = JsonObject.of("count", its.stream().mapToInt(Item::count).sum());
+            (name, groupItems) -> {
+              JsonObject summary =
+                  JsonObject.of("count", groupItems.stream().mapToInt(Item::count).sum());
               dimensions.forEach(
                   (other, dimension) -> {
                     if (hasSummary(other)
@@ -206,8 +208,8 @@ final class SeatsioReport {
                       summary.put(
                           other,
                           deep
-                              ? summaries(its, other, false)
-                              : its.stream()
+                              ? summaries(groupItems, other, false)
+                              : groupItems.stream()
                                   .collect(
                                       Collectors.groupingBy(
                                           dimension.group,

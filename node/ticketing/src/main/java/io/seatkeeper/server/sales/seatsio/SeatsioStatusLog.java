@@ -145,7 +145,12 @@ final class SeatsioStatusLog {
 
   /** Reads one entry more than wanted, because an entry may be merged with its neighbour. */
   private List<Entry> readEntries(
-      EventMetadata event, About about, String filter, Direction direction, long from, int limit) {
+      EventMetadata event,
+      About subject,
+      String filter,
+      Direction direction,
+      long from,
+      int limit) {
     List<Entry> entries = new ArrayList<>();
     AuditQuery query =
         new AuditQuery(
@@ -153,7 +158,7 @@ final class SeatsioStatusLog {
             direction,
             from,
             0,
-            about,
+            subject,
             Math.clamp(limit + 2L, 500, AuditQuery.MAX_LIMIT));
     while (entries.size() <= limit) {
       AuditPage page = auditLog.read(query);

@@ -231,17 +231,20 @@ public final class QueueBodies {
     if (categories.size() > MAX_RANGES) {
       return List.of();
     }
-    long[] free = new long[categories.size()];
+    long[] freeCounts = new long[categories.size()];
     for (int object = 0; object < event.venue().objectCount(); object++) {
-      free[event.venue().object(object).category()] += event.freeToPublic(object);
+      freeCounts[event.venue().object(object).category()] += event.freeToPublic(object);
     }
     List<Left> left = new ArrayList<>();
-    for (int category = 0; category < free.length; category++) {
-      Category about = categories.get(category);
-      Long price = lowestPrice(prices, about.key());
+    for (int category = 0; category < freeCounts.length; category++) {
+      Category definition = categories.get(category);
+      Long price = lowestPrice(prices, definition.key());
       left.add(
           new Left(
-              about.label(), price, free[category], price == null ? null : prices.withFees(price)));
+              definition.label(),
+              price,
+              freeCounts[category],
+              price == null ? null : prices.withFees(price)));
     }
     return left;
   }

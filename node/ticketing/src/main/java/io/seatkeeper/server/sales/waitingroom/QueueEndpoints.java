@@ -104,12 +104,13 @@ public final class QueueEndpoints {
         status -> {
           EventMetadata event = status.event();
           event.checkAccess(exchange.credential());
-          String registered = status.registrations().buyerOf(secret);
-          if (signedBuyers && registered == null) {
+          String registeredBuyer = status.registrations().buyerOf(secret);
+          if (signedBuyers && registeredBuyer == null) {
             PublicKeyRestrictions.requireSignature(
                 exchange.credential(), event.mode(), body.buyerSignature());
           }
-          String buyer = signedBuyer.isEmpty() && registered != null ? registered : signedBuyer;
+          String buyer =
+              signedBuyer.isEmpty() && registeredBuyer != null ? registeredBuyer : signedBuyer;
           long insideMillis = status.insideMillis();
           HoldToken token =
               tokenLeaseConverter.issue(

@@ -199,14 +199,18 @@ public final class QueueRegistrationEndpoints {
         ApiResponse.json(201, new LineCodes(codes)), result.reply());
   }
 
-  private static QueueSupplementalSettings withCodes(QueueSupplementalSettings was, int count) {
-    int left = SignedPromoCodes.MAX_CODES - was.codes();
+  private static QueueSupplementalSettings withCodes(QueueSupplementalSettings current, int count) {
+    int left = SignedPromoCodes.MAX_CODES - current.codes();
     if (count > left) {
       throw Problems.invalidValue(
           "/count", "This queue can have at most " + left + " more codes. Request fewer.");
     }
     return new QueueSupplementalSettings(
-        was.message(), was.byMail(), was.smsUrl(), was.byCode(), was.codes() + count);
+        current.message(),
+        current.byMail(),
+        current.smsUrl(),
+        current.byCode(),
+        current.codes() + count);
   }
 
   private EventMetadata findEvent(Exchange exchange) {

@@ -101,15 +101,16 @@ public final class QueueStatusCache {
   /** Passes a queue's status to a callback, at once or after a refresh. Call on the event loop. */
   void withStatus(Exchange exchange, String key, Consumer<Status> callback) {
     Slot slot = slots.computeIfAbsent(key, _ -> new Slot());
-    Status known = slot.status;
-    long ageNanos = known == null ? Long.MAX_VALUE : time.nanos() - known.createdNanos();
-    if (known != null && ageNanos < FRESH_NANOS) {
-      callback.accept(known);
+    Status cachedStatus = slot.status;
+    long ageNanos =
+        cachedStatus == null ? Long.MAX_VALUE : time.nanos() - cachedStatus.createdNanos();
+    if (cachedStatus != null && ageNanos < FRESH_NANOS) {
+      callback.accept(cachedStatus);
       return;
     }
     CompletableFuture<Status> making = slot.refresh(() -> loadStatus(key, slot));
-    if (known != null && ageNanos < MAX_STALE_NANOS) {
-      callback.accept(known);
+    if (cachedStatus != null && ageNanos < MAX_STALE_NANOS) {
+      callback.accept(cachedStatus);
       return;
     }
     var _ =

@@ -192,11 +192,14 @@ public final class WaitingRoomEndpoints {
     Room room =
         metadata.read(
             (view, event) -> {
-              WaitingRoomView found = event.room();
-              return found == null
+              WaitingRoomView roomView = event.room();
+              return roomView == null
                   ? Room.none(notes)
                   : Room.of(
-                      found, WaitingRoomStatistics.of(view, event, found), notes, stepsAMilli);
+                      roomView,
+                      WaitingRoomStatistics.of(view, event, roomView),
+                      notes,
+                      stepsAMilli);
             });
     return ApiResponse.json(200, room);
   }
@@ -297,9 +300,13 @@ public final class WaitingRoomEndpoints {
         store
             .update(
                 metadata,
-                was ->
+                current ->
                     new QueueSupplementalSettings(
-                        text, was.byMail(), was.smsUrl(), was.byCode(), was.codes()))
+                        text,
+                        current.byMail(),
+                        current.smsUrl(),
+                        current.byCode(),
+                        current.codes()))
             .reply();
     return CommandDispatcher.withCausalToken(stateResponse(metadata), reply);
   }
@@ -341,16 +348,17 @@ public final class WaitingRoomEndpoints {
         () -> {
           EventMetadata metadata = events.find(exchange);
           CurrentState state = CurrentState.of(metadata);
-          long inside =
+          long insideMillis =
               Math.max(1, Math.min(state.settings().insideMillis(), state.maxHoldMillis()));
           HoldToken token =
-              tokenLeaseConverter.issue(exchange.credential().tokens(), random, inside, buyer);
+              tokenLeaseConverter.issue(
+                  exchange.credential().tokens(), random, insideMillis, buyer);
           LetIn command =
               new LetIn(metadata.number(), tokenLeaseConverter.toLease(metadata.shard(), token));
           Reply reply = dispatcher.submit(metadata, Request.unkeyed(command));
           QueueEndpoints.LetIn response =
               QueueEndpoints.LetIn.of(
-                  exchange.credential(), metadata.key(), token, inside, time.millis());
+                  exchange.credential(), metadata.key(), token, insideMillis, time.millis());
           return CommandDispatcher.withCausalToken(ApiResponse.json(201, response), reply);
         });
   }

@@ -286,9 +286,10 @@ public final class CommandDispatcher {
     }
   }
 
-  private Reply submitForReply(Shard shard, Request wanted, CancellationCheck check)
+  private Reply submitForReply(Shard shard, Request original, CancellationCheck check)
       throws InterruptedException {
-    Request request = wanted.by().isEmpty() ? wanted.withCaller(CurrentApiKey.name()) : wanted;
+    Request request =
+        original.by().isEmpty() ? original.withCaller(CurrentApiKey.name()) : original;
     commandVersionGuard.requireSupport(shard, request.command());
     for (BeforeCommand listener : listeners) {
       Refused rejection;

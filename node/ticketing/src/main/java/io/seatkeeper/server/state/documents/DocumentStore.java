@@ -195,11 +195,12 @@ public final class DocumentStore<T> {
     cache
         .values()
         .removeIf(
-            stored ->
+            cacheEntry ->
                 catalogue.read(
                     view ->
                         view.indexes()
-                                .residentDocument(stored.workspace, kind.prefix() + stored.name)
+                                .residentDocument(
+                                    cacheEntry.workspace, kind.prefix() + cacheEntry.name)
                             == null));
     sweepAbove = Math.max(MIN_SWEEP, 2 * cache.size());
   }

@@ -230,8 +230,10 @@ public final class EventArchive {
   private static <T> @Nullable T readUnpurged(Shard shard, int event, Reader<T> reader) {
     return shard.read(
         view -> {
-          EventView seen = view.event(event);
-          return seen == null ? null : reader.read(seen, () -> view.orders(event).stream());
+          EventView eventView = view.event(event);
+          return eventView == null
+              ? null
+              : reader.read(eventView, () -> view.orders(event).stream());
         });
   }
 

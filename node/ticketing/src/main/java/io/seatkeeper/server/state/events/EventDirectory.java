@@ -64,7 +64,8 @@ public final class EventDirectory implements AutoCloseable {
             ? CompletableFuture.completedStage(Optional.of(metadata))
             : CompletableFuture.supplyAsync(
                 () -> Optional.ofNullable(cache.tryLoad(key)), Thread::startVirtualThread);
-    return lookup.thenApply(event -> event.filter(each -> scope.includes(each.workspace())));
+    return lookup.thenApply(
+        event -> event.filter(candidate -> scope.includes(candidate.workspace())));
   }
 
   /** The number of an event, 0 when none with that key is known here. Does not block. */

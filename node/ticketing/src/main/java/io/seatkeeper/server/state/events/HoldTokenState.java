@@ -107,13 +107,16 @@ public record HoldTokenState(
 
   /** Returns the longest single extension on this shard; 0 or less if none is possible. */
   public long maxExtensionMillis() {
-    long longest = Long.MAX_VALUE;
+    long maxMillis = Long.MAX_VALUE;
     for (EventSettings rules : eventSettings()) {
-      long more = lifecycle.extensions() < rules.maxExtensions() ? leaseHeadroomMillis(rules) : 0;
-      longest =
-          Math.min(longest, Math.min(more, rules.maxExtendedMillis() - lifecycle.extendedMillis()));
+      long headroom =
+          lifecycle.extensions() < rules.maxExtensions() ? leaseHeadroomMillis(rules) : 0;
+      maxMillis =
+          Math.min(
+              maxMillis,
+              Math.min(headroom, rules.maxExtendedMillis() - lifecycle.extendedMillis()));
     }
-    return longest;
+    return maxMillis;
   }
 
   public void checkExtensible() {

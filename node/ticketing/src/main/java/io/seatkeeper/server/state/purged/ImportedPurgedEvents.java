@@ -109,10 +109,11 @@ public record ImportedPurgedEvents(Shard catalogue) implements DeletedEvents {
         view ->
             view.workspaces().stream()
                 .flatMap(
-                    each ->
+                    workspace ->
                         Stream.ofNullable(
                             view.indexes()
-                                .residentDocument(each.workspace(), HEADERS.prefix() + number)))
+                                .residentDocument(
+                                    workspace.workspace(), HEADERS.prefix() + number)))
                 .findFirst()
                 .map(Header::parse));
   }

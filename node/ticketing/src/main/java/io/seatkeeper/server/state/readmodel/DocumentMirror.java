@@ -59,7 +59,8 @@ public final class DocumentMirror implements Mirror {
         view ->
             view.workspaces().stream()
                 .flatMap(
-                    each -> view.indexes().residentDocuments(each.workspace(), prefix).stream())
+                    workspace ->
+                        view.indexes().residentDocuments(workspace.workspace(), prefix).stream())
                 .toList());
   }
 
@@ -79,8 +80,9 @@ public final class DocumentMirror implements Mirror {
   @Override
   public void catchUp(Sql sql) throws SQLException {
     Changes<DocumentKey> changes = catalogue.read(view -> view.indexes().changedDocuments(cursor));
-    List<DocumentKey> changed = changes.keys();
-    Set<DocumentKey> keys = changed == null ? findStaleKeys(sql) : new LinkedHashSet<>(changed);
+    List<DocumentKey> changedKeys = changes.keys();
+    Set<DocumentKey> keys =
+        changedKeys == null ? findStaleKeys(sql) : new LinkedHashSet<>(changedKeys);
     keys.addAll(unreadable);
     unreadable.clear();
     for (DocumentKey key : keys) {
@@ -143,7 +145,9 @@ public final class DocumentMirror implements Mirror {
   }
 
   private int countMirrored(ArchivedDocuments archive) {
-    return projections.stream().mapToInt(each -> archive.documentsIn(each.prefix())).sum();
+    return projections.stream()
+        .mapToInt(projection -> archive.documentsIn(projection.prefix()))
+        .sum();
   }
 
   /** A damaged archive must not stop the others. It is tried again at the next call. */

@@ -231,11 +231,11 @@ record CheckInList(
   /**
    * Builds the list.
    *
-   * @param changed the places of orders with corrections or transfers, by reference
+   * @param changedPlaces the places of orders with corrections or transfers, by reference
    */
   static CheckInList of(
       Snapshot snapshot,
-      Map<String, TicketPlaces> changed,
+      Map<String, TicketPlaces> changedPlaces,
       Function<OrderView, List<HeldTicket>> tickets,
       Names names,
       Map<String, List<ImportedBarcodeStore.Entry>> barcodes) {
@@ -246,17 +246,19 @@ record CheckInList(
     List<TicketRun> places = new ArrayList<>(snapshot.places);
     Map<PhoneScans.Ticket, PhoneScans.Ticket> moves = new HashMap<>();
     for (OrderView order : snapshot.changed) {
-      TicketPlaces its = changed.getOrDefault(order.reference(), TicketPlaces.of(order.lines()));
+      TicketPlaces orderPlaces =
+          changedPlaces.getOrDefault(order.reference(), TicketPlaces.of(order.lines()));
       places.addAll(snapshot.ticketRunsOf(order, tickets.apply(order)));
       long number = TicketCode.orderNumber(order.reference());
-      for (TicketPlaces.FormerTicket former : its.former()) {
-        if (former.ticket().event() == snapshot.event) {
+      for (TicketPlaces.FormerTicket formerTicket : orderPlaces.former()) {
+        if (formerTicket.ticket().event() == snapshot.event) {
           parts
               .get((int) (number % PARTS))
-              .add(number, former, snapshot.event, order.annotations().tickets());
-          if (former.replacement().event() == snapshot.event) {
+              .add(number, formerTicket, snapshot.event, order.annotations().tickets());
+          if (formerTicket.replacement().event() == snapshot.event) {
             moves.putIfAbsent(
-                ticketId(number, former.ticket()), ticketId(number, former.replacement()));
+                ticketId(number, formerTicket.ticket()),
+                ticketId(number, formerTicket.replacement()));
           }
         }
       }

@@ -66,8 +66,9 @@ public final class CheckInListCache {
         event.shard().read(view -> CheckInList.Snapshot.of(view, event.number()));
     if (snapshot == null) {
       // It has moved to another shard, or was deleted.
-      EventMetadata there = events.reload(event);
-      snapshot = there.shard().read(view -> CheckInList.Snapshot.of(view, there.number()));
+      EventMetadata existingEvent = events.reload(event);
+      snapshot =
+          existingEvent.shard().read(view -> CheckInList.Snapshot.of(view, existingEvent.number()));
     }
     if (snapshot == null) {
       throw Problems.eventUnknown(event.key()).toException();

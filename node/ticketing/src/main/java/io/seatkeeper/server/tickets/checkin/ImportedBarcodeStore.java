@@ -119,7 +119,7 @@ public final class ImportedBarcodeStore {
   /** Adds barcodes, and removes those of cancelled rows and of their previous orders. */
   public void update(EventMetadata event, List<BarcodeRequest> requests, Set<String> endedBarcodes)
       throws InterruptedException {
-    Set<String> listed =
+    Set<String> listedHashes =
         endedBarcodes.stream()
             .map(ImportedBarcodeStore::hash)
             .collect(Collectors.toCollection(HashSet::new));
@@ -127,10 +127,10 @@ public final class ImportedBarcodeStore {
         requests.stream().collect(Collectors.groupingBy(BarcodeRequest::order));
     Set<String> keptKeys = new HashSet<>();
     for (BarcodeRequest request : requests) {
-      listed.add(hash(request.barcode));
+      listedHashes.add(hash(request.barcode));
       keptKeys.add(request.order + " " + hash(request.barcode));
     }
-    for (int part = 0; part < PARTS && !listed.isEmpty(); part++) {
+    for (int part = 0; part < PARTS && !listedHashes.isEmpty(); part++) {
       DocumentStore.Versioned<Part> before =
           documents.get(event.workspace(), documentName(event, part));
       Map<String, List<String>> next = new TreeMap<>();
@@ -145,7 +145,8 @@ public final class ImportedBarcodeStore {
                 .map(Entry::parse)
                 .filter(
                     entry ->
-                        !listed.contains(entry.hash) || keptKeys.contains(order + " " + entry.hash))
+                        !listedHashes.contains(entry.hash)
+                            || keptKeys.contains(order + " " + entry.hash))
                 .collect(Collectors.toCollection(ArrayList::new));
         assignToTickets(event, order, byOrder.getOrDefault(order, List.of()), entries);
         if (!entries.isEmpty()) {
@@ -161,9 +162,11 @@ public final class ImportedBarcodeStore {
 
   /** A barcode keeps its ticket while that is valid. Otherwise it gets one that has no barcode. */
   private void assignToTickets(
-      EventMetadata event, String reference, List<BarcodeRequest> wanted, List<Entry> entries) {
+      EventMetadata event, String reference, List<BarcodeRequest> requests, List<Entry> entries) {
     OrderView order =
-        wanted.isEmpty() ? null : event.shard().read(view -> view.order(event.number(), reference));
+        requests.isEmpty()
+            ? null
+            : event.shard().read(view -> view.order(event.number(), reference));
     if (order == null) {
       return;
     }
@@ -190,18 +193,18 @@ public final class ImportedBarcodeStore {
                     ticket.event() == event.number()
                         && !history.isTransferOrdinal(ticket.ordinal()))
             .toList();
-    List<Entry> unclaimed =
+    List<Entry> unclaimedEntries =
         entries.stream()
             .filter(entry -> tickets.stream().anyMatch(entry::isForTicket))
             .collect(Collectors.toCollection(ArrayList::new));
     List<BarcodeRequest> newRequests = new ArrayList<>();
-    for (BarcodeRequest request : wanted) {
+    for (BarcodeRequest request : requests) {
       String hash = hash(request.barcode);
       Optional<Entry> match =
-          unclaimed.stream()
+          unclaimedEntries.stream()
               .filter(entry -> entry.hash.equals(hash) && entry.object == request.object)
               .findFirst();
-      match.ifPresentOrElse(unclaimed::remove, () -> newRequests.add(request));
+      match.ifPresentOrElse(unclaimedEntries::remove, () -> newRequests.add(request));
     }
     for (BarcodeRequest request : newRequests) {
       String hash = hash(request.barcode);
@@ -215,11 +218,13 @@ public final class ImportedBarcodeStore {
               () ->
                   candidates.stream()
                       .filter(
-                          ticket -> unclaimed.stream().anyMatch(entry -> entry.isForTicket(ticket)))
+                          ticket ->
+                              unclaimedEntries.stream()
+                                  .anyMatch(entry -> entry.isForTicket(ticket)))
                       .findFirst())
           .ifPresent(
               ticket -> {
-                unclaimed.removeIf(entry -> entry.isForTicket(ticket));
+                unclaimedEntries.removeIf(entry -> entry.isForTicket(ticket));
                 entries.removeIf(
                     entry ->
                         entry.isForTicket(ticket)

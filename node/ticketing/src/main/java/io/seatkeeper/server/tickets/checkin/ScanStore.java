@@ -79,10 +79,11 @@ public final class ScanStore implements MoveParticipant {
       List<StoredDocument> documents = catalogue.read(view -> view.documents(workspace, prefix));
       StoredDocument last = documents.isEmpty() ? null : documents.getLast();
       ScanChunk chunk = last == null ? new ScanChunk(entrance, List.of()) : readForAppend(last);
-      int kept = Math.max(0, documents.size() - 1) * ScanChunk.MAX_SCANS + chunk.scans().size();
-      int knownCount = kept - from;
+      int storedCount =
+          Math.max(0, documents.size() - 1) * ScanChunk.MAX_SCANS + chunk.scans().size();
+      int knownCount = storedCount - from;
       if (knownCount < 0 || knownCount >= scans.size()) {
-        return kept;
+        return storedCount;
       }
       boolean full = chunk.scans().size() == ScanChunk.MAX_SCANS;
       if (full || last == null) {
@@ -91,7 +92,7 @@ public final class ScanStore implements MoveParticipant {
       ScanChunk next =
           (full ? new ScanChunk(entrance, List.of()) : chunk)
               .withScans(scans.subList(knownCount, scans.size()));
-      String name = prefix + "%04d".formatted(kept / ScanChunk.MAX_SCANS);
+      String name = prefix + "%04d".formatted(storedCount / ScanChunk.MAX_SCANS);
       storeChunk(workspace, name, full || last == null ? 0 : last.revision(), next);
     }
   }

@@ -59,8 +59,9 @@ public final class ScannerEvents {
   List<DoorEvent> list(ScannerToken token) throws InterruptedException {
     List<DoorEvent> doorEvents = new ArrayList<>();
     for (String key : token.events()) {
-      Description found = describeAtHome(new Query(token.workspace(), null, key));
-      doorEvents.add(new DoorEvent(key, found.name, TicketCode.eventNumber(key), found.startsAt));
+      Description description = describeAtHome(new Query(token.workspace(), null, key));
+      doorEvents.add(
+          new DoorEvent(key, description.name, TicketCode.eventNumber(key), description.startsAt));
     }
     return doorEvents;
   }

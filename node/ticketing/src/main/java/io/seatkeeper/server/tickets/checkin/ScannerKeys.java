@@ -102,13 +102,14 @@ public final class ScannerKeys {
    * Whether the record of issued tokens cannot end those from after a restore point: it is full of
    * them, or it stays behind when their events move to another cell.
    *
-   * @param later the catalogue at the end of the backup
+   * @param laterView the catalogue at the end of the backup
    */
-  public static boolean mayMissLaterTokens(ShardView later, String workspace, long pointMillis) {
-    CellDirectory cells = CellDirectory.readFrom(later);
+  public static boolean mayMissLaterTokens(
+      ShardView laterView, String workspace, long pointMillis) {
+    CellDirectory cells = CellDirectory.readFrom(laterView);
     String name =
         ScannerRevocations.issuedKind(cells.isPrimary()).prefix() + ScannerRevocations.ISSUED;
-    IssuedTokens tokens = DocumentStore.read(later, workspace, name, IssuedTokens.class);
+    IssuedTokens tokens = DocumentStore.read(laterView, workspace, name, IssuedTokens.class);
     long count =
         tokens == null
             ? 0

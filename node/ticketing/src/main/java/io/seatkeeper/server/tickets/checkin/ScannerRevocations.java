@@ -194,7 +194,10 @@ public final class ScannerRevocations {
     if (findIssue(query).isEmpty()) {
       Issued now = new Issued(query.token, time.millis());
       tryUpdate(
-          issued, query.workspace, ISSUED, known -> new IssuedTokens(prepend(now, known.tokens())));
+          issued,
+          query.workspace,
+          ISSUED,
+          current -> new IssuedTokens(prepend(now, current.tokens())));
     }
     return new Empty();
   }

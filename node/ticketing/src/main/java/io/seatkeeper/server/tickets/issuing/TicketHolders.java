@@ -92,18 +92,23 @@ public final class TicketHolders {
 
   /** An invitation without a number names the place that its ticket had then; 0 if that is gone. */
   private int invitedTicketNumber(
-      Recipient invited, Shard home, TicketPlaces places, TicketHistory history) {
-    if (invited.number() != null) {
-      return invited.number();
+      Recipient recipient, Shard home, TicketPlaces places, TicketHistory history) {
+    if (recipient.number() != null) {
+      return recipient.number();
     }
     Predicate<TicketPlace> isInvited =
         place ->
-            place.name().equals(invited.ticket())
-                && invited.event().equals(events.readUnpurged(home, place.event(), EventView::key));
+            place.name().equals(recipient.ticket())
+                && recipient
+                    .event()
+                    .equals(events.readUnpurged(home, place.event(), EventView::key));
     return Stream.concat(
             places.places().stream().filter(isInvited),
             places.former().stream()
-                .filter(former -> isInvited.test(former.ticket()) && !former.isTransferred(history))
+                .filter(
+                    formerTicket ->
+                        isInvited.test(formerTicket.ticket())
+                            && !formerTicket.isTransferred(history))
                 .map(TicketPlaces.FormerTicket::replacement))
         .mapToInt(places.places()::indexOf)
         .filter(at -> at >= 0)

@@ -175,15 +175,19 @@ public final class TicketPdf {
       if (logo == null && letterhead.name().isEmpty()) {
         return top;
       }
-      float taken = 0;
+      float logoWidth = 0;
       if (logo != null) {
         float scale = Math.min(LOGO_HEIGHT / logo.height(), MAX_LOGO_WIDTH / logo.width());
         float height = logo.height() * scale;
         page.drawImage(logo, left, top - (LOGO_HEIGHT + height) / 2, logo.width() * scale, height);
-        taken = logo.width() * scale + 8;
+        logoWidth = logo.width() * scale + 8;
       }
       writer.write(
-          letterhead.name(), left + taken, top - LOGO_HEIGHT / 2 - 3.5f, plain, width - taken);
+          letterhead.name(),
+          left + logoWidth,
+          top - LOGO_HEIGHT / 2 - 3.5f,
+          plain,
+          width - logoWidth);
       return top - LOGO_HEIGHT;
     }
 

@@ -97,7 +97,10 @@ public final class TicketPlaceLookup {
             : OrderRevisions.of(order, revisions);
     List<Exchange> exchanges =
         orderRevisions.corrections().stream()
-            .map(each -> new Exchange(each.wallMillis(), each.returned(), each.taken()))
+            .map(
+                correction ->
+                    new Exchange(
+                        correction.wallMillis(), correction.returned(), correction.taken()))
             .toList();
     Areas areas =
         (event, object) ->

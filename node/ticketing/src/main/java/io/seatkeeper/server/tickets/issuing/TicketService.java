@@ -243,8 +243,10 @@ public final class TicketService {
 
   /** Normalises the reference of an order; that of a direct booking stays as typed. */
   private static String resolveReference(EventMetadata event, String input) {
-    String folded = OrderKeys.normaliseReference(input);
-    return event.shard().read(view -> view.order(event.number(), folded) != null) ? folded : input;
+    String reference = OrderKeys.normaliseReference(input);
+    return event.shard().read(view -> view.order(event.number(), reference) != null)
+        ? reference
+        : input;
   }
 
   private Booking findBooking(EventMetadata event, String reference, boolean keyed) {
@@ -361,9 +363,9 @@ public final class TicketService {
       PlaceLabels labels = event.labelsOf(place.object());
       HeldTicket heldTicket = valid && booking.order != null ? booking.held.get(count - 1) : null;
       OrderLine line = heldTicket == null ? null : heldTicket.line();
-      EventMetadata about = booking.event;
+      EventMetadata bookingEvent = booking.event;
       OrderView order = booking.order;
-      String link = access.ticketLink(about, booking.reference, order, event.key(), place);
+      String link = access.ticketLink(bookingEvent, booking.reference, order, event.key(), place);
       return new Ticket(
           place.name(),
           count == 0
@@ -373,7 +375,8 @@ public final class TicketService {
           event.name(),
           showsByEvent.computeIfAbsent(
               event.key(),
-              show -> event.toTicketShow(eventDetails.get(about.workspace(), show).record())),
+              show ->
+                  event.toTicketShow(eventDetails.get(bookingEvent.workspace(), show).record())),
           labels.label(),
           labels.kind(),
           labels.entrance(),
@@ -383,7 +386,7 @@ public final class TicketService {
           event.categoryName(place.object()),
           place.ticketType(),
           line == null ? event.ticketTypeName(place.ticketType()) : line.typeNameIn(event.prices()),
-          about.mode() == Mode.TEST,
+          bookingEvent.mode() == Mode.TEST,
           code,
           code == null || !paths ? null : TicketQrCode.of(code).svgPath(),
           link,

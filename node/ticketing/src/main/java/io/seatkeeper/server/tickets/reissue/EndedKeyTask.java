@@ -122,8 +122,9 @@ public final class EndedKeyTask {
     return failedOrders.isEmpty();
   }
 
-  private void reissue(EventView event, OrderView listed) throws InterruptedException {
-    LoadedOrder order = orders.findIfReadable(event.workspace(), event.key(), listed.reference());
+  private void reissue(EventView event, OrderView listedOrder) throws InterruptedException {
+    LoadedOrder order =
+        orders.findIfReadable(event.workspace(), event.key(), listedOrder.reference());
     if (order != null) {
       reissuer.replaceEndedKey(order);
     }

@@ -63,12 +63,13 @@ public final class OrderReissuer {
    *
    * @throws ProblemException before feature version 31
    */
-  void reissue(LoadedOrder found) throws InterruptedException {
-    CommandVersionGuard.requireFeature(found.event().shard(), VersionedFeature.ORDER_REISSUES);
-    OrderView view = found.order();
+  void reissue(LoadedOrder loadedOrder) throws InterruptedException {
+    CommandVersionGuard.requireFeature(
+        loadedOrder.event().shard(), VersionedFeature.ORDER_REISSUES);
+    OrderView view = loadedOrder.order();
     personalData.catchUp(view.workspace());
     LoadedOrder order =
-        complete(found, personalData.buyer(view.workspace(), view.group(), view.reference()));
+        complete(loadedOrder, personalData.buyer(view.workspace(), view.group(), view.reference()));
     var _ = links.advanceTo(order, queueEmails(order));
   }
 

@@ -173,7 +173,8 @@ final class OfferNotifications {
     boolean rests =
         entry.status() != Status.OFFERED
             && !lists.readEvent(
-                event, (view, seen) -> new OfferQuotes(view, seen, entry.token()).isRevoked());
+                event,
+                (view, eventView) -> new OfferQuotes(view, eventView, entry.token()).isRevoked());
     return rests
         || trySubmit(event, new WaitingListCommand.SuspendOffer(event.number(), entry.token()));
   }

@@ -44,12 +44,14 @@ record OrderTicket(LoadedOrder order, HeldTicket held, TicketPlaces places) {
   }
 
   /** Whether it was scanned under its current or an earlier code. */
-  boolean wasScanned(Set<PhoneScans.Ticket> scanned) {
+  boolean wasScanned(Set<PhoneScans.Ticket> scannedTickets) {
     long number = TicketCode.orderNumber(order.order().reference());
     return places
         .withPredecessors(place())
         .anyMatch(
-            each -> scanned.contains(new PhoneScans.Ticket(each.object(), each.ordinal(), number)));
+            ticket ->
+                scannedTickets.contains(
+                    new PhoneScans.Ticket(ticket.object(), ticket.ordinal(), number)));
   }
 
   /** Applying the order's pending later sale would undo a change of the ticket. */

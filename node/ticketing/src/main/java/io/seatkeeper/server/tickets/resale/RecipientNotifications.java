@@ -80,7 +80,8 @@ final class RecipientNotifications implements ContactMails.Audience {
             record,
             BinaryOperator.maxBy(
                 Comparator.comparing(
-                    (StoredRecipient each) -> each.recipient().notified().getOrDefault(kind, 0L))));
+                    (StoredRecipient storedRecipient) ->
+                        storedRecipient.recipient().notified().getOrDefault(kind, 0L))));
       }
     }
     return byAddress.values().stream()

@@ -164,6 +164,8 @@ final class ResaleSettingsEndpoints {
     if (!onSale) {
       return "not-on-sale";
     }
-    return categories.stream().anyMatch(each -> each.setAside() > 0) ? "no-fit" : "no-places";
+    return categories.stream().anyMatch(category -> category.setAside() > 0)
+        ? "no-fit"
+        : "no-places";
   }
 }

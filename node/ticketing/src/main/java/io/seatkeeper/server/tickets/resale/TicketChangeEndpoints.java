@@ -183,7 +183,8 @@ final class TicketChangeEndpoints {
             order,
             holders,
             places,
-            held -> TicketAccess.matchesName(order.order(), held.place(), event.number(), name));
+            candidate ->
+                TicketAccess.matchesName(order.order(), candidate.place(), event.number(), name));
     if (ticket == null || ticket.place().event() != event.number()) {
       throw TicketService.unknownTicket(name);
     }

@@ -124,11 +124,12 @@ public final class TransferService {
     notifications.requireMailServer();
     List<StoredRecipient> invitations = ticket.held().invitations();
     long now = time.millis();
-    for (StoredRecipient same : invitations) {
-      if (same.recipient().mail().equalsIgnoreCase(mail)) {
-        BuyerMail last = lastMail(same, INVITATION);
+    for (StoredRecipient invitation : invitations) {
+      if (invitation.recipient().mail().equalsIgnoreCase(mail)) {
+        BuyerMail last = lastMail(invitation, INVITATION);
         if (last == null || last.isUndelivered() || now - last.number() > RESEND_MILLIS) {
-          personalData.apply(notificationChanges(same, same.recipient(), INVITATION, now, byStaff));
+          personalData.apply(
+              notificationChanges(invitation, invitation.recipient(), INVITATION, now, byStaff));
         }
         return;
       }
@@ -194,7 +195,8 @@ public final class TransferService {
   }
 
   private List<PersonalDataChange> cancellationChanges(List<StoredRecipient> invitations) {
-    if (invitations.stream().anyMatch(each -> each.recipient().isAccepting(time.millis()))) {
+    if (invitations.stream()
+        .anyMatch(invitation -> invitation.recipient().isAccepting(time.millis()))) {
       throw Problem.of(
               ProblemCode.TRANSFER_PENDING,
               "The recipient is accepting this ticket right now. Read the tickets again.")
@@ -295,7 +297,8 @@ public final class TransferService {
   /** The valid ticket that a recipient has or is invited to, under its own event; null for none. */
   @Nullable OrderTicket ticketOf(LoadedOrder order, Recipient recipient) {
     OrderTicket ticket =
-        OrderTicket.find(order, holders, places, held -> held.isOfTransfer(recipient.id()));
+        OrderTicket.find(
+            order, holders, places, candidate -> candidate.isOfTransfer(recipient.id()));
     EventDescription other =
         ticket == null || ticket.place().event() == order.event().number()
             ? null

@@ -160,11 +160,14 @@ final class WaitingListService {
 
   /** Gives the engine the mode that the settings and the time call for. */
   void applySettings(EventMetadata event) throws InterruptedException {
-    List<String> hidden = codes.get(event).hidden();
-    if (readEvent(event, (_, seen) -> !seen.waitingList().header().hiddenTypes().equals(hidden))) {
-      submit(event, new WaitingListCommand.HideTicketTypes(event.number(), hidden));
+    List<String> hiddenTypes = codes.get(event).hidden();
+    if (readEvent(
+        event,
+        (_, eventView) -> !eventView.waitingList().header().hiddenTypes().equals(hiddenTypes))) {
+      submit(event, new WaitingListCommand.HideTicketTypes(event.number(), hiddenTypes));
     }
-    if (readEvent(event, (_, seen) -> seen.waitingList().header().mode()) != effectiveMode(event)) {
+    if (readEvent(event, (_, eventView) -> eventView.waitingList().header().mode())
+        != effectiveMode(event)) {
       // A node that lags behind must not undo a pause.
       ShardReads.catchUp(List.of(catalogue), CATCH_UP_TIMEOUT);
       submit(event, new SetWaitingList(event.number(), effectiveMode(event)));
@@ -285,11 +288,12 @@ final class WaitingListService {
     }
     applySettings(event);
     long ends = retention.endWallMillis(event.workspace(), event.key(), true);
-    Contact confirmed = new Contact(contact.mail(), event.key(), contact.request(), true, 0, null);
+    Contact confirmedContact =
+        new Contact(contact.mail(), event.key(), contact.request(), true, 0, null);
     personalData.apply(
         List.of(
             WaitingContacts.storeChange(
-                event, id, PersonalDataChange.ANY_REVISION, ends, confirmed)));
+                event, id, PersonalDataChange.ANY_REVISION, ends, confirmedContact)));
     QueuePlace queue = contact.request().queue();
     submit(
         event,
@@ -350,7 +354,9 @@ final class WaitingListService {
     }
     List<OfferedPlace> places = new ArrayList<>();
     for (OrderItem item :
-        readEvent(event, (view, seen) -> new OfferQuotes(view, seen, entry.token()).heldItems())) {
+        readEvent(
+            event,
+            (view, eventView) -> new OfferQuotes(view, eventView, entry.token()).heldItems())) {
       Venue venue = event.venueContaining(item.object());
       VenueObject object = venue.object(item.object());
       places.add(

@@ -112,13 +112,15 @@ public final class CustomTextStore {
       String workspace, String language, String name, @Nullable Wording wording)
       throws InterruptedException {
     Versioned<OwnTexts> current = documents.get(workspace, language);
-    NavigableMap<String, Wording> own = indexByName(current);
-    Wording before = wording == null ? own.remove(name) : own.put(name, wording);
+    NavigableMap<String, Wording> byName = indexByName(current);
+    Wording before = wording == null ? byName.remove(name) : byName.put(name, wording);
     if (wording == null ? before == null : wording.equals(before)) {
       return true;
     }
     List<OwnText> texts =
-        own.entrySet().stream().map(text -> new OwnText(text.getKey(), text.getValue())).toList();
+        byName.entrySet().stream()
+            .map(text -> new OwnText(text.getKey(), text.getValue()))
+            .toList();
     try {
       documents.store(workspace, language, current.revision(), new OwnTexts(texts));
       return true;

@@ -170,7 +170,8 @@ final class AuditChangeSource implements ChangeSource {
         new AuditQuery(event, Direction.OLDEST_FIRST, version - 1, 0, new About.Everything(), 1);
     return shard.audit().read(query).records().stream()
         .anyMatch(
-            each -> each.change().eventVersion() == version && positionOf(each).isAfter(position));
+            record ->
+                record.change().eventVersion() == version && positionOf(record).isAfter(position));
   }
 
   String shardName() {

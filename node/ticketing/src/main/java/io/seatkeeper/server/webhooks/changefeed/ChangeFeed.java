@@ -164,12 +164,12 @@ public final class ChangeFeed implements MoveParticipant {
       Predicate<ChangeFeedCursor> isUnread) {
     AuditRecord next = auditSource.peekRecord();
     if (next == null
-        || !(next.change() instanceof EventChanged came)
-        || came.fact() != EventFact.MOVED_HERE) {
+        || !(next.change() instanceof EventChanged change)
+        || change.fact() != EventFact.MOVED_HERE) {
       return false;
     }
     auditSource.skipTo(next);
-    CellMove move = documents.moves().find(EventDirectory.groupOf(came.detail()));
+    CellMove move = documents.moves().find(EventDirectory.groupOf(change.detail()));
     for (CellMove.Arrival arrival :
         move == null ? List.<CellMove.Arrival>of() : move.origin().arrivals()) {
       if (arrival.shard().equals(auditSource.shardName())
@@ -181,7 +181,8 @@ public final class ChangeFeed implements MoveParticipant {
     BooleanSupplier owed =
         () ->
             auditSources.stream()
-                .anyMatch(other -> other.hasUnreadVersion(came.event(), came.eventVersion() - 1));
+                .anyMatch(
+                    other -> other.hasUnreadVersion(change.event(), change.eventVersion() - 1));
     if (owed.getAsBoolean()) {
       return true;
     }

@@ -58,10 +58,11 @@ public record ChangeFeedCursor(long incarnation, List<Position> positions) {
   }
 
   /** Keeps its positions in added shards that this node has not opened yet. */
-  ChangeFeedCursor advancedTo(List<Position> reached) {
+  ChangeFeedCursor advancedTo(List<Position> newPositions) {
     return new ChangeFeedCursor(
         incarnation,
-        Stream.concat(reached.stream(), positions.stream().skip(reached.size())).toList());
+        Stream.concat(newPositions.stream(), positions.stream().skip(newPositions.size()))
+            .toList());
   }
 
   /** Encodes the cursor with letters, digits, dots and dashes. */

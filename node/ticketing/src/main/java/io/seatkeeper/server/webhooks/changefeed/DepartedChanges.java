@@ -46,13 +46,14 @@ public record DepartedChanges(List<Entry> entries) {
    */
   static List<StoredDocument> toDocuments(String workspace, CellMove move, List<Entry> entries) {
     List<StoredDocument> documents = new ArrayList<>();
-    for (List<Entry> some : entries.stream().gather(Gatherers.windowFixed(PER_DOCUMENT)).toList()) {
+    for (List<Entry> batch :
+        entries.stream().gather(Gatherers.windowFixed(PER_DOCUMENT)).toList()) {
       documents.add(
           MoveParticipant.newDocument(
               workspace,
               KIND.prefix() + move.group() + ".E" + move.epoch() + "." + documents.size(),
               Gzip.compress(
-                  Json.type(DepartedChanges.class).toJsonBytes(new DepartedChanges(some)))));
+                  Json.type(DepartedChanges.class).toJsonBytes(new DepartedChanges(batch)))));
     }
     return documents;
   }

@@ -177,18 +177,19 @@ final class EnabledMethodEndpoints {
   }
 
   private static PaymentMethodSetting toSetting(
-      PaymentMethod method, EnabledMethods chosen, Check check) {
+      PaymentMethod method, EnabledMethods enabledMethods, Check check) {
     Capabilities capabilities = check.capabilities;
     String advice = capabilities == null ? null : capabilities.unavailable().get(method);
     Duration refundPeriod = method.refundPeriod();
     return new PaymentMethodSetting(
         method.apiName(),
         method.displayName(),
-        method.currenciesIn(capabilities == null ? chosen.country() : capabilities.country()),
+        method.currenciesIn(
+            capabilities == null ? enabledMethods.country() : capabilities.country()),
         method.isImmediate(),
         refundPeriod == null ? null : refundPeriod.toDays(),
-        chosen.methods().contains(method.apiName()),
-        chosen.offers(method, check.account),
+        enabledMethods.methods().contains(method.apiName()),
+        enabledMethods.offers(method, check.account),
         check.failure != null ? null : capabilities != null && advice == null,
         advice);
   }

@@ -154,17 +154,20 @@ public final class GoLiveEndpoint {
       String test = exchange.credential().workspace();
       Function<String, byte[]> random =
           new RequestRandomness(catalogue, dispatcher, keyring).of(exchange);
-      WorkspaceKeys live =
+      WorkspaceKeys liveKeys =
           new WorkspaceKeys(
               test.equals("real") ? "live" : "real",
               Mode.LIVE,
               WorkspaceKeys.formatKey(Mode.LIVE, true, random.apply("secret")),
               WorkspaceKeys.formatKey(Mode.LIVE, false, random.apply("public")));
-      migrateWorkspace(test, live, requestId);
+      migrateWorkspace(test, liveKeys, requestId);
       keys.refresh();
       RealWorkspace response =
           new RealWorkspace(
-              live.workspace(), live.secretKey(), live.publicKey(), OnGoLive.skippedCategories());
+              liveKeys.workspace(),
+              liveKeys.secretKey(),
+              liveKeys.publicKey(),
+              OnGoLive.skippedCategories());
       return CommandDispatcher.withCausalToken(
               ApiResponse.json(201, response), catalogue.status().token())
           .withHeader("cache-control", "no-store");
@@ -176,7 +179,8 @@ public final class GoLiveEndpoint {
   private void migrateWorkspace(String test, WorkspaceKeys liveKeys, String requestId)
       throws InterruptedException {
     boolean liveExists =
-        catalogue.read(ShardView::workspaces).stream().anyMatch(each -> each.mode() == Mode.LIVE);
+        catalogue.read(ShardView::workspaces).stream()
+            .anyMatch(workspace -> workspace.mode() == Mode.LIVE);
     Progress state = progress.get(test, NAME).record();
     if (state.asked().equals(requestId) && hasKeys(liveKeys)) {
       return;
@@ -224,12 +228,13 @@ public final class GoLiveEndpoint {
   }
 
   /** Nobody has seen the keys of an interrupted request, so another request replaces them. */
-  private void ensureLiveWorkspace(WorkspaceKeys live, boolean exists) throws InterruptedException {
-    CreateWorkspace create = NewWorkspace.createCommand(live, keyring.stored().seals());
+  private void ensureLiveWorkspace(WorkspaceKeys liveKeys, boolean exists)
+      throws InterruptedException {
+    CreateWorkspace create = NewWorkspace.createCommand(liveKeys, keyring.stored().seals());
     if (!exists) {
       submit(catalogue, create);
     }
-    List<WorkspaceKey> keys = new ArrayList<>(find(live).keys());
+    List<WorkspaceKey> keys = new ArrayList<>(find(liveKeys).keys());
     keys.removeIf(
         key ->
             key.name().equals("secret")
@@ -237,12 +242,12 @@ public final class GoLiveEndpoint {
                 || KeyReplacementSteps.isStandIn(key));
     keys.add(new WorkspaceKey("secret", true, create.secretKeyHash(), 0));
     keys.add(new WorkspaceKey("public", false, create.publicKeyHash(), 0));
-    for (Command step = KeyReplacementSteps.nextStep(find(live), keys);
+    for (Command step = KeyReplacementSteps.nextStep(find(liveKeys), keys);
         step != null;
-        step = KeyReplacementSteps.nextStep(find(live), keys)) {
+        step = KeyReplacementSteps.nextStep(find(liveKeys), keys)) {
       submit(catalogue, step);
     }
-    NewWorkspace.storeKeys(keyring, live, time.millis(), command -> submit(catalogue, command));
+    NewWorkspace.storeKeys(keyring, liveKeys, time.millis(), command -> submit(catalogue, command));
   }
 
   private void copyData(String test, String liveWorkspace) throws InterruptedException {

@@ -83,15 +83,16 @@ final class GoLiveEventMover {
   }
 
   /** Idempotent: the deleted event retains everything that the draft is created from. */
-  void move(String test, int number, String live) throws InterruptedException {
+  void move(String test, int number, String liveWorkspace) throws InterruptedException {
     Shard shard = shards.shardWithEvent(number);
     String key = archive.readUnpurged(shard, number, EventView::key);
     if (shard != null && key != null) {
       if (numberOf(shard, test, key) == number) {
         deleteTestEvent(eventDirectory.find(WorkspaceScope.of(test), key));
       }
-      int draft = copier.recreateAsDraft(shard, number, live, numberOf(shard, live, key));
-      taxes.copyTaxes(test, number, live, draft);
+      int draft =
+          copier.recreateAsDraft(shard, number, liveWorkspace, numberOf(shard, liveWorkspace, key));
+      taxes.copyTaxes(test, number, liveWorkspace, draft);
     }
   }
 

@@ -165,16 +165,17 @@ final class GoLiveSteps {
     return new Copied(true);
   }
 
-  private boolean copyIfDifferent(StoredDocument document, String live)
+  private boolean copyIfDifferent(StoredDocument document, String liveWorkspace)
       throws InterruptedException {
-    StoredDocument current = catalogue.read(view -> view.document(live, document.name()));
+    StoredDocument current = catalogue.read(view -> view.document(liveWorkspace, document.name()));
     if (current != null && current.bytes().equals(document.bytes())) {
       return false;
     }
     dispatcher.submit(
         catalogue,
         Request.unkeyed(
-            new StorePaper(live, document.name(), PaperCommand.ANY_REVISION, document.bytes())));
+            new StorePaper(
+                liveWorkspace, document.name(), PaperCommand.ANY_REVISION, document.bytes())));
     return true;
   }
 

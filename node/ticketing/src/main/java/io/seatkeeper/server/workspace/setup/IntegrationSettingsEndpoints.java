@@ -145,14 +145,15 @@ final class IntegrationSettingsEndpoints {
 
   /** Reuses the stored password only for the same server, user and encryption. */
   private @Nullable String storedPasswordFor(MailAccount account) {
-    MailAccount kept = store.readClusterSetting(store.mail, IntegrationSettingsStore.MAIL).record();
+    MailAccount storedAccount =
+        store.readClusterSetting(store.mail, IntegrationSettingsStore.MAIL).record();
     boolean same =
-        kept.host().equals(account.host())
-            && kept.port() == account.port()
-            && kept.security().equals(account.security())
-            && Objects.equals(kept.user(), account.user())
-            && store.opens(IntegrationSettingsStore.orEmpty(kept.password()));
-    return same ? kept.password() : null;
+        storedAccount.host().equals(account.host())
+            && storedAccount.port() == account.port()
+            && storedAccount.security().equals(account.security())
+            && Objects.equals(storedAccount.user(), account.user())
+            && store.opens(IntegrationSettingsStore.orEmpty(storedAccount.password()));
+    return same ? storedAccount.password() : null;
   }
 
   private ApiResponse storeMailAccount(Exchange exchange, MailAccount account)
@@ -298,10 +299,12 @@ final class IntegrationSettingsEndpoints {
       return new AddressState(
           setBy, pages, acme.allowed() ? "unwanted" : "forbidden", null, null, null);
     }
-    Issued issued = certificates.storedCertificate().issued();
+    Issued certificate = certificates.storedCertificate().issued();
     Instant until =
-        issued != null && issued.name().equals(name) && issued.untilMillis() > time.millis()
-            ? Instant.ofEpochMilli(issued.untilMillis())
+        certificate != null
+                && certificate.name().equals(name)
+                && certificate.untilMillis() > time.millis()
+            ? Instant.ofEpochMilli(certificate.untilMillis())
             : null;
     Failure failure = certificates.failure();
     return new AddressState(

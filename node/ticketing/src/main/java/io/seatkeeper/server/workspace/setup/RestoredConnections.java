@@ -24,12 +24,14 @@ public final class RestoredConnections {
 
   /** Maps the documents whose secrets were later removed or replaced to their display names. */
   public static Map<String, String> withdrawnSecrets(
-      ShardView restored, ShardView later, String workspace, SealingKeys sealing) {
+      ShardView restoredView, ShardView laterView, String workspace, SealingKeys sealingKeys) {
     Map<String, String> secrets = new TreeMap<>();
-    if (isWithdrawn(mailPassword(restored, workspace), mailPassword(later, workspace), sealing)) {
+    if (isWithdrawn(
+        mailPassword(restoredView, workspace), mailPassword(laterView, workspace), sealingKeys)) {
       secrets.put(MAIL, "mail server");
     }
-    if (isWithdrawn(stripeSecret(restored, workspace), stripeSecret(later, workspace), sealing)) {
+    if (isWithdrawn(
+        stripeSecret(restoredView, workspace), stripeSecret(laterView, workspace), sealingKeys)) {
       secrets.put(CARDS, "Stripe keys");
     }
     return secrets;

@@ -55,10 +55,10 @@ public final class KeyAudit {
       ShardView catalogue,
       String workspace,
       List<PersonalDataRecord> accounts,
-      SealingKeys sealing) {
+      SealingKeys sealingKeys) {
     KeyAudit audit = new KeyAudit();
     WorkspaceView view = Workspaces.find(catalogue, workspace);
-    if (SigningKeys.of(view, StoredSigningKey.listOf(catalogue, workspace), sealing)
+    if (SigningKeys.of(view, StoredSigningKey.listOf(catalogue, workspace), sealingKeys)
         .accepted()
         .anyMatch(version -> version.id().equals(SigningKeys.ORIGINAL))) {
       audit.add(Kind.SIGNING_KEY, "", Condition.EXPOSED);
@@ -71,17 +71,18 @@ public final class KeyAudit {
     audit.add(
         Kind.STRIPE,
         "",
-        sealing.conditionOf(RestoredConnections.stripeSecret(catalogue, workspace)));
+        sealingKeys.conditionOf(RestoredConnections.stripeSecret(catalogue, workspace)));
     audit.add(
         Kind.STRIPE_WEBHOOK,
         "",
-        sealing.conditionOf(RestoredConnections.stripeWebhookSecret(catalogue, workspace)));
-    audit.add(Kind.MAIL, "", sealing.conditionOf(RestoredConnections.mailPasswordInUse(catalogue)));
+        sealingKeys.conditionOf(RestoredConnections.stripeWebhookSecret(catalogue, workspace)));
+    audit.add(
+        Kind.MAIL, "", sealingKeys.conditionOf(RestoredConnections.mailPasswordInUse(catalogue)));
     WebhookStore.storedSecrets(catalogue, workspace)
-        .forEach((name, secret) -> audit.add(Kind.WEBHOOK, name, sealing.conditionOf(secret)));
+        .forEach((name, secret) -> audit.add(Kind.WEBHOOK, name, sealingKeys.conditionOf(secret)));
     StaffStore.storedSecrets(accounts)
         .forEach(
-            (name, secret) -> audit.add(Kind.SECOND_FACTOR, name, sealing.conditionOf(secret)));
+            (name, secret) -> audit.add(Kind.SECOND_FACTOR, name, sealingKeys.conditionOf(secret)));
     return List.copyOf(audit.found);
   }
 

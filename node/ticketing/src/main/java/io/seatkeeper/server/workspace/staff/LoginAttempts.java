@@ -49,9 +49,10 @@ record LoginAttempts(List<String> trusted, List<Failures> failures) {
   }
 
   LoginAttempts afterFailure(String source, long nowMillis) {
-    Failures more = new Failures(source, failuresFrom(source, nowMillis).count + 1, nowMillis);
+    Failures newFailures =
+        new Failures(source, failuresFrom(source, nowMillis).count + 1, nowMillis);
     return new LoginAttempts(
-        trusted, Stream.concat(failuresExcept(source, nowMillis), Stream.of(more)).toList());
+        trusted, Stream.concat(failuresExcept(source, nowMillis), Stream.of(newFailures)).toList());
   }
 
   LoginAttempts afterSuccess(String source, long nowMillis) {

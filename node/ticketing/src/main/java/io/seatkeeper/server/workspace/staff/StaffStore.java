@@ -99,7 +99,8 @@ public final class StaffStore {
     MailAddress.normalise(mail.strip())
         .codePoints()
         .forEach(
-            each -> result.appendCodePoint(Character.toLowerCase(Character.toUpperCase(each))));
+            codePoint ->
+                result.appendCodePoint(Character.toLowerCase(Character.toUpperCase(codePoint))));
     return result.toString();
   }
 

@@ -64,14 +64,15 @@ public final class SeatListAmbiguityDetector {
             this::missingSection,
             this::nameOrCount,
             this::priceOrCategory);
-    List<Ambiguity> found = new ArrayList<>();
+    List<Ambiguity> ambiguities = new ArrayList<>();
     for (Function<SeatListColumnMapping, @Nullable Ambiguity> check : checks) {
-      Ambiguity doubt = check.apply(found.isEmpty() ? columns : found.getLast().proposal());
+      Ambiguity doubt =
+          check.apply(ambiguities.isEmpty() ? columns : ambiguities.getLast().proposal());
       if (doubt != null) {
-        found.add(doubt);
+        ambiguities.add(doubt);
       }
     }
-    return found;
+    return ambiguities;
   }
 
   private String describeColumn(int column) {

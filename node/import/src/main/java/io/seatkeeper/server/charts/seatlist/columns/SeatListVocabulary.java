@@ -117,7 +117,7 @@ public final class SeatListVocabulary implements ColumnVocabulary {
   }
 
   private static boolean areBounds(
-      SheetRow headings, List<SheetRow> rows, int from, SeatListColumnMapping known) {
+      SheetRow headings, List<SheetRow> rows, int from, SeatListColumnMapping mapping) {
     ColumnProfile first = new ColumnProfile(from, headings.cell(from), rows);
     ColumnProfile last = new ColumnProfile(from + 1, headings.cell(from + 1), rows);
     if (Stream.of(first, last).anyMatch(values -> !values.allMatch(SeatRangeCell::isNumber))) {
@@ -128,11 +128,13 @@ public final class SeatListVocabulary implements ColumnVocabulary {
     }
     boolean hasOneLinePerRow =
         rows.stream()
-                .map(row -> List.of(known.cell(row, Column.SECTION), known.cell(row, Column.ROW)))
+                .map(
+                    row ->
+                        List.of(mapping.cell(row, Column.SECTION), mapping.cell(row, Column.ROW)))
                 .distinct()
                 .count()
             == rows.size();
-    return known.has(Column.ROW)
+    return mapping.has(Column.ROW)
         && hasOneLinePerRow
         && (first.anyMatch("1"::equals) || first.anyMatch(ROUND_START.asMatchPredicate()))
         && rows.stream()
@@ -201,8 +203,9 @@ public final class SeatListVocabulary implements ColumnVocabulary {
       return null;
     }
     // One sign among empty cells is a mark, and so is the column's own word.
-    Column named = SeatListColumnMapping.meaningOf(text);
-    boolean isSign = text.length() <= 2 || (named != null && named.optionValue().equals(meaning));
+    Column namedColumn = SeatListColumnMapping.meaningOf(text);
+    boolean isSign =
+        text.length() <= 2 || (namedColumn != null && namedColumn.optionValue().equals(meaning));
     Boolean known = readMark(text);
     boolean isMark =
         known == null && isSign && column.values().size() == 1 && column.emptyRows() > 0;

@@ -95,19 +95,21 @@ final class AdmissionRateController {
         Math.max(
             0,
             Math.min(concurrencyLimit() - figures.choosing(), figures.free() - figures.looking()));
-    long settled = calledCountAt(nowMillis - ARRIVAL_MILLIS);
-    double share = estimateTurnout(settled, arrivals);
+    long settledCount = calledCountAt(nowMillis - ARRIVAL_MILLIS);
+    double share = estimateTurnout(settledCount, arrivals);
     double awaitedCount =
-        (figures.called() - settled) * share - arrivals.applyAsLong(settled, figures.called());
-    long more = (long) Math.ceil(Math.max(0, spots - Math.max(0, awaitedCount)) / share);
+        (figures.called() - settledCount) * share
+            - arrivals.applyAsLong(settledCount, figures.called());
+    long callCount = (long) Math.ceil(Math.max(0, spots - Math.max(0, awaitedCount)) / share);
     if (policy.perMinute() > 0) {
       // What is left of a person is called with the next step.
       allowed = Math.min(allowed, 1) + policy.perMinute() * stepMillis(nowMillis) / 60_000.0;
-      more = Math.min(more, (long) allowed);
-      allowed -= more;
+      callCount = Math.min(callCount, (long) allowed);
+      allowed -= callCount;
     }
     lastMillis = nowMillis;
-    return new Step(Math.min(figures.people(), figures.called() + more), figures.came() + spots);
+    return new Step(
+        Math.min(figures.people(), figures.called() + callCount), figures.came() + spots);
   }
 
   private long stepMillis(long nowMillis) {
@@ -130,11 +132,14 @@ final class AdmissionRateController {
   }
 
   /** The share of earlier called visitors who arrived; 1 while the sample is too small. */
-  private double estimateTurnout(long settled, LongBinaryOperator came) {
+  private double estimateTurnout(long settledCount, LongBinaryOperator arrivals) {
     long from = calls.getFirst().called();
-    return settled - from < MIN_SAMPLE
+    return settledCount - from < MIN_SAMPLE
         ? 1
-        : Math.clamp((double) came.applyAsLong(from, settled) / (settled - from), MIN_TURNOUT, 1);
+        : Math.clamp(
+            (double) arrivals.applyAsLong(from, settledCount) / (settledCount - from),
+            MIN_TURNOUT,
+            1);
   }
 
   private long calledCountAt(long millis) {

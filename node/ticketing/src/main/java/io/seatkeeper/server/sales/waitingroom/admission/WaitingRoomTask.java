@@ -88,14 +88,15 @@ public final class WaitingRoomTask implements AutoCloseable {
       leaderStates.remove(shard);
       return;
     }
-    LeaderState ours =
+    LeaderState leaderState =
         leaderStates.computeIfAbsent(
             shard, _ -> new LeaderState(new WaitingRoomAdmitter(), new PausedSaleExtender()));
     long logMillis = shard.logMillis();
-    for (RoomCommand command : shard.read(view -> leaderCommands(view, ours, isQuick, logMillis))) {
+    for (RoomCommand command :
+        shard.read(view -> leaderCommands(view, leaderState, isQuick, logMillis))) {
       CompletableFuture<Reply> reply = shard.submit(Request.unkeyed(command));
       if (command instanceof AddTime extension && isDone(reply)) {
-        ours.extender().recordExtension(extension);
+        leaderState.extender().recordExtension(extension);
       }
     }
   }
