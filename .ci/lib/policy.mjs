@@ -83,10 +83,10 @@ export const PATH_RULES = [
  */
 export const SEED_BLOCKS = [
   { name: 'seeds/engine-model', of: 'simulation/EngineModelTest', method: 'shouldAgreeWithTheModelAndKeepEveryInvariant', option: '-Dseatkeeper.seeds=100' },
-  { name: 'seeds/moving-group', of: 'simulation/MovingGroupTest', method: 'shouldAnswerAsIfTheGroupHadNeverMoved', option: '-Dseatkeeper.seeds=100' },
+  { name: 'seeds/moving-group', of: 'simulation/MovingGroupTest', method: 'shouldRespondAsIfTheGroupHadNeverMoved', option: '-Dseatkeeper.seeds=100' },
   { name: 'seeds/backup-damage', of: 'ticketing/BackupDamageTest', method: 'shouldRestoreEverythingOrReportTheLoss', option: '-Dseatkeeper.seeds=2000' },
   { name: 'seeds/api-model-1', of: 'runtime/ApiModelTest', method: 'shouldAgreeWithTheLedger', option: '-Dseatkeeper.model.seeds=25' },
-  { name: 'seeds/cell-model', of: 'system-tests/CellModelTest', method: 'shouldGiveTheSameAnswersAsOneCell', option: '-Dseatkeeper.model.seeds=10' },
+  { name: 'seeds/cell-model', of: 'system-tests/CellModelTest', method: 'shouldGiveTheSameResponsesAsOneCell', option: '-Dseatkeeper.model.seeds=10' },
   { name: 'seeds/payment-model', of: 'system-tests/PaymentModelTest', method: 'shouldEndEveryCapturedPaymentInTicketsOrARefund', option: '-Dseatkeeper.model.seeds=300' },
   { name: 'seeds/api-model-2', of: 'runtime/ApiModelTest', method: 'shouldAgreeWithTheLedger', option: '-Dseatkeeper.model.seeds=25' },
 ];

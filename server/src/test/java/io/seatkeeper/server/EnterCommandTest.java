@@ -35,7 +35,7 @@ class EnterCommandTest {
   }
 
   @Test
-  void shouldFoundOnceHoweverOftenItIsGiven() throws IOException {
+  void shouldBootstrapOnceWhenRepeated() throws IOException {
     assertThat(enter("n1", "--founder n1 --shards 2")).isEqualTo(ExitCode.OK);
     byte[] identity = identity("n1");
 
@@ -45,7 +45,7 @@ class EnterCommandTest {
   }
 
   @Test
-  void shouldFoundNothingWhereAnotherIsTheFounder() throws IOException {
+  void shouldNotBootstrapWhenAnotherNodeIsTheFounder() throws IOException {
     assertThat(enter("n2", "--founder n1")).isEqualTo(ExitCode.NOT_VERIFIED);
 
     assertThat(errors.toString()).contains("No node responds at").contains("Nothing was done");
@@ -70,14 +70,14 @@ class EnterCommandTest {
   }
 
   @Test
-  void shouldFoundNothingWhereNobodyIsTheFounder() throws IOException {
+  void shouldNotBootstrapWithoutAFounder() throws IOException {
     assertThat(enter("n1", "")).isEqualTo(ExitCode.NOT_VERIFIED);
 
     assertThat(data("n1")).doesNotExist();
   }
 
   @Test
-  void shouldJoinRatherThanFoundWhenTheFounderHasLostItsDirectory() throws IOException {
+  void shouldJoinRatherThanBootstrapWhenTheFounderLostItsDirectory() throws IOException {
     assertThat(enter("n2", "--founder n2")).isEqualTo(ExitCode.OK);
     NodeConfig other = Configuration.read(yaml("n2")).node();
     try (Node node = Node.open(other, (stop, _) -> errors.append(String.valueOf(stop)))) {

@@ -23,7 +23,7 @@ class JsonLogTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldWriteNothingButJsonWhenItsConfigurationSaysSo() throws Exception {
+  void shouldWriteOnlyJsonWhenConfigured() throws Exception {
     Path config =
         Files.writeString(
             folder.resolve("node.yaml"), "node:\n  name: hall-2\nlogs:\n  format: json\n");
@@ -44,7 +44,7 @@ class JsonLogTest {
   }
 
   @Test
-  void shouldWriteJsonWhenItsEnvironmentSaysSo() throws Exception {
+  void shouldWriteJsonWhenSetInTheEnvironment() throws Exception {
     List<Map<String, Object>> lines = run(Map.of("SEATKEEPER_LOG_FORMAT", "json"));
 
     assertThat(lines).isNotEmpty();

@@ -78,7 +78,7 @@ class StripeCommandTest {
   }
 
   @Test
-  void shouldCancelWhatNobodyApproves() throws IOException {
+  void shouldCancelUnapprovedPayments() throws IOException {
     approves = false;
 
     assertThat(run(keyFile(SECRET), "--methods", "eps", "--wait-seconds", "1")).isZero();

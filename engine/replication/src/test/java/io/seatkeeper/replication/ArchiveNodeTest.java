@@ -83,7 +83,7 @@ final class ArchiveNodeTest {
   }
 
   @Test
-  void shouldNameADamagedArchiveUntilItsFileIsPutBack() throws Exception {
+  void shouldReportADamagedArchiveUntilItsFileIsRestored() throws Exception {
     ArchivedShow show = archiveAndStop();
     Path file = ArchivedShow.files(root).getFirst();
     byte[] intact = Files.readAllBytes(file);

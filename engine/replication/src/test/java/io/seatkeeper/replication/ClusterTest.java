@@ -45,7 +45,7 @@ final class ClusterTest {
   }
 
   @Test
-  void shouldTakeInNodesThatJoinAtOnce() {
+  void shouldAdmitNodesThatJoinConcurrently() {
     try (Cluster cluster = new Cluster(root, 3, 2).stable()) {
       Node first = cluster.found();
       CompletableFuture<Node> second = joining(cluster, 1);
@@ -76,7 +76,7 @@ final class ClusterTest {
   }
 
   @Test
-  void shouldNotVouchForWhatItShowsWithoutAMajority() {
+  void shouldFailALinearizableReadWithoutAMajority() {
     try (Cluster cluster = Cluster.of(root, 3, 1)) {
       int leader = cluster.leader("main");
       Shard shard = cluster.node(leader).shard();
@@ -114,7 +114,7 @@ final class ClusterTest {
   }
 
   @Test
-  void shouldGoOnWithoutItsLeader() {
+  void shouldContinueAfterLosingItsLeader() {
     try (Cluster cluster = Cluster.of(root, 3, 1)) {
       int leader = cluster.leader("main");
       Nodes.get(cluster.node(leader).shard().submit(Cluster.book("before")));
@@ -131,7 +131,7 @@ final class ClusterTest {
   }
 
   @Test
-  void shouldRefuseWhereAMajorityIsMissing() {
+  void shouldRejectRequestsWithoutAMajority() {
     try (Cluster cluster = Cluster.of(root, 3, 1)) {
       cluster.stop(1);
       cluster.stop(2);

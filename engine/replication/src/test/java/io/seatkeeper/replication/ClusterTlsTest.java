@@ -21,7 +21,7 @@ final class ClusterTlsTest {
   @TempDir private Path root;
 
   @Test
-  void shouldSellBetweenNodesThatKnowEachOtherAndRefuseStrangers() {
+  void shouldSellBetweenTrustedNodesAndRejectOthers() {
     TlsFiles ours =
         Certificates.authority(root, "ours")
             .node("node", LOOPBACK)

@@ -36,7 +36,7 @@ final class CopiedPeopleTest {
   @TempDir private Path root;
 
   @Test
-  void shouldForgetWhoWasDeletedAlsoForEarlierMoments() throws Exception {
+  void shouldEraseADeletedPersonFromEarlierRestorePoints() throws Exception {
     Path folder = Files.createDirectory(root.resolve("backups"));
     long moment;
     try (Cluster cluster = Cluster.forgetting(root.resolve("cluster"), 1, 2_000)) {
@@ -97,7 +97,7 @@ final class CopiedPeopleTest {
 
   /** After a long stop, a node purges before its backup has started. */
   @Test
-  void shouldForgetWhoWasPurgedFromTheNodeWhileTheBackupStoodStill() throws Exception {
+  void shouldEraseAPersonWhoWasPurgedWhileTheBackupWasStalled() throws Exception {
     Path folder = Files.createDirectory(root.resolve("backups"));
     BackupSettings settings = new BackupSettings(folder, 50, BackupSettings.KEEP_MILLIS);
     try (Cluster cluster = Cluster.forgetting(root.resolve("cluster"), 1, 2_000)) {

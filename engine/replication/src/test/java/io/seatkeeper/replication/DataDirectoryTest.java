@@ -108,7 +108,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void shouldRefuseAMarkerOfWhichNothingCanBeRead() {
+  void shouldRejectAnUnreadableMarker() {
     Path marker = directory.resolve("marker");
     Nodes.flip(marker, 20, 4);
     Nodes.flip(marker, 4096 + 20, 4);
@@ -126,7 +126,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void shouldRefuseAFormatItDoesNotKnow() throws IOException {
+  void shouldRejectAnUnknownFormat() throws IOException {
     Files.writeString(directory.resolve("version"), "7\n");
 
     refused().withMessageContaining("format 7").withMessageContaining("Start the build");
@@ -213,7 +213,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void shouldBeginAnewWhereTheFirstStartWasCutShort() throws IOException {
+  void shouldStartAfreshAfterAnInterruptedFirstStart() throws IOException {
     Path unborn = temporary.resolve("unborn");
     Nodes.crashImage(directory, unborn);
     Files.move(unborn.resolve("node.id"), unborn.resolve("node.id.new"));
@@ -237,7 +237,7 @@ class DataDirectoryTest {
         "lock version node.id.unfinished.tmp",
         "lock version node.id.unfinished"
       })
-  void shouldBeginAnewWhereItsFoundingWasCutShort(String leftover) throws IOException {
+  void shouldStartAfreshAfterAnInterruptedBootstrap(String leftover) throws IOException {
     Path whole = temporary.resolve("whole");
     DataDirectory.initialise(whole, NodeIdentity.founder(2));
     Path cut = Files.createDirectory(temporary.resolve("cut"));
@@ -263,7 +263,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void shouldNotStartWithHalfOfWhatItWasToBeFilledWith() throws IOException {
+  void shouldNotStartWithAHalfPopulatedDirectory() throws IOException {
     Path cut = temporary.resolve("cut");
     NodeIdentity identity = NodeIdentity.restored(2, UUID.randomUUID());
     assertThatExceptionOfType(StorageException.class)

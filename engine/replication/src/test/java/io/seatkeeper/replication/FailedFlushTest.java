@@ -33,7 +33,7 @@ final class FailedFlushTest {
   private final List<String> lines = new CopyOnWriteArrayList<>();
 
   @Test
-  void shouldHaveOnTheDiskWhatItAnswersForAfterAFlushThatFailed() throws Exception {
+  void shouldPersistAcknowledgedOrdersAfterAFailedFlush() throws Exception {
     int answeredFor = 0;
     // Now and then the kernel shows nothing that it could not write.
     for (int attempt = 0; attempt < MAX_ATTEMPTS && answeredFor <= 1; attempt++) {

@@ -43,7 +43,7 @@ class FailingDiskTest {
   }
 
   @Test
-  void shouldStopWhenNoTrailCanBeWritten() throws IOException {
+  void shouldStopWhenTheAuditLogCannotBeWritten() throws IOException {
     breaksWithout("audit", "x", data.resolve("audit").toString());
   }
 

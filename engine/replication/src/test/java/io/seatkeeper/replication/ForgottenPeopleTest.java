@@ -85,7 +85,7 @@ final class ForgottenPeopleTest {
 
   /** The Raft library counts a file as gone before it is. */
   @Test
-  void shouldNotAnswerWhileAnOldFileIsStillToBeDeleted() {
+  void shouldNotAcknowledgeWhileAnOldFileIsStillToBeDeleted() {
     HangingDisk.watch();
     try (Cluster cluster = Cluster.forgetting(root, 1, 2_000)) {
       Node first = cluster.begun().node(0);
@@ -117,7 +117,7 @@ final class ForgottenPeopleTest {
   }
 
   @Test
-  void shouldPutNothingAsideOfWhatANodeKeptBeforeItBecameANewOne() throws IOException {
+  void shouldNotSetPersonalDataAsideWhenANodeGetsANewIdentity() throws IOException {
     try (Cluster cluster = Cluster.forgetting(root, 3, 3_600_000)) {
       begin(cluster, 3);
       keepBoth(cluster.node(0));

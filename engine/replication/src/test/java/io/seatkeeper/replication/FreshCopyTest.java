@@ -19,7 +19,7 @@ class FreshCopyTest {
   @TempDir Path root;
 
   @Test
-  void shouldTakeTheLeadersStateWhenItsLogEndsBeforeIt() throws IOException {
+  void shouldInstallTheLeadersSnapshotWhenItsLogIsBehind() throws IOException {
     try (Cluster cluster = Cluster.stableOf(root, 3, 1)) {
       bookAll(cluster.node(0), "before-", 5);
       cluster.settled("main");
@@ -39,7 +39,7 @@ class FreshCopyTest {
   }
 
   @Test
-  void shouldGoOnAfterAnotherStart() throws IOException {
+  void shouldContinueAfterAnotherRestart() throws IOException {
     try (Cluster cluster = Cluster.stableOf(root, 3, 1)) {
       bookAll(cluster.node(0), "before-", 5);
       cluster.settled("main");

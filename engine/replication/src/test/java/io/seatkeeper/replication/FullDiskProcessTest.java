@@ -36,7 +36,7 @@ class FullDiskProcessTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 100})
-  void shouldEndWithOneLineAndKeepWhatItAcknowledged(int pages) throws Exception {
+  void shouldExitWithOneLogLineAndKeepAcknowledgedWrites(int pages) throws Exception {
     try (TinyDisk disk = TinyDisk.mount(temporary.resolve("disk"), DISK)) {
       Path data = disk.path().resolve("data");
       SellingProcess first = start(data, 0);

@@ -40,7 +40,7 @@ final class HungDiskTest {
   }
 
   @Test
-  void shouldSellOnWithoutTheLeaderWhoseDiskHangs() {
+  void shouldKeepSellingWithoutTheLeaderWhoseDiskHangs() {
     try (Cluster cluster = votingCluster()) {
       int hung = cluster.leader("main");
       Node node = cluster.node(hung);
@@ -119,7 +119,7 @@ final class HungDiskTest {
   }
 
   @Test
-  void shouldAnswerNobodyWhileTheDiskTakesNothing() {
+  void shouldAcknowledgeNothingWhileTheDiskHangs() {
     try (Cluster cluster = new Cluster(root, 1, 1).watchingDisks().begun()) {
       Node node = cluster.node(0);
       Nodes.get(node.shard().submit(Cluster.book("before")));

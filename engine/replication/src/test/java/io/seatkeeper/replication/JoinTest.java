@@ -38,7 +38,7 @@ final class JoinTest {
   private Path root;
 
   @Test
-  void shouldTakeANodeInThatIsKilledAtEveryStep() throws Exception {
+  void shouldAdmitANodeThatIsKilledAtEveryStep() throws Exception {
     try (Cluster cluster = new Cluster(root, 2, 2)) {
       Node founder = cluster.found();
       sell(founder, "alone");
@@ -74,7 +74,7 @@ final class JoinTest {
   }
 
   @Test
-  void shouldTakeANodeInWhoseLeaderIsLostAtEveryStep() {
+  void shouldAdmitANodeWhoseLeaderIsLostAtEveryStep() {
     try (Cluster cluster = new Cluster(root, 2, 2)) {
       sell(cluster.found(), "alone");
       // A change that was asked for may happen all the same: three logs have room for these.

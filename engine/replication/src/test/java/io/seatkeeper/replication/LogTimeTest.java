@@ -36,7 +36,7 @@ final class LogTimeTest {
   }
 
   @Test
-  void shouldNotReckonTooLittleWhereItHasJustLed() {
+  void shouldNotUnderestimateLogTimeAfterLosingLeadership() {
     try (Cluster cluster = Cluster.stableOf(root, 3, 1);
         ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
       int before = cluster.leader("main");

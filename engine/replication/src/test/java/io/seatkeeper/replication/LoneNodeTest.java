@@ -33,7 +33,7 @@ final class LoneNodeTest {
   @TempDir private Path root;
 
   @Test
-  void shouldBecomeTheFirstOfThreeWithAllItHas() {
+  void shouldGrowToThreeNodesWithAllItsData() {
     Cluster cluster = Cluster.forgetting(root, 3, 3_600_000);
     int event;
     long content;

@@ -45,7 +45,7 @@ class NodeTest {
   }
 
   @Test
-  void shouldAnswerWithTheOutcome() {
+  void shouldRespondWithTheOutcome() {
     try (Node node = open(directory)) {
       assertThat(submit(node, book("a")).outcome()).isEqualTo(new Outcome.ObjectsBooked("a", 1));
       assertThat(submit(node, book("a")).outcome()).isEqualTo(new Outcome.ObjectsBooked("a", 0));
@@ -146,7 +146,7 @@ class NodeTest {
   }
 
   @Test
-  void shouldTellListenersBeforeItAnswers() {
+  void shouldNotifyListenersBeforeResponding() {
     try (Node node = open(directory)) {
       List<Long> heard = new CopyOnWriteArrayList<>();
       node.shard().subscribe((index, logMillis, wallMillis, changes) -> heard.add(index));
@@ -175,7 +175,7 @@ class NodeTest {
   }
 
   @Test
-  void shouldShowTheStateBeforeItAnswers() {
+  void shouldPublishTheStateBeforeResponding() {
     try (Node node = open(directory)) {
       for (int order = 0; order < 50; order++) {
         submit(node, book("o" + order));

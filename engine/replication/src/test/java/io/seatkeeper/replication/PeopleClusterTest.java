@@ -27,7 +27,7 @@ final class PeopleClusterTest {
   @TempDir private Path root;
 
   @Test
-  void shouldKeepNothingBeforeEveryBuildKnowsTheLog() {
+  void shouldStoreNothingBeforeEveryBuildSupportsTheLog() {
     try (Cluster cluster = Cluster.forgetting(root, 3, 3_600_000).stable().begun()) {
       Node leader = cluster.node(cluster.leader("main"));
       Hall.putOnSale(leader, 2);
@@ -64,7 +64,7 @@ final class PeopleClusterTest {
   }
 
   @Test
-  void shouldKeepThemWhileTwoMachinesAreReplaced() throws IOException {
+  void shouldKeepRecordsWhileTwoMachinesAreReplaced() throws IOException {
     try (Cluster cluster = Cluster.forgetting(root, 3, 3_600_000).begun()) {
       Node first = cluster.node(0);
       Hall.putOnSale(first, 2);
@@ -86,7 +86,7 @@ final class PeopleClusterTest {
   }
 
   @Test
-  void shouldGoOnFromABackup() throws IOException {
+  void shouldContinueFromABackup() throws IOException {
     Path backup = root.resolve("backup");
     try (Cluster cluster = Cluster.forgetting(root.resolve("old"), 1, 3_600_000)) {
       Node node = cluster.found();

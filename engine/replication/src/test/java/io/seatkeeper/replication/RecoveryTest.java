@@ -36,7 +36,7 @@ final class RecoveryTest {
   @TempDir private Path root;
 
   @Test
-  void shouldGoOnFromTheOnlyDirectoryThatIsLeft() throws IOException {
+  void shouldRecoverFromTheOnlySurvivingDirectory() throws IOException {
     try (Cluster cluster = Cluster.ofSeats(root, 3, 50)) {
       int event = Hall.putOnSale(cluster.node(0), SEATS);
       Nodes.submit(
@@ -80,7 +80,7 @@ final class RecoveryTest {
   }
 
   @Test
-  void shouldTakeTheCopyThatKnowsMostAndRefuseItsNodeAfterwards() throws IOException {
+  void shouldRecoverFromTheNewestCopyAndRejectItsNodeAfterwards() throws IOException {
     try (Cluster cluster = Cluster.ofSeats(root, 3, 1_000)) {
       int event = Hall.putOnSale(cluster.node(0), SEATS);
       Sale.sell(cluster.node(0), event, 0, 10);
@@ -114,7 +114,7 @@ final class RecoveryTest {
   }
 
   @Test
-  void shouldFoundNothingBesideALivingCluster() throws IOException {
+  void shouldNotBootstrapBesideARunningCluster() throws IOException {
     try (Cluster cluster = Cluster.ofSeats(root, 3, 1_000);
         ClusterSetup setup = new ClusterSetup(cluster.config(2))) {
       Hall.putOnSale(cluster.node(0), SEATS);

@@ -55,7 +55,7 @@ class ReleaseTest {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void shouldGoOnFromWhatAnEarlierBuildLeft(String release) throws IOException {
+  void shouldOpenTheDataOfAnEarlierBuild(String release) throws IOException {
     Path data = Releases.unpack(release, temporary.resolve("data"));
     passForTheOriginal(data);
 

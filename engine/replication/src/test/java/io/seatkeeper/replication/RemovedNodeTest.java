@@ -31,7 +31,7 @@ final class RemovedNodeTest {
   @TempDir private Path root;
 
   @Test
-  void shouldGiveTheVoteToTheNewNodeAndNotTakeTheOldOneInAgain() {
+  void shouldGiveTheVoteToTheNewNodeAndNotReadmitTheOldOne() {
     try (Cluster cluster = Cluster.ofSeats(root, 4, 1_000)) {
       int event = Hall.putOnSale(cluster.node(0), SEATS);
       keepPeople(cluster.node(0));
@@ -71,7 +71,7 @@ final class RemovedNodeTest {
   }
 
   @Test
-  void shouldRemoveNobodyWithoutWhomTheOthersAreNoMajority() {
+  void shouldNotRemoveANodeThatTheMajorityNeeds() {
     try (Cluster cluster = Cluster.ofSeats(root, 3, 1_000);
         ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
       int event = Hall.putOnSale(cluster.node(0), SEATS);

@@ -27,7 +27,7 @@ final class ReplacedMachineTest {
   @TempDir private Path root;
 
   @Test
-  void shouldSellOnWhenAllMachinesAreReplacedOneAfterTheOther() throws Exception {
+  void shouldKeepSellingWhileAllMachinesAreReplacedInTurn() throws Exception {
     try (Cluster cluster = Cluster.of(root, 3, 2)) {
       Set<String> sold = new TreeSet<>();
       for (int replaced : new int[] {2, 1, 0}) {
@@ -80,7 +80,7 @@ final class ReplacedMachineTest {
   }
 
   @Test
-  void shouldKnowAReplacedMachineByItsNameAtAnotherAddress() throws Exception {
+  void shouldRecogniseAReplacedMachineByItsNameAtAnotherAddress() throws Exception {
     try (Cluster cluster = Cluster.of(root, 3, 1)) {
       Set<String> sold = new TreeSet<>();
       int replaced = cluster.aFollowingVoter("main");

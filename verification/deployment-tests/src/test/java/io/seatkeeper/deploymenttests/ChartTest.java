@@ -32,7 +32,7 @@ class ChartTest {
 
   @ParameterizedTest
   @MethodSource("values")
-  void shouldRenderWhatKubernetesTakes(String values) throws Exception {
+  void shouldRenderValidKubernetesManifests(String values) throws Exception {
     List<Manifest> manifests = new Chart(folder).render(values);
 
     assertThat(manifests).hasSizeGreaterThanOrEqualTo(5);
@@ -89,7 +89,7 @@ class ChartTest {
 
   @ParameterizedTest
   @CsvSource({"'', nodes", "gateways.yaml, gateways"})
-  void shouldRefuseALiveWorkspaceThatTakesItsIngressForEveryBuyer(String values, String whose)
+  void shouldRejectALiveWorkspaceThatSeesItsIngressAsEveryBuyer(String values, String whose)
       throws Exception {
     String setting = whose + ".config.http.trusted-proxies";
     Chart chart = new Chart(folder);
@@ -106,7 +106,7 @@ class ChartTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void shouldAskWhereBuyersComeFromAndSayWhoWasLetInBefore(boolean upgrade) throws Exception {
+  void shouldRequireTheIngressSourceAndNameTheFormerDefault(boolean upgrade) throws Exception {
     Chart chart = new Chart(folder);
     String option = "--is-upgrade=" + upgrade;
 
@@ -120,7 +120,7 @@ class ChartTest {
   }
 
   @Test
-  void shouldKeepBuyersAddressesWhereThatIsAskedFor() throws Exception {
+  void shouldPreserveBuyersAddressesWhenConfigured() throws Exception {
     Chart chart = new Chart(folder);
     List<Manifest> local =
         chart.render(
@@ -136,7 +136,7 @@ class ChartTest {
   }
 
   @Test
-  void shouldRefuseToFoundAClusterInAnUpgrade() throws Exception {
+  void shouldRejectBootstrappingAClusterInAnUpgrade() throws Exception {
     Ran ran = new Chart(folder).template("founding.yaml", "--is-upgrade");
 
     assertThat(ran.exitCode()).isNotZero();

@@ -67,7 +67,7 @@ class ContainerTest {
   }
 
   @Test
-  void shouldBeHealthyAndKeepWhatItSoldOnItsVolume() throws Exception {
+  void shouldBeHealthyAndKeepItsSalesOnItsVolume() throws Exception {
     start("node", "data: /var/lib/seatkeeper/data\nkeys-file: /var/lib/seatkeeper/keys\n");
     awaitHealth("node");
     String keys = podman.well("exec", "node", "cat", "/var/lib/seatkeeper/keys");
@@ -84,7 +84,7 @@ class ContainerTest {
   }
 
   @Test
-  void shouldCountAGatewayAsIllThatHangs() throws Exception {
+  void shouldReportAHangingGatewayAsUnhealthy() throws Exception {
     start(
         "gateway",
         """

@@ -18,7 +18,7 @@ class GatewayScalingTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldScaleOnWhatRunsOutFirst() throws Exception {
+  void shouldScaleOnTheScarcestResource() throws Exception {
     assertThat(metrics()).containsExactly("memory 40", "cpu 60");
   }
 

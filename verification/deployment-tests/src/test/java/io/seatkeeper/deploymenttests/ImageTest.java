@@ -55,7 +55,7 @@ class ImageTest {
   }
 
   @Test
-  void shouldSayEverythingWithoutAShell() throws IOException {
+  void shouldUseExecFormForEveryCommand() throws IOException {
     ImageFile image = ImageFile.read();
 
     assertThat(image.list("ENTRYPOINT")).startsWith("java", "@" + HOME.resolve("jvm.options"));
@@ -74,7 +74,7 @@ class ImageTest {
   }
 
   @Test
-  void shouldCopyWhatTheBuildMakes() throws IOException {
+  void shouldCopyTheBuildOutput() throws IOException {
     for (String copy : ImageFile.read().all("COPY")) {
       assertThat(ImageFile.copied(copy).keySet())
           .allSatisfy(
@@ -132,7 +132,7 @@ class ImageTest {
   }
 
   @Test
-  void shouldHaveTheProgramThatRunbooksCallWhateverTheNodesJvmIsTold() throws Exception {
+  void shouldProvideTheRunbookCommandDespiteTheNodesJvmOptions() throws Exception {
     prepareRoot();
     List<String> command = sandbox(ImageFile.read());
     String nodes = "-XX:+UseZGC -Xms100g -Duser.language=xx";

@@ -37,7 +37,7 @@ class NomadJobTest {
 
   @ParameterizedTest
   @ValueSource(strings = {NODES, GATEWAYS, BACKUP, RESTORE})
-  void shouldHaveNoKeyThatNomadDoesNotKnow(String file) throws Exception {
+  void shouldHaveNoKeyUnknownToNomad(String file) throws Exception {
     assertThat(NomadJob.parse(text(file)).unknownKeys()).isEmpty();
   }
 
@@ -51,7 +51,7 @@ class NomadJobTest {
           on_update =              | on_upgrade =             | /job/seatkeeper/group/node/service/check/on_upgrade
           shutdown_delay =         | drain_delay =            | /job/seatkeeper/group/node/drain_delay
           """)
-  void shouldFindAKeyThatNomadDoesNotKnow(String good, String bad, String place) throws Exception {
+  void shouldDetectAKeyUnknownToNomad(String good, String bad, String place) throws Exception {
     String text = text(NODES);
     assertThat(text).contains(good);
 
@@ -59,14 +59,14 @@ class NomadJobTest {
   }
 
   @Test
-  void shouldNotReadWhatIsNotItsLanguage() throws Exception {
+  void shouldRejectInvalidHcl() throws Exception {
     String text = text(NODES).replace("update {", "update {{ }");
 
     assertThatThrownBy(() -> NomadJob.parse(text)).hasRootCauseInstanceOf(HCLParserException.class);
   }
 
   @Test
-  void shouldUpdateOneNodeAtATimeAndTakeABadVersionBack() throws Exception {
+  void shouldUpdateOneNodeAtATimeAndRevertABadVersion() throws Exception {
     JsonNode job = NomadJob.parse(text(NODES)).tree().path("job").path("seatkeeper");
 
     assertThat(job.path("group")).as("groups would be updated side by side").hasSize(1);
@@ -79,7 +79,7 @@ class NomadJobTest {
   }
 
   @Test
-  void shouldKeepANodeWhereItIsWhileItsMachineIsNotHeardOf() throws Exception {
+  void shouldNotRescheduleANodeWhileItsMachineIsDisconnected() throws Exception {
     JsonNode disconnect = NomadJob.parse(text(NODES)).group().path("disconnect");
 
     assertThat(disconnect.path("replace").asBoolean(true)).as("a second one of its name").isFalse();
@@ -90,7 +90,7 @@ class NomadJobTest {
   }
 
   @Test
-  void shouldKeepGatewaysWhoseMachinesAreNotHeardOf() throws Exception {
+  void shouldKeepGatewaysWhoseMachinesAreDisconnected() throws Exception {
     JsonNode disconnect = NomadJob.parse(text(GATEWAYS)).group().path("disconnect");
 
     assertThat(disconnect.path("reconcile").asText()).isEqualTo("keep_original");
@@ -98,7 +98,7 @@ class NomadJobTest {
   }
 
   @Test
-  void shouldTryOneGatewayFirstAndTakeABadVersionBack() throws Exception {
+  void shouldDeployACanaryGatewayAndRevertABadVersion() throws Exception {
     JsonNode update = NomadJob.parse(text(GATEWAYS)).group().path("update");
 
     assertThat(update.path("canary").asInt()).isEqualTo(1);
@@ -118,7 +118,7 @@ class NomadJobTest {
 
   @ParameterizedTest
   @ValueSource(strings = {NODES, GATEWAYS})
-  void shouldAskWhetherItIsReadyAndLive(String file) throws Exception {
+  void shouldCheckReadinessAndLiveness(String file) throws Exception {
     List<String> paths = new ArrayList<>();
     NomadJob.parse(text(file))
         .group()
@@ -180,7 +180,7 @@ class NomadJobTest {
   }
 
   @Test
-  void shouldFoundALiveWorkspaceAndOpenThePortThatGatewaysAsk() throws Exception {
+  void shouldCreateALiveWorkspaceAndOpenTheGatewayPort() throws Exception {
     JsonNode group = NomadJob.parse(text(NODES)).group();
 
     Configuration configuration = configuration(group.at("/task/node"));
@@ -192,7 +192,7 @@ class NomadJobTest {
   }
 
   @Test
-  void shouldTellAGatewayWhereNodesAndLoadBalancersAre() throws Exception {
+  void shouldConfigureAGatewayWithItsNodesAndLoadBalancers() throws Exception {
     JsonNode job = NomadJob.parse(text(GATEWAYS)).tree();
     JsonNode task = NomadJob.parse(text(GATEWAYS)).group().at("/task/gateway");
 

@@ -86,7 +86,7 @@ class SpoiltManifestTest {
   }
 
   @Test
-  void shouldRefuseATypeThatNobodyKnows() throws Exception {
+  void shouldRejectAnUnknownType() throws Exception {
     assertRefused("", "StatefulSet", "/apiVersion", MAPPER.readTree("\"apps/v2\""));
   }
 

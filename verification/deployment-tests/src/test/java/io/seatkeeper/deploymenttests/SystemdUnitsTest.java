@@ -52,7 +52,7 @@ class SystemdUnitsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {NODE, GATEWAY, BACKUP, BACKUP_TIMER, DRILL, DRILL_TIMER})
-  void shouldBeRightForSystemd(String unit) throws Exception {
+  void shouldPassSystemdVerification(String unit) throws Exception {
     Ran ran = verify(unit, text(unit));
 
     assertThat(ran.exitCode()).as(ran.errors()).isZero();
@@ -86,7 +86,8 @@ class SystemdUnitsTest {
           RestartPreventExitStatus=2 7 | RestartPreventExitStatus=two | Failed to parse
           [Install]               | [Instal]                | Unknown section
           """)
-  void shouldNotBeRightWhenSpoilt(String good, String bad, String saying) throws Exception {
+  void shouldFailVerificationWhenCorrupted(String good, String bad, String saying)
+      throws Exception {
     String text = text(NODE);
     assertThat(text).contains(good);
 
@@ -97,7 +98,7 @@ class SystemdUnitsTest {
   }
 
   @Test
-  void shouldNotBeRightWithoutTheProgram() throws Exception {
+  void shouldFailVerificationWithoutTheProgram() throws Exception {
     Files.delete(program);
 
     assertThat(verify(NODE, text(NODE)).errors()).contains("is not executable");

@@ -72,7 +72,7 @@ class BasketMoneyTest {
 
   @ParameterizedTest
   @CsvSource({"JPY,0", "EUR,2", "KWD,3"})
-  void shouldShowBeforePayingWhatTheOrderCosts(String currency, int digits) {
+  void shouldShowTheOrderTotalBeforePayment(String currency, int digits) {
     String event = "basket-" + currency.toLowerCase(Locale.ROOT);
     server.putOnSale(event, "A small show", SmallHall.drawing(), "'purchaseLimit':20");
     JsonObject prices = prices(currency, digits);

@@ -194,7 +194,7 @@ class BlockPlanTest {
         "readMissing | missingText | b-2, A1, C-9, D-1       | B-2, A-1               | C-9,D-1",
         "readRenamed | renamedText | C: Royal row, c-3: 3a, x | C: Royal row, C-3: 3a | x",
       })
-  void shouldReadWhatIsOtherwiseInABlock(
+  void shouldRoundTripSeatAndRowOverridesAndReportUnknownOnes(
       String read, String shown, String typed, String again, String unknown) {
     Object answer =
         page.evaluate(

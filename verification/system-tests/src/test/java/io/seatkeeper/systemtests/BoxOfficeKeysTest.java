@@ -115,7 +115,7 @@ class BoxOfficeKeysTest {
   }
 
   @Test
-  void shouldTellOthersWhoseKeyIsRevokedThatTheirSessionIsOver() {
+  void shouldEndTheSessionOfOthersWhoseKeyIsRevoked() {
     String own = add("stand");
     try (BoxOfficeClerk other = new BoxOfficeClerk(browser, Look.DARK, server.url(""), own)) {
       other.logIn();
@@ -130,7 +130,7 @@ class BoxOfficeKeysTest {
   }
 
   @Test
-  void shouldAddOneKeyWhenItsAnswerIsLost() {
+  void shouldAddOneKeyWhenItsResponseIsLost() {
     AtomicBoolean lost = new AtomicBoolean();
     clerk
         .page()

@@ -30,7 +30,7 @@ class BoxOfficeWebhooksTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void shouldShowWhatHasNotArrivedAndSendItAgain(boolean phone) throws IOException {
+  void shouldShowFailedDeliveriesAndResendThem(boolean phone) throws IOException {
     HttpServer shop =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     shop.createContext("/told", this::answer);

@@ -256,7 +256,7 @@ class BroughtListsTest {
   }
 
   @Test
-  void shouldOpenTheDrawingTableWithAPlanInCells() {
+  void shouldOpenTheChartEditorWithAPlanInCells() {
     clerk.logIn().go("new");
 
     clerk.upload("cells.csv", ",,STAGE\nA,1,2,,3,4\nB,1,2,3,4,5\n".getBytes(UTF_8));

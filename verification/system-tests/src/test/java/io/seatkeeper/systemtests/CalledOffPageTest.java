@@ -15,7 +15,7 @@ class CalledOffPageTest {
   @Started private static BrowserFixture pages;
 
   @Test
-  void shouldReturnTheMoneyAndTellTheBuyer() {
+  void shouldRefundAndNotifyTheBuyer() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK);
         BoxOfficeClerk clerk = pages.clerk(Look.LIGHT)) {

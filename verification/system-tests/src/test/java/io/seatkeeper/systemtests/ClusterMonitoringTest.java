@@ -95,7 +95,7 @@ class ClusterMonitoringTest {
 
   @Test
   @Tag("long")
-  void shouldTellOfAKilledMemberWithinThirtySecondsAndThatItIsBack() throws Exception {
+  void shouldAlertOnAKilledMemberWithinThirtySecondsAndResolve() throws Exception {
     RequiredProgram.prometheus().path();
     RequiredProgram.alertmanager().path();
     try (Webhook webhook = Webhook.open();

@@ -108,7 +108,7 @@ class ClusterPageTest {
   }
 
   @Test
-  void shouldShowThatANodeIsGoneWhoLeadsNowAndThatItReturns() throws Exception {
+  void shouldShowALostNodeTheNewLeaderAndTheNodesReturn() throws Exception {
     String killed = cluster.leader();
     try (BoxOfficeClerk operator = operator(Look.DARK, front());
         BoxOfficeClerk atTheNode = operator(Look.LIGHT, cluster.url(killed).toString())) {
@@ -189,7 +189,7 @@ class ClusterPageTest {
   }
 
   @Test
-  void shouldKeepTheKeyboardsPlaceWhileThePageHearsNothing() throws Exception {
+  void shouldKeepTheFocusWhileThePageReceivesNothing() throws Exception {
     try (BoxOfficeClerk operator = operator(Look.DARK, cluster.url("n1").toString())) {
       awaitNode(operator, "n1", "Ready");
       operator.find("#drain-n1").focus();
@@ -207,7 +207,7 @@ class ClusterPageTest {
   }
 
   @Test
-  void shouldShowWhatFiresByWordOfAlertmanager() throws Exception {
+  void shouldShowFiringAlertsFromAlertmanager() throws Exception {
     try (BoxOfficeClerk operator = operator(Look.DARK, front())) {
       awaitText(operator.find("#firing"), "No active alerts.");
 
@@ -235,7 +235,7 @@ class ClusterPageTest {
   }
 
   @Test
-  void shouldDrawWhatBuyersDo() throws Exception {
+  void shouldPlotBuyerActivity() throws Exception {
     cluster.putOnSale("night", VENUE);
     List<String> seats =
         IntStream.rangeClosed(1, VENUE.seats()).mapToObj(seat -> "R1-" + seat).toList();
@@ -264,7 +264,7 @@ class ClusterPageTest {
   }
 
   @Test
-  void shouldFitAPhoneAndTheLight() throws Exception {
+  void shouldFitAPhoneAndTheLightTheme() throws Exception {
     for (Look look : List.of(Look.PHONE, Look.LIGHT)) {
       try (BoxOfficeClerk operator = operator(look, front())) {
         operator.find("office-plot .uplot").first().waitFor();

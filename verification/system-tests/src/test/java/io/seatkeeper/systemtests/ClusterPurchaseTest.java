@@ -116,7 +116,7 @@ class ClusterPurchaseTest {
   }
 
   @Test
-  void shouldBringEveryPaymentToAnEndWhoeverIsKilled() throws Exception {
+  void shouldCompleteEveryPaymentWhicheverNodeIsKilled() throws Exception {
     putOnSale("pay");
     SplittableRandom random = new SplittableRandom(SEED);
     List<String> seats = SmallHall.seats();

@@ -78,7 +78,7 @@ class CodePageTest {
   }
 
   @Test
-  void shouldSayWhatACodeSavesAndGoOnWithoutIt() {
+  void shouldShowACodesDiscountAndContinueWithoutIt() {
     SmallShow show = show("friends");
     server.put(show.path("/codes/SUMMER"), "{'percent':10}");
     try (PageVisitor friend = new PageVisitor(browser, Look.DARK)) {
@@ -99,7 +99,7 @@ class CodePageTest {
   }
 
   @Test
-  void shouldTellWhoHasGuessedTooOftenToWait() {
+  void shouldShowAWaitAfterTooManyGuesses() {
     SmallShow show = show("guessed");
     server.put(show.path("/codes/SUMMER"), "{'percent':10}");
     // As a node answers; really to guess would have the other tests wait, too.

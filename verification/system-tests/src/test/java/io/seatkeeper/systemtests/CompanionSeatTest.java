@@ -57,7 +57,7 @@ class CompanionSeatTest {
   }
 
   @Test
-  void shouldLetWhoComesAloneTakeTheCompanionsSeatOutAgain() {
+  void shouldLetASoloBuyerDeselectTheCompanionSeat() {
     visitor.clickSeat("S-A-10");
     visitor.click("[aria-label='Remove Section S, row A, seat 9']");
 
@@ -74,7 +74,7 @@ class CompanionSeatTest {
   }
 
   @Test
-  void shouldGiveTheCompanionsSeatBackWithItsWheelchairPlace() {
+  void shouldReleaseTheCompanionSeatWithItsWheelchairPlace() {
     visitor.clickSeat("S-A-10");
     visitor.click("#hold");
     visitor.awaitStatus("S-A-9", "held", PATIENCE);
@@ -84,7 +84,7 @@ class CompanionSeatTest {
   }
 
   @Test
-  void shouldSayWhichPlaceACompanionsSeatBelongsTo() {
+  void shouldShowWhichPlaceACompanionSeatBelongsTo() {
     visitor.clickSeat("S-A-9");
 
     visitor.awaitText(

@@ -304,7 +304,7 @@ class EndedKeysInBrowserTest {
   }
 
   @Test
-  void shouldSayThatPaymentIsUnavailableWhileTheStripeKeyIsLost()
+  void shouldReportThatPaymentIsUnavailableWhileTheStripeKeyIsLost()
       throws IOException, InterruptedException {
     Path backup = folder.resolve("backup");
     Path copy = folder.resolve("copy");

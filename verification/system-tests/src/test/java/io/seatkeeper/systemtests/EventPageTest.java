@@ -63,7 +63,7 @@ class EventPageTest {
   }
 
   @Test
-  void shouldShowWithinASecondWhatSomebodyElseHoldsBooksAndReleases() {
+  void shouldShowOthersHoldsBookingsAndReleasesWithinASecond() {
     open(SETTINGS);
 
     first.clickSeat("S-B-4");
@@ -105,7 +105,7 @@ class EventPageTest {
   }
 
   @Test
-  void shouldGiveSeatsBackWhenAHoldEnds() {
+  void shouldReleaseSeatsWhenAHoldEnds() {
     open("'maxHoldMillis':3000");
 
     first.clickSeat("S-C-1");
@@ -170,7 +170,7 @@ class EventPageTest {
   }
 
   @Test
-  void shouldHoldStillForThoseWhoAskForIt() {
+  void shouldRespectReducedMotion() {
     server.putOnSale(event, "A small show", SmallHall.drawing(), SETTINGS);
     try (PageVisitor calm = new PageVisitor(firstBrowser, Look.CALM)) {
       calm.open(server.url("/e/" + event));
@@ -185,7 +185,7 @@ class EventPageTest {
   }
 
   @Test
-  void shouldComeBackAfterTheNodeHasBeenAway() throws IOException {
+  void shouldReconnectAfterTheNodeWasDown() throws IOException {
     open(SETTINGS);
 
     server.stop();
@@ -211,7 +211,7 @@ class EventPageTest {
   }
 
   @Test
-  void shouldShowTheHouseToWhoIsTurnedAwayAndThatItIsNotLive() {
+  void shouldShowTheVenueMarkedAsNotLiveWhenTheFeedIsRejected() {
     server.putOnSale(event, "A small show", SmallHall.drawing(), SETTINGS);
     Route.FulfillOptions full = new Route.FulfillOptions().setStatus(503);
     first.page().route("**/changes*", route -> route.fulfill(full));
@@ -222,7 +222,7 @@ class EventPageTest {
   }
 
   @Test
-  void shouldShowNothingAsFreeBeforeItKnows() {
+  void shouldShowNothingAsFreeBeforeTheMapHasLoaded() {
     server.putOnSale(event, "A small show", SmallHall.drawing(), SETTINGS);
     first.page().route("**/changes*", Route::abort);
     first.page().navigate(server.url("/e/" + event));
@@ -232,7 +232,7 @@ class EventPageTest {
   }
 
   @Test
-  void shouldSayThatThereIsNoSuchEvent() {
+  void shouldReportThatThereIsNoSuchEvent() {
     first.page().navigate(server.url("/e/nothing-here"));
 
     first.awaitText("We can’t find this event.");

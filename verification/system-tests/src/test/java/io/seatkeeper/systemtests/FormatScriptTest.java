@@ -42,7 +42,7 @@ class FormatScriptTest {
   }
 
   @Test
-  void shouldFormatWhatDiffersFromTheLastCommit() throws Exception {
+  void shouldFormatFilesChangedSinceTheLastCommit() throws Exception {
     Files.writeString(project.resolve("core/src/main/java/Edited.java"), "class Edited { int a; }");
     write("core/src/main/java/Staged.java");
     run("git", "add", "core");
@@ -67,7 +67,7 @@ class FormatScriptTest {
   }
 
   @Test
-  void shouldFormatAllWhenAsked() throws Exception {
+  void shouldFormatAllFilesOnRequest() throws Exception {
     run("sh", "format", "--all");
 
     assertThat(mavenRuns()).singleElement().asString().doesNotContain("format.files");

@@ -42,7 +42,7 @@ class HaproxyWatchersTest {
   }
 
   @Test
-  void shouldAnswerBuyersHoweverManyWantToWatch() throws Exception {
+  void shouldServeBuyersHoweverManyWantToWatch() throws Exception {
     RequiredProgram.haproxy().path();
     try (RunningServer server = new RunningServer(folder.resolve("house"), Mode.TEST)) {
       server.putOnSale("night", "A night", SmallHall.drawing(), "'purchaseLimit':10");

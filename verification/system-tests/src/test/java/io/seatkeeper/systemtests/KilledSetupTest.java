@@ -48,7 +48,7 @@ class KilledSetupTest {
   private final Random random = new Random(seed);
 
   @Test
-  void shouldFinishWhatIsToldAgainAfterAKill() throws Exception {
+  void shouldCompleteASetupThatIsRetriedAfterAKill() throws Exception {
     String replay =
         "mvn verify -pl verification/system-tests -am -Dtest=KilledSetupTest -Dseatkeeper.seed="
             + seed;

@@ -76,7 +76,7 @@ class ManagersTasksTest {
   }
 
   @Test
-  void shouldCallOffSaturday() {
+  void shouldCancelSaturdaysShow() {
     press("2 dates");
     follow("The Tempest Sat");
     clerk.click("summary:text-is('Actions')");
@@ -93,7 +93,7 @@ class ManagersTasksTest {
   }
 
   @Test
-  void shouldGiveBackOneOfThreeTicketsInCash() {
+  void shouldRefundOneOfThreeTicketsInCash() {
     press("2 dates");
     follow("The Tempest Fri");
     follow("Door and counter");

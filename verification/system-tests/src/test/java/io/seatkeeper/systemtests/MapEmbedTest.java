@@ -149,7 +149,7 @@ class MapEmbedTest {
   }
 
   @Test
-  void shouldTellTheShopsPageWhatHappens() {
+  void shouldSendEventsToTheShopsPage() {
     try (PageVisitor visitor = new PageVisitor(browser, Look.LIGHT)) {
       Page page = visitor.page();
       page.navigate(url(shop));
@@ -210,7 +210,7 @@ class MapEmbedTest {
   }
 
   @Test
-  void shouldTellTheShopsPageWhereTheSaleStands() {
+  void shouldNotifyTheShopsPageOfTheSaleState() {
     node.createEvent("paused", "show", "Paused", "");
     try (PageVisitor visitor = new PageVisitor(browser, Look.LIGHT)) {
       Page page = visitor.page();

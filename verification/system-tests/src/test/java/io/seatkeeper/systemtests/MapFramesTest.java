@@ -161,7 +161,7 @@ class MapFramesTest {
   }
 
   @Test
-  void shouldKeepUpWithAHouseThatChanges() throws InterruptedException {
+  void shouldKeepUpWithAChangingVenue() throws InterruptedException {
     AtomicBoolean stopped = new AtomicBoolean();
     int[] changes = {0};
     boolean quiet = false;
@@ -218,7 +218,7 @@ class MapFramesTest {
   }
 
   @Test
-  void shouldListAHouseOfAnySizeWithAFewItems() {
+  void shouldListAVenueOfAnySizeWithAFewItems() {
     try (PageVisitor visitor = new PageVisitor(browser, Look.PHONE)) {
       visitor.open(server.url("/e/big"));
       visitor.click("#list");

@@ -124,7 +124,7 @@ class MapStormTest {
   }
 
   @Test
-  void shouldShowAfterAStormWhatANewcomerSees() {
+  void shouldMatchAFreshMapAfterABurstOfChanges() {
     long seed = TestSeed.first();
     System.out.println("[map] storm: -Dseatkeeper.seed=" + seed);
     SeatStorm storm = new SeatStorm(server, "storm", seats(), List.of("GA1", "GA2"), seed);

@@ -92,7 +92,7 @@ class MonitoredClusterTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldAnswerWhatDashboardsAndAlertsAsk() throws Exception {
+  void shouldServeTheQueriesOfDashboardsAndAlerts() throws Exception {
     List<Place> places =
         List.of(
             new Place("n1", "127.0.0.1", Surroundings.NONE),

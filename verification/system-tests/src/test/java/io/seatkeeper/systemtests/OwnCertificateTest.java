@@ -87,7 +87,7 @@ class OwnCertificateTest {
   }
 
   @Test
-  void shouldSayWhatIsNotReadyUntilItIs() throws Exception {
+  void shouldReportUnmetPrerequisitesUntilTheCertificateIsIssued() throws Exception {
     try (Pebble authority = new Pebble(folder.resolve("pebble"), Duration.ofDays(90));
         RunningNode node = start(authority, "")) {
       String key = node.secretKey();
@@ -112,7 +112,7 @@ class OwnCertificateTest {
   }
 
   @Test
-  void shouldKeepTheOneThatTheConfigurationAsksForOverARestart() throws Exception {
+  void shouldKeepTheConfiguredCertificateOverARestart() throws Exception {
     try (Pebble authority = new Pebble(folder.resolve("pebble"), Duration.ofDays(90))) {
       authority.name(NAME, "127.0.0.1");
       try (RunningNode node = start(authority, "  name: " + NAME + "\n")) {

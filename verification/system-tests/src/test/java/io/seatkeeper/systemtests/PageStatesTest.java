@@ -151,7 +151,7 @@ class PageStatesTest {
   }
 
   @Test
-  void shouldSayThatItIsSoldOutAndShowWhatComesBack() {
+  void shouldReportSoldOutAndShowReleasedSeats() {
     sellOut();
     try (PageVisitor visitor = visit(Look.LIGHT)) {
       visitor.awaitText("Check back here for returns.");
@@ -198,7 +198,7 @@ class PageStatesTest {
   }
 
   @Test
-  void shouldAskAgainByItselfWhenTheNodeIsOverloaded() {
+  void shouldRetryAutomaticallyWhenTheNodeIsOverloaded() {
     AtomicInteger refusals = new AtomicInteger(2);
     try (PageVisitor visitor = visit(Look.DARK)) {
       refuse(visitor, "**/holds", refusals);
@@ -233,7 +233,7 @@ class PageStatesTest {
   }
 
   @Test
-  void shouldSayHowOldTheMapIsWhileTheNodeIsAway() throws IOException {
+  void shouldShowTheAgeOfTheMapWhileTheNodeIsDown() throws IOException {
     try (PageVisitor visitor = visit(Look.DARK)) {
       server.stop();
       try {

@@ -49,7 +49,7 @@ class PageVisitsTest {
   @AutoClose private final Chromium chromium = new Chromium();
 
   @Test
-  void shouldAskForLittleBeforeTheFirstButton() throws Exception {
+  void shouldRequestLittleBeforeTheFirstButton() throws Exception {
     TlsFiles certificate = TestCertificates.in(folder.resolve("certificate"));
     // Browsers keep nothing from nodes whose certificate they only put up with.
     Browser browser =

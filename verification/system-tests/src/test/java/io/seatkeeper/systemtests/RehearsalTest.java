@@ -38,7 +38,7 @@ class RehearsalTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldKeepEveryPromiseWhateverBefallsItsNodes() throws Exception {
+  void shouldKeepEveryInvariantUnderNodeFaults() throws Exception {
     Path json = folder.resolve("out.json");
     Path data = folder.resolve("data");
 
@@ -89,7 +89,7 @@ class RehearsalTest {
 
   @Test
   @Tag("long")
-  void shouldAccountForAllMoneyWhateverBefallsItsPayments() throws Exception {
+  void shouldAccountForAllMoneyUnderPaymentFaults() throws Exception {
     Path json = folder.resolve("out.json");
 
     try (Program rehearsal =
@@ -114,7 +114,7 @@ class RehearsalTest {
 
   @Test
   @Tag("long")
-  void shouldLeaveNothingWhenItIsToldToEnd() throws Exception {
+  void shouldLeaveNothingBehindWhenTerminated() throws Exception {
     Path data = folder.resolve("data");
     try (Program rehearsal =
         Program.start(folder.resolve("said"), "rehearse", "--data", data.toString())) {

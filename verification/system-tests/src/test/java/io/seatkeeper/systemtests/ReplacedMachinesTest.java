@@ -26,7 +26,7 @@ class ReplacedMachinesTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldSellOnWhenTwoMachinesAreReplacedOneAfterTheOther() throws Exception {
+  void shouldKeepSellingWhileTwoMachinesAreReplacedInTurn() throws Exception {
     try (RunningCluster cluster = RunningCluster.stable(folder, "")) {
       cluster.putOnSale("night", VENUE);
       try (ClusterClient shop = new ClusterClient(cluster.urls(), cluster.secretKey(), ANSWER);

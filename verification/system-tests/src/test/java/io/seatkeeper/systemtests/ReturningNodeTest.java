@@ -47,7 +47,7 @@ class ReturningNodeTest {
   }
 
   @Test
-  void shouldNotSellAgainWhatANodeHasForgotten() throws Exception {
+  void shouldNotResellSeatsThatARolledBackNodeHasLost() throws Exception {
     String path = "/v1/events/night/bookings";
     List<String> seats = VENUE.seatLabels().subList(0, TRIES);
     try (RunningCluster cluster = start();
@@ -100,7 +100,7 @@ class ReturningNodeTest {
   }
 
   @Test
-  void shouldTakeANodeInAtAnotherAddress() throws Exception {
+  void shouldAdmitANodeAtAnotherAddress() throws Exception {
     try (RunningCluster cluster = start()) {
       Path config = folder.resolve("n3").resolve("node.yaml");
       String moved = "127.0.0.1:" + FreePort.any();

@@ -98,7 +98,7 @@ class SeatListTest {
   }
 
   @Test
-  void shouldSayWhatBecomesOfSeatsMeanwhile() {
+  void shouldAnnounceConcurrentSeatChanges() {
     openRowA();
     visitor.type("PageDown", "ArrowUp");
     assertThat(here()).isEqualTo("Section S, row A, seat 10, Stalls, wheelchair space, available");
@@ -123,7 +123,7 @@ class SeatListTest {
   }
 
   @Test
-  void shouldTakeWhatIsOfferedInsteadFromTheListToo() {
+  void shouldAcceptOfferedAlternativesFromTheListToo() {
     openRowA();
     visitor.type("Enter");
     visitor.awaitMap("map.selection[0]?.label === 'S-A-1'");
@@ -148,7 +148,7 @@ class SeatListTest {
   }
 
   @Test
-  void shouldTellWhatIsAtTheMapsCursor() {
+  void shouldAnnounceThePlaceAtTheMapsCursor() {
     visitor.find("seatkeeper-map").focus();
     visitor.type("ArrowDown", "ArrowLeft");
     visitor.awaitMap(VOICE + ".match(/Section S, row [ABC], seat \\d+, Stalls, available/)");

@@ -26,7 +26,7 @@ class ServeTest {
   }
 
   @Test
-  void shouldTellItsKeysOnceAndEndInOrder() throws Exception {
+  void shouldPrintItsKeysOnceAndShutDownCleanly() throws Exception {
     Path keys = folder.resolve("keys");
     Program first = serve("--keys-file", keys.toString());
     first.awaitReady();
@@ -47,7 +47,7 @@ class ServeTest {
   }
 
   @Test
-  void shouldTellAtTheNextStartTheKeysThatItCouldNotWrite() throws Exception {
+  void shouldPrintUndeliveredKeysAtTheNextStart() throws Exception {
     Path keys = folder.resolve("keys");
     Files.createDirectory(keys);
     Program first = serve("--keys-file", keys.toString());
@@ -64,7 +64,7 @@ class ServeTest {
   }
 
   @Test
-  void shouldSayThatThePortIsTaken() throws Exception {
+  void shouldReportThatThePortIsTaken() throws Exception {
     String port = String.valueOf(FreePort.any());
     serve("--port", port).awaitReady();
 
@@ -74,21 +74,21 @@ class ServeTest {
   }
 
   @Test
-  void shouldSayThatTheDataDirectoryIsNone() throws Exception {
+  void shouldReportAnInvalidDataDirectory() throws Exception {
     Files.writeString(folder.resolve("data"), "a file");
 
     assertThat(refused(3)).contains(folder.resolve("data").toString());
   }
 
   @Test
-  void shouldSayThatAnotherNodeHasTheDataDirectory() throws Exception {
+  void shouldReportThatAnotherNodeHasTheDataDirectory() throws Exception {
     serve().awaitReady();
 
     assertThat(refused(3)).contains(folder.resolve("data").toString());
   }
 
   @Test
-  void shouldSayWhatIsWrongInTheConfiguration() throws Exception {
+  void shouldReportAnInvalidConfiguration() throws Exception {
     Path config = Files.writeString(folder.resolve("node.yaml"), "log:\n  tick-milis: 5\n");
 
     assertThat(refused(2, "--config", config.toString()))

@@ -116,7 +116,7 @@ class ShopLineTest {
   }
 
   @Test
-  void shouldLeadOnAgainWhoOpensTheLineOnceMore() {
+  void shouldRedirectAgainAVisitorWhoReopensTheLine() {
     try (PageVisitor buyer = wait(Look.DARK)) {
       String line = buyer.page().url();
       pauseLine(false);
@@ -131,7 +131,7 @@ class ShopLineTest {
   }
 
   @Test
-  void shouldCallWhoIsAwayBeforeItGoesOn() {
+  void shouldWaitForAHiddenTabToReturnBeforeRedirecting() {
     try (PageVisitor buyer = wait(Look.DARK)) {
       buyer
           .page()
@@ -152,7 +152,7 @@ class ShopLineTest {
   }
 
   @Test
-  void shouldLeadEverybodyOnWhenTheRoomIsTurnedOff() {
+  void shouldRedirectEverybodyWhenTheRoomIsTurnedOff() {
     try (PageVisitor buyer = wait(Look.DARK);
         PageVisitor late = new PageVisitor(browser, Look.DARK)) {
       turnRoom("'on':false");
@@ -167,7 +167,7 @@ class ShopLineTest {
   }
 
   @Test
-  void shouldTellTheShopsPageWhoHasToWaitFirst() {
+  void shouldNotifyTheShopsPageThatAVisitorMustWait() {
     turnRoom("'on':false");
     try (PageVisitor buyer = new PageVisitor(browser, Look.DARK)) {
       buyer.page().navigate(shop.url("/gala"));
@@ -184,7 +184,7 @@ class ShopLineTest {
   }
 
   @Test
-  void shouldSayWhenTheShopSendsPeopleBackEachTime() {
+  void shouldReportARedirectLoopWithTheShop() {
     String deaf = URLEncoder.encode(shop.url("/gala"), StandardCharsets.UTF_8);
     try (PageVisitor buyer = wait(Look.DARK)) {
       // A shop that knows another key than the node's.
@@ -224,7 +224,7 @@ class ShopLineTest {
   }
 
   @Test
-  void shouldSayThatTheSaleIsOver() {
+  void shouldReportThatTheSaleIsOver() {
     server.createEvent("past", EVENT, "A night that was", "");
     server.put("/v1/events/past/waiting-room", "{'on':true}");
     server.put("/v1/events/past/sale/state", "{'state':'closed'}");

@@ -67,7 +67,7 @@ class StartTimeTest {
   }
 
   @Test
-  void shouldTakeTheClassesOfAStartOnNothingFromTheCache() throws Exception {
+  void shouldLoadTheClassesOfAnEmptyStartFromTheCache() throws Exception {
     Path classes = noteClasses();
 
     firstHoldOnNothing("nothing");
@@ -118,7 +118,7 @@ class StartTimeTest {
 
   @Test
   @Tag("long")
-  void shouldAnswerTheFirstHoldSoonAfterAStartOnNothing() throws Exception {
+  void shouldServeTheFirstHoldSoonAfterAnEmptyStart() throws Exception {
     List<Long> millis = new ArrayList<>();
     for (int start = 1; start <= STARTS; start++) {
       millis.add(firstHoldOnNothing("nothing-" + start));
@@ -131,7 +131,7 @@ class StartTimeTest {
 
   @Test
   @Tag("long")
-  void shouldAnswerTheFirstHoldSoonAfterAStartWithAMillionObjects() throws Exception {
+  void shouldServeTheFirstHoldSoonAfterAStartWithAMillionObjects() throws Exception {
     Path data = folder.resolve("large");
     String key = sellOneSeatOfAMillion(data);
     List<Long> millis = new ArrayList<>();

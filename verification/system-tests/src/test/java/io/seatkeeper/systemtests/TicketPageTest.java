@@ -113,7 +113,7 @@ class TicketPageTest {
   }
 
   @Test
-  void shouldSayWhyAnUnpaidOrderHasNoTickets() {
+  void shouldExplainWhyAnUnpaidOrderHasNoTickets() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       buyer.page().navigate(show.orderUrl("'S-B-4'"));

@@ -112,7 +112,7 @@ class WaitingEveningTest {
   }
 
   @Test
-  void shouldLoseNobodysPlaceAndTellEverybodyWhatIsSo() throws Exception {
+  void shouldKeepEveryPlaceAndShowEveryVisitorTheCurrentState() throws Exception {
     room(4);
     organiser.put(EVENT + "/waiting-room/door", "{'paused':true}");
     opensIn(3000);

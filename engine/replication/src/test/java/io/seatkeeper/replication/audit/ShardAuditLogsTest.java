@@ -76,7 +76,7 @@ class ShardAuditLogsTest {
 
   /** A node that was killed has written more than its last snapshot knows of. */
   @Test
-  void shouldKnowUpToWhereTheyWentBeforeTheyAreCutBack() throws IOException {
+  void shouldReportTheLastIndexFromBeforeTruncation() throws IOException {
     heads = List.of();
 
     try (ShardAuditLogs logs = open()) {
@@ -89,7 +89,7 @@ class ShardAuditLogsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 7, 1000, 10_000})
-  void shouldReadEverythingOnceWhateverThePage(int limit) throws IOException {
+  void shouldReadEveryChangeOnceAtAnyPageSize(int limit) throws IOException {
     try (ShardAuditLogs logs = open()) {
       int most = limit == 1 ? 50 : Integer.MAX_VALUE;
 
@@ -168,7 +168,7 @@ class ShardAuditLogsTest {
   }
 
   @Test
-  void shouldReadWhatCameAfterALogIndex() throws IOException {
+  void shouldReadChangesAfterALogIndex() throws IOException {
     try (ShardAuditLogs logs = open()) {
       for (long index = 0; index <= ENTRIES; index += 23) {
         List<Long> found = versions(logs, AuditQuery.afterIndex(EVENT, index, 500), 100_000);
@@ -180,7 +180,7 @@ class ShardAuditLogsTest {
   }
 
   @Test
-  void shouldReadWhatOneObjectWentThrough() throws IOException {
+  void shouldReadTheHistoryOfOneObject() throws IOException {
     try (ShardAuditLogs logs = open()) {
       AuditQuery query = new AuditQuery(EVENT, Direction.OLDEST_FIRST, 0, 0, new OneObject(3), 10);
 
@@ -190,7 +190,7 @@ class ShardAuditLogsTest {
   }
 
   @Test
-  void shouldKnowNothingOfAnotherEvent() throws IOException {
+  void shouldReturnNothingForAnotherEvent() throws IOException {
     try (ShardAuditLogs logs = open()) {
       AuditPage page = logs.reader(() -> 0).read(AuditQuery.afterIndex(EVENT + 1, 0, 10));
 
@@ -199,7 +199,7 @@ class ShardAuditLogsTest {
   }
 
   @Test
-  void shouldRefuseEveryFlippedByteWithFileAndPlace() throws IOException {
+  void shouldRejectEveryFlippedByteWithFileAndOffset() throws IOException {
     long seed = TestSeed.first();
     Random random = new Random(seed);
     for (int flip = 0; flip < FLIPS; flip++) {
@@ -271,7 +271,7 @@ class ShardAuditLogsTest {
   }
 
   @Test
-  void shouldRefuseATrailWithAMissingSegment() throws IOException {
+  void shouldRejectAnAuditLogWithAMissingSegment() throws IOException {
     for (Path file : segments()) {
       Path aside = root.resolve("aside");
       Files.move(file, aside);
@@ -307,7 +307,7 @@ class ShardAuditLogsTest {
 
   @ParameterizedTest
   @EnumSource(Direction.class)
-  void shouldRefuseABlockThatIsThereTwice(Direction direction) throws IOException {
+  void shouldRejectADuplicateBlock(Direction direction) throws IOException {
     Path file = segments().getFirst();
     List<byte[]> parts = parts(file);
     parts.add(1, parts.get(1));
@@ -324,7 +324,7 @@ class ShardAuditLogsTest {
   }
 
   @Test
-  void shouldWriteAgainWhatCameAfterTheSnapshot() throws Exception {
+  void shouldRewriteChangesAfterTheSnapshot() throws Exception {
     List<AuditHead> snapshot = heads;
     try (ShardAuditLogs logs = open()) {
       for (long index = ENTRIES + 1; index <= ENTRIES + 300; index++) {

@@ -49,7 +49,7 @@ final class InstalledSnapshotTest {
   }
 
   @Test
-  void shouldGoOnWhereEntriesWereOnTheirWayToItsDisk() throws IOException {
+  void shouldContinueWhenEntriesWereStillBeingWritten() throws IOException {
     try (Cluster cluster = Cluster.ofLedgers(root, 3, SNAPSHOT_ENTRIES)) {
       Node leader = cluster.node(cluster.leader("main"));
       Node follower = cluster.node(cluster.aFollowingVoter("main"));
@@ -72,7 +72,7 @@ final class InstalledSnapshotTest {
   }
 
   @Test
-  void shouldGoOnWithoutTheLeaderThatHasOfferedOne() {
+  void shouldContinueWithoutTheLeaderThatOfferedTheSnapshot() {
     try (Cluster cluster = Cluster.ofLedgers(root, 3, SNAPSHOT_ENTRIES)) {
       int lost = cluster.leader("main");
       int follower = cluster.aFollowingVoter("main");
@@ -95,7 +95,7 @@ final class InstalledSnapshotTest {
 
   /** As after a lost answer to the entries that followed its earlier snapshot. */
   @Test
-  void shouldSayThatItHasEntriesThatComeAgainWithoutTheOneBefore() throws IOException {
+  void shouldAcknowledgeResentEntriesWhosePredecessorIsPurged() throws IOException {
     try (Cluster cluster = Cluster.ofLedgers(root, 3, SNAPSHOT_ENTRIES);
         PeerChannels peers = new PeerChannels(null)) {
       for (int order = 0; order < 3 * SNAPSHOT_ENTRIES; order++) {
@@ -123,7 +123,7 @@ final class InstalledSnapshotTest {
   }
 
   @Test
-  void shouldNeedNoneWhereItsOwnEndsRightBeforeTheLeadersLog() throws IOException {
+  void shouldNeedNoSnapshotWhenItsLogEndsRightBeforeTheLeaders() throws IOException {
     try (Cluster cluster = Cluster.ofLedgers(root, 3, SNAPSHOT_ENTRIES)) {
       int behind = cluster.aFollowingVoter("main");
       final long last = cluster.last("main");

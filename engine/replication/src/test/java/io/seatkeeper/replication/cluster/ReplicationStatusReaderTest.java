@@ -33,7 +33,7 @@ final class ReplicationStatusReaderTest {
   @TempDir private Path root;
 
   @Test
-  void shouldShowALeaderWhoFollowsAndWhoDoesNotAnswer() {
+  void shouldShowALeaderItsRespondingAndSilentFollowers() {
     try (Cluster cluster = Cluster.stableOf(root, 3, 1)) {
       int leader = cluster.leader(MAIN);
       int lost = (leader + 1) % 3;
@@ -54,7 +54,7 @@ final class ReplicationStatusReaderTest {
   }
 
   @Test
-  void shouldNotKnowALeaderThatAFollowerWithoutAVoteHasLost() {
+  void shouldReportNoLeaderOnceANonVoterHasLostIt() {
     try (Cluster cluster = Cluster.of(root, 4, 1)) {
       int founder = 0;
       Nodes.await("one follows", () -> Cluster.listeners(cluster.node(founder), MAIN).size() == 1);
@@ -96,7 +96,7 @@ final class ReplicationStatusReaderTest {
   }
 
   @Test
-  void shouldKeepWhenABackupWasFinished() throws Exception {
+  void shouldRecordWhenABackupWasFinished() throws Exception {
     long noted;
     try (Cluster cluster = Cluster.stableOfSeats(root.resolve("cluster"), 1, 20)) {
       assertThat(cluster.node(0).backupWallMillis()).isZero();
@@ -114,7 +114,7 @@ final class ReplicationStatusReaderTest {
   }
 
   @Test
-  void shouldTellALostNodeFromItsSuccessorOfTheSameName() {
+  void shouldDistinguishALostNodeFromItsSuccessorOfTheSameName() {
     RaftPeerId lost = RaftPeerId.valueOf("id-a");
     RaftPeerId successor = RaftPeerId.valueOf("id-b");
     RaftPeerId other = RaftPeerId.valueOf("id-c");

@@ -82,7 +82,7 @@ final class RestoredDiskHandlerTest {
 
   @ParameterizedTest
   @EnumSource(Way.class)
-  void shouldNotSellAgainWhatANodeHasForgotten(Way way) throws Exception {
+  void shouldNotResellSeatsThatARolledBackNodeHasLost(Way way) throws Exception {
     try (Cluster cluster = Cluster.of(temporary.resolve("cluster"), 3, 1)) {
       Set<String> sold = new TreeSet<>();
       sell(cluster.node(0), "before", sold);
@@ -117,7 +117,7 @@ final class RestoredDiskHandlerTest {
   }
 
   @Test
-  void shouldGoOnAsTheSameClusterWhereAllOfItWasMoved() throws Exception {
+  void shouldContinueAsTheSameClusterWhenAllNodesWereMoved() throws Exception {
     Path home = temporary.resolve("cluster");
     try (Cluster cluster = Cluster.of(home, 3, 2)) {
       Set<String> sold = new TreeSet<>();
@@ -144,7 +144,7 @@ final class RestoredDiskHandlerTest {
   }
 
   @Test
-  void shouldNotTakeAnOldCopyForAMovedCluster() throws Exception {
+  void shouldNotMistakeAnOldCopyForAMovedCluster() throws Exception {
     try (Cluster cluster = Cluster.of(temporary.resolve("cluster"), 3, 1)) {
       Path directory = cluster.config(2).dataDirectory();
       cluster.stop(2);
@@ -158,7 +158,7 @@ final class RestoredDiskHandlerTest {
   }
 
   @Test
-  void shouldNotTakeADirectoryForMovedWhoseNodeWasKilled() throws Exception {
+  void shouldNotTreatTheDirectoryOfAKilledNodeAsMoved() throws Exception {
     try (Cluster cluster = Cluster.of(temporary.resolve("cluster"), 1, 1)) {
       Path image = Nodes.crashImage(cluster.config(0).dataDirectory(), temporary.resolve("image"));
       cluster.stop(0);
@@ -171,7 +171,7 @@ final class RestoredDiskHandlerTest {
   }
 
   @Test
-  void shouldTellAMemberThatHasLostItsLogToStartWithNothing() throws Exception {
+  void shouldAdviseAMemberThatLostItsLogToStartEmpty() throws Exception {
     try (Cluster cluster = Cluster.of(temporary.resolve("cluster"), 1, 1)) {
       cluster.stop(0);
       DurableFiles.deleteTree(cluster.config(0).dataDirectory().resolve("raft"));
@@ -184,7 +184,7 @@ final class RestoredDiskHandlerTest {
   }
 
   @Test
-  void shouldTakeACopyFromBeforeAVoteForOne() throws IOException {
+  void shouldDetectACopyTakenBeforeAVote() throws IOException {
     Path place = temporary.resolve("alone");
     try (Node node = Nodes.open(place)) {
       Nodes.submit(node, Nodes.book("a"));

@@ -22,7 +22,7 @@ class EarlyElectionTest {
   @TempDir private Path root;
 
   @Test
-  void shouldNotAgreeThatALeaderIsGoneWhoseNodeAnswers() throws IOException {
+  void shouldNotAgreeThatALeaderIsGoneWhileItsNodeResponds() throws IOException {
     try (Cluster cluster = Cluster.stableOf(root, 3, 1);
         PeerChannels peers = new PeerChannels(null)) {
       cluster.settled("main");

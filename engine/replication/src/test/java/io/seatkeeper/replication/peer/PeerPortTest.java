@@ -57,7 +57,7 @@ final class PeerPortTest {
   }
 
   @Test
-  void shouldAnswerWhileAnEarlierCallWaits() {
+  void shouldRespondWhileAnEarlierCallWaits() {
     CompletableFuture<byte[]> slow = new CompletableFuture<>();
     service.register(PeerMethod.SNAPSHOT, _ -> slow);
     CompletableFuture<byte[]> earlier = call(PeerMethod.SNAPSHOT, new byte[0]);
@@ -88,7 +88,7 @@ final class PeerPortTest {
   }
 
   @Test
-  void shouldTellARefusalInItsWords() {
+  void shouldPassOnTheMessageOfARejection() {
     service.registerBlocking(
         PeerMethod.MOVE,
         _ -> {
@@ -102,7 +102,7 @@ final class PeerPortTest {
   }
 
   @Test
-  void shouldNotTakeAFailureForARefusal() {
+  void shouldNotMistakeAFailureForARejection() {
     service.register(
         PeerMethod.FORWARD, _ -> CompletableFuture.failedFuture(new IOException("oh")));
 
@@ -135,7 +135,7 @@ final class PeerPortTest {
   }
 
   @Test
-  void shouldKnowThatNothingWasSentToAClosedPort() {
+  void shouldReportNotSentForAClosedPort() {
     String address = address();
     port.close();
     Until.holds("its port refuses", () -> isRefused(address));
@@ -147,7 +147,7 @@ final class PeerPortTest {
   }
 
   @Test
-  void shouldGiveUpOnACallAtItsDeadline() {
+  void shouldTimeOutACallAtItsDeadline() {
     service.register(PeerMethod.SNAPSHOT, _ -> new CompletableFuture<>());
 
     assertThatThrownBy(peers.call(address(), PeerMethod.SNAPSHOT, WORD, 50)::join)
@@ -168,7 +168,7 @@ final class PeerPortTest {
   }
 
   @Test
-  void shouldTellWhenALeadersConnectionEnds() {
+  void shouldNotifyWhenALeadersConnectionEnds() {
     CompletableFuture<Void> lost = new CompletableFuture<>();
     service.onLostLeader(() -> lost.complete(null));
     service.register(PeerMethod.HEARTBEAT, CompletableFuture::completedFuture);
@@ -180,7 +180,7 @@ final class PeerPortTest {
   }
 
   @Test
-  void shouldSpeakTheSameBytesInEveryRelease() throws IOException {
+  void shouldKeepItsWireFormatInEveryRelease() throws IOException {
     try (Socket socket = connect()) {
       for (byte each : GREETING) {
         socket.getOutputStream().write(each);
@@ -205,7 +205,7 @@ final class PeerPortTest {
   }
 
   @Test
-  void shouldAnswerAMethodOfALaterBuildThatItFailed() throws IOException {
+  void shouldFailACallOfAnUnknownMethod() throws IOException {
     try (Socket socket = connect()) {
       socket.getOutputStream().write(GREETING);
       socket.getOutputStream().write(HexFormat.of().parseHex("00000000000000077f"));
@@ -215,7 +215,7 @@ final class PeerPortTest {
   }
 
   @Test
-  void shouldHangUpOnAMessageThatIsTooLarge() throws IOException {
+  void shouldCloseTheConnectionOnAnOversizedMessage() throws IOException {
     try (Socket socket = connect()) {
       socket.getOutputStream().write(GREETING);
       socket.getOutputStream().write(HexFormat.of().parseHex("7fffffff000000070c"));
@@ -225,7 +225,7 @@ final class PeerPortTest {
   }
 
   @Test
-  void shouldTellABrowserThatThisIsNotTheApi() throws IOException {
+  void shouldExplainToABrowserThatThisIsNotTheApi() throws IOException {
     try (Socket socket = connect()) {
       socket.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(US_ASCII));
 

@@ -58,7 +58,7 @@ final class PeerTlsTest {
   }
 
   @Test
-  void shouldAnswerANodeOfTheSameAuthority() {
+  void shouldAcceptANodeOfTheSameAuthority() {
     assertThat(call(ours, "localhost:" + port.port())).isEqualTo(WORD);
   }
 

@@ -114,7 +114,7 @@ final class JoiningVoterActivatorTest {
   }
 
   @Test
-  void shouldVoteForTheLeaderThatTookItIn() {
+  void shouldVoteForTheLeaderThatAdmittedIt() {
     assertThat(wouldVoteFor(PlayedPeer.ID, 1)).isTrue();
     assertThat(votesFor(PlayedPeer.ID, 2)).isTrue();
   }
@@ -144,7 +144,7 @@ final class JoiningVoterActivatorTest {
   }
 
   @Test
-  void shouldHearWhoLeadsWhenAnotherAskedFirst() throws Exception {
+  void shouldLearnTheLeaderWhenAnotherCandidateCalledFirst() throws Exception {
     stop();
     start();
     wouldVoteFor(OTHER, 1);
@@ -156,7 +156,7 @@ final class JoiningVoterActivatorTest {
 
   /** Until then those who voted before the change count, too. */
   @Test
-  void shouldVoteForGoodOnceAMajorityKnowsThatItDoes() throws Exception {
+  void shouldStayAVoterOnceAMajorityKnowsIt() throws Exception {
     RaftGroupMember member = new RaftGroupMember(node, "main");
     assertThat(member.isCommittedVoter()).isFalse();
 

@@ -98,7 +98,7 @@ final class VoteTest {
   }
 
   @Test
-  void shouldRememberTheTermOfALeaderItAnswered() throws Exception {
+  void shouldRememberTheTermOfALeaderItRespondedTo() throws Exception {
     try (PowerCutDisk disk = PowerCutDisk.mount(temporary.resolve("disk"))) {
       PlayedPeer peer = begin(disk.path(), RaftPeerRole.FOLLOWER, _ -> {}, _ -> {});
 
@@ -133,7 +133,7 @@ final class VoteTest {
   }
 
   @Test
-  void shouldDoTheStepsBeforeTheOnlyVoterTellsItsTerm() throws Exception {
+  void shouldRunTheStepsBeforeTheOnlyVoterReportsItsTerm() throws Exception {
     AtomicInteger done = new AtomicInteger();
     CompletableFuture<Integer> doneBefore = new CompletableFuture<>();
     begin(
@@ -161,7 +161,7 @@ final class VoteTest {
 
   /** The Raft library interrupts threads that send when an election is over. */
   @Test
-  void shouldNotTakeAnInterruptForABrokenDisk() throws IOException {
+  void shouldNotMistakeAnInterruptForABrokenDisk() throws IOException {
     NodeHealth health = new NodeHealth((_, _) -> {});
     RaftGroupId log = RaftGroupId.randomId();
     Files.createDirectories(temporary.resolve(log.getUuid().toString()).resolve("current"));

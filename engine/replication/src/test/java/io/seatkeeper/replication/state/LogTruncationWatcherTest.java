@@ -39,7 +39,7 @@ final class LogTruncationWatcherTest {
   @TempDir private Path temporary;
 
   @Test
-  void shouldKeepAsideWhatReachedNoMajority() throws Exception {
+  void shouldSetAsideEntriesThatReachedNoMajority() throws Exception {
     try (Cluster cluster = Cluster.of(temporary.resolve("cluster"), 3, 1)) {
       Map<String, CompletableFuture<Reply>> asked = new HashMap<>();
       int leader;
@@ -106,7 +106,7 @@ final class LogTruncationWatcherTest {
   }
 
   @Test
-  void shouldNotTakeForgottenSalesForUnsold() throws Exception {
+  void shouldFailOnTruncationOfAppliedSales() throws Exception {
     Path place = temporary.resolve("alone");
     try (Node node = Nodes.open(place)) {
       Nodes.submit(node, Nodes.book("first-buyer"));
@@ -129,7 +129,7 @@ final class LogTruncationWatcherTest {
 
   /** A node that was killed has not promised in its marker what it applied last. */
   @Test
-  void shouldRememberWhatTheAuditTrailsShowed() throws Exception {
+  void shouldRememberTheAppliedIndexFromTheAuditLogs() throws Exception {
     Path place = temporary.resolve("alone");
     try (Node node = Nodes.open(place)) {
       Nodes.submit(node, Nodes.book("first-buyer"));

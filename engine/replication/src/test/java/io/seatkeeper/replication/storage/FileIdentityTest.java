@@ -29,7 +29,7 @@ final class FileIdentityTest {
   }
 
   @Test
-  void shouldKnowAFileByItsBirthWhereNumbersDoNotLast() throws IOException {
+  void shouldIdentifyAFileByCreationTimeWhereInodesAreUnstable() throws IOException {
     FileIdentity before = new FileIdentity(identity.inode() + 1, identity.birthNanos());
 
     assertThat(before.matches(file, GVISOR)).isTrue();
@@ -37,14 +37,14 @@ final class FileIdentityTest {
   }
 
   @Test
-  void shouldKnowACopyWhereNumbersDoNotLast() throws IOException {
+  void shouldDetectACopyWhereInodesAreUnstable() throws IOException {
     Path copy = Files.copy(file, directory.resolve("copy"), StandardCopyOption.COPY_ATTRIBUTES);
 
     assertThat(identity.matches(copy, GVISOR)).isFalse();
   }
 
   @Test
-  void shouldSayWhereNoFileCanBeKnownAgain() {
+  void shouldReportAFileSystemWithoutFileIdentity() {
     assertThat(identity.survivesRestart(GVISOR)).isTrue();
     assertThat(new FileIdentity(identity.inode(), 0).survivesRestart(GVISOR)).isFalse();
     assertThat(new FileIdentity(identity.inode(), 0).survivesRestart("ext4")).isTrue();

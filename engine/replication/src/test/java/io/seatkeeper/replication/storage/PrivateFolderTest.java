@@ -22,7 +22,7 @@ final class PrivateFolderTest {
   @TempDir private Path place;
 
   @Test
-  void shouldMakeADataDirectoryForItsUserAlone() throws IOException {
+  void shouldCreateADataDirectoryPrivateToItsUser() throws IOException {
     Path data = place.resolve("sale/data");
 
     DataDirectory.open(data).close();
@@ -32,7 +32,7 @@ final class PrivateFolderTest {
 
   @ParameterizedTest
   @CsvSource({"rwxr-xr-x, rwx------", "rwxrwxrwx, rwx------", "rwxr-x---, rwxr-x---"})
-  void shouldCloseTheDataDirectoryOfAnEarlierRelease(String before, String after)
+  void shouldRestrictTheDataDirectoryOfAnEarlierRelease(String before, String after)
       throws IOException {
     Path data = folder("data", before);
 

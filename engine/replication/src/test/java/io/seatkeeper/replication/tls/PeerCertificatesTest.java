@@ -97,7 +97,7 @@ class PeerCertificatesTest {
   }
 
   @Test
-  void shouldTakeOnlyACertificateForTheHostOfTheNode() throws Exception {
+  void shouldAcceptOnlyACertificateForTheHostOfTheNode() throws Exception {
     TlsFiles files = authority.files(folder.resolve("many"), "many");
     for (String host : List.of("n1.seats.example", "N1.SEATS.example", "0:0:0:0:0:0:0:1")) {
       PeerCertificates.check(files, host);
@@ -210,7 +210,7 @@ class PeerCertificatesTest {
   }
 
   @Test
-  void shouldRefuseWhomAReplacedCaFileDoesNotNameAnyMore() throws Exception {
+  void shouldRejectAPeerThatAReplacedCaFileNoLongerTrusts() throws Exception {
     TlsFiles files = stranger.files(folder.resolve("n1"), "n1");
     Certificates.replace(files.authorities(), stranger.authority() + authority.authority());
     TlsFiles theirs = authority.files(folder.resolve("n2"), "n2");

@@ -38,7 +38,7 @@ class TlsFaultsTest {
   }
 
   @Test
-  void shouldTakeKeysOfBothKinds() throws TlsFileException {
+  void shouldAcceptKeysOfBothKinds() throws TlsFileException {
     assertThat(load().key().getAlgorithm()).isEqualTo("EC");
 
     Certificates.write(
@@ -48,14 +48,14 @@ class TlsFaultsTest {
   }
 
   @Test
-  void shouldSayThatAFileIsMissing() throws IOException {
+  void shouldReportThatAFileIsMissing() throws IOException {
     Files.delete(files.key());
 
     assertFault("The private key file " + files.key() + " does not exist.");
   }
 
   @Test
-  void shouldSayThatAFileIsNoPem() throws IOException {
+  void shouldReportAFileThatIsNotPem() throws IOException {
     Files.writeString(files.certificate(), "hello");
 
     assertFault(
@@ -65,7 +65,7 @@ class TlsFaultsTest {
   }
 
   @Test
-  void shouldSayThatABlockIsNoCertificate() throws IOException {
+  void shouldReportABlockThatIsNotACertificate() throws IOException {
     Files.writeString(
         files.certificate(), "-----BEGIN CERTIFICATE-----\naGVsbG8=\n-----END CERTIFICATE-----\n");
 
@@ -76,14 +76,14 @@ class TlsFaultsTest {
   }
 
   @Test
-  void shouldSayThatTheFilesAreInTheWrongPlaces() throws IOException {
+  void shouldReportThatTheFilesAreInTheWrongPlaces() throws IOException {
     Files.writeString(files.certificate(), authority.key("n1"));
 
     assertFault("The certificate file " + files.certificate() + " holds no CERTIFICATE block.");
   }
 
   @Test
-  void shouldSayHowToConvertAnotherKindOfKeyFile() throws IOException {
+  void shouldExplainHowToConvertAnotherKindOfKeyFile() throws IOException {
     Files.writeString(files.key(), authority.key("rsa").replace("PRIVATE KEY", "RSA PRIVATE KEY"));
 
     assertFault(
@@ -94,7 +94,7 @@ class TlsFaultsTest {
   }
 
   @Test
-  void shouldSayThatTheKeyDoesNotFit() {
+  void shouldReportThatTheKeyDoesNotFit() {
     Certificates.replace(files.key(), authority.key("web"));
 
     assertFault(
@@ -106,7 +106,7 @@ class TlsFaultsTest {
   }
 
   @Test
-  void shouldSayThatTheKeyIsOfAnotherKind() {
+  void shouldReportThatTheKeyIsOfAnotherKind() {
     Certificates.replace(files.key(), authority.key("rsa"));
 
     assertFault(
@@ -118,7 +118,7 @@ class TlsFaultsTest {
   }
 
   @Test
-  void shouldSayThatTheCertificateHasExpired() {
+  void shouldReportThatTheCertificateHasExpired() {
     assertThatExceptionOfType(TlsFileException.class)
         .isThrownBy(() -> load(Instant.now().plus(Duration.ofDays(91))))
         .withMessageContaining("expired at ")
@@ -126,14 +126,14 @@ class TlsFaultsTest {
   }
 
   @Test
-  void shouldSayThatTheCertificateIsNotValidYet() {
+  void shouldReportThatTheCertificateIsNotValidYet() {
     assertThatExceptionOfType(TlsFileException.class)
         .isThrownBy(() -> load(Instant.now().minus(Duration.ofDays(1))))
         .withMessageContaining("is not valid before ");
   }
 
   @Test
-  void shouldSayThatTheCaFileHoldsNoCa() throws IOException {
+  void shouldReportThatTheCaFileHoldsNoCa() throws IOException {
     Files.writeString(files.authorities(), authority.certificate("n1"));
 
     assertFault(
@@ -141,7 +141,7 @@ class TlsFaultsTest {
   }
 
   @Test
-  void shouldSayThatOtherNodesWouldRefuseTheCertificate() {
+  void shouldReportThatOtherNodesWouldRejectTheCertificate() {
     Certificates.write(
         files, authority.certificate("web"), authority.key("web"), authority.authority());
 
@@ -152,7 +152,7 @@ class TlsFaultsTest {
   }
 
   @Test
-  void shouldSayThatNoCaOfTheFileHasSignedTheCertificate() {
+  void shouldReportThatNoCaOfTheFileHasSignedTheCertificate() {
     Certificates other = Certificates.authority(folder, "stranger");
     Certificates.replace(files.authorities(), other.authority());
 

@@ -23,7 +23,7 @@ class AdaptiveAdmissionTest {
     "60000, 3000, 2",
     "60000, 10000, 1"
   })
-  void shouldKeepTheNodeBusyAndItsAnswersQuickWhateverItCanDo(
+  void shouldKeepTheNodeBusyAndLatencyLowAtAnyCapacity(
       int people, int perSecond, long quickestMillis) {
     CrowdedNode node = new CrowdedNode(people, perSecond, quickestMillis, SEED);
     node.run(5);
@@ -35,7 +35,7 @@ class AdaptiveAdmissionTest {
   }
 
   @Test
-  void shouldSellAsMuchWhereAnswersAreSlowForAnotherReasonThanTheCrowd() {
+  void shouldKeepThroughputWhenLatencyIsNotCausedByLoad() {
     CrowdedNode farAway = new CrowdedNode(20_000, 1000, 400, SEED);
     farAway.run(10);
 
@@ -43,7 +43,7 @@ class AdaptiveAdmissionTest {
   }
 
   @Test
-  void shouldBeBackWithinFiveSecondsWhenTheNodeStoodStill() {
+  void shouldRecoverWithinFiveSecondsAfterAStall() {
     CrowdedNode node = new CrowdedNode(10_000, 1000, 20, SEED);
     node.run(10);
     node.standStill(3000);
@@ -56,7 +56,7 @@ class AdaptiveAdmissionTest {
   }
 
   @Test
-  void shouldBeBackWithinFiveSecondsWhenTheNodeCanDoOnlyAThird() {
+  void shouldRecoverWithinFiveSecondsWhenCapacityFallsToAThird() {
     CrowdedNode node = new CrowdedNode(10_000, 900, 20, SEED);
     node.run(10);
     node.answers(300);
@@ -69,7 +69,7 @@ class AdaptiveAdmissionTest {
   }
 
   @Test
-  void shouldRefuseInProportionToWhatItLetsInOnceEverybodyWasToldWhenToComeBack() {
+  void shouldRejectInProportionToAdmissionsOnceAllHaveARetryTime() {
     CrowdedNode node = new CrowdedNode(60_000, 3000, 2, SEED);
     node.run(10);
 
@@ -79,14 +79,14 @@ class AdaptiveAdmissionTest {
   }
 
   @Test
-  void shouldTurnNobodyAwayWhileAnswersAreQuick() {
+  void shouldRejectNobodyWhileLatencyIsLow() {
     CrowdedNode node = new CrowdedNode(50, 1000, 20, SEED);
 
     assertThat(node.run(30).refusalsPerSecond()).isZero();
   }
 
   @Test
-  void shouldPrepareNoMorePurchasesThanItCouldLetInWhileThereIsACrowd() {
+  void shouldIssueNoMoreTokensThanItCouldAdmitUnderLoad() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
     int places = admission.concurrencyLimit();
     for (int hold = 0; hold <= places; hold++) {
@@ -101,7 +101,7 @@ class AdaptiveAdmissionTest {
   }
 
   @Test
-  void shouldNotKeepPlacesForThosePreparedWhoTakeTheirTime() {
+  void shouldNotReserveSlotsForSlowTokenHolders() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
     for (int token = 0; token < admission.concurrencyLimit(); token++) {
       admission.tryReserveSlot(0, 0);
@@ -161,7 +161,7 @@ class AdaptiveAdmissionTest {
   }
 
   @Test
-  void shouldIssueNoTokensWhileUnansweredHoldsTakeEverySlot() {
+  void shouldIssueNoTokensWhilePendingHoldsTakeEverySlot() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
     admission.recordQueueRejection(0);
     requestTokens(admission, 0, 20);
@@ -185,7 +185,7 @@ class AdaptiveAdmissionTest {
   }
 
   @Test
-  void shouldNotTakeForLateWhoeverEntersAfterTheTimeThatSomebodyElseTells() {
+  void shouldNotLowerTheLimitWhenTimestampsArriveOutOfOrder() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
     int places = admission.concurrencyLimit();
 
@@ -204,7 +204,7 @@ class AdaptiveAdmissionTest {
   }
 
   @Test
-  void shouldPrepareAsManyPurchasesAsSomebodyLikesWhileThereIsNoCrowd() {
+  void shouldIssueUnlimitedTokensWithoutLoad() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
 
     for (int token = 0; token < 10_000; token++) {
@@ -213,7 +213,7 @@ class AdaptiveAdmissionTest {
   }
 
   @Test
-  void shouldNotCountWhatTookNoWork() {
+  void shouldNotCountRequestsThatTookNoWork() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
     int places = admission.concurrencyLimit();
 

@@ -43,7 +43,7 @@ class RestoreCommandsTest {
   }
 
   @Test
-  void shouldQuarantineARestoreWithoutBeingAsked() throws Exception {
+  void shouldQuarantineARestoreByDefault() throws Exception {
     server.backUpTo(root.resolve("backup"));
     server.close();
 
@@ -93,7 +93,7 @@ class RestoreCommandsTest {
   }
 
   @Test
-  void shouldFailADrillOfAStaleBackupWithoutBeingAsked() throws Exception {
+  void shouldFailADrillOfAStaleBackupByDefault() throws Exception {
     server.close();
     ServerConfig config = TestServer.config(root.resolve("data"));
     AdjustableTime past = new AdjustableTime(Instant.now().minus(Duration.ofDays(2)));

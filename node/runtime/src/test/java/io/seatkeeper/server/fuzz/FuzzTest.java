@@ -59,7 +59,7 @@ class FuzzTest {
   /** Without Jazzer: quick, and the place to debug one input. */
   @ParameterizedTest
   @MethodSource("targets")
-  void shouldTakeSoundBytes(FuzzTarget target) {
+  void shouldAcceptTheSeedInputs(FuzzTarget target) {
     List<byte[]> inputs =
         INPUT == null ? target.seeds() : List.of(Base64.getDecoder().decode(INPUT));
 
@@ -70,7 +70,7 @@ class FuzzTest {
   }
 
   @Test
-  void shouldWithstandWhatJazzerThinksOf() throws Exception {
+  void shouldWithstandJazzersInputs() throws Exception {
     if (INPUT != null) {
       return;
     }

@@ -65,7 +65,7 @@ final class SharedGatewayTest {
   }
 
   @Test
-  void shouldForwardABodyWhoseLengthNobodyHasSaid() {
+  void shouldForwardABodyOfUnknownLength() {
     try (SharedConnection connection = SharedConnection.secured(vertx, port)) {
       HttpClientRequest request = connection.request(HttpMethod.POST, "/v1/events", Map.of());
       SharedConnection.done(request.setChunked(true).write(Buffer.buffer("{\"key\":")));
@@ -78,7 +78,7 @@ final class SharedGatewayTest {
   }
 
   @Test
-  void shouldShowVisitorsNoMeters() {
+  void shouldHideMetricsFromVisitors() {
     try (SharedConnection connection = SharedConnection.secured(vertx, port)) {
       HttpClientRequest request = connection.request(HttpMethod.GET, "/metrics", Map.of());
       var _ = request.end();
@@ -89,7 +89,7 @@ final class SharedGatewayTest {
   }
 
   @Test
-  void shouldBreakOffOnlyTheAnswerThatItsDataNodeCannotEnd() {
+  void shouldAbortOnlyTheResponseThatItsDataNodeCannotFinish() {
     node.treating(
         request -> {
           var _ = request.response().setChunked(true).write("begun");

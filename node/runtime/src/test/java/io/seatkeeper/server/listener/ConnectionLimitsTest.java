@@ -97,7 +97,7 @@ final class ConnectionLimitsTest {
   }
 
   @Test
-  void shouldLetAProxysPeopleTakeManyRequestsBack() throws Exception {
+  void shouldLetATrustedProxyResetManyStreams() throws Exception {
     listen(trusting("127.0.0.1"), HttpBounds.DEFAULT);
     try (SharedConnection connection = SharedConnection.secured(vertx, port)) {
       takeBack(connection, MANY);
@@ -107,7 +107,7 @@ final class ConnectionLimitsTest {
   }
 
   @Test
-  void shouldCloseOnAStrangerWhoTakesManyRequestsBack() throws Exception {
+  void shouldDisconnectAStrangerWhoResetsManyStreams() throws Exception {
     listen(trusting("10.0.0.1"), HttpBounds.DEFAULT);
     try (SharedConnection connection = SharedConnection.secured(vertx, port)) {
       takeBack(connection, Http2ResetLimit.MAX_RESETS);
@@ -120,7 +120,7 @@ final class ConnectionLimitsTest {
   }
 
   @Test
-  void shouldLetStrangersLeaveDuringManyAnswers() throws Exception {
+  void shouldLetStrangersCancelManyResponses() throws Exception {
     listen(trusting("10.0.0.1"), HttpBounds.DEFAULT);
     try (SharedConnection connection = SharedConnection.secured(vertx, port)) {
       for (int leaving = 0; leaving < MANY; leaving++) {
@@ -144,7 +144,7 @@ final class ConnectionLimitsTest {
   }
 
   @Test
-  void shouldTakeProxiesThatSpeakHttp1() throws Exception {
+  void shouldAcceptProxiesThatUseHttp1() throws Exception {
     ConnectionLimits limits = new ConnectionLimits(HttpBounds.DEFAULT, trusting("127.0.0.1"));
     Promise<Void> taken = Promise.promise();
     HttpServer server =
@@ -186,7 +186,7 @@ final class ConnectionLimitsTest {
   }
 
   @Test
-  void shouldKeepAConnectionUntilItsRequestIsAnswered() throws Exception {
+  void shouldKeepAConnectionUntilItsResponseIsSent() throws Exception {
     int plainPort =
         listen(trusting("10.0.0.1"), HttpBounds.DEFAULT.keeping(SHORT_MILLIS, LONG_MILLIS));
     try (Socket client = new Socket(InetAddress.getLoopbackAddress(), plainPort);

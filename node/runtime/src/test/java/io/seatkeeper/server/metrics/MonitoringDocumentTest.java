@@ -46,7 +46,7 @@ class MonitoringDocumentTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldListExactlyWhatNodesShow() throws Exception {
+  void shouldListExactlyTheMetricsThatNodesExpose() throws Exception {
     TlsFiles tls = TestCertificates.in(folder.resolve("tls"));
     NodeConfig first = node("n1", freeAddress(), List.of(), tls);
     try (ClusterSetup setup = new ClusterSetup(first)) {
@@ -142,7 +142,7 @@ class MonitoringDocumentTest {
   }
 
   @Test
-  void shouldTellHowAWaitingRoomStands() {
+  void shouldExposeTheStateOfAWaitingRoom() {
     try (TestServer server = TestServer.start(folder)) {
       server.createEvent("show");
       turnRoomOn(server);

@@ -22,7 +22,7 @@ class LeaderHeaderTest {
   @TempDir Path directory;
 
   @Test
-  void shouldSayAtOneOfTwoNodesThatItLeads() throws IOException {
+  void shouldSendTheLeaderHeaderFromOneOfTwoNodes() throws IOException {
     try (MovingNode first = new MovingNode(directory.resolve("first"));
         TestServer second = first.join(directory.resolve("second"))) {
       TestShop shop = TestShop.open(first.server(), "show");
@@ -40,7 +40,7 @@ class LeaderHeaderTest {
   }
 
   @Test
-  void shouldSayItAtEachStepOfAnOrder() {
+  void shouldSendTheLeaderHeaderAtEachStepOfAnOrder() {
     try (TestServer server = TestServer.start(directory)) {
       TestShop shop = TestShop.open(server, "show");
       String token = shop.holdToken("Stalls-A-1");

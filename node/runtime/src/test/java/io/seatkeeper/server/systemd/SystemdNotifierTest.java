@@ -64,7 +64,7 @@ class SystemdNotifierTest {
   }
 
   @Test
-  void shouldSayThatItIsReadyAndThatItStops() throws IOException {
+  void shouldNotifyReadinessAndStopping() throws IOException {
     String path = folder.resolve("notify").toString();
     try (Socket socket = new Socket(path);
         SystemdNotifier services = SystemdNotifier.of(Map.of("NOTIFY_SOCKET", path), 1)) {
@@ -129,7 +129,7 @@ class SystemdNotifierTest {
   }
 
   @Test
-  void shouldGoOnWhereNobodyListens() {
+  void shouldContinueWhenNobodyListens() {
     String path = folder.resolve("nobody").toString();
 
     try (SystemdNotifier services = SystemdNotifier.of(Map.of("NOTIFY_SOCKET", path), 1)) {

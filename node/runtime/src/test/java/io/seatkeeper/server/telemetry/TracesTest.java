@@ -40,7 +40,7 @@ class TracesTest {
   @TempDir private Path directory;
 
   @Test
-  void shouldTellAHoldAsOneTreeFromHttpThroughCommitToApply() throws IOException {
+  void shouldTraceAHoldAsOneTreeFromHttpThroughCommitToApply() throws IOException {
     try (Collector collector = new Collector();
         TestServer node = TestServer.start(traced(directory, "alone", collector.endpoint(), 0))) {
       node.createEvent("show");
@@ -71,7 +71,7 @@ class TracesTest {
   }
 
   @Test
-  void shouldTellAHoldAtAFollowerAsOneTreeOverBothNodes() throws IOException {
+  void shouldTraceAHoldAtAFollowerAsOneTreeOverBothNodes() throws IOException {
     try (Collector collector = new Collector();
         ThreeNodes nodes = new ThreeNodes(directory, collector.endpoint())) {
       nodes.get("n1").createEvent("show");
@@ -123,7 +123,7 @@ class TracesTest {
   }
 
   @Test
-  void shouldTraceNoMoreThanItMayHoweverManyCallersWantIt() throws IOException {
+  void shouldCapTracesHoweverManyCallersRequestThem() throws IOException {
     try (Collector collector = new Collector()) {
       TraceSettings usual = TraceSettings.to(collector.endpoint());
       TraceSettings few =
@@ -144,7 +144,7 @@ class TracesTest {
   }
 
   @Test
-  void shouldSellOnWhileTheCollectorIsAway() throws IOException {
+  void shouldKeepSellingWhileTheCollectorIsDown() throws IOException {
     String nobody = "http://127.0.0.1:" + FreePort.any() + "/v1/traces";
     try (CapturedLog log = new CapturedLog();
         TestServer node = TestServer.start(traced(directory, "alone", nobody, 1))) {

@@ -24,7 +24,7 @@ class FirstStartTest {
   @TempDir Path directory;
 
   @Test
-  void shouldTellTheKeysAtTheNextStartThatTheFirstDidNotComeToTell() throws IOException {
+  void shouldDeliverUndeliveredKeysAtTheNextStart() throws IOException {
     WorkspaceKeys keys;
     try (SeatkeeperServer cutShort = SeatkeeperServer.start(TestServer.config(directory))) {
       keys = cutShort.freshKeys();
@@ -45,7 +45,7 @@ class FirstStartTest {
   }
 
   @Test
-  void shouldForgetKeysOfNoWorkspace() throws IOException {
+  void shouldDiscardUndeliveredKeysOfAnUnknownWorkspace() throws IOException {
     try (SeatkeeperServer first = SeatkeeperServer.start(TestServer.config(directory))) {
       first.keysTold();
     }

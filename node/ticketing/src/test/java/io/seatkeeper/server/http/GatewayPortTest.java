@@ -104,7 +104,7 @@ class GatewayPortTest {
   }
 
   @Test
-  void shouldAnswerAGatewayWithACertificateAndBelieveWhomItNames() throws Exception {
+  void shouldAcceptAGatewayWithACertificateAndTrustItsClientAddress() throws Exception {
     try (GatewayServer gateway = gateway(files("ca", "gateway"))) {
       awaitReady(gateway);
 
@@ -120,7 +120,7 @@ class GatewayPortTest {
   }
 
   @Test
-  void shouldNotBelieveWhoeverIsConnectedElsewhere() throws Exception {
+  void shouldNotTrustAClientAddressOnThePublicPort() throws Exception {
     assertThat(get("http://127.0.0.1:" + node.port() + "/v1/events/e", "9.9.9.9"))
         .isEqualTo("from /127.0.0.1");
   }
@@ -141,7 +141,7 @@ class GatewayPortTest {
   }
 
   @Test
-  void shouldNotAnswerPlainText() {
+  void shouldRejectPlainText() {
     assertThatIOException()
         .isThrownBy(() -> get("http://127.0.0.1:" + port + "/v1/events/e", "9.9.9.9"));
   }

@@ -53,7 +53,7 @@ final class HttpsPortTest {
   }
 
   @Test
-  void shouldAnswerBothWays() throws Exception {
+  void shouldServeBothHttpAndHttps() throws Exception {
     assertThat(get("https://localhost:" + port + "/health/live", "*/*").statusCode())
         .isEqualTo(200);
     assertThat(get("http://localhost:" + server.port() + "/health/live", "*/*").statusCode())
@@ -81,7 +81,7 @@ final class HttpsPortTest {
   }
 
   @Test
-  void shouldShowVisitorsNoMeters() throws Exception {
+  void shouldHideMetricsFromVisitors() throws Exception {
     String key = Objects.requireNonNull(server.freshKeys()).secretKey();
     String own = "https://localhost:" + port;
 
@@ -93,7 +93,7 @@ final class HttpsPortTest {
   }
 
   @Test
-  void shouldKnowNoHttpsAddressOnceTheCertificateHasExpired() throws Exception {
+  void shouldHaveNoHttpsAddressOnceTheCertificateHasExpired() throws Exception {
     try (PeerCertificates shown = PeerCertificates.ofServer(files.certificate(), files.key())) {
       AdjustableTime time = new AdjustableTime();
       HttpsAddress https = HttpsAddress.of(443, shown, time);
@@ -116,7 +116,7 @@ final class HttpsPortTest {
   }
 
   @Test
-  void shouldAnswerBrowsersOfItsOwnMachineWhereTheyAre() throws Exception {
+  void shouldNotRedirectLocalBrowsers() throws Exception {
     assertThat(get("http://localhost:" + server.port() + "/admin", "text/html").statusCode())
         .isEqualTo(200);
   }
@@ -134,7 +134,7 @@ final class HttpsPortTest {
   }
 
   @Test
-  void shouldSayWhichFileIsMissing() {
+  void shouldReportWhichFileIsMissing() {
     TlsFiles none = new TlsFiles(folder.resolve("none.pem"), files.key(), files.authorities());
 
     assertThatIOException()

@@ -59,7 +59,7 @@ class LeaderlessShardTest {
   }
 
   @Test
-  void shouldSellWhatIsInTheOtherShards() throws IOException {
+  void shouldKeepSellingOnTheOtherShards() throws IOException {
     loseTheLeaderOf(LEADERLESS);
 
     for (TestServer node : List.of(first, second)) {

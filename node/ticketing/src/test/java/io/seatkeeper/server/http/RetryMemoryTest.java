@@ -18,7 +18,7 @@ class RetryMemoryTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldRefuseChangesWhenItsMemoryIsFullAndTakeThemWithALargerOne() throws Exception {
+  void shouldRejectChangesWhenFullAndAcceptThemWithALargerCapacity() throws Exception {
     ServerConfig small = TestServer.config(folder).withRetries(new RetryMemory(2, 3_600_000));
     try (TestServer server = TestServer.start(small)) {
       assertThat(server.post("/v1/charts/hall", TestVenue.DRAWING).status()).isEqualTo(201);
@@ -42,7 +42,7 @@ class RetryMemoryTest {
   }
 
   @Test
-  void shouldNotBringARevokedKeyBackWhenItsRequestIsForgotten() {
+  void shouldNotRestoreARevokedKeyWhenItsRequestIsEvicted() {
     ServerConfig brief =
         TestServer.config(folder)
             .withRetries(new RetryMemory(RetryMemory.DEFAULT.outcomes(), 1000));
@@ -102,7 +102,7 @@ class RetryMemoryTest {
   }
 
   @Test
-  void shouldGoOnSellingWhenHoldsFillItsMemory() {
+  void shouldKeepSellingWhenHoldsFillItsMemory() {
     ServerConfig small = TestServer.config(folder).withRetries(new RetryMemory(10, 3_600_000));
     try (TestServer server = TestServer.start(small)) {
       server.createEvent("show");
@@ -125,7 +125,7 @@ class RetryMemoryTest {
 
   @Test
   @Tag("integration")
-  void shouldHaveTheMemoryOfWhoComesToLeadLater() throws Exception {
+  void shouldAdoptTheCapacityOfANewLeader() throws Exception {
     RetryMemory larger = new RetryMemory(9_000_000, 3_600_000);
     try (MovingNode first = new MovingNode(folder.resolve("first"));
         TestServer second = first.join(folder.resolve("second"), larger)) {
@@ -159,7 +159,7 @@ class RetryMemoryTest {
   }
 
   @Test
-  void shouldTakeAnEighthOfTheHeapForAllShardsUnlessToldOtherwise() {
+  void shouldUseAnEighthOfTheHeapForAllShardsByDefault() {
     long gibibyte = 1L << 30;
     RetryMemory unsaid = RetryMemory.DEFAULT;
 
@@ -171,7 +171,7 @@ class RetryMemoryTest {
   }
 
   @Test
-  void shouldNotTakeAMemoryThatNoShardCanHave() {
+  void shouldRejectACapacityThatNoShardCanHave() {
     assertThatIllegalArgumentException().isThrownBy(() -> new RetryMemory(-1, 3_600_000));
     assertThatIllegalArgumentException().isThrownBy(() -> new RetryMemory(16_000_001, 3_600_000));
     assertThatIllegalArgumentException().isThrownBy(() -> new RetryMemory(1, 999));

@@ -23,7 +23,7 @@ class SimulatedClusterTest {
   private static final Options SHORT = new Options(2000, 3, 200);
 
   @Test
-  void shouldKeepEveryPromiseWhateverGoesWrong() throws InterruptedException {
+  void shouldKeepEveryInvariantUnderAnyFault() throws InterruptedException {
     SeedSearch search = new SeedSearch(SHORT, Runtime.getRuntime().availableProcessors());
 
     Result failed = search.run(FIRST, SEEDS, () -> false);
@@ -45,7 +45,7 @@ class SimulatedClusterTest {
   }
 
   @Test
-  void shouldBeTheSameWorldForTheSameSeed() {
+  void shouldBeDeterministicForTheSameSeed() {
     Options options = new Options(600, 3, 200);
 
     Result one = SimulatedCluster.run(options, 7);
@@ -58,7 +58,7 @@ class SimulatedClusterTest {
 
   /** The announced time comes with a request that updates nothing: the opening is not its doing. */
   @Test
-  void shouldNotTakeAnOpeningForAnUpdate() {
+  void shouldNotMistakeAnOpeningForAnUpdate() {
     assertThat(SimulatedCluster.run(Options.USUAL.withoutArchives(), 448).faults()).isEmpty();
   }
 
@@ -67,7 +67,7 @@ class SimulatedClusterTest {
    * the later of the two answers stays.
    */
   @Test
-  void shouldNotTakeAnExtensionOnTwoShardsForAForgottenAnswer() {
+  void shouldNotMistakeAnExtensionOnTwoShardsForALostOutcome() {
     assertThat(SimulatedCluster.run(Options.USUAL.withoutArchives(), 1542).faults()).isEmpty();
   }
 

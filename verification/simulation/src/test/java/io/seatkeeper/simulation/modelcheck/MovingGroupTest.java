@@ -30,7 +30,7 @@ class MovingGroupTest {
   private static final int SABOTAGED_SEEDS = 3;
 
   @Test
-  void shouldAnswerAsIfTheGroupHadNeverMoved() {
+  void shouldRespondAsIfTheGroupHadNeverMoved() {
     int moves = 0;
     for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
       long current = seed;
@@ -52,7 +52,7 @@ class MovingGroupTest {
   }
 
   @Test
-  void shouldFindAMoveThatForgetsTokens() {
+  void shouldFindAMoveThatLosesTokens() {
     assertFound(
         ", held, forSale",
         () ->
@@ -74,7 +74,7 @@ class MovingGroupTest {
   }
 
   @Test
-  void shouldFindAMoveThatForgetsWhatWasAnswered() {
+  void shouldFindAMoveThatLosesRecordedOutcomes() {
     assertFound(
         "I3: the answer under an acknowledged key was forgotten",
         () ->

@@ -90,7 +90,7 @@ class SabotageTest {
   }
 
   @Test
-  void shouldFindABookingThatWasOnlyAnswered() {
+  void shouldFindABookingThatWasAcknowledgedButNotApplied() {
     assertFound(
         "I3: acknowledged",
         () ->
@@ -125,7 +125,7 @@ class SabotageTest {
   }
 
   @Test
-  void shouldFindABookingThatIsDoneByHalves() {
+  void shouldFindAPartiallyAppliedBooking() {
     assertFound(
         "I5: ",
         () ->
@@ -257,7 +257,7 @@ class SabotageTest {
   }
 
   @Test
-  void shouldExplainAFailureSoThatItCanBeSeenAgain() throws InterruptedException {
+  void shouldExplainHowToReproduceAFailure() throws InterruptedException {
     ParallelSeedRunner parallelSeedRunner = new ParallelSeedRunner(COMMANDS, IgnoringChannels::new);
     // With many seeds the first difference is in a change instead of an answer.
     FailedSeed failed = requireNonNull(parallelSeedRunner.run(0, SEEDS));

@@ -195,7 +195,7 @@ class WorkloadGeneratorTest {
   }
 
   @Test
-  void shouldSellMoreThanItRefusesForLackOfSense() {
+  void shouldSellInMoreThanAQuarterOfItsCommands() {
     long sold = 0;
     for (long seed = 1; seed <= SEEDS; seed++) {
       NaiveShard shard = new NaiveShard();
@@ -213,7 +213,7 @@ class WorkloadGeneratorTest {
   }
 
   @Test
-  void shouldGoOnSellingBetweenArchives() {
+  void shouldKeepSellingBetweenArchives() {
     assertThat(ANSWERS.stream().filter(WorkloadGeneratorTest::sells).count())
         .isGreaterThan(SEEDS * COMMANDS / 5);
   }
@@ -258,7 +258,7 @@ class WorkloadGeneratorTest {
   }
 
   @Test
-  void shouldLetStatedTimeFall() {
+  void shouldGenerateTimestampsThatGoBackwards() {
     assertThat(timesFallen).isGreaterThan(SEEDS * 10);
   }
 

@@ -41,7 +41,7 @@ class CellModelTest {
   private static final int CLUSTERS_AT_ONCE = 3;
 
   @Test
-  void shouldGiveTheSameAnswersAsOneCell(@TempDir Path directory) {
+  void shouldGiveTheSameResponsesAsOneCell(@TempDir Path directory) {
     long first = TestSeed.first();
     Collection<List<Long>> blocks =
         LongStream.range(first, first + Integer.getInteger("seatkeeper.model.seeds", 1))

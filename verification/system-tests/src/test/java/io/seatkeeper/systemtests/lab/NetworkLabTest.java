@@ -92,7 +92,7 @@ class NetworkLabTest {
   }
 
   @Test
-  void shouldLeaveAConnectionWithoutAnswerWhileItIsCut() throws IOException {
+  void shouldLeaveAConnectionSilentWhileItIsCut() throws IOException {
     InetSocketAddress node = new InetSocketAddress(injector.address("n1"), NetworkProbe.PORT);
     injector.cutClient("n1");
 
@@ -103,7 +103,7 @@ class NetworkLabTest {
   }
 
   @Test
-  void shouldTakeEverythingDownWithWhatRunsInIt() throws IOException {
+  void shouldTearDownEverythingWithItsProcesses() throws IOException {
     assertThat(namespaces()).isNotEmpty();
 
     injector.close();

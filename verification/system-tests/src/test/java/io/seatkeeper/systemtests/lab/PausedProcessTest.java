@@ -32,7 +32,7 @@ class PausedProcessTest {
   }
 
   @Test
-  void shouldStandStillUntilItIsLetGoOn() throws IOException {
+  void shouldStayPausedUntilResumed() throws IOException {
     try (PausedProcess _ = PausedProcess.pause(process.pid())) {
       Until.holds("it stands still", PATIENCE, () -> state() == STOPPED);
     }
@@ -40,7 +40,7 @@ class PausedProcessTest {
   }
 
   @Test
-  void shouldSayThatThereIsNoSuchProcess() throws Exception {
+  void shouldReportThatThereIsNoSuchProcess() throws Exception {
     process.destroyForcibly().waitFor();
 
     assertThatExceptionOfType(IOException.class)

@@ -51,7 +51,7 @@ class AlertDocumentTest {
   }
 
   @Test
-  void shouldSayWhatIsAndWhatToDo() {
+  void shouldDescribeTheProblemAndTheAction() {
     assertThat(alerts)
         .allSatisfy(
             alert -> {

@@ -25,7 +25,7 @@ class AlertmanagerTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldBeAConfigurationThatAlertmanagerTakes() throws Exception {
+  void shouldBeAValidAlertmanagerConfiguration() throws Exception {
     Tool.Result result = check(copy().sendTo(PAGES, TICKETS));
 
     assertThat(result.well()).as(result.output()).isTrue();
@@ -33,7 +33,7 @@ class AlertmanagerTest {
   }
 
   @Test
-  void shouldRefuseASpoiltConfiguration() throws Exception {
+  void shouldRejectAnInvalidConfiguration() throws Exception {
     Tool.Result result =
         check(copy().sendTo(PAGES, TICKETS).change("alertmanager.yml", "name: page", "name: pag"));
 
@@ -50,7 +50,7 @@ class AlertmanagerTest {
   }
 
   @Test
-  void shouldSendEachAlertWhereItsSeveritySays() throws Exception {
+  void shouldRouteEachAlertBySeverity() throws Exception {
     Path file = copy().sendTo(PAGES, TICKETS).file("alertmanager.yml");
     for (AlertRule alert : AlertRule.alerts()) {
       Tool.Result result =
@@ -69,7 +69,7 @@ class AlertmanagerTest {
   }
 
   @Test
-  void shouldPageForALostNodeAndNotTellWhatFollowsFromIt() throws Exception {
+  void shouldPageForALostNodeAndInhibitItsConsequences() throws Exception {
     try (Webhook pages = Webhook.open();
         Webhook tickets = Webhook.open()) {
       MonitoringFolder files = copy().sendTo(pages.url(), tickets.url());

@@ -47,7 +47,7 @@ class DashboardsTest {
   }
 
   @Test
-  void shouldRefuseWhatGrafanaDoesNotKnow() throws IOException {
+  void shouldRejectContentUnknownToGrafana() throws IOException {
     String text = dashboards.getFirst().text();
     Schema schema = schema();
 
@@ -59,7 +59,7 @@ class DashboardsTest {
   }
 
   @Test
-  void shouldAskTheChosenDatasourceOnly() {
+  void shouldQueryOnlyTheChosenDatasource() {
     assertThat(panels())
         .allSatisfy(
             panel ->
@@ -69,7 +69,7 @@ class DashboardsTest {
   }
 
   @Test
-  void shouldSayOfEachPanelWhatItShowsAndInWhichUnit() {
+  void shouldGiveEachPanelADescriptionAndAUnit() {
     assertThat(panels())
         .hasSizeGreaterThan(40)
         .allSatisfy(

@@ -14,7 +14,7 @@ class PrometheusFilesTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldBeAConfigurationThatPrometheusTakes() throws Exception {
+  void shouldBeAValidPrometheusConfiguration() throws Exception {
     Tool.Result result = check("config", MonitoringFolder.original(), "prometheus.yml");
 
     assertThat(result.well()).as(result.output()).isTrue();
@@ -22,7 +22,7 @@ class PrometheusFilesTest {
   }
 
   @Test
-  void shouldRefuseASpoiltConfiguration() throws Exception {
+  void shouldRejectAnInvalidConfiguration() throws Exception {
     MonitoringFolder spoilt =
         copy().change("prometheus.yml", "scrape_timeout: 4s", "scrape_timeout: 6s");
 
@@ -33,7 +33,7 @@ class PrometheusFilesTest {
   }
 
   @Test
-  void shouldRefuseASpoiltRule() throws Exception {
+  void shouldRejectAnInvalidRule() throws Exception {
     MonitoringFolder spoilt = copy().change("rules/cluster.yml", "== 0", "=== 0");
 
     Tool.Result result = check("rules", spoilt, "rules/cluster.yml");
@@ -43,7 +43,7 @@ class PrometheusFilesTest {
   }
 
   @Test
-  void shouldFireAndResolveAsItsTestsSay() throws Exception {
+  void shouldFireAndResolveAsItsTestsSpecify() throws Exception {
     for (Path tests : MonitoringFolder.original().files("tests")) {
       Tool.Result result = Tool.run(RequiredProgram.promtool(), "test", "rules", tests.toString());
 
@@ -52,7 +52,7 @@ class PrometheusFilesTest {
   }
 
   @Test
-  void shouldFailItsTestsWhenAThresholdIsAnother() throws Exception {
+  void shouldFailItsTestsWhenAThresholdChanges() throws Exception {
     MonitoringFolder spoilt = copy().change("rules/upkeep.yml", "26 * 3600", "40 * 3600");
 
     Tool.Result result = test(spoilt, "tests/upkeep.test.yml");
@@ -62,7 +62,7 @@ class PrometheusFilesTest {
   }
 
   @Test
-  void shouldFailItsTestsWhenAPausedSaleIsTakenForOneThatStandsStill() throws Exception {
+  void shouldFailItsTestsWhenAPausedSaleCountsAsStalled() throws Exception {
     MonitoringFolder spoilt =
         copy().change("rules/sale.yml", "status=\"free\"}) > 0", "status=\"free\"}) >= 0");
 

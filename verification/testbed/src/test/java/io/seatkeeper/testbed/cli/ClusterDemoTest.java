@@ -63,7 +63,7 @@ class ClusterDemoTest {
   }
 
   @Test
-  void shouldKillAShardsLeaderAndSayWhenItIsBack() throws Exception {
+  void shouldKillAShardsLeaderAndReportWhenItIsBack() throws Exception {
     Deque<Character> keys = new ArrayDeque<>(List.of('k'));
     Demo.Keys typist =
         millis -> {
@@ -84,7 +84,7 @@ class ClusterDemoTest {
   }
 
   @Test
-  void shouldKillANodeAgainAndAgainAsItsSeedSays() throws Exception {
+  void shouldKillNodesRepeatedlyAsTheSeedDetermines() throws Exception {
     Demo.Keys typist =
         millis -> {
           Thread.sleep(millis);

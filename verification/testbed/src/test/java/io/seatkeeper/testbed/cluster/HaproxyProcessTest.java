@@ -53,7 +53,7 @@ class HaproxyProcessTest {
   }
 
   @Test
-  void shouldSendRequestsToWhoeverIsReady() throws Exception {
+  void shouldSendRequestsToReadyNodes() throws Exception {
     Path program = program();
     int port = FreePort.any();
     List<LocalNode> nodes =

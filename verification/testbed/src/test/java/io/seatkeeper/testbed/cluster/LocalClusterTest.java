@@ -35,7 +35,7 @@ class LocalClusterTest {
   }
 
   @Test
-  void shouldFoundAClusterAndJoinTheOthersOneByOne() throws Exception {
+  void shouldBootstrapAClusterAndJoinTheOthersOneByOne() throws Exception {
     program.failJoins(2, ExitCode.NOT_VERIFIED);
     try (LocalCluster cluster = cluster()) {
       cluster.start();
@@ -83,7 +83,7 @@ class LocalClusterTest {
   }
 
   @Test
-  void shouldGoOnWhereTheStartBrokeOff() throws Exception {
+  void shouldResumeAnInterruptedStart() throws Exception {
     program.failJoins(1, ExitCode.USAGE);
     try (LocalCluster cluster = cluster()) {
       assertThatExceptionOfType(IOException.class)
@@ -101,7 +101,7 @@ class LocalClusterTest {
   }
 
   @Test
-  void shouldStartAgainWhatWasKilled() throws Exception {
+  void shouldRestartAKilledNode() throws Exception {
     try (LocalCluster cluster = cluster()) {
       cluster.start();
 

@@ -282,7 +282,7 @@ class AuditTest {
   }
 
   @Test
-  void shouldFindTheRealDrawRight() throws Exception {
+  void shouldVerifyTheRealDraw() throws Exception {
     Said ours = oursWithReceipt(new JsonObject(saved));
     Said script = scriptWithReceipt(new JsonObject(saved));
 
@@ -308,7 +308,7 @@ class AuditTest {
   }
 
   @Test
-  void shouldFindByAReceiptWhatNobodyElseCan() throws Exception {
+  void shouldDetectAnOmittedVisitorOnlyWithTheirReceipt() throws Exception {
     JsonObject data = unseen(new JsonObject(saved));
     leaveOut(data);
 
@@ -329,14 +329,14 @@ class AuditTest {
   }
 
   @Test
-  void shouldTrustNoBeaconThatTheCheckerDoesNotKnow() throws IOException {
+  void shouldTrustNoUnknownBeacon() throws IOException {
     assertThat(ours(new JsonObject(saved), List.of()).text())
         .contains("WEAK   This beacon is not known here")
         .endsWith("The draw is NOT PROVED.\n");
   }
 
   @Test
-  void shouldTakeNoReceiptThatTheNodeHasNotSigned() throws IOException {
+  void shouldRejectAReceiptThatTheNodeHasNotSigned() throws IOException {
     List<String> forged =
         first.arguments().stream().map(each -> each.replace(".drawn.", ".late.")).toList();
 

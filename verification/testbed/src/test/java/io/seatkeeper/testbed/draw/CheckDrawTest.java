@@ -106,7 +106,7 @@ class CheckDrawTest {
   }
 
   @Test
-  void shouldFindARealDrawRight() throws IOException {
+  void shouldVerifyARealDraw() throws IOException {
     assertThat(check()).isEqualTo(ExitCode.OK);
 
     assertThat(said.toString())
@@ -203,7 +203,7 @@ class CheckDrawTest {
   }
 
   @Test
-  void shouldSayWhereSomebodyStands() throws IOException {
+  void shouldReportAVisitorsPosition() throws IOException {
     assertThat(check(own(drawn.somebody()))).isEqualTo(ExitCode.OK);
     assertThat(said.toString()).containsPattern("Your place is [1-7] of 8; 8 are called.");
 
@@ -212,7 +212,7 @@ class CheckDrawTest {
   }
 
   @Test
-  void shouldSayThatSomebodyIsNotInLine() throws IOException {
+  void shouldReportThatSomebodyIsNotInLine() throws IOException {
     String[] own = own(drawn.somebody());
     own[1] = TEXT.encodeToString(ANOTHER);
 
@@ -239,7 +239,7 @@ class CheckDrawTest {
   }
 
   @Test
-  void shouldSayThatThereIsNoDraw() throws IOException {
+  void shouldReportThatThereIsNoDraw() throws IOException {
     shown().putNull("line");
 
     assertThat(check()).isEqualTo(ExitCode.USAGE);
@@ -249,7 +249,7 @@ class CheckDrawTest {
   }
 
   @Test
-  void shouldSayThatAFileIsNone() throws IOException {
+  void shouldReportAnInvalidFile() throws IOException {
     data.remove("batches");
 
     assertThat(check()).isEqualTo(ExitCode.USAGE);
@@ -259,7 +259,7 @@ class CheckDrawTest {
   }
 
   @Test
-  void shouldSayThatANodeDoesNotAnswer() throws Exception {
+  void shouldReportThatANodeDoesNotRespond() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Thread.startVirtualThread(() -> hangUp(silent));
       String url = "http://127.0.0.1:" + silent.getLocalPort();

@@ -29,7 +29,7 @@ class SearchAgainstNaiveTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldDecideAsTryingEveryOrderDoes() throws Exception {
+  void shouldAgreeWithABruteForceSearch() throws Exception {
     Path path = folder.resolve("history");
     Map<ObjectHistoryCheck.Kind, Integer> kinds = new EnumMap<>(ObjectHistoryCheck.Kind.class);
     for (long seed = SEED; seed < SEED + HISTORIES; seed++) {

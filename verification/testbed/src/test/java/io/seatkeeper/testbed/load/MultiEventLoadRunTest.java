@@ -75,7 +75,7 @@ class MultiEventLoadRunTest {
   }
 
   @Test
-  void shouldTellHistoriesThatAreWell() throws Exception {
+  void shouldRecordValidHistories() throws Exception {
     try (MultiEventLoadRun multiEventLoadRun =
         MultiEventLoadRun.open(options(folder.resolve("history")), EVENTS)) {
       multiEventLoadRun.run();

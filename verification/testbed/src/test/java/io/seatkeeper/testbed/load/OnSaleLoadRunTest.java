@@ -38,7 +38,7 @@ class OnSaleLoadRunTest {
 
   @ParameterizedTest
   @EnumSource(names = {"NONE", "OVERLOADED", "SLOW", "BROKEN_CONNECTIONS"})
-  void shouldSellEverythingOnceWhateverTheWeather(FakeNode.Fault fault) throws Exception {
+  void shouldSellEverythingOnceDespiteFaults(FakeNode.Fault fault) throws Exception {
     try (FakeNode node = new FakeNode(SEATS, STANDING, fault)) {
       LoadReport report = sell(node, 60, null);
 
@@ -56,7 +56,7 @@ class OnSaleLoadRunTest {
   }
 
   @Test
-  void shouldGiveEachFanAConnectionAndSellToThoseWhoWereToldToComeBack() throws Exception {
+  void shouldGiveEachFanAConnectionAndSellAfterRetryAfter() throws Exception {
     try (FakeNode node = new FakeNode(SEATS, STANDING, FakeNode.Fault.CROWDED)) {
       LoadReport report = sell(crowd(node, 60));
 
@@ -69,7 +69,7 @@ class OnSaleLoadRunTest {
   }
 
   @Test
-  void shouldCallAStandstillAFaultAndSendThoseHomeWhoWaitForLater() throws Exception {
+  void shouldReportAStallAsAFaultAndStopBackingOffBuyers() throws Exception {
     try (FakeNode node = new FakeNode(SEATS, STANDING, FakeNode.Fault.CLOSED)) {
       long startNanos = System.nanoTime();
 
@@ -86,7 +86,7 @@ class OnSaleLoadRunTest {
   }
 
   @Test
-  void shouldNotTakeANodeThatLagsBehindForALoss() throws Exception {
+  void shouldNotMistakeALaggingNodeForALoss() throws Exception {
     try (FakeNode node = new FakeNode(SEATS, STANDING, FakeNode.Fault.NONE);
         FakeReplica replica = new FakeReplica(node)) {
       LoadReport report = sell(List.of(node.url(), replica.url()), 60, 0, null);
@@ -100,7 +100,7 @@ class OnSaleLoadRunTest {
   }
 
   @Test
-  void shouldGoOnSellingWhenANodeGoesAway() throws Exception {
+  void shouldKeepSellingWhenANodeGoesAway() throws Exception {
     try (FakeNode node = new FakeNode(SEATS, STANDING, FakeNode.Fault.NONE);
         FakeReplica first = new FakeReplica(node);
         OnSaleLoadRun run =
@@ -119,7 +119,7 @@ class OnSaleLoadRunTest {
   }
 
   @Test
-  void shouldSeeThatANodeSellsTwice() throws Exception {
+  void shouldDetectANodeThatSellsTwice() throws Exception {
     try (FakeNode node = new FakeNode(SEATS, 0, FakeNode.Fault.SELLS_TWICE)) {
       LoadReport report = sell(node, 60, null);
 
@@ -130,7 +130,7 @@ class OnSaleLoadRunTest {
   }
 
   @Test
-  void shouldSeeThatANodeLosesBookings() throws Exception {
+  void shouldDetectANodeThatLosesBookings() throws Exception {
     try (FakeNode node = new FakeNode(SEATS, 0, FakeNode.Fault.LOSES_BOOKINGS)) {
       LoadReport report = sell(node, 60, null);
 
@@ -151,7 +151,7 @@ class OnSaleLoadRunTest {
   }
 
   @Test
-  void shouldWriteWhatEveryFanAskedAndSaw() throws Exception {
+  void shouldRecordEveryFansRequestsAndResponses() throws Exception {
     Path file = folder.resolve("history.jsonl");
     try (FakeNode node = new FakeNode(SEATS, STANDING, FakeNode.Fault.SLOW)) {
       LoadReport report = sell(node, 60, file);
@@ -175,7 +175,7 @@ class OnSaleLoadRunTest {
 
   @ParameterizedTest
   @EnumSource(names = {"NONE", "OVERLOADED", "SLOW", "BROKEN_CONNECTIONS"})
-  void shouldTellAHistoryThatIsWell(FakeNode.Fault fault) throws Exception {
+  void shouldRecordAValidHistory(FakeNode.Fault fault) throws Exception {
     Path file = folder.resolve("history.jsonl");
     try (FakeNode node = new FakeNode(SEATS, STANDING, fault)) {
       sell(node, 60, file);
@@ -190,7 +190,7 @@ class OnSaleLoadRunTest {
   }
 
   @Test
-  void shouldTellAHistoryThatShowsWhatWasLost() throws Exception {
+  void shouldRecordAHistoryThatRevealsLostBookings() throws Exception {
     Path file = folder.resolve("history.jsonl");
     try (FakeNode node = new FakeNode(SEATS, 0, FakeNode.Fault.LOSES_BOOKINGS)) {
       sell(node, 60, file);

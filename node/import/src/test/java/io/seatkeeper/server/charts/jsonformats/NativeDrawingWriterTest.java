@@ -34,7 +34,7 @@ class NativeDrawingWriterTest {
   }
 
   @Test
-  void shouldKeepHousesWithOddNames() {
+  void shouldKeepVenuesWithOddNames() {
     int sold = 0;
     for (long seed = 1; seed <= SEEDS; seed++) {
       if (DrawingImporter.read(IrregularChartGenerator.draw(seed)) instanceof Success house) {

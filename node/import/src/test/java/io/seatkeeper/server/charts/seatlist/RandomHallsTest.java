@@ -14,7 +14,7 @@ class RandomHallsTest {
   private static final int HALLS = 100;
 
   @Test
-  void shouldComeBackFromEveryStyleOfListAndPlan() {
+  void shouldRoundTripThroughEveryStyleOfListAndPlan() {
     for (long seed = 1; seed <= HALLS; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       RandomHall hall = new RandomHall(random);

@@ -105,7 +105,7 @@ class SeatListTest {
 
   @ParameterizedTest
   @MethodSource("listsOfOneHouse")
-  void shouldGiveTheSameHouseHoweverTheListIsSaved(byte[] list) {
+  void shouldYieldTheSameVenueHoweverTheListIsSaved(byte[] list) {
     Venue venue = imported(list).venue();
 
     assertThat(labels(venue)).containsExactlyElementsOf(LABELS);
@@ -128,7 +128,7 @@ class SeatListTest {
   }
 
   @Test
-  void shouldPlaceSeatsWhereTheListSaysIt() {
+  void shouldPlaceSeatsAtTheListedPositions() {
     Venue venue = imported("Row;Seat;X;Y\nA;1;2,5;1\nA;2;1,5;1\n".getBytes(UTF_8)).venue();
 
     assertThat(labels(venue)).containsExactly("A-2", "A-1");
@@ -150,14 +150,14 @@ class SeatListTest {
   }
 
   @Test
-  void shouldKeepRowsApartThatAreCalledNearlyTheSame() {
+  void shouldDistinguishRowsWithNearlyTheSameName() {
     Venue venue = imported("Row,Seat\nA,1\na,1\n1,1\n01,1\n".getBytes(UTF_8)).venue();
 
     assertThat(labels(venue)).containsExactlyInAnyOrder("A-1", "a-1", "1-1", "01-1");
   }
 
   @Test
-  void shouldNotTakeARunningNumberForTheSeat() {
+  void shouldNotMistakeARunningNumberForTheSeat() {
     Venue venue = imported("Nr.;Reihe;Platz\n1;A;7\n2;A;8\n".getBytes(UTF_8)).venue();
 
     assertThat(labels(venue)).containsExactly("A-7", "A-8");
@@ -193,7 +193,7 @@ class SeatListTest {
   }
 
   @Test
-  void shouldSayThatExcelHasMadeADateOfASeat() throws IOException {
+  void shouldReportThatExcelHasMadeADateOfASeat() throws IOException {
     byte[] list =
         book(
             sheet -> {
@@ -207,7 +207,7 @@ class SeatListTest {
   }
 
   @Test
-  void shouldTakeEachSheetForASectionOrOneOfThem() throws IOException {
+  void shouldReadEachSheetAsASectionOrOnlyOneSheet() throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (Workbook book = new Workbook(bytes, "test", "1.0")) {
       Worksheet stalls = book.newWorksheet("Stalls");

@@ -117,7 +117,7 @@ class ClusterEndpointsTest {
   }
 
   @Test
-  void shouldShowEveryNodeAndItsCopiesWhicheverIsAsked() {
+  void shouldShowEveryNodeAndItsReplicasFromAnyNode() {
     for (TestServer asked : List.of(first.server(), second)) {
       Response cluster = asked.get(CLUSTER);
 
@@ -147,7 +147,7 @@ class ClusterEndpointsTest {
   }
 
   @Test
-  void shouldSayWhoVotesInEachShardAndWhatItCanLose() {
+  void shouldReportTheVotersAndFaultToleranceOfEachShard() {
     for (TestServer asked : List.of(first.server(), second)) {
       Map<String, Object> shard = named(asked.get(CLUSTER), "shards", "shard", "s1");
 
@@ -172,7 +172,7 @@ class ClusterEndpointsTest {
   }
 
   @Test
-  void shouldTellAnOperatorsCommandAllThatItKnows() {
+  void shouldReportItsFullStatusToAnOperatorCommand() {
     try (ClusterSetup operator = first.operator()) {
       assertThat(operator.fetchReport(operator.hellos(), ClusterEndpoints.CLUSTER_SUBJECT))
           .hasValueSatisfying(
@@ -183,7 +183,7 @@ class ClusterEndpointsTest {
   }
 
   @Test
-  void shouldAskForTheSecretKey() {
+  void shouldRequireTheSecretKey() {
     List<String> reads = List.of(CLUSTER, CLUSTER + "/series", CLUSTER + "/alerts");
     for (String path : reads) {
       Response open = second.send("GET", path, null, null, Map.of());
@@ -226,7 +226,7 @@ class ClusterEndpointsTest {
   }
 
   @Test
-  void shouldSayWhomAndWhatItDoesNotKnow() {
+  void shouldReportAnUnknownNodeOrShard() {
     assertThat(transfer("s9", "n1").code()).isEqualTo(ProblemCode.SHARD_UNKNOWN.name());
     assertThat(transfer("s1", "n9").code()).isEqualTo(ProblemCode.NODE_UNKNOWN.name());
     assertThat(drain(second, "n9", true).code()).isEqualTo(ProblemCode.NODE_UNKNOWN.name());
@@ -259,7 +259,7 @@ class ClusterEndpointsTest {
   }
 
   @Test
-  void shouldAddUpWhatTheNodesWereAskedFor() {
+  void shouldSumTheRequestCountsOfAllNodes() {
     first.server().createEvent("counted");
     Until.holds("n2 has it", () -> second.get("/v1/events/counted").status() == 200);
     for (TestServer asked : List.of(first.server(), second)) {
@@ -288,7 +288,7 @@ class ClusterEndpointsTest {
   }
 
   @Test
-  void shouldSayThatNoAlertmanagerIsConfigured() {
+  void shouldReportThatNoAlertmanagerIsConfigured() {
     Response alerts = second.get(CLUSTER + "/alerts");
 
     assertThat(alerts.json()).doesNotContainKey("source").containsEntry("reachable", false);

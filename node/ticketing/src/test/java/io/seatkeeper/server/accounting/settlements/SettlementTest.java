@@ -148,7 +148,7 @@ class SettlementTest {
   }
 
   @Test
-  void shouldSayWhatIsStillToBeReturned() {
+  void shouldReportOutstandingRefunds() {
     succeeded(friday.step(friday.buy("Stalls-A-1"), "cancellation", "{}"));
 
     JsonObject sheet = sheet(friday.path("/settlement"));
@@ -158,7 +158,7 @@ class SettlementTest {
   }
 
   @Test
-  void shouldHaveNothingOfOtherDays() {
+  void shouldExcludeOtherDays() {
     friday.buy("Stalls-A-1");
 
     assertThat(server.get("/v1/settlement?from=2000-01-01&until=2000-12-31").list("sheets"))
@@ -166,7 +166,7 @@ class SettlementTest {
   }
 
   @Test
-  void shouldNameADayThatThereIsNot() {
+  void shouldRejectAnInvalidDate() {
     Response refused = server.get("/v1/settlement?from=2027-02-30&until=2027-03-01");
 
     assertThat(refused.code()).isEqualTo("QUERY_INVALID");

@@ -74,7 +74,7 @@ class AlertmanagerTest {
   }
 
   @Test
-  void shouldAskForWhatFiresBelowTheConfiguredPath() {
+  void shouldRequestFiringAlertsBelowTheConfiguredPath() {
     Alerts alerts = alertmanager.alerts();
 
     assertThat(question)
@@ -108,7 +108,7 @@ class AlertmanagerTest {
   }
 
   @Test
-  void shouldAskOnceForManyWhoLook() {
+  void shouldShareOneRequestAmongManyViewers() {
     for (int look = 0; look < 20; look++) {
       alertmanager.alerts();
     }
@@ -117,7 +117,7 @@ class AlertmanagerTest {
   }
 
   @Test
-  void shouldListABoundedNumberAndSayHowManyMoreThereAre() {
+  void shouldListABoundedNumberAndCountTheRest() {
     says("[" + (alert("A", "info", "") + ",").repeat(129) + alert("B", "critical", "") + "]");
 
     Alerts alerts = alertmanager.alerts();
@@ -128,7 +128,7 @@ class AlertmanagerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "{}", "<html>", "[1]", "[{\"labels\":7}]", "["})
-  void shouldSayWhenSomethingElseAnswers(String answer) {
+  void shouldReportAResponseThatIsNotFromAlertmanager(String answer) {
     says(answer);
 
     Alerts alerts = alertmanager.alerts();
@@ -139,7 +139,7 @@ class AlertmanagerTest {
   }
 
   @Test
-  void shouldNotReadAnswersWithoutEnd() {
+  void shouldLimitTheResponseSize() {
     body = new byte[(1 << 20) + 1];
 
     Alerts alerts = alertmanager.alerts();
@@ -149,14 +149,14 @@ class AlertmanagerTest {
   }
 
   @Test
-  void shouldSayWhatItAnswersInsteadOfAlerts() {
+  void shouldReportAnErrorResponseInsteadOfAlerts() {
     status = 503;
 
     assertThat(alertmanager.alerts().failure()).isEqualTo("It responded with status 503.");
   }
 
   @Test
-  void shouldKeepWhatItHeardLastWithItsAge() {
+  void shouldKeepTheLastAlertsWithTheirAge() {
     says("[" + alert("NoLeader", "critical", "") + "]");
     alertmanager.alerts();
     server.stop(0);
@@ -176,7 +176,7 @@ class AlertmanagerTest {
   }
 
   @Test
-  void shouldSayThatNoneIsConfigured() {
+  void shouldReportThatNoneIsConfigured() {
     try (Alertmanager none = new Alertmanager(null, TimeSource.SYSTEM)) {
       Alerts alerts = none.alerts();
 

@@ -132,7 +132,7 @@ class ArchivedEventTest {
   }
 
   @Test
-  void shouldAnswerEveryReadAsBefore() throws IOException {
+  void shouldServeEveryReadAsBefore() throws IOException {
     Map<String, String> before = answers();
     assertThat(before.values())
         .filteredOn(answer -> answer.startsWith("200"))
@@ -175,7 +175,7 @@ class ArchivedEventTest {
   }
 
   @Test
-  void shouldCancelTheOrdersOfAnArchivedEventThatIsCalledOff() {
+  void shouldCancelTheOrdersOfACancelledArchivedEvent() {
     succeeded(server.put(shop.path("/sale/state"), "{\"state\":\"closed\"}"));
     TestArchives.all(server, "gala");
 
@@ -210,7 +210,7 @@ class ArchivedEventTest {
   }
 
   @Test
-  void shouldFailOnlyWhatNeedsADamagedArchive() throws IOException {
+  void shouldFailOnlyRequestsThatNeedADamagedArchive() throws IOException {
     String sold = LocalDate.ofInstant(server.time().instant(), ZoneOffset.UTC).toString();
     server.advance(PAST);
     Path aside = restartWithoutArchives();

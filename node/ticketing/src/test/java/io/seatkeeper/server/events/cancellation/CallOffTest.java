@@ -129,7 +129,7 @@ class CallOffTest {
   }
 
   @Test
-  void shouldKeepTheFirstWord() {
+  void shouldKeepTheNoteOfTheFirstCancellation() {
     TestShop.open(server, "twice-off");
     callOff("twice-off", "{\"note\":\"Storm.\"}");
 
@@ -137,7 +137,7 @@ class CallOffTest {
   }
 
   @Test
-  void shouldSayNothingOfAShowThatTakesPlace() {
+  void shouldReportNoCancellationForAShowThatTakesPlace() {
     TestShop.open(server, "as-planned");
 
     assertThat(server.get("/v1/events/as-planned/calling-off").json()).doesNotContainKey("at");
@@ -145,7 +145,7 @@ class CallOffTest {
   }
 
   @Test
-  void shouldForgetItWithItsEvent() {
+  void shouldDeleteTheCancellationWithItsEvent() {
     TestShop.open(server, "again");
     callOff("again", "{}");
     assertThat(server.delete("/v1/events/again").status()).isEqualTo(204);

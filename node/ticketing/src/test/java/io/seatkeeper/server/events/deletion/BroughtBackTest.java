@@ -127,7 +127,7 @@ class BroughtBackTest {
   }
 
   @Test
-  void shouldBringAnEventBackWithItsOrdersAndWhatIsToldOfIt() {
+  void shouldUndeleteAnEventWithItsOrdersAndDetails() {
     TestShop shop = TestShop.open(server, "mistaken");
     Opened order = shop.buy("Stalls-A-1");
     show(shop, Instant.now().minus(Duration.ofDays(1)));
@@ -168,7 +168,7 @@ class BroughtBackTest {
   }
 
   @Test
-  void shouldSayWhenAnotherEventHasTheKey() {
+  void shouldReportThatAnotherEventHasTheKey() {
     TestShop first = TestShop.open(server, "taken");
     Opened order = first.buy("Stalls-A-1");
     show(first, Instant.now().minus(Duration.ofDays(1)));
@@ -239,7 +239,7 @@ class BroughtBackTest {
   }
 
   @Test
-  void shouldForgetADeletedEventAtOnceWhenAsked() {
+  void shouldPurgeADeletedEventAtOnceOnRequest() {
     TestShop shop = TestShop.open(server, "forgotten");
     Opened order = shop.buy("Stalls-A-1");
     shop.delete();

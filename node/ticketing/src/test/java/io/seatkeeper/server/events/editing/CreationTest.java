@@ -84,7 +84,7 @@ class CreationTest {
   }
 
   @Test
-  void shouldImportAChartOnceWhoseImportIsLost() {
+  void shouldImportAChartOnceAfterALostResponse() {
     lossy.loseAfter(StoreChartChunk.class);
 
     assertThat(importChart(first, "large", LARGE, "large").status()).isEqualTo(500);

@@ -26,7 +26,7 @@ class EventUpdateTest {
   }
 
   @Test
-  void shouldLeaveWhatAnUpdateDoesNotName() {
+  void shouldKeepFieldsThatAnUpdateOmits() {
     change("{\"name\":\"Gala\",\"settings\":{\"purchaseLimit\":4,\"maxHoldMillis\":60000}}");
 
     Response changed = change("{\"settings\":{\"objectsPerToken\":7}}");

@@ -103,7 +103,7 @@ class FiguresTest {
   }
 
   @Test
-  void shouldShowHowTheSaleWent() {
+  void shouldShowTheSalesHistory() {
     server.post(
         "/v1/events/show/bookings",
         "{\"objects\":[\"Stalls-A-1\",{\"label\":\"Floor\",\"quantity\":4}]}");
@@ -116,7 +116,7 @@ class FiguresTest {
   }
 
   @Test
-  void shouldShowWhatWasHeldAndWhoWasAskedToWait() {
+  void shouldShowHoldsAndThrottledRequests() {
     server.post(
         "/v1/events/show/holds",
         "{\"holdToken\":\"%s\",\"objects\":[\"Stalls-A-1\",{\"label\":\"Floor\",\"quantity\":3}]}"
@@ -128,7 +128,7 @@ class FiguresTest {
   }
 
   @Test
-  void shouldShowWhatEverybodyCanBuyWhileItIsOnSale() {
+  void shouldShowPublicAvailabilityWhileOnSale() {
     update("{\"label\":\"Stalls-B-1\",\"channel\":\"fans\"}");
     assertThat(figures().json())
         .containsEntry("free", (long) TestVenue.SEATS)
@@ -147,7 +147,7 @@ class FiguresTest {
 
   /** Somebody bought, and since then everybody who asks is refused. */
   @Test
-  void shouldSayThatTheSaleStandsStill() {
+  void shouldReportAStalledSale() {
     String booking = "{\"objects\":[\"Stalls-A-1\"]}";
     assertThat(server.post("/v1/events/show/bookings", booking).status()).isEqualTo(201);
 
@@ -181,7 +181,7 @@ class FiguresTest {
   }
 
   @Test
-  void shouldShowWhatIsSetAside() {
+  void shouldShowPlacesThatAreSetAside() {
     update("{\"label\":\"Stalls-A-4\",\"blockReason\":\"camera\"}");
     update("{\"label\":\"Stalls-B-1\",\"channel\":\"fans\"}");
     update("{\"label\":\"Floor\",\"channelCapacities\":[{\"channel\":\"fans\",\"capacity\":4}]}");
@@ -205,7 +205,7 @@ class FiguresTest {
   }
 
   @Test
-  void shouldKnowNoOtherEvent() {
+  void shouldRejectAnUnknownEvent() {
     assertThat(server.get("/v1/events/nowhere/figures").code()).isEqualTo("EVENT_UNKNOWN");
     assertThat(server.get("/v1/events/nowhere/plan").code()).isEqualTo("EVENT_UNKNOWN");
   }

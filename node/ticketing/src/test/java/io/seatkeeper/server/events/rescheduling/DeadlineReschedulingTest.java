@@ -30,7 +30,7 @@ class DeadlineReschedulingTest extends ReschedulingFixture {
   }
 
   @Test
-  void shouldGiveBackADeadlineThatAMistypedStartHasShortened() {
+  void shouldRestoreADeadlineThatAMistypedStartHasShortened() {
     TestShop shop = TestShop.open(server, "mistyped");
     Opened order = reserve(shop, 30);
     Instant soon =
@@ -46,7 +46,7 @@ class DeadlineReschedulingTest extends ReschedulingFixture {
   }
 
   @Test
-  void shouldTakeBackADeadlineThatAnUnfinishedFollowUpHasMoved() {
+  void shouldRevertADeadlineThatAnUnfinishedFollowUpHasMoved() {
     TestShop shop = TestShop.open(server, "undone");
     Opened order = reserve(shop, 30);
     describe(shop, startsAt(inDays(60)));
@@ -97,7 +97,7 @@ class DeadlineReschedulingTest extends ReschedulingFixture {
 
   @ParameterizedTest
   @CsvSource({"6, 60, 40", "6, 30, 30", "6, 90, 40"})
-  void shouldGiveBackAnExtensionThatAnEarlierStartHasShortened(int first, int last, int due) {
+  void shouldRestoreAnExtensionThatAnEarlierStartHasShortened(int first, int last, int due) {
     TestShop shop = TestShop.open(server, "extended" + last);
     describe(shop, startsAt(inDays(60)));
     succeeded(put(shop, "/payment-ways", "'counter':{'days':14,'hoursBefore':0}"));
@@ -114,7 +114,7 @@ class DeadlineReschedulingTest extends ReschedulingFixture {
   }
 
   @Test
-  void shouldGiveBackAnExtensionWhenAPostponementIsTakenBack() {
+  void shouldRestoreAnExtensionWhenAPostponementIsReverted() {
     TestShop shop = TestShop.open(server, "extended-back");
     Opened order = reserve(shop, 10);
     extend(shop, order, inDays(10));

@@ -224,7 +224,7 @@ class ReschedulingTest extends ReschedulingFixture {
   }
 
   @Test
-  void shouldEmailWhoeverBoughtDuringAChangeThatIsUndoneAtOnce() {
+  void shouldEmailAnyoneWhoBoughtDuringAChangeThatIsUndoneAtOnce() {
     TestResale gala = TestResale.open(server, "slip", 1);
     describe(gala.shop(), MARCH);
 

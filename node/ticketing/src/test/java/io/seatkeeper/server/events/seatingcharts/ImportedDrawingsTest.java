@@ -108,7 +108,7 @@ class ImportedDrawingsTest {
   }
 
   @Test
-  void shouldSayWhichSeatIsACompanions() {
+  void shouldMarkCompanionSeats() {
     String seat = "{\"label\":\"1\",\"categoryKey\":1,\"x\":0,\"y\":0,\"companionSeat\":true}";
     String rows = "\"rows\":[{\"label\":\"A\",\"seats\":[" + seat + "]}]";
     sell("companions", "companions", SEATS_IO.formatted(rows));
@@ -118,7 +118,7 @@ class ImportedDrawingsTest {
   }
 
   @Test
-  void shouldSayWhatAnImportLeftOut() {
+  void shouldReportTheOmissionsOfAnImport() {
     String seat = "{\"label\":\"1\",\"categoryKey\":1,\"x\":0,\"y\":0}";
     String rows = "\"rows\":[{\"label\":\"A\",\"seats\":[" + seat + "]}]";
 
@@ -133,7 +133,7 @@ class ImportedDrawingsTest {
   }
 
   @Test
-  void shouldSellAStadiumWithAllThatEditorsWrite() {
+  void shouldSellAStadiumWithEveryEditorField() {
     String drawing = SEATS_IO.formatted(stadium(30, 40, 50));
     assertThat(drawing.length()).isGreaterThan(17_000_000);
 
@@ -174,7 +174,7 @@ class ImportedDrawingsTest {
   }
 
   @Test
-  void shouldTakeACompressedDrawing() throws IOException {
+  void shouldAcceptACompressedChart() throws IOException {
     Response stored = post("packed", packed(PLAN.getBytes(UTF_8)), TestServer.freshKey());
 
     assertThat(stored.status()).isEqualTo(201);
@@ -182,7 +182,7 @@ class ImportedDrawingsTest {
   }
 
   @Test
-  void shouldKnowADrawingThatIsSentAgainCompressed() throws IOException {
+  void shouldRecogniseARepeatedChartSentCompressed() throws IOException {
     Map<String, String> key = TestServer.freshKey();
     Response first = server.send("POST", "/v1/charts/again", server.secretKey(), PLAN, key);
 
@@ -193,7 +193,7 @@ class ImportedDrawingsTest {
   }
 
   @Test
-  void shouldRefuseWhatUnpacksToMoreThanADrawingMayHave() throws IOException {
+  void shouldRejectAChartThatIsTooLargeDecompressed() throws IOException {
     byte[] blanks = new byte[DrawingImporter.MAX_BYTES + 1];
     Arrays.fill(blanks, (byte) ' ');
     byte[] bomb = packed(blanks);
@@ -206,7 +206,7 @@ class ImportedDrawingsTest {
   }
 
   @Test
-  void shouldSayThatADrawingIsNotCompressed() {
+  void shouldReportThatAChartIsNotCompressed() {
     Response refused = post("plain", PLAN.getBytes(UTF_8), TestServer.freshKey());
 
     assertThat(refused.status()).isEqualTo(400);

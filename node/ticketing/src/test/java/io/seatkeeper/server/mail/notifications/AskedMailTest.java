@@ -22,7 +22,7 @@ class AskedMailTest {
   }
 
   @Test
-  void shouldAskForAMailAddressUnlessTheOrganiserLetsBuyersLeaveItOut() {
+  void shouldRequireAnEmailAddressUnlessTheOrganiserMakesItOptional() {
     try (TestMailServer smtp = TestMailServer.open();
         TestServer server = smtp.serverIn(directory)) {
       TestShop.open(server, "gala");
@@ -52,7 +52,7 @@ class AskedMailTest {
   }
 
   @Test
-  void shouldAskForNoneWhereNoMailIsSent() {
+  void shouldRequireNoAddressWhenNoMailIsSent() {
     try (TestServer server = TestServer.start(directory)) {
       TestShop.open(server, "gala");
 
@@ -61,7 +61,7 @@ class AskedMailTest {
   }
 
   @Test
-  void shouldSellToProgramsThatSayNoMailAddress() {
+  void shouldSellToApiClientsWithoutAnEmailAddress() {
     try (TestMailServer smtp = TestMailServer.open();
         TestServer server = smtp.serverIn(directory)) {
       TestShop shop = TestShop.open(server, "gala");

@@ -102,7 +102,7 @@ class ChangedOrderMailTest {
   }
 
   @Test
-  void shouldTellWhatGoesBackNow() {
+  void shouldStateTheAmountOfEachRefund() {
     TestShop shop = TestShop.open(server, "parted");
     Opened order = sold(shop, "bea@example.org", "Stalls-A-1", "Stalls-A-2");
 
@@ -128,7 +128,7 @@ class ChangedOrderMailTest {
   }
 
   @Test
-  void shouldSayWhenEachEveningIs() {
+  void shouldStateTheDateOfEachEvent() {
     Opened order = forTwoEvenings(TestShop.open(server, "run"), "dora@example.org");
 
     assertThat(order.order()).isNotEmpty();
@@ -137,7 +137,7 @@ class ChangedOrderMailTest {
   }
 
   @Test
-  void shouldTellTheEveningThatHasChangedFirst() {
+  void shouldListTheChangedEventFirst() {
     TestShop shop = TestShop.open(server, "later");
     forTwoEvenings(shop, "edda@example.org");
     put(
@@ -150,7 +150,7 @@ class ChangedOrderMailTest {
   }
 
   @Test
-  void shouldTellThatOneOfTwoEveningsIsCalledOff() {
+  void shouldNotifyThatOneOfTwoEventsIsCancelled() {
     TestShop shop = TestShop.open(server, "half");
     forTwoEvenings(shop, "fay@example.org");
 
@@ -168,7 +168,7 @@ class ChangedOrderMailTest {
   }
 
   @Test
-  void shouldTellOfMoneyThatTheTicketsSaidNothingOf() {
+  void shouldNotifyOfARefundThatTheTicketEmailDidNotMention() {
     TestShop shop = TestShop.open(server, "again");
     Opened order = sold(shop, "gus@example.org", "Stalls-A-1");
     succeeded(shop.step(order, "corrections", "{\"allowance\":300}"));

@@ -118,7 +118,7 @@ class FreeOrderMailTest {
   }
 
   @Test
-  void shouldNotTakeTheLinkOfAnotherAddress() {
+  void shouldRejectTheLinkOfAnotherAddress() {
     TestShop shop = free(server, "other");
     Opened order = booked(shop, "Stalls-A-1", "", "mine@example.org");
     String code = codeIn(awaited("mine@example.org", 1));
@@ -130,7 +130,7 @@ class FreeOrderMailTest {
   }
 
   @Test
-  void shouldSendTheTicketsAtOnceToWhomTheShopNames() {
+  void shouldSendTheTicketsAtOnceToAnAddressFromTheShop() {
     TestShop shop = free(server, "named");
     Opened order = shop.order("Stalls-A-1");
     succeeded(shop.buyerStep(order, "payment"));
@@ -142,7 +142,7 @@ class FreeOrderMailTest {
   }
 
   @Test
-  void shouldTellOnlyConfirmedAddressesOfChanges() {
+  void shouldNotifyOnlyConfirmedAddressesOfChanges() {
     TestShop shop = free(server, "changed");
     booked(shop, "Stalls-A-1", "", "silent@example.org");
     Opened order = booked(shop, "Stalls-A-2", "", "known@example.org");
@@ -154,7 +154,7 @@ class FreeOrderMailTest {
   }
 
   @Test
-  void shouldStopAskingAnAddressAndSayWhy() {
+  void shouldLimitConfirmationRequestsToAnAddressAndReportWhy() {
     TestShop shop = free(server, "many");
     for (int seat = 1; seat <= 5; seat++) {
       booked(shop, "Stalls-A-" + seat, "", "victim+" + seat + "@example.org");
@@ -187,7 +187,7 @@ class FreeOrderMailTest {
   }
 
   @Test
-  void shouldKnowALinkAfterARestart(@TempDir Path other) {
+  void shouldAcceptALinkAfterARestart(@TempDir Path other) {
     ServerConfig config = TestServer.config(other).withMail(smtp.settings(PAGES));
     TestServer first = TestServer.start(config);
     TestShop shop = free(first, "restarted");

@@ -83,7 +83,7 @@ class LostOrdersTest {
   }
 
   @Test
-  void shouldAnswerTheSameAndWriteToNobodyWhoHasNotBought() {
+  void shouldRespondTheSameButSendNothingToANonBuyer() {
     TestShop gala = TestShop.open(server, "gala");
     Opened unpaid = gala.order("Stalls-A-1");
     say(gala, unpaid, "unpaid@example.org");
@@ -103,7 +103,7 @@ class LostOrdersTest {
   }
 
   @Test
-  void shouldWriteOnceHoweverOftenSomebodyAsks() {
+  void shouldSendOneEmailForRepeatedRequests() {
     TestShop gala = TestShop.open(server, "gala");
     bought(gala, "Stalls-A-1", "ada@example.org");
     bought(gala, "Stalls-A-2", "ben@example.org");
@@ -121,7 +121,7 @@ class LostOrdersTest {
   }
 
   @Test
-  void shouldHaveVisitorsWaitWhoAskForTooMany() {
+  void shouldRateLimitVisitorsWhoRequestTooManyEmails() {
     for (int asked = 1; asked <= 10; asked++) {
       assertThat(ask("guess" + asked + "@example.org").status()).isEqualTo(204);
     }

@@ -89,7 +89,7 @@ class MailTest {
   }
 
   @Test
-  void shouldWriteToWhoSaysTheAddressAfterPaying() {
+  void shouldEmailABuyerWhoGivesTheAddressAfterPaying() {
     TestShop shop = TestShop.open(server, "late");
     Opened order = shop.buy("Stalls-A-1");
 
@@ -99,7 +99,7 @@ class MailTest {
   }
 
   @Test
-  void shouldKeepTextsOfPeopleText() {
+  void shouldTreatUserInputAsPlainText() {
     TestShop shop = TestShop.open(server, "typed");
     String name = "{\"name\":\"Fön & <b>Föhn</b>\\r\\nBcc: all@example.org\"}";
     succeeded(server.patch("/v1/events/typed", name));
@@ -143,7 +143,7 @@ class MailTest {
   }
 
   @Test
-  void shouldTellOfMoneyThatGoesBack() {
+  void shouldNotifyOfARefund() {
     TestShop shop = TestShop.open(server, "back");
     Opened order = shop.order("Stalls-A-1");
     say(shop, order, "Ida", "ida@example.org");
@@ -159,7 +159,7 @@ class MailTest {
   }
 
   @Test
-  void shouldPromiseNoMoneyThatABankHasTakenBack() {
+  void shouldPromiseNoRefundAfterAChargeback() {
     TestShop shop = TestShop.open(server, "disputed");
     Opened order = shop.order("Stalls-A-1");
     say(shop, order, "Liv", "liv@example.org");
@@ -176,7 +176,7 @@ class MailTest {
   }
 
   @Test
-  void shouldSayWhyAShowIsCalledOff() {
+  void shouldStateWhyAShowIsCancelled() {
     TestShop shop = TestShop.open(server, "off");
     Opened order = shop.order("Stalls-A-1");
     say(shop, order, "Bob", "bob@example.org");
@@ -192,7 +192,7 @@ class MailTest {
   }
 
   @Test
-  void shouldTellEachChangeOfAShowOnceToThoseWithTickets() {
+  void shouldNotifyTicketHoldersOnceOfEachChangeOfAShow() {
     TestShop shop = TestShop.open(server, "moved");
     Opened order = shop.order("Stalls-A-1");
     say(shop, order, "Eve", "eve@example.org");
@@ -217,7 +217,7 @@ class MailTest {
   }
 
   @Test
-  void shouldAskForAnAddressBeforeItSendsTicketsAgain() {
+  void shouldRequireAnAddressBeforeResendingTickets() {
     TestShop shop = TestShop.open(server, "nowhere");
     Opened order = shop.order("Stalls-A-1");
     String path = shop.path("/orders/" + order.order() + "/mails");

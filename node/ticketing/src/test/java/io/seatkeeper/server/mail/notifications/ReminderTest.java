@@ -55,7 +55,7 @@ class ReminderTest {
   }
 
   @Test
-  void shouldRemindAsEachShowWants() {
+  void shouldRemindByEachShowsOwnSetting() {
     try (TestMailServer smtp = TestMailServer.open()) {
       ServerConfig config =
           TestServer.config(directory).withMail(smtp.settings("https://tickets.example.org"));
@@ -83,7 +83,7 @@ class ReminderTest {
   }
 
   @Test
-  void shouldSayWhichHoursCount() {
+  void shouldReportTheEffectiveReminderHours() {
     try (TestServer server = TestServer.start(directory)) {
       TestShop shop = TestShop.open(server, "own");
       put(server, "/v1/mails/reminder", "{\"hours\":24}");

@@ -136,7 +136,7 @@ class SharedBacklogTest {
   }
 
   @Test
-  void shouldSendOneRegistrationLinkWhicheverNodesAreAsked() {
+  void shouldSendOneRegistrationLinkWhicheverNodesAreCalled() {
     TestServer founder = start(PAGES).server();
     founder.createEvent("with-the-usual-chart");
     TestLine line = TestLine.open(founder, "tour", "");

@@ -84,8 +84,7 @@ class UnsentMailTest {
   }
 
   @Test
-  void shouldSendAgainUnderTheSameIdWhenANodeEndsBeforeItHeardThatALetterArrived()
-      throws IOException {
+  void shouldResendUnderTheSameIdWhenANodeStopsBeforeTheAcknowledgement() throws IOException {
     try (TestMailServer smtp = TestMailServer.open();
         FaultyMailProxy hindered = new FaultyMailProxy(smtp)) {
       hindered.mute(true);
@@ -131,7 +130,7 @@ class UnsentMailTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"554 5.2.0 Quota exceeded", "554 Message rejected"})
-  void shouldTryAgainWhenALetterIsRefusedAndNotItsAddress(String words) throws IOException {
+  void shouldRetryWhenAnEmailIsRejectedButNotItsAddress(String words) throws IOException {
     try (TestMailServer smtp = TestMailServer.open();
         FaultyMailProxy hindered = new FaultyMailProxy(smtp);
         TestServer server = TestServer.start(config(hindered.port()))) {
@@ -189,7 +188,7 @@ class UnsentMailTest {
   }
 
   @Test
-  void shouldSendToOthersWhileOneLetterIsRefused() throws IOException {
+  void shouldSendToOthersWhileOneEmailIsRejected() throws IOException {
     try (TestMailServer smtp = TestMailServer.open();
         FaultyMailProxy hindered = new FaultyMailProxy(smtp);
         TestServer server = TestServer.start(config(hindered.port()))) {
@@ -206,7 +205,7 @@ class UnsentMailTest {
   }
 
   @Test
-  void shouldLogInWithTheTokenThatIsThereByThen() throws IOException {
+  void shouldLogInWithTheCurrentToken() throws IOException {
     Path token = Files.writeString(directory.resolve("mail.token"), "old\n");
     try (TestMailServer smtp = TestMailServer.open();
         FaultyMailProxy hindered = new FaultyMailProxy(smtp)) {

@@ -38,7 +38,7 @@ class MovedMomentTest {
   @TempDir private Path directory;
 
   @Test
-  void shouldHaveTheEventOnceWhereverItsMoveWas() throws Exception {
+  void shouldRestoreTheEventOnceAtAnyStepOfItsMove() throws Exception {
     Path folder = Files.createDirectory(directory.resolve("copies"));
     Map<Long, List<String>> soldUntil = new TreeMap<>();
     try (MovingNode node = new MovingNode(directory.resolve("n1"))) {

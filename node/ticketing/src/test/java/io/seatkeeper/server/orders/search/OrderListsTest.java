@@ -74,7 +74,7 @@ class OrderListsTest {
   }
 
   @Test
-  void shouldListOrdersInOneStateWithWhatTheShopMayKnow() {
+  void shouldListOrdersInOneStateWithTheFieldsForTheShop() {
     TestShop shop = TestShop.open(server, "states");
     Opened open = shop.order("Stalls-A-1");
     Opened failed = shop.order("Stalls-A-2");
@@ -93,7 +93,7 @@ class OrderListsTest {
   }
 
   @Test
-  void shouldListMoneyToBeReturnedOfTheWholeWorkspace() {
+  void shouldListTheDueRefundsOfTheWholeWorkspace() {
     List<String> due = new ArrayList<>();
     for (String event : List.of("due-a", "due-b", "due-c")) {
       TestShop shop = TestShop.open(server, event);
@@ -113,7 +113,7 @@ class OrderListsTest {
   }
 
   @Test
-  void shouldGiveOrdersAsATable() {
+  void shouldExportOrdersAsATable() {
     TestShop shop = TestShop.open(server, "table");
     Opened paid = shop.buy("Stalls-A-1", "Stalls-B-1");
     for (int seat = 2; seat <= 8; seat++) {
@@ -203,7 +203,7 @@ class OrderListsTest {
   }
 
   @Test
-  void shouldGiveTheReportAsATable() {
+  void shouldExportTheReportAsATable() {
     TestShop shop = TestShop.open(server, "report");
     succeeded(shop.pay(shop.order("Stalls-A-1"), TestCard.SUCCEEDS));
 
@@ -216,7 +216,7 @@ class OrderListsTest {
   }
 
   @Test
-  void shouldGiveOrdersToSpreadsheetProgramsAsWhatTheyAre() throws Exception {
+  void shouldExportOrdersToSpreadsheetsWithTypedCells() throws Exception {
     TestShop shop = TestShop.open(server, "sheet");
     String zone = "{\"onSaleAt\":\"2020-01-01T00:00:00Z\",\"timeZone\":\"Asia/Tokyo\"}";
     succeeded(server.put(shop.path("/sale/schedule"), zone));
@@ -239,7 +239,7 @@ class OrderListsTest {
   }
 
   @Test
-  void shouldGiveTheReportToSpreadsheetPrograms() throws Exception {
+  void shouldExportTheReportToSpreadsheets() throws Exception {
     TestShop shop = TestShop.open(server, "report-sheet");
 
     List<Row> rows = sheet(shop.path("/report.xlsx"));

@@ -178,7 +178,7 @@ class LatePaymentTest {
   }
 
   @Test
-  void shouldSayThatTheEventWasCancelledDuringThePayment() {
+  void shouldReportThatTheEventWasCancelledDuringThePayment() {
     pay(ScriptedBank.SLOW);
     succeeded(server.put(shop.path("/calling-off"), "{}"));
     Until.holds("it is cancelled", () -> shop.state(order).equals("cancelled"));
@@ -203,7 +203,7 @@ class LatePaymentTest {
   }
 
   @Test
-  void shouldNotAskTheProviderForEachCancellationOfAnEndedOrder() {
+  void shouldNotCallTheProviderForEachCancellationOfAnEndedOrder() {
     expireDuringPayment();
     int before = BANK.lookupCount(name);
 

@@ -101,7 +101,7 @@ class PaymentKillTest {
   }
 
   @Test
-  void shouldGiveUpAnAuthorisationThatNobodyHeardOfBeforeItsOrderEnded() {
+  void shouldVoidAnUnrecordedAuthorisationAfterItsOrderEnded() {
     try (TestServer server = start()) {
       TestShop shop = TestShop.open(server, "show");
       Opened order = shop.order("Stalls-A-1");
@@ -120,7 +120,7 @@ class PaymentKillTest {
   }
 
   @Test
-  void shouldOwnUpToMoneyThatWasTakenWhileItsOrderWasCancelled() {
+  void shouldOweARefundForACaptureDuringCancellation() {
     TestServer first = start();
     TestShop shop = TestShop.open(first, "show");
     Opened order = shop.order("Stalls-A-1");
@@ -158,7 +158,7 @@ class PaymentKillTest {
   }
 
   @Test
-  void shouldGiveUpWhatABuyerHasReservedForAnOrderThatTheShopWasPaidFor() {
+  void shouldVoidTheAuthorisationOfAnOrderThatWasPaidToTheShop() {
     try (TestServer server = start()) {
       TestShop shop = TestShop.open(server, "show");
       Opened order = shop.order("Stalls-A-1");

@@ -32,7 +32,7 @@ class PaymentsOnTwoNodesTest {
   @TempDir Path directory;
 
   @Test
-  void shouldTakeOnePaymentWhenTwoNodesAreAsked() throws IOException {
+  void shouldTakeOnePaymentWhenTwoNodesAreCalled() throws IOException {
     try (MovingNode first = new MovingNode(directory.resolve("first"));
         TestServer second = first.join(directory.resolve("second"))) {
       TestShop shop = TestShop.open(first.server(), "show");
@@ -98,7 +98,7 @@ class PaymentsOnTwoNodesTest {
   }
 
   @Test
-  void shouldShowAnOrderOnEveryNodeToWhoBringsWhatItWasToldOfIt() throws IOException {
+  void shouldShowAnOrderOnEveryNodeGivenItsCausalToken() throws IOException {
     try (MovingNode first = new MovingNode(directory.resolve("first"));
         TestServer second = first.join(directory.resolve("second"))) {
       TestShop shop = TestShop.open(first.server(), "show");

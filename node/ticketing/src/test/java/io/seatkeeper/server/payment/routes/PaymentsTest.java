@@ -86,7 +86,7 @@ class PaymentsTest {
 
   @Test
   @Tag("integration")
-  void shouldAnswerBeforeASlowPaymentEndsAndFinishIt() {
+  void shouldRespondBeforeASlowPaymentEndsAndFinishIt() {
     TestShop shop = TestShop.open(server, "slow");
     Opened order = shop.order("Stalls-A-1");
 
@@ -99,7 +99,7 @@ class PaymentsTest {
   }
 
   @Test
-  void shouldHaveOneEffectWhenAProviderAnswersTwice() {
+  void shouldHaveOneEffectWhenAProviderRespondsTwice() {
     TestShop shop = TestShop.open(server, "twice");
     Opened order = shop.order("Stalls-A-1");
     int found = provider.calls(Call.FIND);
@@ -117,7 +117,7 @@ class PaymentsTest {
   }
 
   @Test
-  void shouldListMoneyThatCameTooLateToBeReturned() {
+  void shouldListLatePaymentsAsRefundsDue() {
     TestShop shop = TestShop.open(server, "late", 60_000);
     Opened order = shop.order("Stalls-A-1");
 
@@ -132,7 +132,7 @@ class PaymentsTest {
 
   @Test
   @Tag("integration")
-  void shouldOwnUpToMoneyThatCameWhenNobodyWaitedForItAnyMore() {
+  void shouldOweARefundForAPaymentThatIsNoLongerAwaited() {
     TestShop shop = TestShop.open(server, "much-too-late", 60_000);
     Opened order = shop.order("Stalls-A-1");
 
@@ -161,7 +161,7 @@ class PaymentsTest {
   }
 
   @Test
-  void shouldTakeTestCardsOnlyAndForTheOrdersBuyerOnly() {
+  void shouldAcceptOnlyTestCardsAndOnlyFromTheOrdersBuyer() {
     TestShop shop = TestShop.open(server, "cards");
     Opened order = shop.order("Stalls-A-1");
     Opened other = shop.order("Stalls-A-2");
@@ -205,7 +205,7 @@ class PaymentsTest {
 
   @Test
   @Tag("integration")
-  void shouldRefusePaymentsBeyondItsBoundAndSayWhenToAskAgain(@TempDir Path other) {
+  void shouldRejectPaymentsBeyondItsLimitWithRetryAfter(@TempDir Path other) {
     try (TestServer busy = TestServer.start(TestServer.config(other), settings(1))) {
       TestShop shop = TestShop.open(busy, "busy");
       Opened slow = shop.order("Stalls-A-1");
@@ -326,7 +326,7 @@ class PaymentsTest {
   }
 
   @Test
-  void shouldNotBookWhatCostsMoneyWithAPublicKey() {
+  void shouldNotBookPricedPlacesWithAPublicKey() {
     TestShop shop = TestShop.open(server, "direct");
     String token = shop.holdToken("Stalls-A-1");
     String body =
@@ -344,7 +344,7 @@ class PaymentsTest {
   }
 
   @Test
-  void shouldBookWhatIsFreeWithAPublicKeyUntilItCostsMoney() {
+  void shouldBookFreePlacesWithAPublicKeyUntilTheyHaveAPrice() {
     server.createEvent("once-free");
     TestShop shop = new TestShop(server, "once-free", 600_000);
     String token = shop.holdToken("Stalls-A-1", "Stalls-A-2");

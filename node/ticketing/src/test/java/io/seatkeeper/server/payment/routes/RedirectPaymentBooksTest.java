@@ -284,7 +284,7 @@ class RedirectPaymentBooksTest {
   }
 
   @Test
-  void shouldSayOnceThatAPaymentCameTooLate() {
+  void shouldReportOnceThatAPaymentCameTooLate() {
     expireDuringPayment();
     shop.buy(SEAT);
 

@@ -151,7 +151,7 @@ class BuyerIndexTest {
   }
 
   @Test
-  void shouldListTheNewestMatchesAndSayThatThereAreMore() {
+  void shouldListTheNewestMatchesAndReportThatThereAreMore() {
     change(
         IntStream.range(0, 101).boxed().toList(),
         number -> store(number, number == 0 ? "Ada Müller" : "Eva Müller"));
@@ -163,7 +163,7 @@ class BuyerIndexTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"li", "o'b", "\"bo\"", "(NOT", "a*b", "LI \"bo", "ü"})
-  void shouldTakeShortWordsAndQuerySyntaxAsText(String text) {
+  void shouldTreatShortWordsAndQuerySyntaxAsText(String text) {
     change(
         List.of(1, 2),
         number -> store(number, number == 1 ? "Li \"Bo\" O'Brüen (not a*b)" : "Eva"));

@@ -38,7 +38,7 @@ class LineEveningTest {
   }
 
   @Test
-  void shouldKeepThoseInsideAndTheirSeatsThroughAPauseThatIsLongerThanTheirTime() {
+  void shouldKeepAdmittedBuyersAndTheirSeatsThroughALongPause() {
     TestLine line = TestLine.open(server, "paused", ",'insideMillis':60000");
     String looking = line.enter(line.join());
     String holding = line.enter(line.join());
@@ -62,7 +62,7 @@ class LineEveningTest {
   }
 
   @Test
-  void shouldGiveMoreTimeOnceHoweverOftenItIsSent() {
+  void shouldAddTimeOnceForARepeatedRequest() {
     TestLine line = TestLine.open(server, "longer", ",'insideMillis':60000");
     String token = line.enter(line.join());
 
@@ -81,7 +81,7 @@ class LineEveningTest {
   }
 
   @Test
-  void shouldLetSoManyInThroughAPausedDoor() {
+  void shouldAdmitAGivenNumberWhileAdmissionIsPaused() {
     TestLine line = TestLine.open(server, "by-hand", "");
     succeeded(line.put("/waiting-room/door", "{'paused':true}"));
     Kept first = line.join();
@@ -94,7 +94,7 @@ class LineEveningTest {
   }
 
   @Test
-  void shouldTellAllWhoWaitAMessageUntilItIsTakenAway() {
+  void shouldShowAMessageToAllWaitingVisitorsUntilItIsRemoved() {
     TestLine line = TestLine.open(server, "told", "");
 
     succeeded(line.put("/waiting-room/message", "{'text':' <b>Soon</b> '}"));
@@ -106,7 +106,7 @@ class LineEveningTest {
   }
 
   @Test
-  void shouldSayThatAShowIsCalledOff() {
+  void shouldReportThatAShowIsCancelled() {
     TestLine line = TestLine.open(server, "off", "");
 
     succeeded(line.put("/calling-off", "{'note':'The singer is ill.'}"));
@@ -144,7 +144,7 @@ class LineEveningTest {
   }
 
   @Test
-  void shouldTakeNoNewSlipInTheQuietSecondsAndRepeatAnAnswerThatWasLost() {
+  void shouldRejectNewSlipsInTheQuietPeriodButReplayALostResponse() {
     TestLine line = TestLine.draft(server, "quiet", ",'drawBeforeMillis':120000");
     line.opensIn(150_000);
     line.await("state", "open");
@@ -163,7 +163,7 @@ class LineEveningTest {
   }
 
   @Test
-  void shouldAskTheSameWorkOfEveryDrawAndNeverLittle() {
+  void shouldRequireTheSameMinimumWorkOfEveryDraw() {
     List<Long> steps =
         Stream.of("work-1", "work-2")
             .map(
@@ -175,7 +175,7 @@ class LineEveningTest {
 
   @Test
   @Tag("integration")
-  void shouldLetNobodyInByABeaconThatLiesUntilItIsGivenUp() throws IOException {
+  void shouldAdmitNobodyWithAnInvalidBeaconUntilItIsAbandoned() throws IOException {
     try (TestBeacon beacon = new TestBeacon()) {
       beacon.lie();
       TestLine line =
@@ -196,7 +196,7 @@ class LineEveningTest {
   }
 
   @Test
-  void shouldRefuseABeaconWhoseKeyIsNone() {
+  void shouldRejectABeaconWithAnInvalidKey() {
     TestLine line = TestLine.draft(server, "keyless", "");
 
     Response refused =

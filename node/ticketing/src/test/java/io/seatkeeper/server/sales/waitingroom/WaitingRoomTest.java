@@ -91,7 +91,7 @@ class WaitingRoomTest {
   }
 
   @Test
-  void shouldDrawCallAndLetInWhoJoinedBeforeTheDoors() {
+  void shouldDrawCallAndAdmitVisitorsWhoJoinedBeforeTheOpening() {
     server.post("/v1/events", "{\"key\":\"big\",\"chart\":\"house\",\"draft\":true}");
     put(
         "big/waiting-room",
@@ -124,7 +124,7 @@ class WaitingRoomTest {
   }
 
   @Test
-  void shouldLetPeopleInAtOnceWhereTheSaleRunsAlready() {
+  void shouldAdmitAtOnceWhenTheSaleIsAlreadyRunning() {
     server.createEvent("running");
     put("running/waiting-room", "{\"on\":true,\"puzzleBits\":0}");
 
@@ -136,7 +136,7 @@ class WaitingRoomTest {
   }
 
   @Test
-  void shouldAskForWorkUnlessTheShopVouchesForTheBuyer() {
+  void shouldRequireProofOfWorkUnlessTheShopVouchesForTheBuyer() {
     server.createEvent("worked");
     put("worked/waiting-room", "{\"on\":true,\"puzzleBits\":4}");
     Response line = server.send("GET", "/v1/events/worked/line", null, null, Map.of());
@@ -185,7 +185,7 @@ class WaitingRoomTest {
   }
 
   @Test
-  void shouldWorkTheSeedOutInTimeForALaterDrawWhileNobodyIsInLine() {
+  void shouldAdaptTheSeedChainToTheDrawTimeWhileNobodyIsInLine() {
     server.createEvent("moved");
     long first = chainSteps(100_000);
 

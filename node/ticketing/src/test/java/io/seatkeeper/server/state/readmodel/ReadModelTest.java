@@ -105,7 +105,7 @@ class ReadModelTest {
 
   @ParameterizedTest
   @EnumSource
-  void shouldAnswerTheSameAfterARestart(Accident accident) throws IOException {
+  void shouldRespondTheSameAfterARestart(Accident accident) throws IOException {
     TestShop first = TestShop.open(server, "first");
     Opened cancelled = sell(first, "Stalls-A-1", "ada");
     succeeded(server.put(first.path("/show"), "{\"startsAt\":\"2001-01-01T19:00:00Z\"}"));

@@ -80,7 +80,7 @@ class TicketPdfTest {
   }
 
   @Test
-  void shouldSayWhereAndWhen() throws IOException {
+  void shouldPrintVenueAndDate() throws IOException {
     ParsedPdf pdf = print("de", ticket(1, "Hamlet", "Parkett", "C", "14"));
 
     assertThat(pdf.text().lines())
@@ -115,7 +115,7 @@ class TicketPdfTest {
         "   ",
         "🎭"
       })
-  void shouldPrintWhateverAnEventIsCalled(String name) throws IOException {
+  void shouldPrintAnyEventName(String name) throws IOException {
     ParsedPdf pdf = print("en", ticket(5, name, "Stalls", "A", "1"));
 
     assertThat(pdf.text()).contains("Stalls").doesNotContain("\ufffd");
@@ -123,7 +123,7 @@ class TicketPdfTest {
   }
 
   @Test
-  void shouldLeaveOutPicturesInWords() throws IOException {
+  void shouldOmitEmoji() throws IOException {
     ParsedPdf pdf = print("en", ticket(5, "🎭 Gala 🎉 night", "", "A", "1"));
 
     assertThat(pdf.text().lines()).contains("Gala night");

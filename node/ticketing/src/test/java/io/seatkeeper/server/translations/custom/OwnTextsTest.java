@@ -44,7 +44,7 @@ class OwnTextsTest {
   }
 
   @Test
-  void shouldSayATextInTheOrganisersWords() {
+  void shouldShowTheOrganisersCustomText() {
     assertThat(word("shop.hold", "{\"text\":\"</script> \\\"Sichern\\\"\"}").status())
         .isEqualTo(200);
 
@@ -53,7 +53,7 @@ class OwnTextsTest {
   }
 
   @Test
-  void shouldKeepOneWordingWhenAnotherComes() {
+  void shouldKeepOneCustomTextWhenAnotherIsSet() {
     word("shop.hold", "{\"text\":\"Sichern\"}");
     word("map.free", "{\"text\":\"zu haben\"}");
 
@@ -72,7 +72,7 @@ class OwnTextsTest {
   }
 
   @Test
-  void shouldSayItOnTheNextStartToo() {
+  void shouldKeepACustomTextOverARestart() {
     word("shop.hold", "{\"text\":\"Sichern\"}");
     server.close();
 
@@ -82,7 +82,7 @@ class OwnTextsTest {
   }
 
   @Test
-  void shouldSayWhatIsWrongWithAWording() {
+  void shouldReportAnInvalidCustomText() {
     assertThat(word("shop.none", "{\"text\":\"x\"}").body()).contains("GET /v1/texts/de");
     assertThat(word("shop.hold", "{\"one\":\"x\",\"other\":\"y\"}").body())
         .contains("no plural forms");

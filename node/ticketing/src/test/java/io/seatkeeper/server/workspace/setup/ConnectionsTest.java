@@ -78,7 +78,7 @@ class ConnectionsTest {
   }
 
   @Test
-  void shouldStillSendThemAfterARestart() {
+  void shouldStillSendTicketsAfterARestart() {
     succeeded(put(MAIL, smtp.account()));
     server.close();
     server = server.joinedBy(TestServer.config(directory));
@@ -87,7 +87,7 @@ class ConnectionsTest {
   }
 
   @Test
-  void shouldPutTheHouseOnMailAndTickets() throws IOException {
+  void shouldPutTheOrganiserOnEmailsAndTickets() throws IOException {
     ByteArrayOutputStream png = new ByteArrayOutputStream();
     BufferedImage red = new BufferedImage(40, 40, BufferedImage.TYPE_INT_RGB);
     IntStream.range(0, 1600).forEach(point -> red.setRGB(point % 40, point / 40, 0xFF0000));
@@ -123,7 +123,7 @@ class ConnectionsTest {
   }
 
   @Test
-  void shouldSayThatAServerCannotBeReached() {
+  void shouldReportThatAServerCannotBeReached() {
     succeeded(put(MAIL, ACCOUNT + ",'password':'open sesame'}"));
 
     assertThat(server.post(MAIL + "/tests", "{\"to\":\"me@example.org\"}").json("result"))
@@ -193,14 +193,14 @@ class ConnectionsTest {
   }
 
   @Test
-  void shouldTakeNoRealMoneyInATrial() {
+  void shouldTakeNoRealMoneyInTestMode() {
     assertThat(
             put("/v1/connections/cards", "{'secret':'sk_live_1','publishable':'pk_live_1'}").body())
         .contains("this workspace is in test mode");
   }
 
   @Test
-  void shouldLetTheConfigurationGoFirst() {
+  void shouldGiveTheConfigurationPrecedence() {
     succeeded(put(MAIL, ACCOUNT + ",'password':'open sesame'}"));
     server.close();
     server =

@@ -133,7 +133,7 @@ class RealWorkspaceTest {
   }
 
   @Test
-  void shouldLeaveBuyersAndTillsBehindAndSaySo() {
+  void shouldLeaveBuyersAndTillsBehindAndReportIt() {
     put(gala.path("/orders/" + gala.orderOf("Stalls-A-1") + "/buyer"), "{'name':'Ada'}");
     succeeded(server.post("/v1/tills", "{\"name\":\"Foyer\",\"currency\":\"EUR\",\"change\":0}"));
 
@@ -147,7 +147,7 @@ class RealWorkspaceTest {
   }
 
   @Test
-  void shouldGoOnWhereALostNodeHasStopped() {
+  void shouldResumeWhereALostNodeHasStopped() {
     node.loseAfter(CreateEvent.class);
     assertThat(server.post(PATH, WISH).status()).isEqualTo(500);
     assertThat(server.get("/v1/connections").json("moving")).isEqualTo(true);
@@ -170,7 +170,7 @@ class RealWorkspaceTest {
   }
 
   @Test
-  void shouldTellTheKeyAgainToTheSameRequestOnly() {
+  void shouldReplayTheKeyToTheSameRequestOnly() {
     Map<String, String> once = TestServer.freshKey();
     Response first = server.send("POST", PATH, server.secretKey(), WISH, once);
 
@@ -180,7 +180,7 @@ class RealWorkspaceTest {
   }
 
   @Test
-  void shouldGiveAHallItsNextVersionThere() {
+  void shouldStoreTheNextChartVersionInTheLiveWorkspace() {
     String real = startRealSale();
 
     Response next =
@@ -192,7 +192,7 @@ class RealWorkspaceTest {
   }
 
   @Test
-  void shouldLeaveTheTrialNoSayInTheNodes() {
+  void shouldDenyTestKeysControlOfTheNodes() {
     startRealSale();
 
     for (Map.Entry<String, String> wish :
@@ -221,7 +221,7 @@ class RealWorkspaceTest {
   }
 
   @Test
-  void shouldListNoLaterTrialAmongTheRealShows() {
+  void shouldListNoLaterTestEventAmongTheLiveOnes() {
     String real = startRealSale();
     succeeded(
         server.send("PUT", gala.path("/sale/state"), real, "{\"state\":\"on-sale\"}", Map.of()));
@@ -238,7 +238,7 @@ class RealWorkspaceTest {
   }
 
   @Test
-  void shouldOpenTheRealWorkspaceToWhoRunsTheNode() throws IOException {
+  void shouldOpenTheLiveWorkspaceToTheOperator() throws IOException {
     startRealSale();
 
     assertThat(read(OperatorKey.read(directory).secretKey(), "/admin/session").json("mode"))

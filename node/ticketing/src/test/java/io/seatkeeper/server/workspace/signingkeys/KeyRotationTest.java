@@ -39,7 +39,7 @@ class KeyRotationTest {
   }
 
   @Test
-  void shouldKeepWhatWasIssuedAndSignWithTheNewKey() {
+  void shouldKeepIssuedItemsValidAndSignWithTheNewKey() {
     try (TestServer node = TestServer.start(folder)) {
       TestShop gala = TestShop.open(node, "gala");
       Credentials before = Credentials.issuedBy(gala, "Stalls-A-1");
@@ -120,7 +120,7 @@ class KeyRotationTest {
   }
 
   @Test
-  void shouldSellOnIfTheSealingKeysAreDeleted() throws IOException {
+  void shouldKeepSellingIfTheSealingKeysAreDeleted() throws IOException {
     TestServer node = TestServer.start(folder);
     TestShop gala = TestShop.open(node, "gala");
     Credentials before = Credentials.issuedBy(gala, "Stalls-A-1");

@@ -123,7 +123,7 @@ class StripeEventsTest {
   }
 
   @Test
-  void shouldBookWhatWasApprovedAfterTheBuyerLeftThePage() {
+  void shouldBookAPaymentApprovedAfterTheBuyerLeftThePage() {
     OrderName order = house.open(1);
     AwaitsBuyer asked = (AwaitsBuyer) node.pay(order, FakeStripeCard.APPROVED);
 
@@ -151,7 +151,7 @@ class StripeEventsTest {
   }
 
   @Test
-  void shouldNotBelieveASignedSuccessWithoutARead() {
+  void shouldNotTrustASignedSuccessWithoutARead() {
     OrderName order = house.open(1);
     String payment = redirect(order).secret().split("_secret", -1)[0];
     byte[] event =
@@ -182,7 +182,7 @@ class StripeEventsTest {
   }
 
   @Test
-  void shouldAskNothingWhenEventsOnlyRepeatWhatOrdersKnow() throws InterruptedException {
+  void shouldNotCallStripeWhenEventsOnlyRepeatTheOrderState() throws InterruptedException {
     fakeStripeServer.setDeliveryMode(Delivery.TWICE);
     paid(house.open(1), FakeStripeCard.GOOD);
     fakeStripeServer.setDeliveryMode(Delivery.HELD);
@@ -204,7 +204,7 @@ class StripeEventsTest {
   }
 
   @Test
-  void shouldHaveMoneyDueAgainWhoseRefundCameBack() throws InterruptedException {
+  void shouldOweAFailedRefundAgain() throws InterruptedException {
     OrderName order = house.open(1);
     paid(order, FakeStripeCard.GOOD);
     refund(order);
@@ -218,7 +218,7 @@ class StripeEventsTest {
   }
 
   @Test
-  void shouldReturnMoneyAnewWhenSomebodyAsksForIt() throws InterruptedException {
+  void shouldRetryARefundOnRequest() throws InterruptedException {
     OrderName order = house.open(1);
     paid(order, FakeStripeCard.GOOD);
     refund(order);
@@ -232,7 +232,7 @@ class StripeEventsTest {
   }
 
   @Test
-  void shouldReadWhatNoWebhookBrought() throws InterruptedException {
+  void shouldPollForChangesThatNoWebhookDelivered() throws InterruptedException {
     OrderName order = house.open(1);
     paid(order, FakeStripeCard.GOOD);
     refund(order);
@@ -266,7 +266,7 @@ class StripeEventsTest {
   }
 
   @Test
-  void shouldReturnOnlyTheRestOfWhatSomebodyReturnedInPart() throws InterruptedException {
+  void shouldRefundOnlyTheRestAfterAPartialRefund() throws InterruptedException {
     OrderName order = house.open(1);
     paid(order, FakeStripeCard.GOOD);
     fakeStripeServer.refund(order.reference(), 1500);
@@ -279,7 +279,7 @@ class StripeEventsTest {
   }
 
   @Test
-  void shouldTellOfADisputeAndLeaveThePlaces() {
+  void shouldReportADisputeAndKeepThePlaces() {
     OrderName order = house.open(1);
     paid(order, FakeStripeCard.DISPUTED);
 
@@ -299,7 +299,7 @@ class StripeEventsTest {
   }
 
   @Test
-  void shouldSayWhyADisputedPaymentCannotBeRefunded() {
+  void shouldExplainWhyADisputedPaymentCannotBeRefunded() {
     OrderName order = house.open(1);
     paid(order, FakeStripeCard.DISPUTED);
     house.submit(order, CancelOrder::new);
@@ -310,7 +310,7 @@ class StripeEventsTest {
   }
 
   @Test
-  void shouldTakeOnlyWhatIsSigned() {
+  void shouldAcceptOnlySignedEvents() {
     byte[] event = "{\"id\":\"evt_1\",\"type\":\"something.new\",\"data\":null}".getBytes(UTF_8);
 
     assertThat(node.hear("t=1,v1=00", event)).isEqualTo(400);
@@ -335,7 +335,7 @@ class StripeEventsTest {
   }
 
   @Test
-  void shouldTellBuyersWhenTheKeyWasRolledAndKeepTheirPlaces() {
+  void shouldNotifyBuyersWhenTheKeyWasRolledAndKeepTheirPlaces() {
     OrderName order = house.open(1);
     fakeStripeServer.rollSecretKey("sk_test_another");
 
