@@ -19,8 +19,8 @@ final class Coverage {
       return all == 0 ? 0 : 100.0 * reached / all;
     }
 
-    boolean isBelow(double least) {
-      return percent() < least;
+    boolean isBelow(double min) {
+      return percent() < min;
     }
 
     String text(String what) {
@@ -36,9 +36,9 @@ final class Coverage {
     System.out.printf(
         "Coverage of %s by its own tests: %s, %s%n",
         module, lines.text("lines"), branches.text("branches"));
-    double leastLines = Double.parseDouble(arguments[2]);
-    double leastBranches = Double.parseDouble(arguments[3]);
-    if (lines.isBelow(leastLines) || branches.isBelow(leastBranches)) {
+    double minLines = Double.parseDouble(arguments[2]);
+    double minBranches = Double.parseDouble(arguments[3]);
+    if (lines.isBelow(minLines) || branches.isBelow(minBranches)) {
       System.out.printf(
           "That is less than the %s %% of lines and %s %% of branches that it has to be: test what"
               + " is new (engine/core/target/site/jacoco shows what no test reaches).%n",

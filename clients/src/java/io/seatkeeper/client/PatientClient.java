@@ -27,19 +27,19 @@ import javax.net.ssl.SSLParameters;
 final class PatientClient extends HttpClient {
   private static final String KEY = "Idempotency-Key";
   private static final long FIRST_PAUSE_MILLIS = 250;
-  private static final long LONGEST_PAUSE_MILLIS = 8000;
+  private static final long MAX_PAUSE_MILLIS = 8000;
 
   private final HttpClient once;
   private final List<URI> nodes;
-  private final Duration patience;
+  private final Duration timeout;
 
   /** The node that has answered last. */
   private volatile int current;
 
-  PatientClient(HttpClient once, List<URI> nodes, Duration patience) {
+  PatientClient(HttpClient once, List<URI> nodes, Duration timeout) {
     this.once = once;
     this.nodes = nodes;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   @Override
@@ -52,13 +52,13 @@ final class PatientClient extends HttpClient {
     URI asked = request.uri();
     String target =
         asked.getRawPath() + (asked.getRawQuery() == null ? "" : "?" + asked.getRawQuery());
-    long endNanos = System.nanoTime() + patience.toNanos();
+    long endNanos = System.nanoTime() + timeout.toNanos();
     int node = current;
     for (long pauseMillis = FIRST_PAUSE_MILLIS;
         ;
-        pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS)) {
+        pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS)) {
       boolean last = System.nanoTime() - endNanos >= 0;
-      long leastMillis = 0;
+      long minMillis = 0;
       try {
         HttpResponse<T> answer =
             once.send(
@@ -71,7 +71,7 @@ final class PatientClient extends HttpClient {
           current = node;
           return answer;
         }
-        leastMillis =
+        minMillis =
             1000
                 * answer
                     .headers()
@@ -87,8 +87,7 @@ final class PatientClient extends HttpClient {
       node = (node + 1) % nodes.size();
       Thread.sleep(
           (long)
-              (Math.max(pauseMillis, leastMillis)
-                  * ThreadLocalRandom.current().nextDouble(1, 1.5)));
+              (Math.max(pauseMillis, minMillis) * ThreadLocalRandom.current().nextDouble(1, 1.5)));
     }
   }
 

@@ -28,7 +28,7 @@ public final class Seatkeeper extends ApiClient {
   }
 
   /** The same with another time after which a call is not begun again. */
-  public Seatkeeper(String key, List<URI> nodes, Duration patience) {
+  public Seatkeeper(String key, List<URI> nodes, Duration timeout) {
     if (nodes.isEmpty()) {
       throw new IllegalArgumentException("Name at least one node.");
     }
@@ -39,7 +39,7 @@ public final class Seatkeeper extends ApiClient {
                 .connectTimeout(CONNECTING)
                 .build(),
             List.copyOf(nodes),
-            patience);
+            timeout);
     updateBaseUri(nodes.get(0).resolve("/").toString().replaceFirst("/$", ""));
     setReadTimeout(ANSWERING);
     setRequestInterceptor(request -> request.setHeader("Authorization", "Bearer " + key));

@@ -94,8 +94,8 @@ final class BenchmarkEngine {
    */
   Outcome applyOrFail(Command command) {
     Outcome outcome = apply(Request.unkeyed(command)).outcome();
-    if (outcome instanceof Outcome.Refused refused) {
-      throw new IllegalStateException(refused.explanation());
+    if (outcome instanceof Outcome.Rejected rejected) {
+      throw new IllegalStateException(rejected.explanation());
     }
     return outcome;
   }

@@ -50,7 +50,8 @@ public final class IdempotencyCacheBenchmark {
   }
 
   private void run(int outcomes) {
-    benchmarkEngine.applyOrFail(new Command.SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
+    benchmarkEngine.applyOrFail(
+        new Command.SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION));
     benchmarkEngine.applyOrFail(new Command.ConfigureShard(outcomes, 86_400_000));
     measureHolds(0, TOKENS);
     long before = BenchmarkEngine.usedBytes();

@@ -36,7 +36,8 @@ public final class StateGrowthBenchmark {
   private StateGrowthBenchmark(int events) {
     this.events = events;
     this.benchmarkEngine = new BenchmarkEngine(events, VENUE_SEATS);
-    benchmarkEngine.applyOrFail(new Command.SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
+    benchmarkEngine.applyOrFail(
+        new Command.SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION));
   }
 
   public static void main(String[] arguments) {

@@ -50,7 +50,7 @@ public class WaitingListBenchmark {
   public void sellOut() {
     engine = new BenchmarkEngine(1, SEATS);
     int event = engine.event(0);
-    engine.applyOrFail(new Command.SwitchBehaviour(VersionedFeature.RESALE.sinceVersion()));
+    engine.applyOrFail(new Command.SwitchFeatureVersion(VersionedFeature.RESALE.sinceVersion()));
     for (int first = 0; first < SEATS; first += AT_ONCE) {
       Selection seats = Selection.of(event, IntStream.range(first, first + AT_ONCE).toArray());
       engine.applyOrFail(

@@ -102,7 +102,7 @@ public final class CommandLineFactory {
     @Override
     public String[] getVersion() {
       NodeBuildInfo build = NodeBuildInfo.current();
-      return ProgramClasspath.versionLines(build.version(), build.behaviour());
+      return ProgramClasspath.versionLines(build.version(), build.featureVersion());
     }
   }
 }

@@ -93,7 +93,7 @@ class CellCommandsTest {
     assertThat(output("behaviour", "--config", config("eu", 0)))
         .contains(
             "only to the cell eu",
-            "us: build %s, feature version %d.".formatted(build.version(), build.behaviour()));
+            "us: build %s, feature version %d.".formatted(build.version(), build.featureVersion()));
   }
 
   @Test

@@ -93,14 +93,14 @@ class CommandLineFactoryTest {
         "cluster --shards 0",
         "cluster --port 0"
       })
-  void shouldRefuseAWrongCallInOneLine(String arguments) {
+  void shouldRejectAWrongCallInOneLine(String arguments) {
     assertThat(run(arguments)).isEqualTo(ExitCode.USAGE);
     assertThat(errors.toString()).startsWith("seatkeeper: ").doesNotContain("\tat ");
     assertThat(errors.toString().lines().filter(line -> !line.startsWith("Try "))).hasSize(1);
   }
 
   @Test
-  void shouldRefuseABackupWhileAGroupMoves(@TempDir Path folder) throws IOException {
+  void shouldRejectABackupWhileAGroupMoves(@TempDir Path folder) throws IOException {
     String address = "127.0.0.1:" + FreePort.any();
     Path yaml =
         Files.writeString(

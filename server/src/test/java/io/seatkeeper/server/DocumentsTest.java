@@ -61,19 +61,19 @@ class DocumentsTest {
   @ParameterizedTest
   @MethodSource("documents")
   void shouldNameOnlyExistingCommands(Path document) throws IOException {
-    List<String> refused = new ArrayList<>();
+    List<String> rejected = new ArrayList<>();
     for (String command : commands(document)) {
       List<String> words = words(command);
       if (PROGRAM.contains(words.getFirst()) && !command.contains("…")) {
         try {
           CommandLineFactory.seatkeeper().parseArgs(words.stream().skip(1).toArray(String[]::new));
         } catch (ParameterException e) {
-          refused.add(command + ": " + e.getMessage());
+          rejected.add(command + ": " + e.getMessage());
         }
       }
     }
 
-    assertThat(refused).isEmpty();
+    assertThat(rejected).isEmpty();
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.metrics.CommandLabels;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.translations.PageTexts;
 import io.seatkeeper.testsupport.GeneratedFiles;
@@ -94,15 +95,15 @@ class PublicNamesTest {
     List<String> names =
         new ArrayList<>(
             found(ROOT.resolve("docs/operators/monitoring.md"), "(?m)^\\| `(seatkeeper_\\w+)`"));
-    concreteTypes(Command.class).forEach(name -> names.add("command=" + name));
-    concreteTypes(ShardException.class).forEach(name -> names.add("outcome=" + name));
+    concreteTypes(Command.class).forEach(type -> names.add("command=" + CommandLabels.of(type)));
+    concreteTypes(ShardException.class)
+        .forEach(type -> names.add("outcome=" + type.getSimpleName()));
 
     assertKept("metrics", names);
   }
 
-  private static Stream<String> concreteTypes(Class<?> type) {
-    Stream<String> own =
-        Modifier.isAbstract(type.getModifiers()) ? Stream.of() : Stream.of(type.getSimpleName());
+  private static Stream<Class<?>> concreteTypes(Class<?> type) {
+    Stream<Class<?>> own = Modifier.isAbstract(type.getModifiers()) ? Stream.of() : Stream.of(type);
     return type.isSealed()
         ? Stream.concat(
             own, Stream.of(type.getPermittedSubclasses()).flatMap(PublicNamesTest::concreteTypes))

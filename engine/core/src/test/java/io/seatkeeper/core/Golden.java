@@ -13,13 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
  * Bytes that an earlier build wrote and every later one must read the same way, as lines of text in
- * {@code src/test/resources/golden}: one folder for each behaviour version, never edited, only
- * added to.
+ * {@code src/test/resources/golden}: one folder for each feature version, never edited, only added
+ * to.
  */
 public final class Golden {
   private static final String FOLDER = "/golden/";
@@ -55,6 +56,19 @@ public final class Golden {
   private static final List<String> UNSET =
       Stream.of(EventSettings.DEFAULT, SettingsChange.NONE).flatMap(Golden::laterFields).toList();
 
+  /** Records that were renamed, with the names that the files have for them. */
+  private static final Map<String, String> RENAMED =
+      Map.of(
+          "FeatureVersionSwitched[", "BehaviourSwitched[",
+          "CopyDocument[", "CopyPaper[",
+          "DocumentRemoved[", "PaperRemoved[",
+          "DocumentStored[", "PaperStored[",
+          "Rejected[", "Refused[",
+          "RemoveDocument[", "RemovePaper[",
+          "RenameDocument[", "RenamePaper[",
+          "StoreDocument[", "StorePaper[",
+          "SwitchFeatureVersion[", "SwitchBehaviour[");
+
   private Golden() {}
 
   private static Stream<String> laterFields(Record settings) {
@@ -62,7 +76,7 @@ public final class Golden {
     return Stream.of(text.substring(0, text.length() - 1).split("(?=, )")).skip(EARLY_SETTINGS);
   }
 
-  /** The lines of a file: of behaviour version 1, unless its name begins with another's folder. */
+  /** The lines of a file: of feature version 1, unless its name begins with another's folder. */
   public static List<String> lines(String file) {
     String path = FOLDER + (file.indexOf('/') < 0 ? "behaviour-1/" + file : file);
     try (InputStream in = Golden.class.getResourceAsStream(path)) {
@@ -103,6 +117,9 @@ public final class Golden {
    */
   public static String printable(Object object) {
     String all = object.toString();
+    for (Map.Entry<String, String> name : RENAMED.entrySet()) {
+      all = all.replace(name.getKey(), name.getValue());
+    }
     for (String unsaid : UNSAID) {
       all = all.replace(unsaid, "");
     }

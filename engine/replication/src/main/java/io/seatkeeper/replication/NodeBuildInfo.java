@@ -11,9 +11,9 @@ import java.util.Properties;
  * The build that a node runs, as reported to its peers.
  *
  * @param version its version
- * @param behaviour the newest feature version that it supports
+ * @param featureVersion the newest feature version that it supports
  */
-public record NodeBuildInfo(String version, int behaviour) {
+public record NodeBuildInfo(String version, int featureVersion) {
   /**
    * The lowest feature version at which a node serves requests: the newest of the previous release.
    * The engine keeps all earlier ones, because their logs must still replay.
@@ -24,15 +24,15 @@ public record NodeBuildInfo(String version, int behaviour) {
 
   /**
    * This program. A file {@code build.properties} that comes before its own on the class path may
-   * name another version and an older behaviour, as tests of upgrades do.
+   * name another version and an older feature version, as tests of upgrades do.
    */
   public static NodeBuildInfo current() {
     return OWN;
   }
 
   /** Whether the build reports support for a feature version. */
-  public boolean supportsVersion(int behaviourVersion) {
-    return behaviour >= behaviourVersion;
+  public boolean supportsVersion(int requiredVersion) {
+    return featureVersion >= requiredVersion;
   }
 
   private static NodeBuildInfo read(String resource) {
@@ -44,12 +44,12 @@ public record NodeBuildInfo(String version, int behaviour) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    String newest = Integer.toString(SeatEngine.NEWEST_BEHAVIOUR);
+    String newest = Integer.toString(SeatEngine.NEWEST_FEATURE_VERSION);
     return new NodeBuildInfo(
         build.getProperty("version", "unknown"),
         Math.clamp(
             Integer.parseInt(build.getProperty("behaviour", newest)),
             MINIMUM_VERSION,
-            SeatEngine.NEWEST_BEHAVIOUR));
+            SeatEngine.NEWEST_FEATURE_VERSION));
   }
 }

@@ -11,26 +11,26 @@ import org.jspecify.annotations.Nullable;
  *
  * @param dataDirectory created when missing
  * @param batching how requests become log entries
- * @param upkeep how often the node takes stock
- * @param patience how long it stands still before it ends itself
+ * @param maintenance how often the node takes stock
+ * @param stallTimeouts how long it stands still before it ends itself
  * @param cluster how it takes part in a cluster; null for a node that is alone for good
- * @param forgetMillis how old personal data that is to be forgotten gets in the log before it is
+ * @param erasureMillis how old personal data that is to be erased gets in the log before it is
  *     cleaned
  * @param scheduler runs the node's periodic tasks, and has its time source
  */
 public record NodeConfig(
     Path dataDirectory,
     Batching batching,
-    Upkeep upkeep,
-    Patience patience,
+    Maintenance maintenance,
+    StallTimeouts stallTimeouts,
     @Nullable ClusterConfig cluster,
-    long forgetMillis,
+    long erasureMillis,
     Scheduler scheduler) {
   /** The default limit on the time until erased personal data is gone from the disks. */
-  public static final long FORGET_MILLIS = Duration.ofHours(4).toMillis();
+  public static final long ERASURE_MILLIS = Duration.ofHours(4).toMillis();
 
   public NodeConfig {
-    if (forgetMillis < 1) {
+    if (erasureMillis < 1) {
       throw new IllegalArgumentException("the erasure interval must be at least 1 ms");
     }
   }
@@ -40,34 +40,43 @@ public record NodeConfig(
     return new NodeConfig(
         dataDirectory,
         Batching.DEFAULT,
-        Upkeep.DEFAULT,
-        Patience.DEFAULT,
+        Maintenance.DEFAULT,
+        StallTimeouts.DEFAULT,
         null,
-        FORGET_MILLIS,
+        ERASURE_MILLIS,
         new Scheduler(TimeSource.SYSTEM));
   }
 
   public NodeConfig withBatching(Batching other) {
-    return new NodeConfig(dataDirectory, other, upkeep, patience, cluster, forgetMillis, scheduler);
-  }
-
-  public NodeConfig withUpkeep(Upkeep other) {
     return new NodeConfig(
-        dataDirectory, batching, other, patience, cluster, forgetMillis, scheduler);
+        dataDirectory, other, maintenance, stallTimeouts, cluster, erasureMillis, scheduler);
   }
 
-  public NodeConfig withPatience(Patience other) {
-    return new NodeConfig(dataDirectory, batching, upkeep, other, cluster, forgetMillis, scheduler);
+  public NodeConfig withMaintenance(Maintenance other) {
+    return new NodeConfig(
+        dataDirectory, batching, other, stallTimeouts, cluster, erasureMillis, scheduler);
   }
 
-  public NodeConfig withForgetMillis(long other) {
-    return new NodeConfig(dataDirectory, batching, upkeep, patience, cluster, other, scheduler);
+  public NodeConfig withStallTimeouts(StallTimeouts other) {
+    return new NodeConfig(
+        dataDirectory, batching, maintenance, other, cluster, erasureMillis, scheduler);
+  }
+
+  public NodeConfig withErasureMillis(long other) {
+    return new NodeConfig(
+        dataDirectory, batching, maintenance, stallTimeouts, cluster, other, scheduler);
   }
 
   /** Returns a copy with a new scheduler that uses this time source. */
   public NodeConfig withTime(TimeSource other) {
     return new NodeConfig(
-        dataDirectory, batching, upkeep, patience, cluster, forgetMillis, new Scheduler(other));
+        dataDirectory,
+        batching,
+        maintenance,
+        stallTimeouts,
+        cluster,
+        erasureMillis,
+        new Scheduler(other));
   }
 
   public TimeSource time() {
@@ -75,12 +84,13 @@ public record NodeConfig(
   }
 
   public NodeConfig at(Path other) {
-    return new NodeConfig(other, batching, upkeep, patience, cluster, forgetMillis, scheduler);
+    return new NodeConfig(
+        other, batching, maintenance, stallTimeouts, cluster, erasureMillis, scheduler);
   }
 
   public NodeConfig inCluster(@Nullable ClusterConfig other) {
     return new NodeConfig(
-        dataDirectory, batching, upkeep, patience, other, forgetMillis, scheduler);
+        dataDirectory, batching, maintenance, stallTimeouts, other, erasureMillis, scheduler);
   }
 
   /**
@@ -123,17 +133,17 @@ public record NodeConfig(
    * @param tickMillis the longest silence in the log while deadlines exist
    * @param markerMillis how often the marker of the last durable index is renewed
    */
-  public record Upkeep(
+  public record Maintenance(
       long snapshotEntries,
       long snapshotBytes,
       long checkpointCommands,
       long checkpointMillis,
       long tickMillis,
       long markerMillis) {
-    public static final Upkeep DEFAULT =
-        new Upkeep(100_000, 64L * 1024 * 1024, 20_000, 60_000, 1000, 1000);
+    public static final Maintenance DEFAULT =
+        new Maintenance(100_000, 64L * 1024 * 1024, 20_000, 60_000, 1000, 1000);
 
-    public Upkeep {
+    public Maintenance {
       if (snapshotEntries < 1
           || snapshotBytes < 1
           || checkpointCommands < 1
@@ -160,11 +170,11 @@ public record NodeConfig(
    * @param standstillMillis while it is a follower and its leader reports being ahead
    * @param hungDiskMillis how long a leader's disk may hang before it hands its leadership over
    */
-  public record Patience(long stuckMillis, long standstillMillis, long hungDiskMillis) {
+  public record StallTimeouts(long stuckMillis, long standstillMillis, long hungDiskMillis) {
 
-    public static final Patience DEFAULT = new Patience(30_000, 300_000, 1_000);
+    public static final StallTimeouts DEFAULT = new StallTimeouts(30_000, 300_000, 1_000);
 
-    public Patience {
+    public StallTimeouts {
       if (stuckMillis < 1 || standstillMillis < 1 || hungDiskMillis < 1) {
         throw new IllegalArgumentException("stall timeouts must be at least 1");
       }

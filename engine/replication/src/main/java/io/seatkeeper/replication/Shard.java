@@ -3,7 +3,7 @@ package io.seatkeeper.replication;
 import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.ShardView;
 import java.time.Duration;
@@ -155,7 +155,7 @@ public interface Shard {
    * Checks a change of an event's description against this node's state. Returns the rejection, or
    * null. May block.
    */
-  default @Nullable Refused findRejection(Command command) {
+  default @Nullable Rejected findRejection(Command command) {
     return null;
   }
 

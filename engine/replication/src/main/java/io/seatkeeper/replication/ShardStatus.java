@@ -16,7 +16,7 @@ package io.seatkeeper.replication;
  * @param entriesInFlight entries handed to the log and not applied yet
  * @param entriesSubmitted entries submitted since the node started
  * @param commandsSubmitted commands in them
- * @param commandsRefused requests refused because too much was waiting
+ * @param commandsRejected requests rejected because too much was waiting
  * @param snapshotIndex the log index of the newest snapshot that is safely on disk; 0 for none
  * @param durableIndex the log index the directory's marker vouches for
  * @param retryMemoryUse how much of the memory for the answers to retries is taken by those that
@@ -37,7 +37,7 @@ public record ShardStatus(
     int entriesInFlight,
     long entriesSubmitted,
     long commandsSubmitted,
-    long commandsRefused,
+    long commandsRejected,
     long snapshotIndex,
     long durableIndex,
     double retryMemoryUse,

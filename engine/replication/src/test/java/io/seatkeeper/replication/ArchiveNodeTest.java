@@ -8,13 +8,13 @@ import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.ArchiveCommand.Drop;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.SetSaleState;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.PaperStored;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.DocumentStored;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader.AuditQuery;
@@ -78,7 +78,7 @@ final class ArchiveNodeTest {
       ArchivedShow.done(node, new SetSaleState(show.event(), SaleState.CLOSED));
 
       assertThat(Nodes.submit(node, Request.unkeyed(command)).outcome())
-          .isEqualTo(new Refused(Rejection.NOT_ARCHIVABLE, "group/show"));
+          .isEqualTo(new Rejected(Rejection.NOT_ARCHIVABLE, "group/show"));
     }
   }
 
@@ -164,15 +164,15 @@ final class ArchiveNodeTest {
 
       assertThat(replies)
           .allSatisfy(
-              reply -> assertThat(Nodes.get(reply).outcome()).isInstanceOf(PaperStored.class));
-      // Each is refused at most once; then come two chunks, and perhaps a tick.
+              reply -> assertThat(Nodes.get(reply).outcome()).isInstanceOf(DocumentStored.class));
+      // Each is rejected at most once; then come two chunks, and perhaps a tick.
       assertThat(node.shard().read(ShardView::position) - before).isBetween(23L, 50L);
     }
   }
 
   private static Request store(String name, int bytes) {
     return Request.unkeyed(
-        new StorePaper("arena", "picture/" + name, StorePaper.ANY_REVISION, noise(bytes)));
+        new StoreDocument("arena", "picture/" + name, StoreDocument.ANY_REVISION, noise(bytes)));
   }
 
   private static Bytes noise(int length) {

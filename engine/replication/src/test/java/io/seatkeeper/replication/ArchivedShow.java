@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.SetPrices;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
@@ -46,7 +46,7 @@ record ArchivedShow(int event, List<OrderView> orders) {
    */
   static ArchivedShow sell(Node node, int orders) {
     int event = Hall.putOnSale(node, orders + 1);
-    done(node, new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
+    done(node, new SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION));
     done(node, new SetPrices(event, PRICES));
     long deadline = node.shard().logMillis() + 600_000;
     for (int seat = 0; seat < orders; seat++) {

@@ -50,10 +50,10 @@ class BackpressureTest {
         taken.add(node.shard().submit(book("o" + order)));
       }
 
-      refused(node.shard().submit(book("too-much")), ShardOverloadedException.class)
+      rejected(node.shard().submit(book("too-much")), ShardOverloadedException.class)
           .extracting(ShardOverloadedException::retryAfterMillis)
           .isEqualTo(1000L);
-      assertThat(node.shard().status().commandsRefused()).isEqualTo(1);
+      assertThat(node.shard().status().commandsRejected()).isEqualTo(1);
       LedgerState.gate.countDown();
       taken.forEach(Nodes::get);
       assertThat(orders(node)).hasSize(QUEUE).doesNotContainKey("too-much");
@@ -85,7 +85,7 @@ class BackpressureTest {
         taken.add(node.shard().submit(book(large + order)));
       }
 
-      refused(node.shard().submit(book(large)), ShardOverloadedException.class);
+      rejected(node.shard().submit(book(large)), ShardOverloadedException.class);
       assertThat(node.shard().status().queuedBytes()).isLessThanOrEqualTo(4096);
       LedgerState.gate.countDown();
       Nodes.get(first);
@@ -94,9 +94,9 @@ class BackpressureTest {
   }
 
   @Test
-  void shouldRefuseACommandThatFitsIntoNoEntry() {
+  void shouldRejectACommandThatFitsIntoNoEntry() {
     try (Node node = open(bounded(QUEUE, 1 << 20, 10_000))) {
-      refused(node.shard().submit(book("x".repeat(5000))), CommandTooLargeException.class);
+      rejected(node.shard().submit(book("x".repeat(5000))), CommandTooLargeException.class);
 
       submit(node, book("small"));
     }
@@ -112,8 +112,8 @@ class BackpressureTest {
 
       time.advance(Duration.ofMinutes(11));
 
-      refused(inFlight, OutcomeUnknownException.class);
-      refused(waiting, ShardOverloadedException.class);
+      rejected(inFlight, OutcomeUnknownException.class);
+      rejected(waiting, ShardOverloadedException.class);
       LedgerState.gate.countDown();
       Nodes.await("the log goes on", () -> node.shard().status().entriesInFlight() == 0);
       submit(node, book("afterwards"));
@@ -129,7 +129,7 @@ class BackpressureTest {
     CompletableFuture<Reply> waiting = node.shard().submit(book("queued"));
     Thread closing = Thread.startVirtualThread(node::close);
 
-    refused(waiting, ShardUnavailableException.class);
+    rejected(waiting, ShardUnavailableException.class);
     LedgerState.gate.countDown();
 
     assertThat(Nodes.get(inFlight).repeated()).isFalse();
@@ -141,13 +141,13 @@ class BackpressureTest {
         .withBatching(new Batching(commands, Math.max(bytes, 4096), 4096, 1, answerMillis));
   }
 
-  private static <T extends ShardException> ObjectAssert<T> refused(
-      CompletableFuture<Reply> reply, Class<T> refusal) {
+  private static <T extends ShardException> ObjectAssert<T> rejected(
+      CompletableFuture<Reply> reply, Class<T> rejection) {
     return assertThat(reply)
         .failsWithin(Duration.ofSeconds(Nodes.TIMEOUT_SECONDS))
         .withThrowableOfType(ExecutionException.class)
         .havingCause()
-        .isInstanceOf(refusal)
-        .asInstanceOf(type(refusal));
+        .isInstanceOf(rejection)
+        .asInstanceOf(type(rejection));
   }
 }

@@ -83,7 +83,7 @@ class CausalTokenTest {
   }
 
   @Test
-  void shouldRefuseATokenOfAnotherHistory() {
+  void shouldRejectATokenOfAnotherHistory() {
     try (Node node = Nodes.open(directory)) {
       ShardStatus status = node.shard().status();
       CausalToken foreign = new CausalToken(status.incarnation() + 1, status.group(), 1, 0);

@@ -4,8 +4,8 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.NodeConfig.Batching;
-import io.seatkeeper.replication.NodeConfig.Patience;
-import io.seatkeeper.replication.NodeConfig.Upkeep;
+import io.seatkeeper.replication.NodeConfig.Maintenance;
+import io.seatkeeper.replication.NodeConfig.StallTimeouts;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.MembershipStep;
 import io.seatkeeper.replication.node.Node;
@@ -56,13 +56,15 @@ public final class Cluster implements AutoCloseable {
   private final Path root;
   private final int shards;
   private final ReplicatedState.Factory states;
-  private final Upkeep upkeep;
-  private long forgetMillis = NodeConfig.FORGET_MILLIS;
+  private final Maintenance maintenance;
+  private long erasureMillis = NodeConfig.ERASURE_MILLIS;
   private TimeSource time = TimeSource.SYSTEM;
   private boolean stable;
-  private Patience patience =
-      new Patience(
-          Patience.DEFAULT.stuckMillis(), Patience.DEFAULT.standstillMillis(), STABLE_MILLIS);
+  private StallTimeouts stallTimeouts =
+      new StallTimeouts(
+          StallTimeouts.DEFAULT.stuckMillis(),
+          StallTimeouts.DEFAULT.standstillMillis(),
+          STABLE_MILLIS);
   private Shaping shaping = (_, usual) -> usual;
   private final List<String> addresses = new ArrayList<>();
   private final Map<Integer, Node> running = new ConcurrentSkipListMap<>();
@@ -76,14 +78,15 @@ public final class Cluster implements AutoCloseable {
 
   /** Nodes over ledgers, none of them begun. */
   Cluster(Path root, int nodes, int shards) {
-    this(root, nodes, shards, LedgerState.FACTORY, Nodes.RARE_UPKEEP);
+    this(root, nodes, shards, LedgerState.FACTORY, Nodes.RARE_MAINTENANCE);
   }
 
-  private Cluster(Path root, int nodes, int shards, ReplicatedState.Factory states, Upkeep upkeep) {
+  private Cluster(
+      Path root, int nodes, int shards, ReplicatedState.Factory states, Maintenance maintenance) {
     this.root = root;
     this.shards = shards;
     this.states = states;
-    this.upkeep = upkeep;
+    this.maintenance = maintenance;
     for (int node = 0; node < nodes; node++) {
       addresses.add("127.0.0.1:" + FreePort.any());
     }
@@ -108,7 +111,7 @@ public final class Cluster implements AutoCloseable {
 
   /** The same with the production watchdog: a leader whose disk hangs for a second hands over. */
   Cluster watchingDisks() {
-    patience = Patience.DEFAULT;
+    stallTimeouts = StallTimeouts.DEFAULT;
     return this;
   }
 
@@ -140,28 +143,31 @@ public final class Cluster implements AutoCloseable {
 
   /** Nodes that sell seats in several shards, none of them begun. */
   static Cluster sellingSeats(Path root, int nodes, int shards, int snapshotEntries) {
-    Upkeep upkeep = new Upkeep(snapshotEntries, 1L << 40, 1_000_000, 1_000_000, 1000, 100);
-    return new Cluster(root, nodes, shards, SeatEngineStateMachine.FACTORY, upkeep);
+    Maintenance maintenance =
+        new Maintenance(snapshotEntries, 1L << 40, 1_000_000, 1_000_000, 1000, 100);
+    return new Cluster(root, nodes, shards, SeatEngineStateMachine.FACTORY, maintenance);
   }
 
   /** Nodes that sell seats and soon clean their disks of personal data, none of them begun. */
-  static Cluster forgetting(Path root, int nodes, long forgetMillis) {
+  static Cluster forgetting(Path root, int nodes, long erasureMillis) {
     Cluster cluster =
-        new Cluster(root, nodes, 1, SeatEngineStateMachine.FACTORY, Nodes.RARE_UPKEEP);
-    cluster.forgetMillis = forgetMillis;
+        new Cluster(root, nodes, 1, SeatEngineStateMachine.FACTORY, Nodes.RARE_MAINTENANCE);
+    cluster.erasureMillis = erasureMillis;
     return cluster;
   }
 
   /** A cluster of so many nodes over ledgers that take a snapshot after some entries. */
   public static Cluster ofLedgers(Path root, int nodes, int snapshotEntries) {
-    Upkeep upkeep = new Upkeep(snapshotEntries, 1L << 40, 1_000_000, 1_000_000, 1000, 100);
-    return new Cluster(root, nodes, 1, LedgerState.FACTORY, upkeep).begun();
+    Maintenance maintenance =
+        new Maintenance(snapshotEntries, 1L << 40, 1_000_000, 1_000_000, 1000, 100);
+    return new Cluster(root, nodes, 1, LedgerState.FACTORY, maintenance).begun();
   }
 
   /** A cluster that sells seats and goes on from a backup; one node of it runs. */
   static Cluster restored(Path root, int nodes, Path backup) throws IOException {
     Cluster cluster =
-        new Cluster(root, nodes, 1, SeatEngineStateMachine.FACTORY, Nodes.RARE_UPKEEP).stable();
+        new Cluster(root, nodes, 1, SeatEngineStateMachine.FACTORY, Nodes.RARE_MAINTENANCE)
+            .stable();
     try (ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
       setup.restore(backup);
     }
@@ -188,10 +194,10 @@ public final class Cluster implements AutoCloseable {
     }
     return NodeConfig.in(root.resolve("n" + (node + 1)))
         .withBatching(stable ? PATIENT_BATCHING : Batching.DEFAULT)
-        .withUpkeep(upkeep)
+        .withMaintenance(maintenance)
         .inCluster(shaped)
-        .withForgetMillis(forgetMillis)
-        .withPatience(patience)
+        .withErasureMillis(erasureMillis)
+        .withStallTimeouts(stallTimeouts)
         .withTime(time);
   }
 

@@ -17,7 +17,7 @@ import io.seatkeeper.replication.cluster.ClusterBackup;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.peer.PeerChannels;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,9 +59,10 @@ final class ClusterCopyTest {
 
       assertThat(caughtUp.shard().status().snapshotIndex()).isGreaterThan(100);
       cluster.settled("main", ShardView::stateHash);
-      // What was applied is written into the trail a moment later.
-      Nodes.await("its trail is whole", () -> Sale.trail(caughtUp, event).size() == 201);
-      assertThat(Sale.trail(caughtUp, event)).isEqualTo(Sale.trail(cluster.node(leader), event));
+      // What was applied is written into the audit log a moment later.
+      Nodes.await("its trail is whole", () -> Sale.auditLog(caughtUp, event).size() == 201);
+      assertThat(Sale.auditLog(caughtUp, event))
+          .isEqualTo(Sale.auditLog(cluster.node(leader), event));
       Sale.sell(caughtUp, event, 200, 210);
       cluster.settled("main", ShardView::stateHash);
       assertThat(cluster.broken()).isEmpty();
@@ -72,7 +73,7 @@ final class ClusterCopyTest {
   void shouldContinueFromABackupInAnotherCluster() throws IOException {
     Path backup = root.resolve("backup");
     long content;
-    List<AuditRecord> trail;
+    List<AuditRecord> auditLog;
     int event;
     CausalToken before;
     try (Cluster cluster = Cluster.stableOfSeats(root.resolve("old"), 1, 20)) {
@@ -82,14 +83,14 @@ final class ClusterCopyTest {
         setup.backup(backup);
       }
       content = cluster.node(0).shard().read(ShardView::contentHash);
-      trail = Sale.trail(cluster.node(0), event);
+      auditLog = Sale.auditLog(cluster.node(0), event);
       before = cluster.node(0).shard().status().token();
     }
 
     try (Cluster restored = Cluster.restored(root.resolve("new"), 2, backup)) {
       Node node = restored.node(0);
       assertThat(node.shard().<Long>read(ShardView::contentHash)).isEqualTo(content);
-      assertThat(Sale.trail(node, event)).isEqualTo(trail);
+      assertThat(Sale.auditLog(node, event)).isEqualTo(auditLog);
       assertThat(node.shard().await(before, Duration.ZERO))
           .as("a token of the old history")
           .failsWithin(Duration.ofSeconds(60))
@@ -99,13 +100,13 @@ final class ClusterCopyTest {
       restored.join(1);
       Sale.sell(restored.node(1), event, 60, 70);
       restored.settled("main", ShardView::stateHash);
-      assertThat(Sale.trail(restored.node(1), event)).hasSize(71);
+      assertThat(Sale.auditLog(restored.node(1), event)).hasSize(71);
       assertThat(restored.broken()).isEmpty();
     }
   }
 
   @Test
-  void shouldRefuseNodesOfTheClusterFromBeforeARestore() throws IOException {
+  void shouldRejectNodesOfTheClusterFromBeforeARestore() throws IOException {
     Path backup = root.resolve("backup");
     try (Cluster cluster = Cluster.stableOfSeats(root, 2, 20)) {
       try (ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
@@ -127,14 +128,14 @@ final class ClusterCopyTest {
   }
 
   @Test
-  void shouldRefuseABackupWhileAGroupMoves() {
+  void shouldRejectABackupWhileAGroupMoves() {
     try (Cluster cluster = Cluster.stableOfSeats(root, 1, 1_000);
         ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
       Node node = cluster.node(0);
       Nodes.submit(node, Request.unkeyed(new PlaceGroup("opera", "s1")));
       Nodes.submit(node, Request.unkeyed(new BeginMove("opera", "s2")));
 
-      assertThatExceptionOfType(PeerRefusedException.class)
+      assertThatExceptionOfType(PeerRejectedException.class)
           .isThrownBy(() -> setup.backup(root.resolve("backup")))
           .withMessageContaining("Group opera is moving");
       assertThat(Files.exists(root.resolve("backup").resolve("manifest"))).isFalse();
@@ -147,7 +148,7 @@ final class ClusterCopyTest {
     List<ShardPlacementView> after = List.of(new ShardPlacementView("opera", "s1", 1, null, 0, 2));
     Iterator<List<ShardPlacementView>> asked = List.of(before, after).iterator();
 
-    assertRefused(asked, "Group opera is moving");
+    assertRejected(asked, "Group opera is moving");
   }
 
   @Test
@@ -156,17 +157,17 @@ final class ClusterCopyTest {
     Iterator<List<ShardPlacementView>> asked =
         List.of(List.<ShardPlacementView>of(), after).iterator();
 
-    assertRefused(asked, "Group opera is moving");
+    assertRejected(asked, "Group opera is moving");
   }
 
-  private void assertRefused(Iterator<List<ShardPlacementView>> placements, String words) {
+  private void assertRejected(Iterator<List<ShardPlacementView>> placements, String words) {
     Path backup = root.resolve("backup");
     try (Cluster cluster = Cluster.stableOf(root.resolve("old"), 1, 2);
         ClusterSetup setup = new ClusterSetup(cluster.config(0));
         PeerChannels peers = new PeerChannels(null)) {
-      // A shard without a leader would be another reason to refuse.
+      // A shard without a leader would be another reason to reject.
       List.of("main", "s1").forEach(cluster::leader);
-      assertThatExceptionOfType(PeerRefusedException.class)
+      assertThatExceptionOfType(PeerRejectedException.class)
           .isThrownBy(
               () ->
                   ClusterBackup.copy(
@@ -181,7 +182,7 @@ final class ClusterCopyTest {
   }
 
   @Test
-  void shouldRefuseADamagedOrMixedBackup() throws IOException {
+  void shouldRejectADamagedOrMixedBackup() throws IOException {
     Path backup = root.resolve("backup");
     Path other = root.resolve("other");
     try (Cluster cluster = Cluster.stableOf(root.resolve("old"), 1, 2);
@@ -198,17 +199,17 @@ final class ClusterCopyTest {
         other.resolve("s1").resolve("snapshot"),
         snapshot,
         java.nio.file.StandardCopyOption.REPLACE_EXISTING);
-    assertRefused(backup, "damaged or mixed");
+    assertRejected(backup, "damaged or mixed");
     bytes[bytes.length / 2] ^= 1;
     Files.write(snapshot, bytes);
-    assertRefused(backup, "damaged or mixed");
+    assertRejected(backup, "damaged or mixed");
     Files.delete(snapshot);
-    assertRefused(backup, "is missing");
+    assertRejected(backup, "is missing");
     Files.delete(backup.resolve("manifest"));
-    assertRefused(backup, "no manifest");
+    assertRejected(backup, "no manifest");
   }
 
-  private void assertRefused(Path backup, String words) {
+  private void assertRejected(Path backup, String words) {
     Cluster empty = new Cluster(root.resolve("empty"), 1, 1);
     try (ClusterSetup setup = new ClusterSetup(empty.config(0))) {
       assertThatExceptionOfType(StorageException.class)

@@ -79,7 +79,7 @@ final class ConcurrentJoinTest {
               .text(new UUID(1, 1).toString())
               .text(address(cluster, 2))
               .bool(false)
-              .number(NodeBuildInfo.current().behaviour())
+              .number(NodeBuildInfo.current().featureVersion())
               .toBytes();
 
       CompletableFuture<byte[]> admission =

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.state.ShardView;
@@ -42,7 +42,8 @@ final class CopiedPeopleTest {
     try (Cluster cluster = Cluster.forgetting(root.resolve("cluster"), 1, 2_000)) {
       Node node = cluster.found();
       Hall.putOnSale(node, 2);
-      Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
+      Nodes.submit(
+          node, Request.unkeyed(new SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION)));
       Nodes.await("people are kept", node.personalData()::isOpen);
       try (ContinuousBackup backup =
           ContinuousBackup.start(
@@ -76,7 +77,8 @@ final class CopiedPeopleTest {
     try (Cluster cluster = Cluster.forgetting(root.resolve("cluster"), 1, 2_000)) {
       Node node = cluster.found();
       Hall.putOnSale(node, 2);
-      Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
+      Nodes.submit(
+          node, Request.unkeyed(new SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION)));
       Nodes.await("people are kept", node.personalData()::isOpen);
       BackupSettings settings = new BackupSettings(folder, 50, BackupSettings.KEEP_MILLIS);
       try (ContinuousBackup first = ContinuousBackup.start(node, settings, "n1")) {
@@ -103,7 +105,8 @@ final class CopiedPeopleTest {
     try (Cluster cluster = Cluster.forgetting(root.resolve("cluster"), 1, 2_000)) {
       Node node = cluster.found();
       Hall.putOnSale(node, 2);
-      Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
+      Nodes.submit(
+          node, Request.unkeyed(new SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION)));
       Nodes.await("people are kept", node.personalData()::isOpen);
       try (ContinuousBackup _ = ContinuousBackup.start(node, settings, "n1")) {
         change(node, keep("K7", ADA), keep("K8", BOB));

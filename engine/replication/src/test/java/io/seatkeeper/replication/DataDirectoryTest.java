@@ -53,9 +53,9 @@ class DataDirectoryTest {
   }
 
   @Test
-  void shouldRefuseADirectoryThatIsInUse() {
+  void shouldRejectADirectoryThatIsInUse() {
     try (Node node = open(directory)) {
-      refused()
+      rejected()
           .withMessageContaining("used by another process (" + ProcessHandle.current().pid())
           .withMessageContaining("Stop it");
       assertThat(orders(node)).containsOnlyKeys("a");
@@ -63,7 +63,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void shouldRefuseAnEmptiedDirectoryThatKeptItsIdentity() throws IOException {
+  void shouldRejectAnEmptiedDirectoryThatKeptItsIdentity() throws IOException {
     try (Stream<Path> entries = Files.list(directory)) {
       for (Path entry : entries.toList()) {
         if (!entry.endsWith("node.id")) {
@@ -72,39 +72,39 @@ class DataDirectoryTest {
       }
     }
 
-    refused()
+    rejected()
         .withMessageContaining("node.id says that this directory was node")
         .withMessageContaining("its log is gone");
   }
 
   @Test
-  void shouldRefuseADirectoryWhoseLogIsGone() throws IOException {
+  void shouldRejectADirectoryWhoseLogIsGone() throws IOException {
     DurableFiles.deleteTree(directory.resolve("raft"));
 
-    refused().withMessageContaining("raft is missing or empty");
+    rejected().withMessageContaining("raft is missing or empty");
   }
 
   @Test
-  void shouldRefuseALogOfAnotherCluster() throws IOException {
+  void shouldRejectALogOfAnotherCluster() throws IOException {
     Path group = Nodes.files(directory, "raft-meta").getFirst().resolve("../..").normalize();
     Files.move(group, group.resolveSibling("00000000-0000-0000-0000-000000000001"));
 
-    refused().withMessageContaining("older or shorter than its marker");
+    rejected().withMessageContaining("older or shorter than its marker");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"marker", "node.id", "version"})
-  void shouldRefuseADirectoryThatLacksAFile(String name) throws IOException {
+  void shouldRejectADirectoryThatLacksAFile(String name) throws IOException {
     Files.delete(directory.resolve(name));
 
-    refused().withMessageContaining(directory.resolve(name) + " is missing");
+    rejected().withMessageContaining(directory.resolve(name) + " is missing");
   }
 
   @Test
-  void shouldRefuseADamagedIdentity() {
+  void shouldRejectADamagedIdentity() {
     Nodes.flip(directory.resolve("node.id"), 9, 1);
 
-    refused().withMessageContaining("node.id is damaged");
+    rejected().withMessageContaining("node.id is damaged");
   }
 
   @Test
@@ -113,7 +113,7 @@ class DataDirectoryTest {
     Nodes.flip(marker, 20, 4);
     Nodes.flip(marker, 4096 + 20, 4);
 
-    refused().withMessageContaining("marker is damaged at byte 0");
+    rejected().withMessageContaining("marker is damaged at byte 0");
   }
 
   @Test
@@ -129,11 +129,11 @@ class DataDirectoryTest {
   void shouldRejectAnUnknownFormat() throws IOException {
     Files.writeString(directory.resolve("version"), "7\n");
 
-    refused().withMessageContaining("format 7").withMessageContaining("Start the build");
+    rejected().withMessageContaining("format 7").withMessageContaining("Start the build");
   }
 
   @Test
-  void shouldRefuseAnOlderLogThanItsMarker() {
+  void shouldRejectAnOlderLogThanItsMarker() {
     Path older = temporary.resolve("older");
     Nodes.crashImage(directory, older);
     try (Node node = open(directory)) {
@@ -142,12 +142,12 @@ class DataDirectoryTest {
     replace(directory.resolve("raft"), older.resolve("raft"));
     replace(directory.resolve("snapshots"), older.resolve("snapshots"));
 
-    refused().withMessageContaining("older or shorter than its marker");
+    rejected().withMessageContaining("older or shorter than its marker");
   }
 
   /** A log may end before a snapshot that was fetched, but not before what was promised since. */
   @Test
-  void shouldRefuseAnOlderLogThanItsMarkerAlsoBehindAFetchedSnapshot() throws IOException {
+  void shouldRejectAnOlderLogThanItsMarkerAlsoBehindAFetchedSnapshot() throws IOException {
     Path older = Nodes.crashImage(directory, temporary.resolve("older"));
     try (Node node = open(directory)) {
       submit(node, book("b"));
@@ -199,7 +199,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void shouldRefuseALogWithoutTheSnapshotsItNeeds() throws IOException {
+  void shouldRejectALogWithoutTheSnapshotsItNeeds() throws IOException {
     try (Node node = open(directory)) {
       Nodes.bookAll(node, "later-", 5);
     }
@@ -209,7 +209,7 @@ class DataDirectoryTest {
       Files.delete(first);
     }
 
-    refused().withMessageContaining("begins at index 2, but there is no snapshot");
+    rejected().withMessageContaining("begins at index 2, but there is no snapshot");
   }
 
   @Test
@@ -313,7 +313,7 @@ class DataDirectoryTest {
     Nodes.crashImage(source, target);
   }
 
-  private ThrowableAssertAlternative<NodeStartException> refused() {
+  private ThrowableAssertAlternative<NodeStartException> rejected() {
     return assertThatExceptionOfType(NodeStartException.class)
         .isThrownBy(() -> open(directory))
         .satisfies(failure -> assertThat(failure.getMessage()).doesNotContain("\n"));

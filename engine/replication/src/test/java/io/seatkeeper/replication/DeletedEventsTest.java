@@ -11,7 +11,7 @@ import io.seatkeeper.core.command.Command.ForgetEvent;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.SetPrices;
 import io.seatkeeper.core.command.Command.SetSaleState;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Orders of forgotten events are where the trails are: on every node and in backups. */
+/** Orders of forgotten events are where the audit logs are: on every node and in backups. */
 @Timeout(180)
 @Tag("integration")
 final class DeletedEventsTest {
@@ -78,7 +78,7 @@ final class DeletedEventsTest {
 
   private static int sellAndDelete(Node node) {
     int event = Hall.putOnSale(node, SEATS);
-    done(node, new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
+    done(node, new SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION));
     done(node, new SetPrices(event, PRICES));
     long deadline = node.shard().logMillis() + 60_000;
     done(

@@ -5,7 +5,7 @@ import static io.seatkeeper.replication.Nodes.orders;
 import static io.seatkeeper.replication.Nodes.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.replication.NodeConfig.Upkeep;
+import io.seatkeeper.replication.NodeConfig.Maintenance;
 import io.seatkeeper.replication.node.Node;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class FailingDiskTest {
   private static final int MAX_COMMANDS = 400;
-  private static final Upkeep SNAPSHOTS = new Upkeep(20, 1L << 40, 1_000_000, 1_000_000, 1000, 100);
+  private static final Maintenance SNAPSHOTS =
+      new Maintenance(20, 1L << 40, 1_000_000, 1_000_000, 1000, 100);
 
   @TempDir Path temporary;
 
@@ -90,7 +91,7 @@ class FailingDiskTest {
 
   private Node open() {
     return Node.open(
-        Nodes.config(data).withUpkeep(SNAPSHOTS),
+        Nodes.config(data).withMaintenance(SNAPSHOTS),
         (stop, cause) -> lines.add(stop.line()),
         LedgerState.FACTORY);
   }

@@ -11,7 +11,7 @@ import io.seatkeeper.core.command.Command.StoreChartChunk;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.replication.NodeConfig.Upkeep;
+import io.seatkeeper.replication.NodeConfig.Maintenance;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.ContinuousBackup;
 import io.seatkeeper.replication.backup.PointInTimeRestore;
@@ -51,7 +51,8 @@ final class FollowingBackupTest {
   private static final int SEATS = 300;
 
   /** A snapshot now and then, so that moments lie before, between and after them. */
-  private static final Upkeep UPKEEP = new Upkeep(70, 1L << 40, 40, 1_000_000, 1000, 100);
+  private static final Maintenance MAINTENANCE =
+      new Maintenance(70, 1L << 40, 40, 1_000_000, 1000, 100);
 
   @TempDir private Path root;
   private Path folder;
@@ -372,7 +373,7 @@ final class FollowingBackupTest {
 
   private Node open(String name) {
     return Node.open(
-        NodeConfig.in(root.resolve(name)).withUpkeep(UPKEEP),
+        NodeConfig.in(root.resolve(name)).withMaintenance(MAINTENANCE),
         (stop, cause) -> {
           throw new AssertionError(stop.line(), cause);
         });

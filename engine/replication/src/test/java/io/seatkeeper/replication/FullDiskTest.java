@@ -10,7 +10,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.replication.AuditReader.AuditQuery;
-import io.seatkeeper.replication.NodeConfig.Upkeep;
+import io.seatkeeper.replication.NodeConfig.Maintenance;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.DurableFiles;
 import java.io.IOException;
@@ -40,7 +40,8 @@ class FullDiskTest {
   private static final long DISK = 16L * 1024 * 1024;
   private static final int ENOUGH_FOR_THE_LOG = 259;
   private static final int MAX_COMMANDS = 2_000;
-  private static final Upkeep SNAPSHOTS = new Upkeep(50, 1L << 40, 1_000_000, 1_000_000, 1000, 100);
+  private static final Maintenance SNAPSHOTS =
+      new Maintenance(50, 1L << 40, 1_000_000, 1_000_000, 1000, 100);
 
   @TempDir Path temporary;
 
@@ -66,7 +67,7 @@ class FullDiskTest {
       this.complaint = complaint;
     }
 
-    /** A request that changes nothing, and leaves no trail: only the log grows. */
+    /** A request that changes nothing, and leaves no audit entry: only the log grows. */
     private Request filling(int token) {
       String buyer = "b".repeat(this == LOG ? 60_000 : 1);
       return Request.unkeyed(new EndToken(new TokenLease(token + 1, "arena", 1, buyer)));
@@ -78,7 +79,7 @@ class FullDiskTest {
   void shouldReportAFullDiskOnceAndLoseNothing(Writer writer, int pages) throws Exception {
     Map<String, Long> acknowledged = new TreeMap<>();
     NodeConfig config = Nodes.config(data);
-    try (Node node = open(writer == Writer.SNAPSHOT ? config.withUpkeep(SNAPSHOTS) : config)) {
+    try (Node node = open(writer == Writer.SNAPSHOT ? config.withMaintenance(SNAPSHOTS) : config)) {
       acknowledged.put("early", submit(node, book("early")).index());
       disk.leave((long) pages * TinyDisk.PAGE);
       for (int command = 0; command < MAX_COMMANDS && lines.isEmpty(); command++) {
@@ -104,7 +105,7 @@ class FullDiskTest {
   void shouldStartOnceThereIsRoom(int pages) throws Exception {
     disk.leave((long) pages * TinyDisk.PAGE);
 
-    assertThat(refusal())
+    assertThat(rejection())
         .containsAnyOf("free up space", "its free space", "Free up disk space")
         .doesNotContain("\n");
 
@@ -114,12 +115,12 @@ class FullDiskTest {
 
   @Test
   void shouldReportThatTheFirstMarkerCannotBeWritten() throws Exception {
-    String refusal = "";
-    for (int pages = ENOUGH_FOR_THE_LOG; !refusal.contains("The marker"); pages++) {
-      assertThat(pages).as("pages, with which it said: %s", refusal).isLessThan(275);
+    String rejection = "";
+    for (int pages = ENOUGH_FOR_THE_LOG; !rejection.contains("The marker"); pages++) {
+      assertThat(pages).as("pages, with which it said: %s", rejection).isLessThan(275);
       DurableFiles.deleteTree(data);
       disk.leave((long) pages * TinyDisk.PAGE);
-      refusal = refusal();
+      rejection = rejection();
       disk.free();
     }
 
@@ -127,7 +128,7 @@ class FullDiskTest {
   }
 
   /** How it refuses to start; nothing when it starts. */
-  private String refusal() {
+  private String rejection() {
     try {
       open(Nodes.config(data)).close();
       return "";

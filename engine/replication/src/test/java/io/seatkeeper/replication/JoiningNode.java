@@ -34,7 +34,9 @@ final class JoiningNode {
     ClusterConfig cluster =
         ClusterConfig.of(arguments[1], arguments[2], List.of(arguments[3].split(",")));
     NodeConfig config =
-        NodeConfig.in(Path.of(arguments[0])).withUpkeep(Nodes.RARE_UPKEEP).inCluster(cluster);
+        NodeConfig.in(Path.of(arguments[0]))
+            .withMaintenance(Nodes.RARE_MAINTENANCE)
+            .inCluster(cluster);
     try (ClusterSetup setup = new ClusterSetup(config)) {
       join(setup);
     } catch (StorageException e) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
-import io.seatkeeper.replication.NodeConfig.Upkeep;
+import io.seatkeeper.replication.NodeConfig.Maintenance;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.testsupport.TestSeed;
 import java.nio.file.Files;
@@ -40,11 +40,11 @@ class KillTest {
   private static final int ROUNDS = Integer.getInteger("rounds", 10);
   private static final int NO_EVENT = -1;
   private static final State NOWHERE = new State(-1, 0);
-  private static final long LONGEST_ROUND_MILLIS = 120_000;
+  private static final long MAX_ROUND_MILLIS = 120_000;
 
   /** The node that looks at what is left adds nothing by itself. */
-  private static final Upkeep NONE =
-      new Upkeep(1L << 40, 1L << 40, 1L << 40, 1L << 40, 1L << 40, 1L << 40);
+  private static final Maintenance NONE =
+      new Maintenance(1L << 40, 1L << 40, 1L << 40, 1L << 40, 1L << 40, 1L << 40);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path temporary;
@@ -85,7 +85,7 @@ class KillTest {
         Collections.shuffle(moments, new Random(seed + round / moments.size()));
         sellUntilKilled(round, moments.get(round % moments.size()));
       }
-      verification.get(LONGEST_ROUND_MILLIS, TimeUnit.MILLISECONDS);
+      verification.get(MAX_ROUND_MILLIS, TimeUnit.MILLISECONDS);
     } catch (Exception | AssertionError e) {
       throw new AssertionError(
           "seed %1$d; again with: mvn -pl engine/replication -am -Dtest=KillTest -Dseatkeeper.seed=%1$d test; see %2$s"
@@ -108,8 +108,8 @@ class KillTest {
         case SNAPSHOT -> {
           awaitAcknowledgements(process, 1 + random.nextInt(400), started);
           List<String> before = finishedSnapshots();
-          process.await(LONGEST_ROUND_MILLIS, () -> !before.containsAll(finishedSnapshots()));
-          process.await(LONGEST_ROUND_MILLIS, this::isSnapshotBeingWritten);
+          process.await(MAX_ROUND_MILLIS, () -> !before.containsAll(finishedSnapshots()));
+          process.await(MAX_ROUND_MILLIS, this::isSnapshotBeingWritten);
         }
       }
     } finally {
@@ -122,7 +122,7 @@ class KillTest {
         process.acknowledgements(),
         isSnapshotBeingWritten() ? ", a snapshot half written" : "",
         Files.exists(data.resolve("node.id")) ? "" : ", the directory not formed yet");
-    verification.get(LONGEST_ROUND_MILLIS, TimeUnit.MILLISECONDS);
+    verification.get(MAX_ROUND_MILLIS, TimeUnit.MILLISECONDS);
     acknowledged.add(process.acknowledged());
     State open = process.open();
     if (open != null && open.position() == last.position()) {
@@ -136,9 +136,9 @@ class KillTest {
   }
 
   private void awaitAcknowledgements(SellingProcess process, int count, long started) {
-    process.await(LONGEST_ROUND_MILLIS, () -> process.open() != null);
+    process.await(MAX_ROUND_MILLIS, () -> process.open() != null);
     startMillis = (System.nanoTime() - started) / 1_000_000;
-    process.await(LONGEST_ROUND_MILLIS, () -> process.acknowledgements() >= count);
+    process.await(MAX_ROUND_MILLIS, () -> process.acknowledgements() >= count);
   }
 
   private boolean isSnapshotBeingWritten() {
@@ -159,7 +159,7 @@ class KillTest {
     boolean formed = Files.exists(killed.resolve("node.id"));
     Path opened = Nodes.crashImage(killed, temporary.resolve("opened-" + round));
     State found;
-    List<AuditRecord> trail = List.of();
+    List<AuditRecord> auditLog = List.of();
     try (Node recovered = open(opened)) {
       found = state(recovered);
       if (recovered.shard().status().snapshotIndex() > 0) {
@@ -172,7 +172,7 @@ class KillTest {
       if (event == NO_EVENT) {
         assertThat(acknowledged).allSatisfy(answers -> assertThat(answers).isEmpty());
       } else {
-        trail = check(recovered, new SeededSale(seed, event), round);
+        auditLog = check(recovered, new SeededSale(seed, event), round);
       }
     }
     last = formed ? found : NOWHERE;
@@ -180,9 +180,9 @@ class KillTest {
       Path replay = Nodes.crashImage(keptLog.directory(), temporary.resolve("replay-" + round));
       try (Node replayed = open(replay)) {
         assertThat(state(replayed)).as("replayed from the first entry").isEqualTo(found);
-        if (!trail.isEmpty()) {
-          SeededSale sale = new SeededSale(seed, trail.getFirst().change().event());
-          assertThat(new SaleCheck(replayed, sale).trail()).as("the trail").isEqualTo(trail);
+        if (!auditLog.isEmpty()) {
+          SeededSale sale = new SeededSale(seed, auditLog.getFirst().change().event());
+          assertThat(new SaleCheck(replayed, sale).auditLog()).as("the trail").isEqualTo(auditLog);
         }
       }
     }
@@ -195,12 +195,12 @@ class KillTest {
       check.assertOnlyOnce(round, known, known.size() + KilledNode.IN_FLIGHT);
     }
     check.assertAskingAgainIsHarmless(lastRound, acknowledged.get(lastRound));
-    return check.trail();
+    return check.auditLog();
   }
 
   private Node open(Path directory) {
     return Node.open(
-        NodeConfig.in(directory).withUpkeep(NONE), (stop, cause) -> broken.add(stop.line()));
+        NodeConfig.in(directory).withMaintenance(NONE), (stop, cause) -> broken.add(stop.line()));
   }
 
   private static int event(ShardView view) {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.outcome.Outcome.Done;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.replication.NodeConfig.Upkeep;
+import io.seatkeeper.replication.NodeConfig.Maintenance;
 import io.seatkeeper.replication.node.Node;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -21,7 +21,7 @@ final class KilledNode {
   /** Followed by position and state hash: the node takes requests. */
   static final String OPEN = "open";
 
-  /** Followed by the request's number and what it led to: done or refused. */
+  /** Followed by the request's number and what it led to: done or rejected. */
   static final String ACKNOWLEDGED = "acknowledged";
 
   /** Followed by a line: the node broke. */
@@ -33,7 +33,7 @@ final class KilledNode {
   static final String DONE = "done";
 
   /** Everything that can be cut short happens often. */
-  private static final Upkeep BUSY = new Upkeep(15, 1L << 30, 300, 1000, 20, 5);
+  private static final Maintenance BUSY = new Maintenance(15, 1L << 30, 300, 1000, 20, 5);
 
   /** Requests that wait for their answers at a time. */
   static final int IN_FLIGHT = 48;
@@ -54,7 +54,7 @@ final class KilledNode {
   }
 
   private void sell(Path directory, long seed, int round) throws InterruptedException {
-    NodeConfig config = NodeConfig.in(directory).withUpkeep(BUSY);
+    NodeConfig config = NodeConfig.in(directory).withMaintenance(BUSY);
     try (Node node =
         Node.open(
             config,

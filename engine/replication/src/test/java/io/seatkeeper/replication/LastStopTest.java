@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.replication.NodeConfig.Patience;
+import io.seatkeeper.replication.NodeConfig.StallTimeouts;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.Stop;
 import io.seatkeeper.replication.storage.StopReason;
@@ -66,7 +66,7 @@ class LastStopTest {
     LedgerState.gate = new CountDownLatch(1);
     NodeConfig config =
         Nodes.config(directory)
-            .withPatience(new Patience(500, 500, Patience.DEFAULT.hungDiskMillis()));
+            .withStallTimeouts(new StallTimeouts(500, 500, StallTimeouts.DEFAULT.hungDiskMillis()));
     try (Node node = open(config)) {
       submit(node, book("before"));
       var _ = node.shard().submit(book("wait"));

@@ -46,7 +46,7 @@ record LedgerView(LedgerState state) implements ShardView {
   }
 
   @Override
-  public int behaviourVersion() {
+  public int featureVersion() {
     return 1;
   }
 

@@ -74,7 +74,7 @@ class LogDamageTest {
   }
 
   @Test
-  void shouldRefuseAFlippedByteInAClosedSegment() throws IOException {
+  void shouldRejectAFlippedByteInAClosedSegment() throws IOException {
     try (Node node = open(crashed)) {
       Nodes.bookAll(node, "more-", 3);
     }
@@ -87,7 +87,7 @@ class LogDamageTest {
   }
 
   @Test
-  void shouldRefuseALogCutShorterThanItsMarker() throws IOException {
+  void shouldRejectALogCutShorterThanItsMarker() throws IOException {
     try (Node node = open(crashed)) {
       Nodes.bookAll(node, "more-", 3);
     }
@@ -124,7 +124,7 @@ class LogDamageTest {
   }
 
   @Test
-  void shouldRefuseALogWithAMissingFile() throws IOException {
+  void shouldRejectALogWithAMissingFile() throws IOException {
     Path shifted = segment.resolveSibling("log_inprogress_7");
     Files.move(segment, shifted);
 

@@ -2,13 +2,13 @@ package io.seatkeeper.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.cluster.MembershipStep;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,7 +41,7 @@ final class LoneNodeTest {
       event = Hall.putOnSale(alone, SEATS);
       Nodes.submit(
           alone,
-          Request.unkeyed(new SwitchBehaviour(VersionedFeature.PERSONAL_DATA.sinceVersion())));
+          Request.unkeyed(new SwitchFeatureVersion(VersionedFeature.PERSONAL_DATA.sinceVersion())));
       People.store(alone, "Ada");
       Sale.sell(alone, event, 0, 10);
       content = alone.shard().read(ShardView::contentHash);
@@ -49,7 +49,7 @@ final class LoneNodeTest {
 
     try (cluster) {
       AtomicBoolean joined = new AtomicBoolean();
-      holdUpkeepUntil(joined, cluster);
+      holdMaintenanceUntil(joined, cluster);
       Node first = cluster.start(0);
 
       assertThat(first.shard().<Long>read(ShardView::contentHash)).isEqualTo(content);
@@ -70,15 +70,15 @@ final class LoneNodeTest {
   }
 
   /** Until it takes another node in, the first one's logs say that it is nowhere. */
-  private static void holdUpkeepUntil(AtomicBoolean joined, Cluster cluster) {
+  private static void holdMaintenanceUntil(AtomicBoolean joined, Cluster cluster) {
     cluster.at(
         "",
         MembershipStep.DECIDED,
         _ -> {
           if (!joined.get()) {
-            holdUpkeepUntil(joined, cluster);
+            holdMaintenanceUntil(joined, cluster);
             if (!Thread.currentThread().isVirtual()) {
-              throw new PeerRefusedException("upkeep comes later");
+              throw new PeerRejectedException("upkeep comes later");
             }
           }
         });
@@ -100,10 +100,10 @@ final class LoneNodeTest {
     return new NodeConfig(
         member.dataDirectory(),
         member.batching(),
-        member.upkeep(),
-        member.patience(),
+        member.maintenance(),
+        member.stallTimeouts(),
         null,
-        member.forgetMillis(),
+        member.erasureMillis(),
         member.scheduler());
   }
 }

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.replication.NodeConfig.Upkeep;
+import io.seatkeeper.replication.NodeConfig.Maintenance;
 import io.seatkeeper.replication.node.Node;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,7 +111,8 @@ class NodeTest {
   void shouldPurgeTheLogThatTwoSnapshotsMakeSuperfluous() {
     Path crashed = temporary.resolve("crashed");
     NodeConfig config =
-        config(directory).withUpkeep(new Upkeep(40, 1L << 40, 1_000_000, 1_000_000, 1000, 100));
+        config(directory)
+            .withMaintenance(new Maintenance(40, 1L << 40, 1_000_000, 1_000_000, 1000, 100));
     String filler = "x".repeat(120_000);
     try (Node node = open(config)) {
       for (int order = 0; order < 200; order++) {
@@ -185,7 +186,7 @@ class NodeTest {
   }
 
   @Test
-  void shouldRefuseRequestsAndReadsOnceClosed() {
+  void shouldRejectRequestsAndReadsOnceClosed() {
     Node node = open(directory);
     node.close();
     node.close();

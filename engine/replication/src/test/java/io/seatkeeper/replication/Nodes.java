@@ -8,7 +8,7 @@ import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
-import io.seatkeeper.replication.NodeConfig.Upkeep;
+import io.seatkeeper.replication.NodeConfig.Maintenance;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.testsupport.Until;
@@ -38,8 +38,8 @@ public final class Nodes {
   public static final long TIMEOUT_SECONDS = 60;
 
   /** Snapshots and checkpoints only where a test asks for them. */
-  public static final Upkeep RARE_UPKEEP =
-      new Upkeep(1_000_000, 1L << 40, 1_000_000, 1_000_000, 1000, 100);
+  public static final Maintenance RARE_MAINTENANCE =
+      new Maintenance(1_000_000, 1L << 40, 1_000_000, 1_000_000, 1000, 100);
 
   /** Those of one test: others run at the same time, on other threads. */
   private static final ThreadLocal<List<String>> BROKEN =
@@ -70,7 +70,7 @@ public final class Nodes {
   }
 
   static NodeConfig config(Path directory) {
-    return NodeConfig.in(directory).withUpkeep(RARE_UPKEEP);
+    return NodeConfig.in(directory).withMaintenance(RARE_MAINTENANCE);
   }
 
   public static Request book(String order) {

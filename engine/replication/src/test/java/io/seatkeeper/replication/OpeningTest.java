@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetSaleState;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleSchedule;
@@ -15,7 +15,7 @@ import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.EventCreated;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.replication.node.Node;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ class OpeningTest {
   /** A draft of an event beside the one of the hall, which is paused so that nothing else is on. */
   private int announceable(Node node) {
     int show = Hall.putOnSale(node, SEATS);
-    done(node, new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
+    done(node, new SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION));
     done(node, new SetSaleState(show, SaleState.PAUSED));
     Outcome created =
         done(
@@ -75,7 +75,7 @@ class OpeningTest {
 
   private static Outcome done(Node node, Command command) {
     Outcome outcome = Nodes.submit(node, Request.unkeyed(command)).outcome();
-    assertThat(outcome).isNotInstanceOf(Refused.class);
+    assertThat(outcome).isNotInstanceOf(Rejected.class);
     return outcome;
   }
 }

@@ -2,7 +2,7 @@ package io.seatkeeper.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.cluster.ClusterSetup;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(1)
 @Tag("integration")
 final class PeopleClusterTest {
-  private static final int OLD_BEHAVIOUR = VersionedFeature.PERSONAL_DATA.sinceVersion() - 1;
+  private static final int OLD_FEATURE_VERSION = VersionedFeature.PERSONAL_DATA.sinceVersion() - 1;
 
   @TempDir private Path root;
 
@@ -31,7 +31,7 @@ final class PeopleClusterTest {
     try (Cluster cluster = Cluster.forgetting(root, 3, 3_600_000).stable().begun()) {
       Node leader = cluster.node(cluster.leader("main"));
       Hall.putOnSale(leader, 2);
-      switchTo(leader, OLD_BEHAVIOUR);
+      switchTo(leader, OLD_FEATURE_VERSION);
       assertThat(leader.personalData().isOpen()).isFalse();
       assertThat(Nodes.files(root, ".*").toString()).doesNotContain(logOf(leader));
 
@@ -135,7 +135,7 @@ final class PeopleClusterTest {
     return node.identity().groupId("people").toString();
   }
 
-  private static void switchTo(Node node, int behaviour) {
-    Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(behaviour)));
+  private static void switchTo(Node node, int featureVersion) {
+    Nodes.submit(node, Request.unkeyed(new SwitchFeatureVersion(featureVersion)));
   }
 }

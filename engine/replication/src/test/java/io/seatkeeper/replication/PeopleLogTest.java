@@ -3,12 +3,12 @@ package io.seatkeeper.replication;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.PaperStored;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.DocumentStored;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
@@ -38,7 +38,8 @@ final class PeopleLogTest {
   void open() {
     node = reopened();
     Hall.putOnSale(node, 2);
-    Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
+    Nodes.submit(
+        node, Request.unkeyed(new SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION)));
     Nodes.await("people are kept", node.personalData()::isOpen);
   }
 
@@ -54,7 +55,7 @@ final class PeopleLogTest {
 
   @Test
   void shouldKeepARecordOverARestart() {
-    assertThat(change(store("K7", 0, "Ada"))).isInstanceOf(PaperStored.class);
+    assertThat(change(store("K7", 0, "Ada"))).isInstanceOf(DocumentStored.class);
     node.close();
     node = reopened();
     Nodes.await("people are kept", node.personalData()::isOpen);
@@ -65,15 +66,15 @@ final class PeopleLogTest {
 
   @Test
   void shouldRejectAChangeOfAConcurrentlyChangedRecord() {
-    PaperStored first = (PaperStored) change(store("K7", 0, "Ada"));
+    DocumentStored first = (DocumentStored) change(store("K7", 0, "Ada"));
     change(store("K7", first.revision(), "Ada L."));
 
     Outcome outcome = change(store("K8", 0, "Bob"), store("K7", first.revision(), "Eve"));
 
     assertThat(outcome)
         .isInstanceOfSatisfying(
-            Refused.class,
-            refused -> assertThat(refused.rejection()).isEqualTo(Rejection.PAPER_CHANGED));
+            Rejected.class,
+            rejected -> assertThat(rejected.rejection()).isEqualTo(Rejection.PAPER_CHANGED));
     assertThat(text("K7")).isEqualTo("Ada L.");
     assertThat(text("K8")).as("all of them or none").isNull();
   }

@@ -3,7 +3,7 @@ package io.seatkeeper.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -11,7 +11,7 @@ import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.node.QuorumLossRecovery;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,15 +41,15 @@ final class RecoveryTest {
       int event = Hall.putOnSale(cluster.node(0), SEATS);
       Nodes.submit(
           cluster.node(0),
-          Request.unkeyed(new SwitchBehaviour(VersionedFeature.PERSONAL_DATA.sinceVersion())));
+          Request.unkeyed(new SwitchFeatureVersion(VersionedFeature.PERSONAL_DATA.sinceVersion())));
       People.store(cluster.node(0), "Ada");
       Sale.sell(cluster.node(1), event, 0, 130);
       cluster.settled("main", ShardView::stateHash);
       Node last = cluster.node(2);
       Nodes.await("it is known everywhere", () -> "Ada".equals(People.read(last)));
-      Nodes.await("its trail is whole", () -> Sale.trail(last, event).size() == 131);
+      Nodes.await("its trail is whole", () -> Sale.auditLog(last, event).size() == 131);
       final long content = last.shard().read(ShardView::contentHash);
-      final List<AuditRecord> trail = Sale.trail(last, event);
+      final List<AuditRecord> auditLog = Sale.auditLog(last, event);
       final CausalToken before = last.shard().status().token();
       List.of(0, 1, 2).forEach(cluster::kill);
       cluster.emptyDirectory(0);
@@ -63,7 +63,7 @@ final class RecoveryTest {
       Node first = cluster.start(2);
 
       assertThat(first.shard().<Long>read(ShardView::contentHash)).isEqualTo(content);
-      assertThat(Sale.trail(first, event)).isEqualTo(trail);
+      assertThat(Sale.auditLog(first, event)).isEqualTo(auditLog);
       assertThat(first.shard().await(before, Duration.ZERO))
           .as("a token of the lost cluster")
           .failsWithin(Duration.ofSeconds(5))
@@ -120,7 +120,7 @@ final class RecoveryTest {
       Hall.putOnSale(cluster.node(0), SEATS);
       cluster.stop(2);
 
-      assertThatExceptionOfType(PeerRefusedException.class)
+      assertThatExceptionOfType(PeerRejectedException.class)
           .isThrownBy(() -> QuorumLossRecovery.open(setup, List.of()))
           .withMessageContaining("start this node");
 

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
+import io.seatkeeper.core.outcome.Outcome.FeatureVersionSwitched;
 import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.node.Node;
@@ -67,18 +67,18 @@ class ReleaseTest {
             .isEqualTo(Long.parseUnsignedLong(said[2], 16));
       }
       assertThat(submit(node, book("new-1"))).isInstanceOf(ObjectsBooked.class);
-      assertThat(submit(node, book("new-2"))).isInstanceOf(Refused.class);
-      assertThat(submit(node, new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)))
-          .isEqualTo(new BehaviourSwitched(SeatEngine.NEWEST_BEHAVIOUR));
+      assertThat(submit(node, book("new-2"))).isInstanceOf(Rejected.class);
+      assertThat(submit(node, new SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION)))
+          .isEqualTo(new FeatureVersionSwitched(SeatEngine.NEWEST_FEATURE_VERSION));
       Nodes.await("people are kept", node.personalData()::isOpen);
     }
     long left;
     try (Node node = open(data)) {
-      left = node.shard().read(ShardView::behaviourVersion);
-      assertThat(submit(node, book("new-3"))).isInstanceOf(Refused.class);
+      left = node.shard().read(ShardView::featureVersion);
+      assertThat(submit(node, book("new-3"))).isInstanceOf(Rejected.class);
       Nodes.await("people are kept", node.personalData()::isOpen);
     }
-    assertThat(left).isEqualTo(SeatEngine.NEWEST_BEHAVIOUR);
+    assertThat(left).isEqualTo(SeatEngine.NEWEST_FEATURE_VERSION);
     assertThat(broken).isEmpty();
   }
 

@@ -3,13 +3,13 @@ package io.seatkeeper.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.storage.StopReason;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Order;
@@ -64,7 +64,7 @@ final class RemovedNodeTest {
       assertThatExceptionOfType(NodeStartException.class)
           .isThrownBy(() -> cluster.start(old))
           .withMessageContaining("was removed from its cluster")
-          .matches(refusal -> refusal.reason() == StopReason.ORDERLY);
+          .matches(rejection -> rejection.reason() == StopReason.ORDERLY);
       cluster.settled("main", ShardView::stateHash);
       assertThat(Cluster.voters(next, "main")).contains(Cluster.id(next)).doesNotContain(removed);
     }
@@ -87,7 +87,7 @@ final class RemovedNodeTest {
           "it is missed",
           () -> cluster.node(leader).quorumStatuses().getFirst().missingVoters().size() == 1);
 
-      assertThatExceptionOfType(PeerRefusedException.class)
+      assertThatExceptionOfType(PeerRejectedException.class)
           .isThrownBy(() -> setup.removeNode("n" + (living + 1), ""))
           .withMessageContaining("not a majority");
 
@@ -100,7 +100,8 @@ final class RemovedNodeTest {
 
   private static void keepPeople(Node node) {
     Nodes.submit(
-        node, Request.unkeyed(new SwitchBehaviour(VersionedFeature.PERSONAL_DATA.sinceVersion())));
+        node,
+        Request.unkeyed(new SwitchFeatureVersion(VersionedFeature.PERSONAL_DATA.sinceVersion())));
     People.store(node, "Ada");
   }
 

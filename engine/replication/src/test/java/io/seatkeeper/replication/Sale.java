@@ -28,8 +28,8 @@ final class Sale {
     }
   }
 
-  /** What was done with the seats, by a node's audit trail. */
-  static List<AuditRecord> trail(Node node, int event) {
+  /** What was done with the seats, by a node's audit log. */
+  static List<AuditRecord> auditLog(Node node, int event) {
     return node.shard().audit().read(AuditQuery.afterIndex(event, 0, 1_000)).records();
   }
 }

@@ -26,18 +26,18 @@ final class SaleCheck {
 
   private final Node node;
   private final SeededSale sale;
-  private final List<AuditRecord> trail = new ArrayList<>();
+  private final List<AuditRecord> auditLog = new ArrayList<>();
   private final Map<String, Integer> bookings = new HashMap<>();
   private final Map<Long, Integer> holds = new HashMap<>();
 
   SaleCheck(Node node, SeededSale sale) {
     this.node = node;
     this.sale = sale;
-    readTrail();
+    readAuditLog();
   }
 
   /** Counts every order's and every token's changes, which must be numbered without a gap. */
-  private void readTrail() {
+  private void readAuditLog() {
     AuditQuery query = AuditQuery.afterIndex(sale.event(), 0, AuditQuery.MAX_LIMIT);
     long version = 0;
     AuditPage page;
@@ -45,7 +45,7 @@ final class SaleCheck {
       page = node.shard().audit().read(query);
       for (AuditRecord item : page.records()) {
         version++;
-        trail.add(item);
+        auditLog.add(item);
         assertThat(item.change().eventVersion()).as("the trail's next change").isEqualTo(version);
         if (item.change() instanceof ObjectChanged change) {
           count(change);
@@ -56,8 +56,8 @@ final class SaleCheck {
   }
 
   /** Everything the event went through. */
-  List<AuditRecord> trail() {
-    return trail;
+  List<AuditRecord> auditLog() {
+    return auditLog;
   }
 
   private void count(ObjectChanged change) {
@@ -112,7 +112,7 @@ final class SaleCheck {
     return node.shard().read(view -> view.outcomeOf(SeededSale.key(round, number)));
   }
 
-  /** How many changes of a request are in the trail; -1 for one that leaves no name there. */
+  /** How many changes of a request are in the audit log; -1 for one that leaves no name there. */
   private int changes(int round, int number) {
     Command command = sale.request(round, number).command();
     return switch (command) {

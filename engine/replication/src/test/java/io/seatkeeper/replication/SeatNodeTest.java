@@ -14,7 +14,7 @@ import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
@@ -63,7 +63,7 @@ class SeatNodeTest {
     try (Node restored = open(directory)) {
       assertThat(restored.shard().status().snapshotIndex()).isPositive();
       assertThat(restored.shard().<Long>read(ShardView::stateHash)).isEqualTo(hash);
-      assertThat(sell(restored, event, 5)).isInstanceOf(Refused.class);
+      assertThat(sell(restored, event, 5)).isInstanceOf(Rejected.class);
       assertThat(sell(restored, event, 200)).isInstanceOf(Outcome.ObjectsBooked.class);
     }
     assertThat(broken).isEmpty();
@@ -118,10 +118,10 @@ class SeatNodeTest {
       sell(node, event, 1);
       submit(node, new DeleteEvent(event));
 
-      assertTrailEndsWithTheDeletion(node, event);
+      assertAuditLogEndsWithTheDeletion(node, event);
     }
     try (Node node = open(directory)) {
-      assertTrailEndsWithTheDeletion(node, event);
+      assertAuditLogEndsWithTheDeletion(node, event);
     }
     assertThat(broken).isEmpty();
   }
@@ -132,14 +132,14 @@ class SeatNodeTest {
       int event = putOnSale(node);
       Request won = new Request(hold(event, 1), new RequestKey(9, 9, 9, 9));
       Nodes.submit(node, won);
-      assertThat(submit(node, hold(event, 1))).isInstanceOf(Refused.class);
+      assertThat(submit(node, hold(event, 1))).isInstanceOf(Rejected.class);
       long before = node.shard().status().commandsSubmitted();
 
       for (int time = 0; time < 20; time++) {
         // The shortcut does not wait for the state's lock, so no background reader may have it.
         Request late = Request.unkeyed(hold(event, 1));
         assertThat(node.shard().<Outcome>read(_ -> node.shard().submit(late).resultNow().outcome()))
-            .isEqualTo(new Refused(Rejection.OBJECT_NOT_FREE, "A-1"));
+            .isEqualTo(new Rejected(Rejection.OBJECT_NOT_FREE, "A-1"));
       }
 
       assertThat(node.shard().status().commandsSubmitted()).isEqualTo(before);
@@ -156,7 +156,7 @@ class SeatNodeTest {
         ChannelAccess.GENERAL);
   }
 
-  private static void assertTrailEndsWithTheDeletion(Node node, int event) {
+  private static void assertAuditLogEndsWithTheDeletion(Node node, int event) {
     assertThat(status(node, event, 1)).as("the event itself").isEqualTo(-1);
     assertThat(node.shard().audit().read(AuditQuery.afterIndex(event, 0, 100)).records())
         .extracting(AuditRecord::change)

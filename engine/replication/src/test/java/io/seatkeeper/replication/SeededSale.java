@@ -14,8 +14,8 @@ import java.util.Random;
 
 /**
  * A stream of requests that seed, round and number determine: bookings, holds and releases of two
- * neighbouring seats. Order and token are used by one request only, so that the trail of changes
- * tells how often it was carried out.
+ * neighbouring seats. Order and token are used by one request only, so that the audit log of
+ * changes tells how often it was carried out.
  *
  * @param event the event's number
  */

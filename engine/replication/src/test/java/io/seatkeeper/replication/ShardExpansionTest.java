@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.state.ShardView;
@@ -35,7 +35,7 @@ final class ShardExpansionTest {
 
   private static void start(Cluster cluster, int nodes, int version) {
     Shard main = cluster.found().shard();
-    Nodes.get(main.submit(Request.unkeyed(new SwitchBehaviour(version))));
+    Nodes.get(main.submit(Request.unkeyed(new SwitchFeatureVersion(version))));
     Nodes.get(main.submit(workspace()));
     for (int node = 1; node < nodes; node++) {
       cluster.join(node);
@@ -62,7 +62,7 @@ final class ShardExpansionTest {
   @Test
   void shouldServeAnAddedShardAsSoonAsANodeHasJoinedOrRestarted() {
     try (Cluster cluster = Cluster.sellingSeats(root, 4, 2, 1000)) {
-      start(cluster, 3, SeatEngine.NEWEST_BEHAVIOUR);
+      start(cluster, 3, SeatEngine.NEWEST_FEATURE_VERSION);
       assertThat(add(cluster, 1)).containsExactly("s3");
       Nodes.get(cluster.node(2).shards().getLast().submit(workspace()));
 
@@ -77,7 +77,7 @@ final class ShardExpansionTest {
   @Test
   void shouldActivateAShardOnlyWhenItsLostAnnouncerHasReturned() {
     try (Cluster cluster = Cluster.sellingSeats(root, 3, 1, 1000)) {
-      start(cluster, 3, SeatEngine.NEWEST_BEHAVIOUR);
+      start(cluster, 3, SeatEngine.NEWEST_FEATURE_VERSION);
       Node first = cluster.node(0);
       new ClusterDocuments(first.shard())
           .create(
@@ -116,7 +116,7 @@ final class ShardExpansionTest {
   @Test
   void shouldRecoverAnAddedShardFromASurvivingDirectory() throws IOException {
     try (Cluster cluster = Cluster.sellingSeats(root, 1, 1, 1000)) {
-      start(cluster, 1, SeatEngine.NEWEST_BEHAVIOUR);
+      start(cluster, 1, SeatEngine.NEWEST_FEATURE_VERSION);
       add(cluster, 2);
       Nodes.get(cluster.node(0).shard("s2").submit(workspace()));
       cluster.stop(0);
@@ -133,7 +133,7 @@ final class ShardExpansionTest {
   @Test
   void shouldNameTheMissingFolderOfAnAddedShard() throws IOException {
     try (Cluster cluster = Cluster.sellingSeats(root, 1, 1, 1000)) {
-      start(cluster, 1, SeatEngine.NEWEST_BEHAVIOUR);
+      start(cluster, 1, SeatEngine.NEWEST_FEATURE_VERSION);
       add(cluster, 1);
       cluster.stop(0);
       Path folder = root.resolve("n1/shards/s1");

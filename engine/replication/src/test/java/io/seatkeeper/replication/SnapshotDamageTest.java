@@ -71,7 +71,7 @@ class SnapshotDamageTest {
   }
 
   @Test
-  void shouldRefuseATruncatedSnapshot() throws IOException {
+  void shouldRejectATruncatedSnapshot() throws IOException {
     long length = Files.size(newest);
     for (long shorter : new long[] {0, 7, 8, 100, length - 33, length - 1}) {
       byte[] whole = Files.readAllBytes(newest);
@@ -101,7 +101,7 @@ class SnapshotDamageTest {
   }
 
   @Test
-  void shouldRefuseASnapshotUnderAnotherName() throws IOException {
+  void shouldRejectASnapshotUnderAnotherName() throws IOException {
     Files.move(older, newest, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
 
     assertThatExceptionOfType(NodeStartException.class)

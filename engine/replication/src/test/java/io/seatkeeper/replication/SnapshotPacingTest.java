@@ -6,7 +6,7 @@ import static io.seatkeeper.replication.Nodes.config;
 import static io.seatkeeper.replication.Nodes.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.replication.NodeConfig.Upkeep;
+import io.seatkeeper.replication.NodeConfig.Maintenance;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.snapshot.SnapshotPacing;
 import java.nio.file.Path;
@@ -75,8 +75,8 @@ final class SnapshotPacingTest {
 
   /** Even in a rush, the snapshot begins before the log has twice its usual length. */
   private Node openWithPausedSnapshot() {
-    Upkeep upkeep = new Upkeep(ENTRIES, 1L << 40, 1_000_000, 1_000_000, 1000, 100);
-    Node node = Nodes.open(config(directory).withUpkeep(upkeep));
+    Maintenance maintenance = new Maintenance(ENTRIES, 1L << 40, 1_000_000, 1_000_000, 1000, 100);
+    Node node = Nodes.open(config(directory).withMaintenance(maintenance));
     node.setSnapshotPacing(new EndlessRush());
     bookAll(node, "early-", 2 * ENTRIES);
     Nodes.get(paused);

@@ -5,7 +5,7 @@ import static io.seatkeeper.replication.TimeJumps.isFree;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.state.ShardView;
@@ -85,7 +85,8 @@ final class TimeJumpTest {
 
   @Test
   void shouldErasePersonalDataFromTheDisk() {
-    Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
+    Nodes.submit(
+        node, Request.unkeyed(new SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION)));
     People.store(node, "Ada Lovelace");
     PersonalDataChange forget =
         PersonalDataChange.erase("arena", "order", "K7", PersonalDataChange.ANY_REVISION);

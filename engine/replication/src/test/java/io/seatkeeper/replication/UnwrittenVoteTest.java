@@ -2,7 +2,7 @@ package io.seatkeeper.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.replication.NodeConfig.Patience;
+import io.seatkeeper.replication.NodeConfig.StallTimeouts;
 import io.seatkeeper.replication.node.Node;
 import java.io.File;
 import java.io.IOException;
@@ -31,7 +31,8 @@ final class UnwrittenVoteTest {
   @Test
   void shouldStopANodeThatCannotPersistItsVote() throws IOException {
     NodeConfig config =
-        Nodes.config(root).withPatience(new Patience(500, 500, Patience.DEFAULT.hungDiskMillis()));
+        Nodes.config(root)
+            .withStallTimeouts(new StallTimeouts(500, 500, StallTimeouts.DEFAULT.hungDiskMillis()));
     List<Path> votes;
     String id;
     try (Node node = Nodes.open(root)) {

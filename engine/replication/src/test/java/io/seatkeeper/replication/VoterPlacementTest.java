@@ -3,7 +3,7 @@ package io.seatkeeper.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.replication.cluster.ClusterAdminClient;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
@@ -136,7 +136,8 @@ final class VoterPlacementTest {
         ClusterSetup operator = new ClusterSetup(cluster.config(0))) {
       Hall.putOnSale(cluster.node(0), 10);
       Nodes.submit(
-          cluster.node(0), Request.unkeyed(new SwitchBehaviour(NodeBuildInfo.MINIMUM_VERSION)));
+          cluster.node(0),
+          Request.unkeyed(new SwitchFeatureVersion(NodeBuildInfo.MINIMUM_VERSION)));
 
       awaitKnown(cluster, "main", 4);
       moveVote(cluster, "main", 1, 3);

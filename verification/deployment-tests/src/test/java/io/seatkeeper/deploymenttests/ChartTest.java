@@ -80,7 +80,7 @@ class ChartTest {
           tls.certManager.enabled=true        | name the issuer
           service.externalTrafficPolicy=Local | needs service.type NodePort or LoadBalancer
           """)
-  void shouldRefuseWrongValues(String setting, String saying) throws Exception {
+  void shouldRejectWrongValues(String setting, String saying) throws Exception {
     Ran ran = new Chart(folder).template("", "--set", setting);
 
     assertThat(ran.exitCode()).isNotZero();
@@ -145,7 +145,7 @@ class ChartTest {
 
   @ParameterizedTest
   @CsvSource({"2, false, true", "2, true, false", "3, false, false"})
-  void shouldRefuseAnUpgradeWhileANodeIsDown(int ready, boolean allowed, boolean refused)
+  void shouldRejectAnUpgradeWhileANodeIsDown(int ready, boolean allowed, boolean rejected)
       throws Exception {
     try (PretendedKubernetes kubernetes = new PretendedKubernetes()) {
       putNodes(kubernetes, ready);
@@ -153,7 +153,7 @@ class ChartTest {
 
       assertThat(ran.errors().contains("2 of 3 nodes are ready"))
           .as(ran.errors())
-          .isEqualTo(refused);
+          .isEqualTo(rejected);
     }
   }
 
@@ -163,8 +163,8 @@ class ChartTest {
     "other, ReadWriteMany, true",
     "sale-copies, ReadWriteMany, false"
   })
-  void shouldRefuseAnUpgradeToAClaimThatNotAllNodesCanMount(
-      String claim, String mode, boolean refused) throws Exception {
+  void shouldRejectAnUpgradeToAClaimThatNotAllNodesCanMount(
+      String claim, String mode, boolean rejected) throws Exception {
     try (PretendedKubernetes kubernetes = new PretendedKubernetes()) {
       putNodes(kubernetes, 3);
       kubernetes.put(
@@ -178,7 +178,7 @@ class ChartTest {
 
       assertThat(ran.errors().contains("sale has no claim sale-copies that several machines"))
           .as(ran.errors())
-          .isEqualTo(refused);
+          .isEqualTo(rejected);
     }
   }
 

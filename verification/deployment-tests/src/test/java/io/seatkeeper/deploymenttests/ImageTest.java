@@ -38,7 +38,7 @@ class ImageTest {
   private static final Path HOME = Path.of("/opt/seatkeeper");
   private static final Path PROGRAMS = Path.of("/usr/local/bin");
   private static final Path DATA = Path.of("/var/lib/seatkeeper");
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final String READ_ONLY = "Read-only file system";
 
   @TempDir private Path folder;
@@ -102,7 +102,7 @@ class ImageTest {
     try (HttpClient client = HttpClient.newHttpClient()) {
       Until.holds(
           "it is ready: " + log,
-          PATIENCE,
+          TIMEOUT,
           () -> {
             assertThat(node.isAlive()).as(said(log)).isTrue();
             return status(client, url.resolve("/health/ready")) == 200;
@@ -112,7 +112,7 @@ class ImageTest {
     ProcessHandle first = node.descendants().reduce((_, last) -> last).orElseThrow();
     assertThat(first.destroy()).isTrue();
 
-    assertThat(node.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(node.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(node.exitValue()).as(said(log)).isZero();
     assertThat(said(log)).doesNotContain(READ_ONLY);
     assertThat(folder.resolve("data/data/node.id")).exists();

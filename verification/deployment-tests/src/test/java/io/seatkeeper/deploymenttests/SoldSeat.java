@@ -4,7 +4,7 @@ import io.seatkeeper.server.http.ApiClient;
 import io.seatkeeper.server.http.GeneratedVenue;
 import java.net.URI;
 
-/** One seat of a small house, sold over HTTP. */
+/** One seat of a small venue, sold over HTTP. */
 final class SoldSeat implements AutoCloseable {
   private final ApiClient organiser;
 
@@ -23,7 +23,7 @@ final class SoldSeat implements AutoCloseable {
     organiser = new ApiClient(node, secret);
   }
 
-  /** Puts the house on sale and books the seat. */
+  /** Puts the venue on sale and books the seat. */
   void sell() {
     organiser.putOnSale("night", "The night", new GeneratedVenue(1, 2, 0, 0, 0).drawing(), "");
     organiser.post("/v1/events/night/bookings", "{'objects':['R1-1']}");

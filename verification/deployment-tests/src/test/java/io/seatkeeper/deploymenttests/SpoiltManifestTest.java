@@ -39,9 +39,9 @@ class SpoiltManifestTest {
           certificates.yaml | ServiceMonitor          | /spec/endpoints/0/port                                      | 8080
           certificates.yaml | CronJob                 | /spec/schedule                                              | 4
           """)
-  void shouldRefuseAWrongType(String values, String kind, String pointer, String json)
+  void shouldRejectAWrongType(String values, String kind, String pointer, String json)
       throws Exception {
-    assertRefused(values, kind, pointer, MAPPER.readTree(json));
+    assertRejected(values, kind, pointer, MAPPER.readTree(json));
   }
 
   @ParameterizedTest
@@ -62,8 +62,8 @@ class SpoiltManifestTest {
           certificates.yaml | Certificate             | /spec/issuer
           certificates.yaml | ServiceMonitor          | /spec/endpoint
           """)
-  void shouldRefuseAnUnknownKey(String values, String kind, String pointer) throws Exception {
-    assertRefused(values, kind, pointer, MAPPER.readTree("\"x\""));
+  void shouldRejectAnUnknownKey(String values, String kind, String pointer) throws Exception {
+    assertRejected(values, kind, pointer, MAPPER.readTree("\"x\""));
   }
 
   @ParameterizedTest
@@ -81,16 +81,16 @@ class SpoiltManifestTest {
           gateways.yaml | HorizontalPodAutoscaler | /spec/maxReplicas
           gateways.yaml | HorizontalPodAutoscaler | /spec/scaleTargetRef
           """)
-  void shouldRefuseAMissingKey(String values, String kind, String pointer) throws Exception {
-    assertRefused(values, kind, pointer, null);
+  void shouldRejectAMissingKey(String values, String kind, String pointer) throws Exception {
+    assertRejected(values, kind, pointer, null);
   }
 
   @Test
   void shouldRejectAnUnknownType() throws Exception {
-    assertRefused("", "StatefulSet", "/apiVersion", MAPPER.readTree("\"apps/v2\""));
+    assertRejected("", "StatefulSet", "/apiVersion", MAPPER.readTree("\"apps/v2\""));
   }
 
-  private void assertRefused(String values, String kind, String pointer, @Nullable JsonNode value)
+  private void assertRejected(String values, String kind, String pointer, @Nullable JsonNode value)
       throws Exception {
     Manifest manifest =
         new Chart(folder)

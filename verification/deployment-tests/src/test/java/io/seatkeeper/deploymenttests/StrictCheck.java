@@ -40,7 +40,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds what Kubernetes would refuse in a manifest, or ignore: values of the wrong type, keys that
+ * Finds what Kubernetes would reject in a manifest, or ignore: values of the wrong type, keys that
  * do not exist, required ones that are missing.
  *
  * <p>Two descriptions of its API look at each document: the model classes of one client, into which

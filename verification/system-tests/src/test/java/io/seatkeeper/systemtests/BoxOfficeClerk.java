@@ -218,13 +218,13 @@ final class BoxOfficeClerk implements AutoCloseable {
     visitor.picture(state);
   }
 
-  /** Holds the browser to having complained of nothing but refusals with these statuses. */
-  void assertContent(int... refusals) {
+  /** Holds the browser to having complained of nothing but rejections with these statuses. */
+  void assertContent(int... rejections) {
     assertThat(visitor.consoleErrors())
         .as("what the browser complained about")
         .allMatch(
             complaint -> {
-              for (int status : refusals) {
+              for (int status : rejections) {
                 if (complaint.contains("with a status of " + status)) {
                   return true;
                 }

@@ -57,7 +57,7 @@ class BoxOfficeSaleTest {
   }
 
   @Test
-  void shouldRefuseSingleSeatsWhereTheOrganiserWantsThat() {
+  void shouldRejectSingleSeatsWhereTheOrganiserWantsThat() {
     clerk.logIn().go("event/" + show.key() + "/rules");
 
     clerk.find("#alone").check();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The owner names the shop's address, sees a message that it refused, and sends that again. */
+/** The owner names the shop's address, sees a message that it rejected, and sends that again. */
 @Tag("slow")
 class BoxOfficeWebhooksTest {
   private final AtomicInteger status = new AtomicInteger(500);

@@ -14,7 +14,7 @@ import java.util.concurrent.Executors;
 
 /** Many people with one key who ask whichever node they like, and hear its causal tokens. */
 final class Buyers implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   private final HttpClient client =
       HttpClient.newBuilder()
@@ -51,13 +51,13 @@ final class Buyers implements AutoCloseable {
 
   /** Posts JSON, with single quotes for double ones. */
   Heard post(URI node, String path, String idempotencyKey, String json) {
-    return post(node, path, idempotencyKey, json, PATIENCE);
+    return post(node, path, idempotencyKey, json, TIMEOUT);
   }
 
-  /** The same with other patience. */
-  Heard post(URI node, String path, String idempotencyKey, String json, Duration patience) {
+  /** The same with another timeout. */
+  Heard post(URI node, String path, String idempotencyKey, String json, Duration timeout) {
     return ask(
-        request(node, path, patience)
+        request(node, path, timeout)
             .header("content-type", "application/json")
             .header("idempotency-key", idempotencyKey)
             .POST(BodyPublishers.ofString(json.replace('\'', '"'))));
@@ -66,24 +66,24 @@ final class Buyers implements AutoCloseable {
   /** Puts JSON, with single quotes for double ones. */
   Heard put(URI node, String path, String json) {
     return ask(
-        request(node, path, PATIENCE)
+        request(node, path, TIMEOUT)
             .header("content-type", "application/json")
             .PUT(BodyPublishers.ofString(json.replace('\'', '"'))));
   }
 
   /** Reads whatever the node shows. */
   Heard get(URI node, String path) {
-    return ask(request(node, path, PATIENCE).GET());
+    return ask(request(node, path, TIMEOUT).GET());
   }
 
   /** Reads what shows at least what a token stands for. */
   Heard getAfter(URI node, String path, String causalToken) {
-    return ask(request(node, path, PATIENCE).header("seatkeeper-token", causalToken).GET());
+    return ask(request(node, path, TIMEOUT).header("seatkeeper-token", causalToken).GET());
   }
 
   /** Opens an answer that does not end. */
   InputStream open(URI node, String path) throws IOException, InterruptedException {
-    HttpRequest request = request(node, path, PATIENCE).GET().build();
+    HttpRequest request = request(node, path, TIMEOUT).GET().build();
     HttpResponse<InputStream> response = client.send(request, BodyHandlers.ofInputStream());
     if (response.statusCode() != 200) {
       throw new AssertionError(path + " answered " + response.statusCode());
@@ -100,9 +100,9 @@ final class Buyers implements AutoCloseable {
     return made.json().getString("holdToken");
   }
 
-  private HttpRequest.Builder request(URI node, String path, Duration patience) {
+  private HttpRequest.Builder request(URI node, String path, Duration timeout) {
     return HttpRequest.newBuilder(node.resolve(path))
-        .timeout(patience)
+        .timeout(timeout)
         .header("authorization", "Bearer " + secretKey);
   }
 

@@ -19,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class ClusterClient implements AutoCloseable {
   private static final Duration CONNECT = Duration.ofSeconds(1);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration PAUSE = Duration.ofMillis(20);
 
   private final HttpClient client =
@@ -50,7 +50,7 @@ final class ClusterClient implements AutoCloseable {
       return status / 100 == 2;
     }
 
-    /** Done or refused for good: asking again would not help. */
+    /** Done or rejected for good: asking again would not help. */
     boolean settled() {
       return status != 0 && status != 429 && status < 500;
     }
@@ -92,7 +92,7 @@ final class ClusterClient implements AutoCloseable {
       if (last.settled()) {
         return last;
       }
-      if (System.nanoTime() - startNanos > PATIENCE.toNanos()) {
+      if (System.nanoTime() - startNanos > TIMEOUT.toNanos()) {
         throw new AssertionError(path + " " + json + " is not settled, only " + last);
       }
       LockSupport.parkNanos(PAUSE.toNanos());

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A cluster's node on this machine, whose every command is a process that tests may kill. */
 final class ClusterNode implements AutoCloseable {
-  private static final long LONGEST_MILLIS = 60_000;
+  private static final long MAX_MILLIS = 60_000;
 
   /** What lives for seconds only is not worth compiling well. */
   private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
@@ -109,16 +109,16 @@ final class ClusterNode implements AutoCloseable {
   }
 
   /** Gives an operator's command, and kills it at a random moment. */
-  void admin(Random random, int mostMillis, String... order) throws Exception {
+  void admin(Random random, int maxMillis, String... order) throws Exception {
     try (Program program = Program.run(java(), folder.resolve("admin"), arguments(order))) {
-      program.process().waitFor(random.nextInt(mostMillis), TimeUnit.MILLISECONDS);
+      program.process().waitFor(random.nextInt(maxMillis), TimeUnit.MILLISECONDS);
     }
   }
 
   /** Gives it again and lets it end: it is done now, or it was before. */
   void admin(String... order) throws Exception {
     try (Program program = Program.run(java(), folder.resolve("admin"), arguments(order))) {
-      assertThat(program.process().waitFor(LONGEST_MILLIS, TimeUnit.MILLISECONDS)).isTrue();
+      assertThat(program.process().waitFor(MAX_MILLIS, TimeUnit.MILLISECONDS)).isTrue();
       if (program.process().exitValue() != ExitCode.OK) {
         assertThat(program.process().exitValue()).as(program.errors()).isEqualTo(ExitCode.BROKEN);
         assertThat(program.errors()).contains("already belongs to a node");
@@ -140,10 +140,10 @@ final class ClusterNode implements AutoCloseable {
   }
 
   /** Starts the node, and kills it at a random moment of its start. */
-  void serve(Random random, int mostMillis) throws Exception {
+  void serve(Random random, int maxMillis) throws Exception {
     try (Program program =
         Program.run(java(), folder.resolve("serve"), "serve", "--config", yaml().toString())) {
-      boolean ended = program.process().waitFor(random.nextInt(mostMillis), TimeUnit.MILLISECONDS);
+      boolean ended = program.process().waitFor(random.nextInt(maxMillis), TimeUnit.MILLISECONDS);
       assertThat(ended).as("it ended by itself: %s", program.errors()).isFalse();
     }
   }

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 @Timeout(240)
 class ClusterPageTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final double PATIENCE_MILLIS = 60_000;
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final double TIMEOUT_MILLIS = 60_000;
   private static final GeneratedVenue VENUE = new GeneratedVenue(1, 600, 0, 0, 0);
   private static final int ENOUGH = 60;
 
@@ -58,7 +58,7 @@ class ClusterPageTest {
     cluster = RunningCluster.start(folder, settings, RunningCluster.threePlaces());
     haproxy = Haproxy.start(folder.resolve("haproxy.log"), cluster.urls(), Map.of());
     haproxy.awaitNodes();
-    Until.holds("Alertmanager is ready", PATIENCE, alertmanager::isReady);
+    Until.holds("Alertmanager is ready", TIMEOUT, alertmanager::isReady);
   }
 
   @AfterAll
@@ -98,7 +98,7 @@ class ClusterPageTest {
   }
 
   private static Locator.WaitForOptions patiently() {
-    return new Locator.WaitForOptions().setTimeout(PATIENCE_MILLIS);
+    return new Locator.WaitForOptions().setTimeout(TIMEOUT_MILLIS);
   }
 
   private static String leaderShown(BoxOfficeClerk operator) {
@@ -144,7 +144,7 @@ class ClusterPageTest {
       List<String> outcomes = new ArrayList<>();
       Until.holds(
           "the leadership is handed over",
-          PATIENCE,
+          TIMEOUT,
           () -> {
             operator.click("#lead-main-" + to);
             awaitText(operator.find("#wish-title"), "Make " + to + " leader of main?");
@@ -183,7 +183,7 @@ class ClusterPageTest {
       operator.page().keyboard().press("Shift+Tab");
       operator.page().keyboard().press("Enter");
       awaitNode(operator, node, "Ready");
-      Until.holds(node + " is ready again", PATIENCE, () -> cluster.isReady(node));
+      Until.holds(node + " is ready again", TIMEOUT, () -> cluster.isReady(node));
       operator.assertContent();
     }
   }
@@ -245,7 +245,7 @@ class ClusterPageTest {
         BoxOfficeClerk operator = operator(Look.DARK, front())) {
       operator.find("cluster-plots").getByText("1 minute").click();
 
-      buyers.awaitMore(ENOUGH, PATIENCE);
+      buyers.awaitMore(ENOUGH, TIMEOUT);
 
       operator
           .find("cluster-plots [role=img][aria-label^='Commands'][aria-label*=committed]")

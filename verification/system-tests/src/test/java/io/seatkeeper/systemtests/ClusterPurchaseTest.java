@@ -32,8 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Purchases on a cluster of three behind HAProxy, whose nodes are killed meanwhile. */
 @Timeout(240)
 class ClusterPurchaseTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final double PATIENCE_MILLIS = 60_000;
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final double TIMEOUT_MILLIS = 60_000;
   private static final String SLOW = "4000 0000 0000 0077";
   private static final List<String> CARDS =
       List.of("4242424242424242", "4000000000000002", "4000000000000077", "4000000000000085");
@@ -130,7 +130,7 @@ class ClusterPurchaseTest {
         int settled = 3 + random.nextInt(5);
         Until.holds(
             settled + " more payments are settled",
-            PATIENCE,
+            TIMEOUT,
             () -> states.stream().filter(Future::isDone).count() >= settled);
         String leader = cluster.leader();
         cluster.kill(leader);
@@ -162,12 +162,12 @@ class ClusterPurchaseTest {
     // As the page does. A card that no provider has yet is lost with the node that took it.
     Until.holds(
         seat + " is open no more",
-        PATIENCE,
+        TIMEOUT,
         () -> !ok(path + "/payment", id + "-payment", payment).getString("state").equals("open"));
     String[] state = {""};
     Until.holds(
         seat + " is settled",
-        PATIENCE,
+        TIMEOUT,
         () -> {
           Heard heard = shop.get(front, path + "?consistency=linearizable");
           state[0] = heard.ok() ? heard.json().getString("state") : "";
@@ -185,7 +185,7 @@ class ClusterPurchaseTest {
     Heard[] heard = new Heard[1];
     Until.holds(
         path + " is answered",
-        PATIENCE,
+        TIMEOUT,
         () -> {
           heard[0] = shop.post(front, path, key, json);
           return !heard[0].temporary() && heard[0].status() != 429;
@@ -207,7 +207,7 @@ class ClusterPurchaseTest {
   }
 
   private static Locator.WaitForOptions patiently() {
-    return new Locator.WaitForOptions().setTimeout(PATIENCE_MILLIS);
+    return new Locator.WaitForOptions().setTimeout(TIMEOUT_MILLIS);
   }
 
   /** The orders by the seats that are booked. */

@@ -103,7 +103,7 @@ class CodePageTest {
     SmallShow show = show("guessed");
     server.put(show.path("/codes/SUMMER"), "{'percent':10}");
     // As a node answers; really to guess would have the other tests wait, too.
-    String refusal =
+    String rejection =
         """
         {"status":429,"code":"TOO_MANY_REQUESTS","field":"code","pointer":"/code"}
         """;
@@ -114,7 +114,7 @@ class CodePageTest {
               "**/v1/events/guessed/prices",
               route -> {
                 if (route.request().method().equals("POST")) {
-                  route.fulfill(new Route.FulfillOptions().setStatus(429).setBody(refusal));
+                  route.fulfill(new Route.FulfillOptions().setStatus(429).setBody(rejection));
                 } else {
                   route.resume();
                 }

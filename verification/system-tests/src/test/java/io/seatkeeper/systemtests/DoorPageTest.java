@@ -63,8 +63,8 @@ class DoorPageTest {
 
   private static String link(String event, String entrance) {
     String asked = "{'events':['%s'],'entrance':'%s'}".formatted(event, entrance);
-    JsonObject pass = new JsonObject(server.post("/v1/door-passes", asked));
-    return server.url(pass.getString("link"));
+    JsonObject scannerCode = new JsonObject(server.post("/v1/door-passes", asked));
+    return server.url(scannerCode.getString("link"));
   }
 
   /** Orders free tickets; answers with the order's path. */
@@ -95,8 +95,8 @@ class DoorPageTest {
     server.put("/v1/events/" + event + "/show", "{'startsAt':'" + begins + "'}");
     String until = Instant.now().plus(Duration.ofDays(9)).toString();
     String asked = "{'events':['%s'],'entrance':'North','until':'%s'}".formatted(event, until);
-    JsonObject pass = new JsonObject(server.post("/v1/door-passes", asked));
-    return new DoorPhone(browser, server.url(pass.getString("link")));
+    JsonObject scannerCode = new JsonObject(server.post("/v1/door-passes", asked));
+    return new DoorPhone(browser, server.url(scannerCode.getString("link")));
   }
 
   private static void putOnSale(String event) {

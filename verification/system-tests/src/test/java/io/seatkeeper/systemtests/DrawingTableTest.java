@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Somebody draws a house in the box office, in a real browser. */
+/** Somebody draws a venue in the box office, in a real browser. */
 @Tag("slow")
 @Order(1)
 class DrawingTableTest {

@@ -210,10 +210,10 @@ class EndedKeysInBrowserTest {
   }
 
   @Test
-  void shouldKeepTheTicketsWhenAProxyRefusesTheirRequest() {
+  void shouldKeepTheTicketsWhenAProxyRejectsTheirRequest() {
     gala.sell(ADA, "A-1", "A-2");
     openUntilKept(linkIn(smtp.awaitEmail(ADA, 1), "/o/"), 2);
-    AtomicInteger refused = new AtomicInteger();
+    AtomicInteger rejected = new AtomicInteger();
     buyer
         .page()
         .context()
@@ -221,12 +221,12 @@ class EndedKeysInBrowserTest {
             "**/v1/events/gala/orders/**",
             route -> {
               route.fulfill(new FulfillOptions().setStatus(403).setContentType("text/html"));
-              refused.incrementAndGet();
+              rejected.incrementAndGet();
             });
 
     buyer.page().reload();
 
-    buyer.page().waitForCondition(() -> refused.get() >= 2);
+    buyer.page().waitForCondition(() -> rejected.get() >= 2);
     buyer.find("ticket-card figure").first().waitFor();
     assertThat(buyer.page().evaluate(KEPT_ORDERS)).isEqualTo(2);
   }

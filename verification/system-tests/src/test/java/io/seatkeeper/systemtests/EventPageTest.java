@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class EventPageTest {
   private static final double ONE_SECOND = 1_000;
-  private static final double PATIENCE = 15_000;
+  private static final double TIMEOUT = 15_000;
   private static final String SETTINGS = "'purchaseLimit':20";
 
   @TempDir private static Path folder;
@@ -113,8 +113,8 @@ class EventPageTest {
     first.find("#countdown").waitFor();
     second.awaitStatus("S-C-1", "held", ONE_SECOND);
 
-    second.awaitStatus("S-C-1", "free", PATIENCE);
-    first.awaitStatus("S-C-1", "free", PATIENCE);
+    second.awaitStatus("S-C-1", "free", TIMEOUT);
+    first.awaitStatus("S-C-1", "free", TIMEOUT);
     first.awaitText("Time has run out and your seats have been released.");
     second.clickSeat("S-C-1");
     second.click("#hold");
@@ -166,7 +166,7 @@ class EventPageTest {
     first.open(server.url("/e/" + event));
     first.find("#countdown").waitFor();
     first.click("#book");
-    second.awaitStatus("S-B-2", "booked", PATIENCE);
+    second.awaitStatus("S-B-2", "booked", TIMEOUT);
   }
 
   @Test
@@ -175,7 +175,7 @@ class EventPageTest {
     try (PageVisitor calm = new PageVisitor(firstBrowser, Look.CALM)) {
       calm.open(server.url("/e/" + event));
       server.post("/v1/events/" + event + "/bookings", "{'objects':['S-B-7','S-B-8']}");
-      calm.awaitStatus("S-B-7", "booked", PATIENCE);
+      calm.awaitStatus("S-B-7", "booked", TIMEOUT);
 
       assertThat(
               calm.page()
@@ -193,7 +193,7 @@ class EventPageTest {
     server.startAgain();
     server.post("/v1/events/" + event + "/bookings", "{'objects':['S-A-9']}");
 
-    first.awaitStatus("S-A-9", "booked", 2 * PATIENCE);
+    first.awaitStatus("S-A-9", "booked", 2 * TIMEOUT);
     first.awaitGone(".banner p");
   }
 
@@ -217,7 +217,7 @@ class EventPageTest {
     first.page().route("**/changes*", route -> route.fulfill(full));
     first.page().navigate(server.url("/e/" + event));
 
-    first.awaitStatus("S-A-1", "free", 2 * PATIENCE);
+    first.awaitStatus("S-A-1", "free", 2 * TIMEOUT);
     first.find("seatkeeper-map[stale]").waitFor();
   }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 @Timeout(240)
 class GatewaySaleTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration ANSWER = Duration.ofSeconds(10);
   private static final GeneratedVenue VENUE = new GeneratedVenue(20, 100, 0, 0, 0);
   private static final int ENOUGH = 15;
@@ -49,19 +49,19 @@ class GatewaySaleTest {
       cluster.putOnSale("night", VENUE);
       try (ClusterClient people = new ClusterClient(List.of(front), cluster.secretKey(), ANSWER);
           SteadyBuyers buyers = SteadyBuyers.start(people, "night", VENUE.seatLabels())) {
-        buyers.awaitMore(ENOUGH, PATIENCE);
+        buyers.awaitMore(ENOUGH, TIMEOUT);
         String resumeAt = lastEventId(cluster, front);
         first.process().kill();
-        buyers.awaitMore(ENOUGH, PATIENCE);
+        buyers.awaitMore(ENOUGH, TIMEOUT);
         String leader = cluster.leader();
         cluster.kill(leader);
-        buyers.awaitMore(ENOUGH, PATIENCE);
+        buyers.awaitMore(ENOUGH, TIMEOUT);
         cluster.startAgain(leader);
-        buyers.awaitMore(ENOUGH, PATIENCE);
+        buyers.awaitMore(ENOUGH, TIMEOUT);
         first.startAgain();
         Until.holds(
             "the gateway is ready again",
-            PATIENCE,
+            TIMEOUT,
             () -> direct.get(first.url(), "/health/ready", "").status() == 200);
 
         assertThat(resumeAt).isNotEmpty();
@@ -79,7 +79,7 @@ class GatewaySaleTest {
       cluster.names().forEach(cluster::kill);
       Until.holds(
           "the gateway has no data node",
-          PATIENCE,
+          TIMEOUT,
           () -> direct.get(second.url(), "/health/ready", "").status() == 503);
       assertThat(direct.get(second.url(), "/v1/events/night", "").status()).isEqualTo(503);
       assertThat(second.process().alive()).isTrue();

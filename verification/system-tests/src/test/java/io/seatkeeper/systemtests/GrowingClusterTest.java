@@ -61,7 +61,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class GrowingClusterTest {
   private static final List<String> REGIONS = List.of("a", "a", "b", "b", "c", "c");
   private static final List<String> EVENTS = List.of("e1", "e2", "e3", "e4");
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   private final Map<LocalNode, NodeProcess> running = new ConcurrentHashMap<>();
   private final List<SteadyHoldWorkload> sales = new ArrayList<>();
@@ -126,7 +126,7 @@ class GrowingClusterTest {
       report("moving events that sell");
       Until.holds(
           "each shard has two groups, and each log its own leader",
-          PATIENCE,
+          TIMEOUT,
           () -> isSpread(operator));
       report("rebalancing");
       tour.stop();
@@ -171,7 +171,7 @@ class GrowingClusterTest {
     assertThat(admin("members")).contains("survives the loss of any node", "a region failure");
     admin("prefer", "--shard", "s1", "--region", "c");
     try (ClusterSetup operator = new ClusterSetup(configOf(nodes.getFirst()))) {
-      Until.holds("each node leads one log and votes in three", PATIENCE, () -> isEven(operator));
+      Until.holds("each node leads one log and votes in three", TIMEOUT, () -> isEven(operator));
       assertThat(operator.hellos())
           .filteredOn(node -> node.groups().get(1).leads())
           .extracting(PeerStatus::region)
@@ -258,7 +258,7 @@ class GrowingClusterTest {
     for (LocalNode node : running.keySet()) {
       Until.holds(
           node.name() + " is ready",
-          PATIENCE,
+          TIMEOUT,
           () -> health.get(node.url(), "/health/ready", "").status() == 200);
     }
   }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class HinderedBrowserTest {
   private static final double OPEN_MILLIS = 10_000;
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** More than the six connections that a browser opens to a host. */
   private static final int TABS = 8;
@@ -154,7 +154,7 @@ class HinderedBrowserTest {
         next.waitForFunction("() => document.querySelector('seat-page')?.map?.ready === true");
         tabs.add(next);
       }
-      Until.holds("one tab watches", PATIENCE, () -> isWatchedBy(1));
+      Until.holds("one tab watches", TIMEOUT, () -> isWatchedBy(1));
       tabs.getLast().evaluate("() => window.hide(true)");
 
       book("S-A-1");

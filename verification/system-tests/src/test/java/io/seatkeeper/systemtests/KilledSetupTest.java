@@ -35,7 +35,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(240)
 class KilledSetupTest {
   private static final GeneratedVenue VENUE = new GeneratedVenue(10, 20, 0, 0, 0);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int COMMAND_MILLIS = 900;
   private static final int START_MILLIS = 2_500;
   private static final int REQUEST_MILLIS = 60;
@@ -89,13 +89,13 @@ class KilledSetupTest {
     awaitMoment(joining, START_MILLIS);
     first.kill();
     first.serve();
-    joining.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    joining.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** Waits for a random moment, or until the work ends. */
-  private void awaitMoment(CompletableFuture<Void> work, int mostMillis) {
+  private void awaitMoment(CompletableFuture<Void> work, int maxMillis) {
     work.handle((_, _) -> true)
-        .completeOnTimeout(false, random.nextInt(mostMillis), TimeUnit.MILLISECONDS)
+        .completeOnTimeout(false, random.nextInt(maxMillis), TimeUnit.MILLISECONDS)
         .join();
   }
 
@@ -122,7 +122,7 @@ class KilledSetupTest {
   /** One cluster, in which every log has each node as a voter once. */
   private static void assertMembers(List<ClusterNode> nodes) {
     try (ClusterSetup operator = new ClusterSetup(nodes.getFirst().config())) {
-      Until.holds("all nodes answer", PATIENCE, () -> operator.hellos().size() == nodes.size());
+      Until.holds("all nodes answer", TIMEOUT, () -> operator.hellos().size() == nodes.size());
       List<PeerStatus> hellos = operator.hellos();
       assertThat(hellos).extracting(PeerStatus::cluster).containsOnly(hellos.getFirst().cluster());
       String[] ids = hellos.stream().map(PeerStatus::node).toArray(String[]::new);
@@ -158,10 +158,10 @@ class KilledSetupTest {
               });
       awaitMoment(asking, REQUEST_MILLIS);
       asked.kill();
-      asking.handle((_, _) -> null).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      asking.handle((_, _) -> null).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 
       try (ApiClient client = new ApiClient(other.url(), key)) {
-        Until.holds(event + " is created", PATIENCE, () -> create(client, event));
+        Until.holds(event + " is created", TIMEOUT, () -> create(client, event));
       }
       asked.serve();
     }
@@ -180,7 +180,7 @@ class KilledSetupTest {
       try (ApiClient client = new ApiClient(node.url(), key)) {
         Until.holds(
             node.name() + " shows the events",
-            PATIENCE,
+            TIMEOUT,
             () -> keys(client.get("/v1/events"), "items").equals(events));
         for (String event : events) {
           assertThat(new JsonObject(client.get("/v1/charts/" + event)).getInteger("version"))

@@ -133,20 +133,20 @@ class LackingPageTest {
   @Test
   void shouldFollowTheMapWhenItsWorkerIsRequestedFromAnotherRelease() {
     try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
-      List<String> refused = new ArrayList<>();
+      List<String> rejected = new ArrayList<>();
       buyer
           .page()
           .context()
           .route(
               "**/page/*/map-worker.js",
               route -> {
-                refused.add(route.request().url());
+                rejected.add(route.request().url());
                 notFound(route);
               });
 
       buyer.open(show.url());
 
-      assertThat(refused).isNotEmpty();
+      assertThat(rejected).isNotEmpty();
       assertThat(buyer.status("S-A-1")).isEqualTo("free");
     }
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.opentest4j.TestAbortedException;
 
 /**
- * A house of 60,000 seats on a phone-sized screen while 200 seats a second change.
+ * A venue of 60,000 seats on a phone-sized screen while 200 seats a second change.
  *
  * <p>{@code -Dseatkeeper.frames.seconds=300} moves about for five minutes instead of some seconds,
  * {@code -Dseatkeeper.frames.pixels=2} on a screen of two pixels to the CSS pixel.
@@ -38,7 +38,7 @@ class MapFramesTest {
   private static final double FRAME_MILLIS = 32;
   private static final double MAX_GROWTH_MEGABYTES = 8;
   private static final int WINDOWS = 3;
-  private static final double LEAST_SHARE = 0.95;
+  private static final double MIN_SHARE = 0.95;
   private static final double QUIET_SHARE = 0.97;
   private static final int PIXELS = Integer.getInteger("seatkeeper.frames.pixels", 1);
   private static final int SECONDS = Integer.getInteger("seatkeeper.frames.seconds", 9);
@@ -130,7 +130,7 @@ class MapFramesTest {
     return drawing.replace('\'', '"').getBytes(UTF_8);
   }
 
-  /** Books and releases seats all over the house, at a rate, until told to stop. */
+  /** Books and releases seats all over the venue, at a rate, until told to stop. */
   private static int change(AtomicBoolean stopped) {
     Deque<String> booked = new ArrayDeque<>();
     long beganNanos = System.nanoTime();
@@ -203,7 +203,7 @@ class MapFramesTest {
           heapAtStart,
           heapAtEnd);
 
-      boolean smooth = shares.stream().anyMatch(share -> share >= LEAST_SHARE);
+      boolean smooth = shares.stream().anyMatch(share -> share >= MIN_SHARE);
       if (!smooth && !quiet) {
         throw new TestAbortedException(
             "the machine is too busy to measure: not even an empty page that is half busy gets its"
@@ -211,7 +211,7 @@ class MapFramesTest {
       }
       // Others may use the processor now and then: the best third of the time counts.
       SpeedTarget.check(
-          "frames in time", () -> assertThat(shares).anyMatch(share -> share >= LEAST_SHARE));
+          "frames in time", () -> assertThat(shares).anyMatch(share -> share >= MIN_SHARE));
       assertThat(heapAtEnd - heapAtStart).isLessThan(MAX_GROWTH_MEGABYTES);
       assertThat(changes[0] / seconds).isGreaterThan(CHANGES_A_SECOND * 0.5);
     }

@@ -39,13 +39,13 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(900)
 @Isolated
 class MoneyKillTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String SECRET = "sk_test_standin";
   private static final int KILLS = Integer.getInteger("seatkeeper.kills", 2);
   private static final int ORDERS = Integer.getInteger("seatkeeper.orders", 200);
   private static final long SEED = TestSeed.first();
 
-  /** Of so many orders of the show that is called off, one is paid through the stand-in. */
+  /** Of so many orders of the show that is cancelled, one is paid through the stand-in. */
   private static final int CARD_EVERY = 10;
 
   private static final List<String> OVER =
@@ -115,7 +115,7 @@ class MoneyKillTest {
       }
       for (int kill = 0; kill < KILLS; kill++) {
         int next = Math.min(purchases.size(), settled.get() + 3 + random.nextInt(8));
-        Until.holds("more is paid", PATIENCE, () -> settled.get() >= next);
+        Until.holds("more is paid", TIMEOUT, () -> settled.get() >= next);
         String leader = cluster.leader();
         cluster.kill(leader);
         cluster.startAgain(leader);
@@ -128,7 +128,7 @@ class MoneyKillTest {
       long paid = order.getString("state").equals("captured") ? order.getLong("total") : 0;
       Until.holds(
           reference + " has what was paid for. Seed " + SEED,
-          PATIENCE,
+          TIMEOUT,
           () ->
               fakeStripeServer.taken(reference) == paid
                   && fakeStripeServer.reserved(reference) == 0);
@@ -151,13 +151,13 @@ class MoneyKillTest {
     int cards = (ORDERS + CARD_EVERY - 1) / CARD_EVERY;
 
     assertThat(shop.put(anyNode(), "/v1/events/ill/calling-off", "{'note':'Ill.'}").ok()).isTrue();
-    Until.holds("half is done", PATIENCE, () -> progress().getInteger("refunded", 0) > cards / 2);
+    Until.holds("half is done", TIMEOUT, () -> progress().getInteger("refunded", 0) > cards / 2);
     String leader = cluster.leader();
     cluster.kill(leader);
 
     Until.holds(
         "another node has finished",
-        PATIENCE,
+        TIMEOUT,
         () ->
             progress().getInteger("refunded", 0) == cards
                 && progress().getInteger("refundDue", 0) == ORDERS - cards);
@@ -187,7 +187,7 @@ class MoneyKillTest {
     String token = fakeStripeServer.token(card);
     Until.holds(
         id + " is decided",
-        PATIENCE,
+        TIMEOUT,
         () -> {
           shop.post(
               anyNode(), path + "/payment", id + "-pay", "{'card':{'number':'" + token + "'}}");
@@ -227,7 +227,7 @@ class MoneyKillTest {
     Heard[] heard = new Heard[1];
     Until.holds(
         path + " is answered",
-        PATIENCE,
+        TIMEOUT,
         () -> {
           heard[0] = shop.post(anyNode(), path, key, json);
           return !heard[0].temporary() && heard[0].status() != 429;

@@ -43,7 +43,7 @@ class NetworkCutTest {
   private static final String SETTINGS = "log:\n  answer-millis: 2000\n";
 
   private static final GeneratedVenue VENUE = new GeneratedVenue(60, 50, 0, 0, 0);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** Twice the longest that a follower waits for its leader. */
   private static final Duration CUT = Duration.ofSeconds(2);
@@ -82,7 +82,7 @@ class NetworkCutTest {
     cluster.putOnSale("night", VENUE);
     cluster.putOnSale("minority", new GeneratedVenue(1, 10, 0, 0, 0));
     buyers = SteadyBuyers.start(client, "night", seats());
-    buyers.awaitMore(ENOUGH, PATIENCE);
+    buyers.awaitMore(ENOUGH, TIMEOUT);
   }
 
   private static List<String> seats() {
@@ -114,7 +114,7 @@ class NetworkCutTest {
   void healAndCompare() {
     injector.heal();
     cluster.awaitReady();
-    buyers.awaitMore(ENOUGH, PATIENCE);
+    buyers.awaitMore(ENOUGH, TIMEOUT);
     cluster.assertAllRun();
     buyers.whileTheyWait(
         () -> {
@@ -187,7 +187,7 @@ class NetworkCutTest {
 
     assertSellsOnFor(CUT);
     for (String node : others) {
-      Until.holds(node + " is ready", PATIENCE, () -> cluster.isReady(node));
+      Until.holds(node + " is ready", TIMEOUT, () -> cluster.isReady(node));
     }
   }
 
@@ -204,7 +204,7 @@ class NetworkCutTest {
             .toList();
     String leader = cluster.leaderAmong(majority);
     assertThat(leader).isNotEqualTo(old);
-    buyers.awaitMore(ENOUGH, PATIENCE);
+    buyers.awaitMore(ENOUGH, TIMEOUT);
 
     List<Integer> statuses = answers.stream().map(answer -> answer.join().status()).toList();
     assertThat(statuses).as("what %s answers, isolated", old).isSubsetOf(503, 504);
@@ -212,7 +212,7 @@ class NetworkCutTest {
     for (Stubborn each : asked) {
       assertThat(each.statusAt(leader)).isEqualTo("free");
     }
-    buyers.awaitMore(ENOUGH, PATIENCE);
+    buyers.awaitMore(ENOUGH, TIMEOUT);
 
     injector.heal();
     for (Stubborn each : asked) {
@@ -229,9 +229,9 @@ class NetworkCutTest {
     String second;
     try (PausedProcess _ = PausedProcess.pause(cluster.process(first).pid())) {
       second = cluster.leaderAmong(cluster.others(first));
-      buyers.awaitMore(ENOUGH, PATIENCE);
+      buyers.awaitMore(ENOUGH, TIMEOUT);
     }
-    buyers.awaitMore(ENOUGH, PATIENCE);
+    buyers.awaitMore(ENOUGH, TIMEOUT);
 
     injector.isolate(second);
 
@@ -256,7 +256,7 @@ class NetworkCutTest {
           String node = cluster.names().getFirst();
           Until.holds(
               "admin shards shows three nodes at one index, with one hash",
-              PATIENCE,
+              TIMEOUT,
               () -> {
                 Matcher shown = SHARD_LINE.matcher(cluster.admin("shards", node));
                 List<MatchResult> lines = shown.results().toList();
@@ -270,9 +270,9 @@ class NetworkCutTest {
   /** For so long, and until enough was sold in spite of it. */
   private void assertSellsOnFor(Duration time) {
     long startNanos = System.nanoTime();
-    buyers.awaitMore(ENOUGH, PATIENCE);
+    buyers.awaitMore(ENOUGH, TIMEOUT);
     while (System.nanoTime() - startNanos < time.toNanos()) {
-      buyers.awaitMore(1, PATIENCE);
+      buyers.awaitMore(1, TIMEOUT);
     }
   }
 

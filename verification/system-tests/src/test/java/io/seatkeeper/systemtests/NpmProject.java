@@ -21,7 +21,7 @@ record NpmProject(Path folder) {
    */
   private static final Path LOCK_FILES = Path.of("src/test/resources/npm-locks");
 
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /**
    * Installs a project at its own path below a folder, where it finds the packed packages.
@@ -72,7 +72,7 @@ record NpmProject(Path folder) {
   /** Runs a command in it to a good end. */
   void run(String command, String... environment) throws IOException, InterruptedException {
     try (Program program = start(command, environment)) {
-      program.awaitEnd(0, PATIENCE);
+      program.awaitEnd(0, TIMEOUT);
     }
   }
 

@@ -26,9 +26,9 @@ final class OtherBuild {
 
   private OtherBuild() {}
 
-  /** This program under another version, which knows behaviour versions up to one. */
-  static Path saying(Path jar, String version, int behaviour) throws IOException {
-    String properties = "version=" + version + "\nbehaviour=" + behaviour + "\n";
+  /** This program under another version, which knows feature versions up to one. */
+  static Path saying(Path jar, String version, int featureVersion) throws IOException {
+    String properties = "version=" + version + "\nbehaviour=" + featureVersion + "\n";
     return write(jar, Map.of(BUILD, properties.getBytes(UTF_8)));
   }
 

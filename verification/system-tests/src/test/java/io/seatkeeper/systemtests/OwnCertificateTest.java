@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(2)
 class OwnCertificateTest {
   private static final String NAME = "tickets.example";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path folder;
 
@@ -70,7 +70,7 @@ class OwnCertificateTest {
       for (Place place : places) {
         Until.holds(
             place.name() + " speaks HTTPS",
-            PATIENCE,
+            TIMEOUT,
             () -> ends(authority, place.address()).isPresent());
       }
 
@@ -80,7 +80,7 @@ class OwnCertificateTest {
       for (String address : List.of("127.0.0.2", "127.0.0.3")) {
         Until.holds(
             address + " shows a later one",
-            PATIENCE,
+            TIMEOUT,
             () -> ends(authority, address).filter(killed::isBefore).isPresent());
       }
     }
@@ -116,7 +116,7 @@ class OwnCertificateTest {
     try (Pebble authority = new Pebble(folder.resolve("pebble"), Duration.ofDays(90))) {
       authority.name(NAME, "127.0.0.1");
       try (RunningNode node = start(authority, "  name: " + NAME + "\n")) {
-        Until.holds("it speaks HTTPS", PATIENCE, () -> ends(authority, "127.0.0.1").isPresent());
+        Until.holds("it speaks HTTPS", TIMEOUT, () -> ends(authority, "127.0.0.1").isPresent());
         Optional<Instant> first = ends(authority, "127.0.0.1");
 
         node.killAndRestart();
@@ -145,7 +145,7 @@ class OwnCertificateTest {
 
       Until.holds(
           "the key is rejected",
-          PATIENCE,
+          TIMEOUT,
           () -> listEvents(node, key, outside).contains("HTTPS_REQUIRED"));
       assertThat(listEvents(node, key, outside))
           .startsWith("HTTP/1.1 403")
@@ -204,7 +204,7 @@ class OwnCertificateTest {
             .header("Authorization", "Bearer " + key);
     Until.holds(
         field + " is " + wanted,
-        PATIENCE,
+        TIMEOUT,
         () ->
             wanted.equals(
                 new JsonObject(send(request).body()).getJsonObject("address").getString(field)));

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * <p>Each change turns the seat's status over, so that a look which misses it shows another.
  */
 final class OwnWrites {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** Of so many looks one is at the whole map, the others at the one seat. */
   private static final int WHOLE_MAP_EACH = 10;
@@ -130,7 +130,7 @@ final class OwnWrites {
         return;
       }
       String path = "/v1/hold-tokens";
-      long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
+      long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
       Buyers.Heard heard;
       do {
         heard = buyers.post(reader, path, "token-" + number, "{'holdMillis':600000}");
@@ -143,7 +143,7 @@ final class OwnWrites {
       String body = "{'holdToken':'%s','objects':['%s']}".formatted(token, labels.get(number));
       String path = event + (hold ? "/holds" : "/releases");
       String key = number + "-" + round;
-      long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
+      long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
       Buyers.Heard heard = buyers.post(writer, path, key, body);
       while (heard.temporary() && System.nanoTime() - deadlineNanos < 0) {
         writtenAgain.incrementAndGet();
@@ -156,7 +156,7 @@ final class OwnWrites {
     private void look(String seen, boolean held) {
       boolean whole = (number + round) % WHOLE_MAP_EACH == 0;
       String path = event + "/objects" + (whole ? "" : "/" + labels.get(number));
-      long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
+      long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
       Buyers.Heard heard = buyers.getAfter(reader, path, seen);
       while (heard.temporary() && System.nanoTime() - deadlineNanos < 0) {
         readAgain.incrementAndGet();

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Somebody with a browser on an event's page. */
 final class PageVisitor implements AutoCloseable {
-  private static final double PATIENCE_MILLIS = 20_000;
+  private static final double TIMEOUT_MILLIS = 20_000;
   private static final int MAX_TABS = 40;
   private static final String SEAT =
       "label => document.querySelector('seat-page')?.map?.locate(label) ?? null";
@@ -77,7 +77,7 @@ final class PageVisitor implements AutoCloseable {
                 .setTimezoneId(zone)
                 .setColorScheme(look.scheme())
                 .setReducedMotion(look.motion()));
-    context.setDefaultTimeout(PATIENCE_MILLIS);
+    context.setDefaultTimeout(TIMEOUT_MILLIS);
     this.page = context.newPage();
     listen();
   }

@@ -69,11 +69,11 @@ class PassTest {
             signatures.issueAdmissionJwt("gala", now - 5),
             signatures.issueAdmissionJwt("other", now + 600),
             new BuyerSignatures("0".repeat(64)).issueAdmissionJwt("gala", now + 600))) {
-      for (HttpResponse<String> refused :
+      for (HttpResponse<String> rejected :
           List.of(
               answer(shop, "/gala", wrong), answer(shop, "/gala?seatkeeper_pass=" + wrong, ""))) {
-        assertThat(refused.statusCode()).as(wrong).isEqualTo(302);
-        assertThat(refused.headers().firstValue("location")).hasValue(line);
+        assertThat(rejected.statusCode()).as(wrong).isEqualTo(302);
+        assertThat(rejected.headers().firstValue("location")).hasValue(line);
       }
     }
   }

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 
 /** The seatkeeper program in a process of its own, with all it says kept in two files. */
 final class Program implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   private final Process process;
   private final Path output;
@@ -64,7 +64,7 @@ final class Program implements AutoCloseable {
   /** Waits for something in its output; a program that has ended will not say it any more. */
   void awaitOutput(String what, Predicate<String> said) {
     try {
-      Until.holds(what, PATIENCE, () -> said.test(output()) || !process.isAlive());
+      Until.holds(what, TIMEOUT, () -> said.test(output()) || !process.isAlive());
     } catch (AssertionError e) {
       throw new AssertionError(e.getMessage() + "; it printed:\n" + output() + errors(), e);
     }
@@ -91,12 +91,12 @@ final class Program implements AutoCloseable {
 
   /** Waits for its end and looks at its exit code. */
   void awaitEnd(int exitCode) throws InterruptedException {
-    awaitEnd(exitCode, PATIENCE);
+    awaitEnd(exitCode, TIMEOUT);
   }
 
-  /** The same with other patience. */
-  void awaitEnd(int exitCode, Duration patience) throws InterruptedException {
-    assertThat(process.waitFor(patience.toSeconds(), TimeUnit.SECONDS)).as("it ends").isTrue();
+  /** The same with another timeout. */
+  void awaitEnd(int exitCode, Duration timeout) throws InterruptedException {
+    assertThat(process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS)).as("it ends").isTrue();
     assertThat(process.exitValue()).as(output() + errors()).isEqualTo(exitCode);
   }
 

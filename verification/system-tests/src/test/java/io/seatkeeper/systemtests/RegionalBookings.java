@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * region and then, with the same key, at the others in turn until it is answered.
  */
 final class RegionalBookings {
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final Buyers buyers;
   private final String event;
@@ -24,7 +24,7 @@ final class RegionalBookings {
   private final List<String> regions;
   private final List<Thread> people = new ArrayList<>();
   private final Map<String, Acknowledged> acknowledged = new ConcurrentHashMap<>();
-  private final Queue<String> refused = new ConcurrentLinkedQueue<>();
+  private final Queue<String> rejected = new ConcurrentLinkedQueue<>();
   private volatile boolean ending;
 
   /** A booking, who acknowledged it, and when that was asked for and said. */
@@ -41,7 +41,7 @@ final class RegionalBookings {
     this.regions = List.copyOf(nodes.keySet());
   }
 
-  /** Lets in one person for each row of the house, who books its seats. */
+  /** Lets in one person for each row of the venue, who books its seats. */
   void start(GeneratedVenue venue) {
     for (int row = 1; row <= venue.rows(); row++) {
       int own = row;
@@ -67,13 +67,13 @@ final class RegionalBookings {
               "/v1/events/" + event + "/bookings",
               order,
               body,
-              PATIENCE);
+              TIMEOUT);
       if (heard.ok()) {
         acknowledged.put(seat, new Acknowledged(seat, order, region, asked, System.nanoTime()));
         return;
       }
       if (!heard.temporary()) {
-        refused.add(seat + " was answered " + heard);
+        rejected.add(seat + " was answered " + heard);
         return;
       }
     }
@@ -89,9 +89,9 @@ final class RegionalBookings {
     return acknowledged.values().stream().filter(one -> one.askedNanos() - nanos > 0).count();
   }
 
-  /** Refusals; nobody wants what another wants. */
-  List<String> refused() {
-    return List.copyOf(refused);
+  /** Rejections; nobody wants what another wants. */
+  List<String> rejected() {
+    return List.copyOf(rejected);
   }
 
   /** The longest time between two acknowledgements, in milliseconds. */

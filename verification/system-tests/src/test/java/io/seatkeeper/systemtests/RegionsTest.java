@@ -36,7 +36,7 @@ class RegionsTest {
   private static final Duration ONE_WAY = Duration.ofMillis(80);
   private static final double ONE_WAY_MILLIS = 80;
   private static final double ROUND_TRIP_MILLIS = 2 * ONE_WAY_MILLIS;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final String EVENT = "night";
 
   private static final int TRIES = 10_000;
@@ -105,14 +105,14 @@ class RegionsTest {
       Map<String, Latencies> holds = holdEverywhere(buyers, nodes);
       RegionalBookings bookings = new RegionalBookings(buyers, EVENT, nodes);
       bookings.start(new GeneratedVenue(12, 90, 0, 0, 0));
-      Until.holds("people book", PATIENCE, () -> bookings.acknowledged().size() >= BOOKINGS);
+      Until.holds("people book", TIMEOUT, () -> bookings.acknowledged().size() >= BOOKINGS);
 
       regions.cutOff(lost);
       long cutNanos = System.nanoTime();
-      Until.holds("the sale goes on", PATIENCE, () -> bookings.askedAfter(cutNanos) >= BOOKINGS);
+      Until.holds("the sale goes on", TIMEOUT, () -> bookings.askedAfter(cutNanos) >= BOOKINGS);
       long healedNanos = System.nanoTime();
       regions.heal(lost);
-      Until.holds("it goes on", PATIENCE, () -> bookings.askedAfter(healedNanos) >= BOOKINGS);
+      Until.holds("it goes on", TIMEOUT, () -> bookings.askedAfter(healedNanos) >= BOOKINGS);
       bookings.end();
       String leader = awaitLeader(buyers, nodes, lost);
       awaitSameIndex(buyers, nodes);
@@ -128,7 +128,7 @@ class RegionsTest {
           bookings.longestGapMillis());
       assertLatencies(holds, lost);
       assertThat(bookings.longestGapMillis()).isLessThan(GAP_MILLIS);
-      assertThat(bookings.refused()).isEmpty();
+      assertThat(bookings.rejected()).isEmpty();
       assertThat(bookings.acknowledged().values())
           .as("a region alone acknowledges nothing")
           .noneMatch(one -> isBy(one, lost, cutNanos, healedNanos));
@@ -142,7 +142,7 @@ class RegionsTest {
   private static void awaitShown(Buyers buyers, URI node) {
     Until.holds(
         node + " shows the event",
-        PATIENCE,
+        TIMEOUT,
         () -> buyers.get(node, "/v1/events/" + EVENT + "/objects").ok());
   }
 
@@ -212,7 +212,7 @@ class RegionsTest {
     String[] found = {other};
     Until.holds(
         "somebody leads",
-        PATIENCE,
+        TIMEOUT,
         () -> {
           nodes.forEach(
               (region, node) -> {
@@ -233,7 +233,7 @@ class RegionsTest {
   private static void awaitSameIndex(Buyers buyers, Map<String, URI> nodes) {
     Until.holds(
         "all nodes are as far",
-        PATIENCE,
+        TIMEOUT,
         () ->
             nodes.values().stream()
                     .map(node -> shard(buyers, node))

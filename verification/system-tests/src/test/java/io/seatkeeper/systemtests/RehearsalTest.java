@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class RehearsalTest {
   private static final long SEED = TestSeed.first();
   private static final long SECONDS = Long.getLong("seconds", 40);
-  private static final Duration PATIENCE = Duration.ofSeconds(SECONDS + 220);
+  private static final Duration TIMEOUT = Duration.ofSeconds(SECONDS + 220);
 
   /** What a process ends with that SIGTERM has told to. */
   private static final int TERMINATED = 143;
@@ -60,7 +60,7 @@ class RehearsalTest {
             data.toString(),
             "--json",
             json.toString())) {
-      rehearsal.awaitEnd(0, PATIENCE);
+      rehearsal.awaitEnd(0, TIMEOUT);
       assertNothingIsLeft(rehearsal, data);
     }
 
@@ -104,7 +104,7 @@ class RehearsalTest {
             "payment",
             "--json",
             json.toString())) {
-      rehearsal.awaitEnd(0, PATIENCE);
+      rehearsal.awaitEnd(0, TIMEOUT);
     }
 
     JsonObject money = new JsonObject(Files.readString(json, UTF_8)).getJsonObject("money");

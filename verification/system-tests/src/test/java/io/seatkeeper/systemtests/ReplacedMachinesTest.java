@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class ReplacedMachinesTest {
   private static final GeneratedVenue VENUE = new GeneratedVenue(60, 100, 0, 0, 0);
   private static final Duration ANSWER = Duration.ofSeconds(2);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int SOME = 10;
 
   @TempDir private Path folder;
@@ -31,7 +31,7 @@ class ReplacedMachinesTest {
       cluster.putOnSale("night", VENUE);
       try (ClusterClient shop = new ClusterClient(cluster.urls(), cluster.secretKey(), ANSWER);
           SteadyBuyers buyers = SteadyBuyers.start(shop, "night", VENUE.seatLabels())) {
-        buyers.awaitMore(SOME, PATIENCE);
+        buyers.awaitMore(SOME, TIMEOUT);
 
         for (String node : List.of("n3", "n2")) {
           cluster.kill(node);
@@ -41,7 +41,7 @@ class ReplacedMachinesTest {
           cluster.awaitReady();
         }
 
-        buyers.awaitMore(SOME, PATIENCE);
+        buyers.awaitMore(SOME, TIMEOUT);
         buyers.whileTheyWait(
             () -> {
               cluster.settled();

@@ -37,7 +37,7 @@ class ResaleRaceTest {
   private static final int ROW = 50;
   private static final int THREADS = 48;
   private static final long TOTAL = 6517 + 150 + 99;
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
   private static final String EVENT = "/v1/events/tour";
   private static final String PRICES =
       """
@@ -91,7 +91,7 @@ class ResaleRaceTest {
       for (int third = 1; third <= 2; third++) {
         int reached = SEATS * third / 3;
         Until.holds(
-            "the resale goes on", PATIENCE, () -> resold.get() >= reached || orders.isDone());
+            "the resale goes on", TIMEOUT, () -> resold.get() >= reached || orders.isDone());
         String leader = cluster.leader();
         cluster.kill(leader);
         System.out.println("Leader killed after " + resold + " resales");
@@ -231,7 +231,7 @@ class ResaleRaceTest {
     // A retry after a lost response may find the ticket resold.
     assertThat(offered.status()).as(offered.body()).isIn(204, 404);
     String entry = EVENT + "/waiting-list/entries/" + fan.getString("entry");
-    Until.holds("the fan has an offer", PATIENCE, () -> shop.get(entry).containsKey("offer"));
+    Until.holds("the fan has an offer", TIMEOUT, () -> shop.get(entry).containsKey("offer"));
     String token =
         ok(shop.put(entry + "/claim", "{}")).json().getJsonObject("offer").getString("holdToken");
     String order = pay(shop, fan.getString("entry"), token);

@@ -15,7 +15,7 @@ import java.util.function.Function;
 /** Retries a request on the nodes in turn. */
 final class RetryingShop {
   private static final int CONNECTIONS = 64;
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   private final Semaphore connections = new Semaphore(CONNECTIONS, true);
   private final Buyers shop;
@@ -45,7 +45,7 @@ final class RetryingShop {
     try {
       Until.holds(
           "a node answers",
-          PATIENCE,
+          TIMEOUT,
           () -> {
             Heard response = request.apply(nodes.get(turn.incrementAndGet() % nodes.size()));
             heard.set(response);

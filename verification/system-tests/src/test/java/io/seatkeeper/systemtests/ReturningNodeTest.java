@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(300)
 class ReturningNodeTest {
   private static final Duration ANSWER = Duration.ofSeconds(2);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String FORGOTTEN = "so it rejoins its cluster as a new node";
   private static final GeneratedVenue VENUE = new GeneratedVenue(2, 10, 0, 0, 0);
   private static final int TRIES = 5;
@@ -78,7 +78,7 @@ class ReturningNodeTest {
                 }));
       }
       Path log = folder.resolve("n3").resolve("node.log");
-      Until.holds("n3 knows that it has forgotten", PATIENCE, () -> text(log).contains(FORGOTTEN));
+      Until.holds("n3 knows that it has forgotten", TIMEOUT, () -> text(log).contains(FORGOTTEN));
       for (String seat : seats) {
         for (URI node : List.of(cluster.url("n2"), cluster.url("n3"))) {
           Answer second = shop.post(node, path, ClusterClient.freshKey(), booking(seat, "second"));

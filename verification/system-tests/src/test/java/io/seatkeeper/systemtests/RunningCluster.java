@@ -38,7 +38,7 @@ final class RunningCluster implements AutoCloseable {
   static final String STABLE = "  election-timeout-millis: 3000\n";
 
   private static final String SHARD = "main";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration HEALTH_ANSWER = Duration.ofSeconds(5);
 
   /** Several JVMs on a few cores: compiling less makes them ready sooner. */
@@ -217,7 +217,7 @@ final class RunningCluster implements AutoCloseable {
     return Objects.requireNonNull(nodes.get(name));
   }
 
-  /** Puts a house on sale, and waits until every node shows it. */
+  /** Puts a venue on sale, and waits until every node shows it. */
   void putOnSale(String event, GeneratedVenue venue)
       throws IOException, OnSaleException, InterruptedException {
     try (EventSetup setup = new EventSetup(urls(), secretKey())) {
@@ -246,7 +246,7 @@ final class RunningCluster implements AutoCloseable {
     List<String> leading = new ArrayList<>();
     Until.holds(
         "one of " + some + " leads",
-        PATIENCE,
+        TIMEOUT,
         () -> {
           leading.clear();
           some.stream().filter(this::leads).forEach(leading::add);
@@ -268,7 +268,7 @@ final class RunningCluster implements AutoCloseable {
   /** Waits until every node calls itself ready. */
   void awaitReady() {
     for (String name : names()) {
-      Until.holds(name + " is ready", PATIENCE, () -> isReady(name));
+      Until.holds(name + " is ready", TIMEOUT, () -> isReady(name));
     }
   }
 
@@ -287,7 +287,7 @@ final class RunningCluster implements AutoCloseable {
   /** Hands the leadership to a node, and waits until it has it. */
   void transfer(String to) {
     operator.transferLeadership(SHARD, to);
-    Until.holds(to + " leads", PATIENCE, () -> leader().equals(to));
+    Until.holds(to + " leads", TIMEOUT, () -> leader().equals(to));
   }
 
   /** SIGKILL. */
@@ -298,7 +298,7 @@ final class RunningCluster implements AutoCloseable {
   /** Starts a node that was killed, and waits until it is ready. */
   void startAgain(String node) throws IOException, InterruptedException {
     node(node).startAgain();
-    Until.holds(node + " is ready", PATIENCE, () -> isReady(node));
+    Until.holds(node + " is ready", TIMEOUT, () -> isReady(node));
   }
 
   /**
@@ -307,7 +307,7 @@ final class RunningCluster implements AutoCloseable {
    */
   void startMended(String node) throws IOException, InterruptedException {
     node(node).startMended();
-    Until.holds(node + " is ready", PATIENCE, () -> isReady(node));
+    Until.holds(node + " is ready", TIMEOUT, () -> isReady(node));
   }
 
   /** The process of a node. */
@@ -338,7 +338,7 @@ final class RunningCluster implements AutoCloseable {
     List<Log> last = new ArrayList<>();
     Until.holds(
         "all nodes are at one index",
-        PATIENCE,
+        TIMEOUT,
         () -> {
           last.clear();
           last.addAll(logs());

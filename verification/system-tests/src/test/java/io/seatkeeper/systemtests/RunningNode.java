@@ -78,7 +78,7 @@ final class RunningNode implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** Puts a house on sale. */
+  /** Puts a venue on sale. */
   void createEvent(String event, GeneratedVenue venue)
       throws IOException, OnSaleException, InterruptedException {
     try (EventSetup setup = new EventSetup(url(), secretKey())) {

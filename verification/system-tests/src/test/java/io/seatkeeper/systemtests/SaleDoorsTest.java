@@ -240,7 +240,7 @@ class SaleDoorsTest {
     return "map.describe(map.chart.indexOf('" + label + "')).status";
   }
 
-  /** The refusal names the limit, which is what the floor is called, too. */
+  /** The rejection names the limit, which is what the floor is called, too. */
   @Test
   void shouldKeepASelectionThatExceedsALoweredLimit() {
     byte[] drawing =

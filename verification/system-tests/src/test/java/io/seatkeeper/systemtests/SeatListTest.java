@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Somebody who has a keyboard and perhaps a screen reader, and no mouse. */
 @Tag("slow")
 class SeatListTest {
-  private static final double PATIENCE = 15_000;
+  private static final double TIMEOUT = 15_000;
   private static final String ACTIVE =
       "document.activeElement?.shadowRoot?.activeElement?.shadowRoot?.activeElement?.id";
 
@@ -77,8 +77,8 @@ class SeatListTest {
     visitor.awaitFocus("#book");
     visitor.type("Enter");
     visitor.awaitHeard("Booked. Enjoy the show!");
-    visitor.awaitStatus("S-A-2", "booked", PATIENCE);
-    visitor.awaitStatus("S-A-3", "booked", PATIENCE);
+    visitor.awaitStatus("S-A-2", "booked", TIMEOUT);
+    visitor.awaitStatus("S-A-3", "booked", TIMEOUT);
   }
 
   @Test
@@ -103,7 +103,7 @@ class SeatListTest {
     visitor.type("PageDown", "ArrowUp");
     assertThat(here()).isEqualTo("Section S, row A, seat 10, Stalls, wheelchair space, available");
     server.post("/v1/events/" + event + "/bookings", "{'objects':['S-A-1']}");
-    visitor.awaitStatus("S-A-1", "booked", PATIENCE);
+    visitor.awaitStatus("S-A-1", "booked", TIMEOUT);
 
     visitor.type("Home", "ArrowDown", "ArrowDown", "ArrowDown");
     awaitHere("Section S, row A, seat 1, Stalls, sold");

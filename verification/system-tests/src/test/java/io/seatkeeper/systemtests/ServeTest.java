@@ -68,7 +68,7 @@ class ServeTest {
     String port = String.valueOf(FreePort.any());
     serve("--port", port).awaitReady();
 
-    String complaint = refused(2, "--port", port);
+    String complaint = rejected(2, "--port", port);
 
     assertThat(complaint).contains("Cannot listen on");
   }
@@ -77,26 +77,26 @@ class ServeTest {
   void shouldReportAnInvalidDataDirectory() throws Exception {
     Files.writeString(folder.resolve("data"), "a file");
 
-    assertThat(refused(3)).contains(folder.resolve("data").toString());
+    assertThat(rejected(3)).contains(folder.resolve("data").toString());
   }
 
   @Test
   void shouldReportThatAnotherNodeHasTheDataDirectory() throws Exception {
     serve().awaitReady();
 
-    assertThat(refused(3)).contains(folder.resolve("data").toString());
+    assertThat(rejected(3)).contains(folder.resolve("data").toString());
   }
 
   @Test
   void shouldReportAnInvalidConfiguration() throws Exception {
     Path config = Files.writeString(folder.resolve("node.yaml"), "log:\n  tick-milis: 5\n");
 
-    assertThat(refused(2, "--config", config.toString()))
+    assertThat(rejected(2, "--config", config.toString()))
         .contains("node.yaml, line 2: there is no setting 'log.tick-milis'. Valid settings here: ");
   }
 
   /** Starts a node that does not start; the one line for the operator. */
-  private String refused(int exitCode, String... options) throws Exception {
+  private String rejected(int exitCode, String... options) throws Exception {
     Program program = serve(options);
     program.awaitEnd(exitCode);
     String errors = program.errors();

@@ -101,7 +101,7 @@ class SharedAddressTest {
    *
    * @param meanMillis how long a purchase took, thinking included
    * @param lastMillis how long the slowest took
-   * @param tooOften how often one of them was refused for asking too often
+   * @param tooOften how often one of them was rejected for asking too often
    * @param busy how often because the node had too much to do
    */
   private record Crowd(long meanMillis, long lastMillis, int tooOften, int busy) {}

@@ -237,7 +237,7 @@ class ShopLineTest {
   }
 
   @Test
-  void shouldRefuseALinkToASiteThatIsNotListed() {
+  void shouldRejectALinkToASiteThatIsNotListed() {
     try (PageVisitor buyer = new PageVisitor(browser, PHONE)) {
       Response answer =
           buyer.page().navigate(server.url("/e/gala?shop=https://other.example/%3Cb%3Egala"));

@@ -4,9 +4,9 @@ import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 
-/** An event in the small hall of a running house, as its shop sees it. */
+/** An event in the small hall of a running node, as its shop sees it. */
 record SmallShow(RunningServer server, String key) {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   void putOnSale() {
     server.putOnSale(key, "A small show", SmallHall.drawing(), "'purchaseLimit':20");
@@ -62,7 +62,7 @@ record SmallShow(RunningServer server, String key) {
         "{'key':'" + order.getString("key") + "','card':{'number':'4242424242424242'}}");
     Until.holds(
         "the order is paid",
-        PATIENCE,
+        TIMEOUT,
         () -> server.get(path("/orders/" + reference)).contains("\"state\":\"captured\""));
     return reference;
   }

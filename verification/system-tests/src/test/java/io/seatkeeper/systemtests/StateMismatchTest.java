@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 @Tag("long")
 class StateMismatchTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String LOG = "log:\n  checkpoint-commands: 4\n  checkpoint-millis: 500\n";
   private static final String BOOKINGS = "/v1/events/night/bookings";
 
@@ -52,7 +52,7 @@ class StateMismatchTest {
       int[] next = {1};
       Until.holds(
           "n3 is not live",
-          PATIENCE,
+          TIMEOUT,
           () -> {
             int seat = next[0]++;
             book(
@@ -64,7 +64,7 @@ class StateMismatchTest {
       assertThat(shop.get(cluster.url("n3"), "/health/ready").status()).isEqualTo(503);
       assertThat(cluster.meter("n3", "seatkeeper_live")).isZero();
       assertThat(cluster.meter("n3", "seatkeeper_state_hash_mismatch")).isEqualTo(1);
-      Until.holds("n3 ends", PATIENCE, () -> !cluster.process("n3").alive());
+      Until.holds("n3 ends", TIMEOUT, () -> !cluster.process("n3").alive());
       assertThat(cluster.process("n3").lastOutput()).startsWith("Exit code 6. ");
       assertThat(book(shop, cluster, "n2", "R1-2", "after").ok()).isTrue();
 

@@ -120,9 +120,9 @@ final class SteadyBuyers implements AutoCloseable {
   }
 
   /** Waits until so many more bookings are acknowledged. */
-  void awaitMore(int more, Duration patience) {
+  void awaitMore(int more, Duration timeout) {
     int enough = bookings() + more;
-    Until.holds(more + " more bookings", patience, () -> bookings() >= enough || !faults.isEmpty());
+    Until.holds(more + " more bookings", timeout, () -> bookings() >= enough || !faults.isEmpty());
     assertThat(faults).isEmpty();
   }
 

@@ -19,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
  * free, and the times without a leader that they may have lived longer for.
  */
 final class TimedHolds implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final long LATE_MILLIS = 2_000;
   private static final Duration UNHEARD = Duration.ofSeconds(1);
   private static final long SOON_MILLIS = 500;
@@ -139,7 +139,7 @@ final class TimedHolds implements AutoCloseable {
 
   /** Waits for the ends of some holds. */
   void awaitEnds(List<Held> some) {
-    some.forEach(hold -> Until.holds(hold + " ends", PATIENCE, () -> hold.freedNanos().isDone()));
+    some.forEach(hold -> Until.holds(hold + " ends", TIMEOUT, () -> hold.freedNanos().isDone()));
   }
 
   /**

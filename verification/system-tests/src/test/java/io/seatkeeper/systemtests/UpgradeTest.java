@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("slow")
 @Timeout(1200)
 class UpgradeTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(500);
+  private static final Duration TIMEOUT = Duration.ofSeconds(500);
   private static final String SECONDS = "45";
   private static final String FEW_SECONDS = "15";
 
@@ -54,7 +54,7 @@ class UpgradeTest {
     System.arraycopy(arguments, 0, all, 0, arguments.length);
     System.arraycopy(more, 0, all, arguments.length, more.length);
     try (Program rehearsal = Program.start(folder.resolve("said"), all)) {
-      rehearsal.awaitEnd(exitCode, PATIENCE);
+      rehearsal.awaitEnd(exitCode, TIMEOUT);
       output = rehearsal.output();
     }
     JsonObject report = new JsonObject(Files.readString(json, UTF_8));
@@ -71,7 +71,7 @@ class UpgradeTest {
     String commit = System.getProperty("seatkeeper.previous", Release.ALL.getLast().commit());
     List<String> script = List.of(Repository.path("verification/releases/build").toString());
     try (Program build = Program.run(script, folder.resolve("build"), commit)) {
-      build.awaitEnd(0, PATIENCE);
+      build.awaitEnd(0, TIMEOUT);
       return Path.of(build.output().strip());
     }
   }
@@ -99,7 +99,8 @@ class UpgradeTest {
     assertThat(upgrade.getString("result")).isEqualTo("upgraded");
     assertThat(upgrade.getJsonArray("nodes")).hasSize(3);
     assertThat(report.getJsonArray("reasons")).isEqualTo(new JsonArray());
-    assertThat(output).contains("main is at behaviour version " + SeatEngine.NEWEST_BEHAVIOUR);
+    assertThat(output)
+        .contains("main is at behaviour version " + SeatEngine.NEWEST_FEATURE_VERSION);
   }
 
   @Test

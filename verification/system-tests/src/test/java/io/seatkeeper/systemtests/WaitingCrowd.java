@@ -14,7 +14,7 @@ import java.util.concurrent.Future;
 
 /** People whom a shop has join the waiting room of a show, and who come in when they are called. */
 final class WaitingCrowd implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final SmallShow show;
   private final ApiClient browsers;
@@ -47,7 +47,7 @@ final class WaitingCrowd implements AutoCloseable {
 
   /** The first ones come in, as soon as they are called. */
   void enter(int people) {
-    Until.holds(people + " are called", PATIENCE, () -> called() >= people);
+    Until.holds(people + " are called", TIMEOUT, () -> called() >= people);
     for (JsonObject place : places.subList(0, people)) {
       browsers.post(
           show.path("/line/entries"),

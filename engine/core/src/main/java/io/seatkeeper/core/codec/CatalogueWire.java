@@ -104,22 +104,22 @@ final class CatalogueWire {
     return keys;
   }
 
-  static void write(Command.PaperCommand command, RequestMessage.Builder request) {
+  static void write(Command.DocumentCommand command, RequestMessage.Builder request) {
     PaperMessage.Builder message =
         PaperMessage.newBuilder()
             .setWorkspace(ProtobufEnvelope.validText(command.workspace()))
             .setName(ProtobufEnvelope.validText(command.name()))
             .setRevision(command.revision());
     switch (command) {
-      case Command.StorePaper store ->
+      case Command.StoreDocument store ->
           request.setStorePaper(message.setBytes(CommandWriter.toByteString(store.bytes())));
-      case Command.CopyPaper copy ->
+      case Command.CopyDocument copy ->
           request.setCopyPaper(
               CopyPaperMessage.newBuilder()
                   .setPaper(message.setBytes(CommandWriter.toByteString(copy.bytes())))
                   .setStoredWallMillis(copy.storedWallMillis()));
-      case Command.RemovePaper _ -> request.setRemovePaper(message);
-      case Command.RenamePaper rename ->
+      case Command.RemoveDocument _ -> request.setRemovePaper(message);
+      case Command.RenameDocument rename ->
           request.setRenamePaper(
               RenamePaperMessage.newBuilder()
                   .setPaper(message)
@@ -128,7 +128,7 @@ final class CatalogueWire {
   }
 
   static Command readStoreDocument(PaperMessage message) {
-    return new Command.StorePaper(
+    return new Command.StoreDocument(
         message.getWorkspace(),
         message.getName(),
         message.getRevision(),
@@ -136,7 +136,7 @@ final class CatalogueWire {
   }
 
   static Command readCopyDocument(PaperMessage message, long storedWallMillis) {
-    return new Command.CopyPaper(
+    return new Command.CopyDocument(
         message.getWorkspace(),
         message.getName(),
         message.getRevision(),
@@ -145,12 +145,12 @@ final class CatalogueWire {
   }
 
   static Command readRemoveDocument(PaperMessage message) {
-    return new Command.RemovePaper(
+    return new Command.RemoveDocument(
         message.getWorkspace(), message.getName(), message.getRevision());
   }
 
   static Command readRenameDocument(PaperMessage document, String newName) {
-    return new Command.RenamePaper(
+    return new Command.RenameDocument(
         document.getWorkspace(), document.getName(), document.getRevision(), newName);
   }
 

@@ -97,7 +97,7 @@ final class CommandReader {
           new Command.ForgetEvent(requireKnown(request.getForgetEvent()).getEvent());
       case UPDATE_OBJECTS -> readUpdateObjects(requireKnown(request.getUpdateObjects()));
       case SWITCH_BEHAVIOUR ->
-          new Command.SwitchBehaviour(requireKnown(request.getSwitchBehaviour()).getVersion());
+          new Command.SwitchFeatureVersion(requireKnown(request.getSwitchBehaviour()).getVersion());
       case CONFIGURE_SHARD -> {
         ConfigureShardMessage message = requireKnown(request.getConfigureShard());
         yield new Command.ConfigureShard(

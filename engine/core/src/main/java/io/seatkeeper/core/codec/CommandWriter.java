@@ -247,7 +247,7 @@ final class CommandWriter {
     switch (command) {
       case Command.CreateWorkspace create -> request.setCreateWorkspace(writeWorkspace(create));
       case Command.KeyCommand key -> CatalogueWire.write(key, request);
-      case Command.PaperCommand document -> CatalogueWire.write(document, request);
+      case Command.DocumentCommand document -> CatalogueWire.write(document, request);
       case Command.RemoveChartVersion removal ->
           request.setRemoveChartVersion(CatalogueWire.write(removal));
       case Command.StoreChartChunk store ->
@@ -290,7 +290,7 @@ final class CommandWriter {
               CheckpointMessage.newBuilder()
                   .setPosition(checkpoint.position())
                   .setStateHash(checkpoint.stateHash()));
-      case Command.SwitchBehaviour versionSwitch ->
+      case Command.SwitchFeatureVersion versionSwitch ->
           request.setSwitchBehaviour(
               SwitchBehaviourMessage.newBuilder().setVersion(versionSwitch.version()));
       case Command.ConfigureShard configure ->

@@ -32,7 +32,7 @@ public final class OutcomeCodec {
   static OutcomeMessage write(Outcome outcome) {
     OutcomeMessage.Builder message = OutcomeMessage.newBuilder();
     switch (outcome) {
-      case Outcome.Refused rejection ->
+      case Outcome.Rejected rejection ->
           message.setRefused(
               RefusedMessage.newBuilder()
                   .setRejection(rejection.rejection().number())
@@ -47,10 +47,10 @@ public final class OutcomeCodec {
       case Outcome.WorkspaceCreated(String workspace) -> message.setWorkspaceCreated(workspace);
       case Outcome.KeyAdded(String name) -> message.setKeyAdded(name);
       case Outcome.KeyRevoked(String name) -> message.setKeyRevoked(name);
-      case Outcome.PaperStored(String name, long revision) ->
+      case Outcome.DocumentStored(String name, long revision) ->
           message.setPaperStored(
               PaperStoredMessage.newBuilder().setName(name).setRevision(revision));
-      case Outcome.PaperRemoved(String name) -> message.setPaperRemoved(name);
+      case Outcome.DocumentRemoved(String name) -> message.setPaperRemoved(name);
       case Outcome.Archived(String archive) -> message.setArchived(archive);
       case Outcome.Unarchived(String archive) -> message.setUnarchived(archive);
       case Outcome.ChartVersionRemoved(String chart, int version) ->
@@ -85,7 +85,7 @@ public final class OutcomeCodec {
       case Outcome.TokenEnded(int objects) -> message.setTokenEnded(objects);
       case Outcome.Ticked() -> message.setTicked(EmptyMessage.getDefaultInstance());
       case Outcome.CheckpointPassed(long position) -> message.setCheckpointPassed(position);
-      case Outcome.BehaviourSwitched(int version) -> message.setBehaviourSwitched(version);
+      case Outcome.FeatureVersionSwitched(int version) -> message.setBehaviourSwitched(version);
       case Outcome.ShardConfigured() ->
           message.setShardConfigured(EmptyMessage.getDefaultInstance());
       case Outcome.EventsNumbered(int firstEvent, int lastEvent) ->
@@ -147,9 +147,9 @@ public final class OutcomeCodec {
       case KEY_REVOKED -> new Outcome.KeyRevoked(message.getKeyRevoked());
       case PAPER_STORED -> {
         PaperStoredMessage document = requireKnown(message.getPaperStored());
-        yield new Outcome.PaperStored(document.getName(), document.getRevision());
+        yield new Outcome.DocumentStored(document.getName(), document.getRevision());
       }
-      case PAPER_REMOVED -> new Outcome.PaperRemoved(message.getPaperRemoved());
+      case PAPER_REMOVED -> new Outcome.DocumentRemoved(message.getPaperRemoved());
       case ARCHIVED -> new Outcome.Archived(message.getArchived());
       case UNARCHIVED -> new Outcome.Unarchived(message.getUnarchived());
       case CHART_VERSION_REMOVED -> {
@@ -175,7 +175,7 @@ public final class OutcomeCodec {
         ObjectsUpdatedMessage part = requireKnown(message.getObjectsUpdated());
         yield new Outcome.ObjectsUpdated(part.getEvent(), part.getObjects());
       }
-      case BEHAVIOUR_SWITCHED -> new Outcome.BehaviourSwitched(message.getBehaviourSwitched());
+      case BEHAVIOUR_SWITCHED -> new Outcome.FeatureVersionSwitched(message.getBehaviourSwitched());
       case SHARD_CONFIGURED -> {
         requireKnown(message.getShardConfigured());
         yield new Outcome.ShardConfigured();
@@ -217,7 +217,7 @@ public final class OutcomeCodec {
 
   private static Outcome readRejection(RefusedMessage message) {
     try {
-      return new Outcome.Refused(Rejection.ofNumber(message.getRejection()), message.getSubject());
+      return new Outcome.Rejected(Rejection.ofNumber(message.getRejection()), message.getSubject());
     } catch (IllegalArgumentException e) {
       throw new UnknownFormatException("an outcome that is refused, but " + e.getMessage());
     }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads a snapshot's parts into a state. */
 public final class SnapshotReader {
   private final SnapshotFraming.Input in;
-  private final int newestBehaviour;
+  private final int newestFeatureVersion;
   private final List<WorkspaceView> workspaces = new ArrayList<>();
   private final List<StoredDocument> documents = new ArrayList<>();
   private final Map<VersionedChart, StoredChart> charts = new LinkedHashMap<>();
@@ -58,10 +58,10 @@ public final class SnapshotReader {
   private @Nullable SnapshotHeadMessage head;
   private long parts;
 
-  /** Rejects snapshots with a behaviour version above {@code newestBehaviour}. */
-  public SnapshotReader(FrameSource source, int newestBehaviour) {
+  /** Rejects snapshots with a feature version above {@code newestFeatureVersion}. */
+  public SnapshotReader(FrameSource source, int newestFeatureVersion) {
     this.in = new SnapshotFraming.Input(source);
-    this.newestBehaviour = newestBehaviour;
+    this.newestFeatureVersion = newestFeatureVersion;
   }
 
   /**
@@ -136,12 +136,12 @@ public final class SnapshotReader {
   }
 
   private SnapshotHeadMessage checkHead(SnapshotHeadMessage message) {
-    if (message.getBehaviourVersion() > newestBehaviour) {
+    if (message.getBehaviourVersion() > newestFeatureVersion) {
       throw new UnknownFormatException(
           "the snapshot has behaviour version "
               + message.getBehaviourVersion()
               + ", but this build knows none above "
-              + newestBehaviour);
+              + newestFeatureVersion);
     }
     return message;
   }

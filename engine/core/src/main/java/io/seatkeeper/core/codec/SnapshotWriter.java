@@ -127,7 +127,7 @@ final class SnapshotWriter {
         .setPosition(image.position())
         .setLogMillis(image.logMillis())
         .setWallMillis(image.wallMillis())
-        .setBehaviourVersion(image.behaviourVersion())
+        .setBehaviourVersion(image.featureVersion())
         .setRequestCapacity(image.requestCapacity())
         .setRequestWindowMillis(image.requestWindowMillis())
         .setNextEvent(image.nextEvent())

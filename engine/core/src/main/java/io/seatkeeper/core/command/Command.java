@@ -101,7 +101,7 @@ public sealed interface Command
   record RevokeKey(String workspace, String name) implements KeyCommand {}
 
   /** Commands for documents, which the engine stores but does not interpret. */
-  sealed interface PaperCommand extends CatalogueCommand {
+  sealed interface DocumentCommand extends CatalogueCommand {
     /** Skips the revision check. */
     long ANY_REVISION = -1;
 
@@ -115,18 +115,19 @@ public sealed interface Command
   }
 
   /** Creates or replaces a document. */
-  record StorePaper(String workspace, String name, long revision, Bytes bytes)
-      implements PaperCommand {}
+  record StoreDocument(String workspace, String name, long revision, Bytes bytes)
+      implements DocumentCommand {}
 
   /** Stores a document that has moved from another log, with the time of its last change there. */
-  record CopyPaper(String workspace, String name, long revision, Bytes bytes, long storedWallMillis)
-      implements PaperCommand {}
+  record CopyDocument(
+      String workspace, String name, long revision, Bytes bytes, long storedWallMillis)
+      implements DocumentCommand {}
 
-  record RemovePaper(String workspace, String name, long revision) implements PaperCommand {}
+  record RemoveDocument(String workspace, String name, long revision) implements DocumentCommand {}
 
   /** Renames a document, replacing any with the new name. It gets a new revision. */
-  record RenamePaper(String workspace, String name, long revision, String newName)
-      implements PaperCommand {}
+  record RenameDocument(String workspace, String name, long revision, String newName)
+      implements DocumentCommand {}
 
   /**
    * Uploads a chunk of an encoded venue; the last one creates the chart's next version.
@@ -415,8 +416,8 @@ public sealed interface Command
    */
   record Checkpoint(long position, long stateHash) implements ShardCommand {}
 
-  /** Switches every replica to a behaviour version at the same position. */
-  record SwitchBehaviour(int version) implements ShardCommand {}
+  /** Switches every replica to a feature version at the same position. */
+  record SwitchFeatureVersion(int version) implements ShardCommand {}
 
   /**
    * Sets the limits of the idempotency cache.
@@ -469,8 +470,8 @@ public sealed interface Command
 
   /**
    * Undoes a freeze; holds resume with their remaining time. A later freeze or activation with this
-   * epoch is rejected, even on a shard without the group. From behaviour version 15 on, a group
-   * that is frozen for an earlier move stays frozen.
+   * epoch is rejected, even on a shard without the group. From feature version 15 on, a group that
+   * is frozen for an earlier move stays frozen.
    */
   record UnfreezeGroup(String group, long epoch) implements GroupCommand {}
 

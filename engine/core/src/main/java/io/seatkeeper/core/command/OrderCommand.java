@@ -184,8 +184,8 @@ public sealed interface OrderCommand extends Command {
 
   /**
    * Corrects a paid order: returns places, adds places or lowers the total. A surplus is then due
-   * for refund; a shortfall is owed, while the order keeps its places. From behaviour version 16
-   * on, a confirmed order can change its places before it is paid.
+   * for refund; a shortfall is owed, while the order keeps its places. From feature version 16 on,
+   * a confirmed order can change its places before it is paid.
    *
    * @param corrections the expected number of earlier corrections; a stale one is rejected
    * @param returned places to return; an item without a ticket type matches any

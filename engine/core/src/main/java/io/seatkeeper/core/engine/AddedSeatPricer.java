@@ -12,7 +12,7 @@ import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketCounts;
 import io.seatkeeper.core.order.TierAllocation;
 import io.seatkeeper.core.order.TierStatus;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.pricing.OrderPricer;
 import io.seatkeeper.core.pricing.TierBudget;
@@ -45,7 +45,7 @@ final class AddedSeatPricer {
     this.state = state;
     this.selectionCheck = selectionCheck;
     this.order = order;
-    this.keepsTerms = VersionedFeature.EXCHANGE_TERMS.isEnabledAt(state.behaviourVersion());
+    this.keepsTerms = VersionedFeature.EXCHANGE_TERMS.isEnabledAt(state.featureVersion());
 
     this.unpaired = new ArrayList<>(keepsTerms ? returnedLines : List.of());
     added.subtract(returnedLines);
@@ -59,7 +59,7 @@ final class AddedSeatPricer {
    * Prices places; returns null on success. Each replaces a returned ticket of the same place, or
    * else the next one, as its holder does.
    */
-  @Nullable Refused price(List<NewPlace> places) {
+  @Nullable Rejected price(List<NewPlace> places) {
     countLostClaims(places);
     List<List<OrderLine>> replacedLines = new ArrayList<>();
     for (NewPlace place : places) {
@@ -83,7 +83,7 @@ final class AddedSeatPricer {
 
     // Tickets without a type get the tiers that the others leave.
     parts.forEach(part -> added.add(part.place.item().event(), part.type, part.quantity));
-    Refused rejection = null;
+    Rejected rejection = null;
     for (Part part : parts) {
       rejection = rejection == null ? pricePart(part) : rejection;
     }
@@ -138,7 +138,7 @@ final class AddedSeatPricer {
         : new Part(place, old.quantity(), now == null ? "" : old.ticketType(), null);
   }
 
-  private @Nullable Refused pricePart(Part part) {
+  private @Nullable Rejected pricePart(Part part) {
     EventState event = selectionCheck.checkedEvent(part.place.item().event());
     int object = part.place.item().object();
     OrderLine keptLine = part.kept;
@@ -159,7 +159,7 @@ final class AddedSeatPricer {
     if (!prices.isFree()
         && !order.currency().isEmpty()
         && !order.currency().equals(prices.currency())) {
-      return new Refused(Rejection.CURRENCIES_DIFFER, event.key());
+      return new Rejected(Rejection.CURRENCIES_DIFFER, event.key());
     }
 
     List<OrderItem> items =
@@ -177,7 +177,7 @@ final class AddedSeatPricer {
       if (price == NewPlace.CURRENT && hasTierEnded(event, items.getLast())) {
         return Objects.requireNonNullElse(
             addAtListPrices(items.subList(0, items.size() - 1)),
-            new Refused(Rejection.TICKET_TYPE_NOT_ON_SALE, items.getLast().ticketType()));
+            new Rejected(Rejection.TICKET_TYPE_NOT_ON_SALE, items.getLast().ticketType()));
       }
     } else if (part.type.isEmpty() && prices.hasTiers()) {
       added.add(event.number(), prices.ticketTypes().getFirst().key(), part.quantity);
@@ -197,20 +197,20 @@ final class AddedSeatPricer {
             .anyMatch(type -> OrderPricer.listPrice(event.view(), item.object(), type) != null);
   }
 
-  private @Nullable Refused addAtListPrices(List<OrderItem> items) {
+  private @Nullable Rejected addAtListPrices(List<OrderItem> items) {
     OrderPricer pricer = new OrderPricer(state.view());
-    Refused rejection = pricer.addItems(items);
+    Rejected rejection = pricer.addItems(items);
     pricer.quote().lines().forEach(line -> line.appendTo(lines));
     return rejection;
   }
 
-  private @Nullable Refused addAtPrice(EventState event, List<OrderItem> items, long price) {
+  private @Nullable Rejected addAtPrice(EventState event, List<OrderItem> items, long price) {
     List<String> types = event.prices().ticketTypes().stream().map(TicketType::key).toList();
     for (OrderItem item : items) {
       String type =
           item.ticketType().isEmpty() && !types.isEmpty() ? types.getFirst() : item.ticketType();
       if (!type.isEmpty() && !types.contains(type)) {
-        return new Refused(
+        return new Rejected(
             Rejection.TICKET_TYPE_NOT_OFFERED, SelectionCheck.label(event, item.object()));
       }
       String name = OrderPricer.typeName(state.view(), item.event(), type);
@@ -224,11 +224,11 @@ final class AddedSeatPricer {
    * Staff may exchange a ticket after its tier has ended, but not exceed its quantity or take an
    * offer's ticket.
    */
-  @Nullable Refused checkTiers() {
+  @Nullable Rejected checkTiers() {
     if (isComplimentary()) {
       return null;
     }
-    Refused rejection = selectionCheck.checkTierQuantities(lines, added);
+    Rejected rejection = selectionCheck.checkTierQuantities(lines, added);
     return rejection == null && keepsTerms
         ? TierBudget.checkOffers(state.view(), 0, lines, added)
         : rejection;
@@ -249,7 +249,7 @@ final class AddedSeatPricer {
   }
 
   private int ticketsOrdered(int event, String type) {
-    return state.orders().ticketsOrdered(event, type, state.behaviourVersion());
+    return state.orders().ticketsOrdered(event, type, state.featureVersion());
   }
 
   private boolean isComplimentary() {

@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.KeyAdded;
 import io.seatkeeper.core.outcome.Outcome.KeyRevoked;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -28,14 +28,14 @@ final class ApiKeyHandler implements Handler<KeyCommand> {
   @Override
   public @Nullable Outcome check(KeyCommand command) {
     boolean hasRole = command instanceof AddKey add && add.role() != KeyRole.OWNER;
-    Refused rejection =
+    Rejected rejection =
         check.checkFeature(hasRole ? VersionedFeature.ROLES : VersionedFeature.KEYS);
     if (rejection != null) {
       return rejection;
     }
     WorkspaceView workspace = state.catalogue().workspace(command.workspace());
     if (workspace == null) {
-      return new Refused(Rejection.WORKSPACE_UNKNOWN, command.workspace());
+      return new Rejected(Rejection.WORKSPACE_UNKNOWN, command.workspace());
     }
     return switch (command) {
       case AddKey add -> check(add, workspace);
@@ -45,21 +45,21 @@ final class ApiKeyHandler implements Handler<KeyCommand> {
 
   private static @Nullable Outcome check(AddKey command, WorkspaceView workspace) {
     if (!WorkspaceHandler.NAME.matcher(command.name()).matches()) {
-      return new Refused(Rejection.KEY_NAME_NOT_POSSIBLE, command.name());
+      return new Rejected(Rejection.KEY_NAME_NOT_POSSIBLE, command.name());
     }
     if (!WorkspaceHandler.KEY_HASH.matcher(command.keyHash()).matches()) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "key hash");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "key hash");
     }
     if (!command.secret() && command.role() != KeyRole.OWNER) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "role");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "role");
     }
     for (WorkspaceKey key : workspace.keys()) {
       if (key.name().equals(command.name()) || key.hash().equals(command.keyHash())) {
-        return new Refused(Rejection.KEY_EXISTS, key.name());
+        return new Rejected(Rejection.KEY_EXISTS, key.name());
       }
     }
     return workspace.keys().size() >= Limits.KEYS
-        ? new Refused(Rejection.TOO_MUCH_STATE, "keys")
+        ? new Rejected(Rejection.TOO_MUCH_STATE, "keys")
         : null;
   }
 
@@ -71,10 +71,10 @@ final class ApiKeyHandler implements Handler<KeyCommand> {
       owners += key.isOwnerKey() ? 1 : 0;
     }
     if (revokedKey == null) {
-      return new Refused(Rejection.KEY_NAME_UNKNOWN, command.name());
+      return new Rejected(Rejection.KEY_NAME_UNKNOWN, command.name());
     }
     return revokedKey.isOwnerKey() && owners == 1
-        ? new Refused(Rejection.LAST_SECRET_KEY, command.name())
+        ? new Rejected(Rejection.LAST_SECRET_KEY, command.name())
         : null;
   }
 

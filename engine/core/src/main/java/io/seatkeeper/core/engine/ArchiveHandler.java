@@ -13,7 +13,7 @@ import io.seatkeeper.core.failure.UpgradeNeededException;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Archived;
 import io.seatkeeper.core.outcome.Outcome.GroupChunkStored;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Outcome.Unarchived;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.Archive;
@@ -45,13 +45,13 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
   }
 
   /** The rejection of a command that needs an archive's content; null for no archive. */
-  static @Nullable Refused rejectionFor(@Nullable Archive archive) {
-    return archive == null ? null : new Refused(Rejection.ARCHIVED, archive.name());
+  static @Nullable Rejected rejectionFor(@Nullable Archive archive) {
+    return archive == null ? null : new Rejected(Rejection.ARCHIVED, archive.name());
   }
 
   /** The content that a command would archive, ignoring its hash; null if there is none. */
   @Nullable ArchiveContent contentToArchive(Drop command) {
-    if (!VersionedFeature.ARCHIVE.isEnabledAt(state.behaviourVersion())
+    if (!VersionedFeature.ARCHIVE.isEnabledAt(state.featureVersion())
         || !isWellFormed(command)
         || state.archives().findByName(command.archive()) != null) {
       return null;
@@ -78,7 +78,7 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
   @Override
   public @Nullable Outcome check(ArchiveCommand command) {
     checked = null;
-    Refused rejection = SelectionCheck.checkFeature(state, VersionedFeature.ARCHIVE);
+    Rejected rejection = SelectionCheck.checkFeature(state, VersionedFeature.ARCHIVE);
     if (rejection != null) {
       return rejection;
     }
@@ -93,7 +93,7 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
     };
   }
 
-  private @Nullable Refused check(Drop command) {
+  private @Nullable Rejected check(Drop command) {
     ArchiveContent content = contentToArchive(command);
     if (content == null || content.archive().contentHash() != command.contentHash()) {
       return notArchivable(command);
@@ -102,8 +102,8 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
     return null;
   }
 
-  private static Refused notArchivable(ArchiveCommand command) {
-    return new Refused(Rejection.NOT_ARCHIVABLE, command.archive());
+  private static Rejected notArchivable(ArchiveCommand command) {
+    return new Rejected(Rejection.NOT_ARCHIVABLE, command.archive());
   }
 
   private @Nullable Outcome check(UnarchiveChunk command, Archive archive) {
@@ -123,7 +123,7 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
       throw new UpgradeNeededException(
           "an archive was written by a newer build: " + e.getMessage());
     } catch (UnreadableException _) {
-      return new Refused(Rejection.ARCHIVE_UNREADABLE, command.archive());
+      return new Rejected(Rejection.ARCHIVE_UNREADABLE, command.archive());
     }
   }
 

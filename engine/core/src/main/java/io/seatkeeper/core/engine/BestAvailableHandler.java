@@ -5,7 +5,7 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import java.util.List;
@@ -32,10 +32,10 @@ final class BestAvailableHandler implements Handler<HoldBestAvailable> {
 
   @Override
   public @Nullable Outcome check(HoldBestAvailable command) {
-    Refused rejection = LeaseCheck.checkShape(command.lease());
+    Rejected rejection = LeaseCheck.checkShape(command.lease());
     if (rejection == null
         && (command.count() < 1 || command.count() > Limits.BEST_AVAILABLE_COUNT)) {
-      rejection = new Refused(Rejection.MALFORMED_COMMAND, "count");
+      rejection = new Rejected(Rejection.MALFORMED_COMMAND, "count");
     }
     if (rejection == null) {
       rejection =
@@ -63,7 +63,7 @@ final class BestAvailableHandler implements Handler<HoldBestAvailable> {
             new Places(event, saleGate.scope(event, command.access())),
             command);
     if (selection == null) {
-      return new Refused(Rejection.NO_BEST_AVAILABLE, Integer.toString(command.count()));
+      return new Rejected(Rejection.NO_BEST_AVAILABLE, Integer.toString(command.count()));
     }
     chosen = List.of(selection);
     return holdHandler.checkLimits(command.lease(), chosen);
@@ -123,17 +123,17 @@ final class BestAvailableHandler implements Handler<HoldBestAvailable> {
     }
   }
 
-  private static @Nullable Refused checkFilters(HoldBestAvailable command, Venue venue) {
+  private static @Nullable Rejected checkFilters(HoldBestAvailable command, Venue venue) {
     for (String category : command.categories()) {
       if (venue.categoryIndexOf(category) < 0) {
-        return new Refused(Rejection.CATEGORY_UNKNOWN, category);
+        return new Rejected(Rejection.CATEGORY_UNKNOWN, category);
       }
     }
     if (command.section() != null && venue.sectionIndexOf(command.section()) < 0) {
-      return new Refused(Rejection.SECTION_UNKNOWN, command.section());
+      return new Rejected(Rejection.SECTION_UNKNOWN, command.section());
     }
     return command.zone() != null && !venue.hasZone(command.zone())
-        ? new Refused(Rejection.ZONE_UNKNOWN, command.zone())
+        ? new Rejected(Rejection.ZONE_UNKNOWN, command.zone())
         : null;
   }
 }

@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.TokenTable;
@@ -37,37 +37,37 @@ final class BookingHandler implements Handler<BookObjects> {
 
   @Override
   public @Nullable Outcome check(BookObjects command) {
-    Refused refused = selectionCheck.checkShape(command.selections());
-    if (refused == null
+    Rejected rejected = selectionCheck.checkShape(command.selections());
+    if (rejected == null
         && (command.order().isEmpty() || command.order().length() > Limits.ORDER_CHARACTERS)) {
-      refused = new Refused(Rejection.MALFORMED_COMMAND, "order");
+      rejected = new Rejected(Rejection.MALFORMED_COMMAND, "order");
     }
-    if (refused == null) {
-      refused = selectionCheck.checkEvents(command.selections(), null);
+    if (rejected == null) {
+      rejected = selectionCheck.checkEvents(command.selections(), null);
     }
-    if (refused == null && isBookedAlready(command)) {
+    if (rejected == null && isBookedAlready(command)) {
       return new ObjectsBooked(command.order(), 0);
     }
-    if (refused == null) {
-      refused = checkReference(command);
+    if (rejected == null) {
+      rejected = checkReference(command);
     }
-    if (refused == null && !isPaidFor(command)) {
-      refused =
+    if (rejected == null && !isPaidFor(command)) {
+      rejected =
           saleGate.checkOnSale(command.selections(), selectionCheck, command.access().caller());
     }
-    if (refused == null && command.token() != 0) {
+    if (rejected == null && command.token() != 0) {
       int slot = tokens.slotOf(command.token());
       if (slot == TokenTable.UNKNOWN || tokens.isEnded(slot)) {
-        refused = new Refused(Rejection.TOKEN_EXPIRED, "");
+        rejected = new Rejected(Rejection.TOKEN_EXPIRED, "");
       }
     }
-    if (refused == null && command.token() == 0) {
-      refused = checkAdmitted(command);
+    if (rejected == null && command.token() == 0) {
+      rejected = checkAdmitted(command);
     }
-    if (refused == null) {
-      refused = checkObjects(command);
+    if (rejected == null) {
+      rejected = checkObjects(command);
     }
-    return refused == null && command.token() == 0 ? checkPurchaseLimit(command) : refused;
+    return rejected == null && command.token() == 0 ? checkPurchaseLimit(command) : rejected;
   }
 
   @Override
@@ -91,21 +91,21 @@ final class BookingHandler implements Handler<BookObjects> {
   }
 
   /** The reference must not belong to a priced order, which is confirmed rather than booked. */
-  private @Nullable Refused checkReference(BookObjects command) {
+  private @Nullable Rejected checkReference(BookObjects command) {
     EventState event = selectionCheck.checkedEvent(command.selections().getFirst());
     return selectionCheck.isOrderReference(event, command.order())
-        ? new Refused(Rejection.ORDER_EXISTS, command.order())
+        ? new Rejected(Rejection.ORDER_EXISTS, command.order())
         : null;
   }
 
   /** A buyer who books without a hold has not passed through a waiting room. */
-  private @Nullable Refused checkAdmitted(BookObjects command) {
-    Refused refused = null;
-    for (int at = 0; refused == null && at < command.selections().size(); at++) {
+  private @Nullable Rejected checkAdmitted(BookObjects command) {
+    Rejected rejected = null;
+    for (int at = 0; rejected == null && at < command.selections().size(); at++) {
       EventState event = selectionCheck.checkedEvent(command.selections().get(at));
-      refused = saleGate.checkAdmitted(event, command.access().caller(), command.token());
+      rejected = saleGate.checkAdmitted(event, command.access().caller(), command.token());
     }
-    return refused;
+    return rejected;
   }
 
   /** A shop books its buyer's holds after payment, so the sale state does not apply. */
@@ -134,63 +134,63 @@ final class BookingHandler implements Handler<BookObjects> {
         : event.orderOf(object).equals(order);
   }
 
-  private @Nullable Refused checkObjects(BookObjects command) {
+  private @Nullable Rejected checkObjects(BookObjects command) {
     for (int at = 0; at < command.selections().size(); at++) {
       Selection selection = command.selections().get(at);
       EventState event = selectionCheck.checkedEvent(selection);
       for (int position = 0; position < selection.size(); position++) {
         int object = selection.object(position);
         int quantity = selection.quantity(position);
-        Refused refused = selectionCheck.checkObject(event, object, quantity);
-        if (refused == null) {
-          refused =
+        Rejected rejected = selectionCheck.checkObject(event, object, quantity);
+        if (rejected == null) {
+          rejected =
               command.token() == 0
                   ? checkFree(event, object, quantity, command)
                   : checkHeld(event, object, quantity, command.token());
         }
-        if (refused != null) {
-          return refused;
+        if (rejected != null) {
+          return rejected;
         }
       }
     }
     return null;
   }
 
-  private @Nullable Refused checkFree(
+  private @Nullable Rejected checkFree(
       EventState event, int object, int quantity, BookObjects command) {
-    Refused refused = selectionCheck.checkForSale(event, object);
-    if (refused == null
+    Rejected rejected = selectionCheck.checkForSale(event, object);
+    if (rejected == null
         && event.objects().isArea(object)
         && isBookedBy(event, object, quantity, command.order())) {
-      refused = new Refused(Rejection.OBJECT_NOT_FREE, SelectionCheck.label(event, object));
+      rejected = new Rejected(Rejection.OBJECT_NOT_FREE, SelectionCheck.label(event, object));
     }
-    return refused == null
+    return rejected == null
         ? selectionCheck.checkBookable(
             event, object, quantity, saleGate.scope(event, command.access()))
-        : refused;
+        : rejected;
   }
 
-  private @Nullable Refused checkHeld(EventState event, int object, int quantity, long token) {
-    Refused refused = selectionCheck.checkForSale(event, object);
+  private @Nullable Rejected checkHeld(EventState event, int object, int quantity, long token) {
+    Rejected rejected = selectionCheck.checkForSale(event, object);
     boolean held =
         event.objects().isArea(object)
             ? event.area(object).heldBy(token) >= quantity
             : event.tokenOf(object) == token;
-    if (refused == null && !held) {
-      refused = new Refused(Rejection.NOT_HELD_BY_TOKEN, SelectionCheck.label(event, object));
+    if (rejected == null && !held) {
+      rejected = new Rejected(Rejection.NOT_HELD_BY_TOKEN, SelectionCheck.label(event, object));
     }
-    return refused == null
+    return rejected == null
         ? selectionCheck.checkNotInOpenOrder(event, object, quantity, token)
-        : refused;
+        : rejected;
   }
 
-  private @Nullable Refused checkPurchaseLimit(BookObjects command) {
-    Refused refused = null;
-    for (int at = 0; refused == null && at < command.selections().size(); at++) {
+  private @Nullable Rejected checkPurchaseLimit(BookObjects command) {
+    Rejected rejected = null;
+    for (int at = 0; rejected == null && at < command.selections().size(); at++) {
       EventState event = selectionCheck.checkedEvent(command.selections().get(at));
       long people = selectionCheck.quantityIn(command.selections(), event);
-      refused = leaseCheck.checkPurchaseLimit(event, command.buyer(), people);
+      rejected = leaseCheck.checkPurchaseLimit(event, command.buyer(), people);
     }
-    return refused;
+    return rejected;
   }
 }

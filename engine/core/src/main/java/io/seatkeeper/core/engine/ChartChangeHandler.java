@@ -7,7 +7,7 @@ import io.seatkeeper.core.order.ReturnIndex;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ChartChanged;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartVersion;
 import io.seatkeeper.core.state.EventState;
@@ -37,12 +37,12 @@ final class ChartChangeHandler implements Handler<ChangeChart> {
 
   @Override
   public @Nullable Outcome check(ChangeChart command) {
-    Refused rejection = selectionCheck.checkFeature(VersionedFeature.CHART_CHANGES);
+    Rejected rejection = selectionCheck.checkFeature(VersionedFeature.CHART_CHANGES);
     if (rejection == null) {
       rejection = selectionCheck.checkEvent(command.event(), null);
     }
     if (rejection == null && command.chartVersion() < 1) {
-      rejection = new Refused(Rejection.MALFORMED_COMMAND, "chartVersion");
+      rejection = new Rejected(Rejection.MALFORMED_COMMAND, "chartVersion");
     }
     if (rejection != null) {
       return rejection;
@@ -54,7 +54,7 @@ final class ChartChangeHandler implements Handler<ChangeChart> {
     ChartVersion next = targetChart(event, command);
     if (next == null) {
       String name = event.chart().chart() + " in version " + command.chartVersion();
-      return new Refused(Rejection.CHART_UNKNOWN, name);
+      return new Rejected(Rejection.CHART_UNKNOWN, name);
     }
     return checkCompatible(event, next);
   }
@@ -74,17 +74,17 @@ final class ChartChangeHandler implements Handler<ChangeChart> {
         .chart(event.origin().workspace(), event.chart().chart(), command.chartVersion());
   }
 
-  private @Nullable Refused checkCompatible(EventState event, ChartVersion next) {
+  private @Nullable Rejected checkCompatible(EventState event, ChartVersion next) {
     if (!IndexPreservingVenueRevision.preservesIndexes(event.venue(), next.venue())) {
-      return new Refused(Rejection.CHART_NOT_CONTINUED, event.key());
+      return new Rejected(Rejection.CHART_NOT_CONTINUED, event.key());
     }
     List<Integer> conflicts = ChartChangeConflictFinder.findConflicts(next.venue(), event.view());
     if (!conflicts.isEmpty()) {
-      return new Refused(Rejection.PLACES_IN_USE, formatLabels(event, conflicts));
+      return new Rejected(Rejection.PLACES_IN_USE, formatLabels(event, conflicts));
     }
     for (ReturnIndex.Offer offer : event.view().returnOffers()) {
       int object = offer.ticket().object();
-      Refused rejection =
+      Rejected rejection =
           selectionCheck.checkReturnsCovered(
               event,
               object,
@@ -95,11 +95,11 @@ final class ChartChangeHandler implements Handler<ChangeChart> {
     }
     String fault = PriceCheck.findError(event.prices(), next.venue());
     if (fault != null) {
-      return new Refused(Rejection.PRICES_NOT_POSSIBLE, fault);
+      return new Rejected(Rejection.PRICES_NOT_POSSIBLE, fault);
     }
     int addedCount = next.venue().objectCount() - event.objects().size();
     return state.events().objectCount() + addedCount > Limits.EVENT_OBJECTS
-        ? new Refused(Rejection.TOO_MUCH_STATE, "events")
+        ? new Rejected(Rejection.TOO_MUCH_STATE, "events")
         : null;
   }
 

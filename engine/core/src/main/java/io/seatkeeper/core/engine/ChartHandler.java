@@ -13,7 +13,7 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ChartChunkStored;
 import io.seatkeeper.core.outcome.Outcome.ChartStored;
 import io.seatkeeper.core.outcome.Outcome.ChartVersionRemoved;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.CatalogueState;
 import io.seatkeeper.core.state.ShardState;
@@ -47,7 +47,7 @@ final class ChartHandler {
     @Override
     public @Nullable Outcome check(StoreChartChunk command) {
       ChartPiece piece = ChartPiece.of(command);
-      Refused rejection = checkShape(piece);
+      Rejected rejection = checkShape(piece);
       if (rejection == null) {
         rejection = checkChunkExpected(piece);
       }
@@ -66,9 +66,9 @@ final class ChartHandler {
     @Override
     public @Nullable Outcome check(CopyChartChunk command) {
       ChartPiece piece = ChartPiece.of(command);
-      Refused rejection = checkShape(piece);
+      Rejected rejection = checkShape(piece);
       if (rejection == null && command.version() < 1) {
-        rejection = new Refused(Rejection.MALFORMED_COMMAND, "version");
+        rejection = new Rejected(Rejection.MALFORMED_COMMAND, "version");
       }
       if (rejection != null) {
         return rejection;
@@ -93,7 +93,7 @@ final class ChartHandler {
     }
 
     private Outcome compareWithExisting(ChartPiece last, StoredChart storedChart) {
-      Refused rejection = decodeChart(last);
+      Rejected rejection = decodeChart(last);
       if (rejection != null) {
         return rejection;
       }
@@ -101,7 +101,7 @@ final class ChartHandler {
       venue = null;
       return VenueCodec.hash(newVenue) == VenueCodec.hash(storedChart.open().venue())
           ? new ChartStored(storedChart.chart(), storedChart.version())
-          : new Refused(
+          : new Rejected(
               Rejection.CHART_DIFFERS,
               storedChart.chart() + " in version " + storedChart.version());
     }
@@ -111,17 +111,17 @@ final class ChartHandler {
   final class Remove implements Handler<RemoveChartVersion> {
     @Override
     public @Nullable Outcome check(RemoveChartVersion command) {
-      Refused rejection = SelectionCheck.checkFeature(state, VersionedFeature.ARCHIVE);
+      Rejected rejection = SelectionCheck.checkFeature(state, VersionedFeature.ARCHIVE);
       if (rejection != null) {
         return rejection;
       }
       String name = command.chart() + " in version " + command.version();
       StoredChart chart = command.version() < 1 ? null : findVersion(command, command.version());
       if (chart == null) {
-        return new Refused(Rejection.CHART_UNKNOWN, name);
+        return new Rejected(Rejection.CHART_UNKNOWN, name);
       }
       return chart.equals(findVersion(command, 0)) || isUsed(chart)
-          ? new Refused(Rejection.CHART_VERSION_IN_USE, name)
+          ? new Rejected(Rejection.CHART_VERSION_IN_USE, name)
           : null;
     }
 
@@ -145,53 +145,53 @@ final class ChartHandler {
     }
   }
 
-  private static @Nullable Refused checkShape(ChartPiece piece) {
+  private static @Nullable Rejected checkShape(ChartPiece piece) {
     if (!CHART.matcher(piece.chart()).matches()) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "chart");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "chart");
     }
     if (piece.chunk() < 0 || piece.chunk() >= piece.chunks()) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "chunk");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "chunk");
     }
     int length = piece.bytes().length();
     return length == 0 || length > Limits.CHART_CHUNK_BYTES
-        ? new Refused(Rejection.MALFORMED_COMMAND, "bytes")
+        ? new Rejected(Rejection.MALFORMED_COMMAND, "bytes")
         : null;
   }
 
   /** Checks that the workspace exists and that the chunk is the next one. */
-  private @Nullable Refused checkChunkExpected(ChartPiece piece) {
+  private @Nullable Rejected checkChunkExpected(ChartPiece piece) {
     venue = null;
     if (catalogue.workspace(piece.workspace()) == null) {
-      return new Refused(Rejection.WORKSPACE_UNKNOWN, piece.workspace());
+      return new Rejected(Rejection.WORKSPACE_UNKNOWN, piece.workspace());
     }
     return catalogue.expectsChunk(piece, uploadExpiryCutoff())
         ? null
-        : new Refused(Rejection.CHART_CHUNK_UNEXPECTED, piece.chart());
+        : new Rejected(Rejection.CHART_CHUNK_UNEXPECTED, piece.chart());
   }
 
-  private @Nullable Refused checkContent(ChartPiece piece) {
+  private @Nullable Rejected checkContent(ChartPiece piece) {
     if (!piece.isLast()) {
       return checkUploadCapacity(piece);
     }
-    Refused rejection = decodeChart(piece);
+    Rejected rejection = decodeChart(piece);
     boolean full =
         catalogue.chartVersionCount() >= Limits.CHART_VERSIONS
             || (venue != null
                 && catalogue.chartObjectCount() + venue.objectCount() > Limits.CHART_OBJECTS);
-    return rejection == null && full ? new Refused(Rejection.TOO_MUCH_STATE, "charts") : rejection;
+    return rejection == null && full ? new Rejected(Rejection.TOO_MUCH_STATE, "charts") : rejection;
   }
 
-  private @Nullable Refused checkUploadCapacity(ChartPiece piece) {
+  private @Nullable Rejected checkUploadCapacity(ChartPiece piece) {
     long others = catalogue.uploadBytes(uploadExpiryCutoff());
     long replacedBytes =
         piece.chunk() == 0 ? catalogue.uploadBytes(piece, uploadExpiryCutoff()) : 0;
     return others - replacedBytes + piece.bytes().length() > Limits.UPLOAD_BYTES
-        ? new Refused(Rejection.TOO_MUCH_STATE, "chart uploads")
+        ? new Rejected(Rejection.TOO_MUCH_STATE, "chart uploads")
         : null;
   }
 
   /** Decodes and validates the whole chart when its last chunk arrives. */
-  private @Nullable Refused decodeChart(ChartPiece last) {
+  private @Nullable Rejected decodeChart(ChartPiece last) {
     byte[] bytes = catalogue.assembleUpload(last);
     Venue newVenue;
     try {
@@ -199,9 +199,9 @@ final class ChartHandler {
     } catch (UnknownFormatException e) {
       throw new UpgradeNeededException("a chart was written by a newer build: " + e.getMessage());
     } catch (UnreadableException e) {
-      return new Refused(Rejection.CHART_UNREADABLE, last.chart());
+      return new Rejected(Rejection.CHART_UNREADABLE, last.chart());
     }
-    Refused rejection = checkSize(newVenue);
+    Rejected rejection = checkSize(newVenue);
     if (rejection == null && (newVenue.hasDisplayedLabels() || newVenue.hasCompanions())) {
       rejection = SelectionCheck.checkFeature(state, VersionedFeature.DISPLAYED_LABELS);
     }
@@ -218,15 +218,15 @@ final class ChartHandler {
     return rejection;
   }
 
-  private static @Nullable Refused checkSize(Venue venue) {
+  private static @Nullable Rejected checkSize(Venue venue) {
     if (venue.totalCapacity() > Limits.CHART_CAPACITY) {
-      return new Refused(Rejection.CHART_TOO_LARGE, Limits.CHART_CAPACITY + " people");
+      return new Rejected(Rejection.CHART_TOO_LARGE, Limits.CHART_CAPACITY + " people");
     }
     if (venue.categories().size() > Limits.CHART_CATEGORIES) {
-      return new Refused(Rejection.CHART_TOO_LARGE, Limits.CHART_CATEGORIES + " categories");
+      return new Rejected(Rejection.CHART_TOO_LARGE, Limits.CHART_CATEGORIES + " categories");
     }
     return venue.sections().size() > Limits.CHART_SECTIONS
-        ? new Refused(Rejection.CHART_TOO_LARGE, Limits.CHART_SECTIONS + " sections")
+        ? new Rejected(Rejection.CHART_TOO_LARGE, Limits.CHART_SECTIONS + " sections")
         : null;
   }
 

@@ -41,7 +41,7 @@ final class CommandPlacementGroupLookup {
    * with each group that leaves. Before version 15, the group of its oldest hold.
    */
   private String groupOfToken(long token) {
-    if (VersionedFeature.TOKEN_RETRIES.isEnabledAt(state.behaviourVersion())) {
+    if (VersionedFeature.TOKEN_RETRIES.isEnabledAt(state.featureVersion())) {
       return "";
     }
     TokenTable tokens = state.tokens();

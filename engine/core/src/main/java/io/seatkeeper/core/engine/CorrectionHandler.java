@@ -9,7 +9,7 @@ import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.OrderCorrected;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.InvariantBrokenException;
@@ -43,40 +43,40 @@ final class CorrectionHandler {
     this.transitions = transitions;
   }
 
-  static @Nullable Refused checkShape(CorrectOrder command) {
+  static @Nullable Rejected checkShape(CorrectOrder command) {
     if (isInvalidAmount(command.kept())) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "kept");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "kept");
     }
     if (isInvalidAmount(command.allowance())) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "allowance");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "allowance");
     }
     int places = command.returned().size() + command.taken().size();
     if (places == 0 && command.allowance() == 0) {
-      return new Refused(Rejection.NOTHING_SELECTED, "");
+      return new Rejected(Rejection.NOTHING_SELECTED, "");
     }
     if (places > Limits.OBJECTS_PER_COMMAND) {
       return tooManyObjects();
     }
     for (OrderItem item : command.returned()) {
       if (item.quantity() < 1) {
-        return new Refused(Rejection.QUANTITY_INVALID, Integer.toString(item.object()));
+        return new Rejected(Rejection.QUANTITY_INVALID, Integer.toString(item.object()));
       }
     }
     for (NewPlace place : command.taken()) {
       if (place.item().quantity() < 1) {
-        return new Refused(Rejection.QUANTITY_INVALID, Integer.toString(place.item().object()));
+        return new Rejected(Rejection.QUANTITY_INVALID, Integer.toString(place.item().object()));
       }
       if (place.price() != NewPlace.CURRENT && isInvalidAmount(place.price())) {
-        return new Refused(Rejection.MALFORMED_COMMAND, "price");
+        return new Rejected(Rejection.MALFORMED_COMMAND, "price");
       }
     }
     return null;
   }
 
-  @Nullable Refused check(CorrectOrder command, OrderView order) {
-    Refused rejection = checkCorrectable(command, order);
+  @Nullable Rejected check(CorrectOrder command, OrderView order) {
+    Rejected rejection = checkCorrectable(command, order);
     if (rejection == null && touchesOfferedTickets(command, order)) {
-      rejection = new Refused(Rejection.RETURN_PENDING, order.reference());
+      rejection = new Rejected(Rejection.RETURN_PENDING, order.reference());
     }
     for (OrderItem item : command.returned()) {
       rejection = rejection == null ? selectionCheck.checkEvent(item.event(), null) : rejection;
@@ -89,7 +89,7 @@ final class CorrectionHandler {
 
   Outcome apply(CorrectOrder command, OrderView order) {
     Correction correction = new Correction(command, order);
-    Refused rejection = correction.check();
+    Rejected rejection = correction.check();
     if (rejection != null) {
       throw new IllegalStateException("the correction was checked");
     }
@@ -136,36 +136,36 @@ final class CorrectionHandler {
                     .anyMatch(item -> item.event() == ticket.event()));
   }
 
-  private @Nullable Refused checkCorrectable(CorrectOrder command, OrderView order) {
+  private @Nullable Rejected checkCorrectable(CorrectOrder command, OrderView order) {
     OrderState orderState = order.state();
     if (orderState == OrderState.OPEN) {
-      return new Refused(Rejection.ORDER_NOT_CONFIRMED, order.reference());
+      return new Rejected(Rejection.ORDER_NOT_CONFIRMED, order.reference());
     }
     if (!orderState.isBooked()) {
-      return new Refused(Rejection.ORDER_ENDED, orderState.name());
+      return new Rejected(Rejection.ORDER_ENDED, orderState.name());
     }
     if (order.awaitsPayment() && !isAllowedUnpaid(command, order)) {
-      return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, orderState.name());
+      return new Rejected(Rejection.ORDER_STEP_NOT_POSSIBLE, orderState.name());
     }
     if (command.corrections() != order.corrections().count()) {
-      return new Refused(Rejection.ORDER_CORRECTED, order.reference());
+      return new Rejected(Rejection.ORDER_CORRECTED, order.reference());
     }
     return order.corrections().count() >= Limits.LEDGER_ENTRIES
-        ? new Refused(Rejection.TOO_MUCH_STATE, "corrections of an order")
+        ? new Rejected(Rejection.TOO_MUCH_STATE, "corrections of an order")
         : null;
   }
 
   /** Nothing was paid, so nothing can be kept or refunded. */
   private boolean isAllowedUnpaid(CorrectOrder command, OrderView order) {
-    return VersionedFeature.UNPAID_CORRECTIONS.isEnabledAt(state.behaviourVersion())
+    return VersionedFeature.UNPAID_CORRECTIONS.isEnabledAt(state.featureVersion())
         && command.kept() == 0
         && command.allowance() == 0
         && order.ledger().secondPayments().isEmpty();
   }
 
-  private @Nullable Refused checkNewPlace(CorrectOrder command, int at, OrderView order) {
+  private @Nullable Rejected checkNewPlace(CorrectOrder command, int at, OrderView order) {
     OrderItem item = command.taken().get(at).item();
-    Refused rejection = selectionCheck.checkEvent(item.event(), null);
+    Rejected rejection = selectionCheck.checkEvent(item.event(), null);
     if (rejection != null) {
       return rejection;
     }
@@ -173,7 +173,7 @@ final class CorrectionHandler {
     boolean near =
         event.group().equals(order.group()) && event.origin().workspace().equals(order.workspace());
     if (!near) {
-      return new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
+      return new Rejected(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
     }
     rejection = saleGate.checkOnSale(event, Caller.ORGANISER);
     if (rejection == null) {
@@ -184,11 +184,11 @@ final class CorrectionHandler {
     }
     for (NewPlace earlierPlace : command.taken().subList(0, at)) {
       if (isSamePlace(earlierPlace.item(), item)) {
-        return new Refused(Rejection.OBJECT_REPEATED, SelectionCheck.label(event, item.object()));
+        return new Rejected(Rejection.OBJECT_REPEATED, SelectionCheck.label(event, item.object()));
       }
     }
     if (!order.hasEvent(event.number()) && event.hasBookedUnder(order.reference())) {
-      return new Refused(Rejection.ORDER_EXISTS, order.reference());
+      return new Rejected(Rejection.ORDER_EXISTS, order.reference());
     }
     int extraQuantity = item.quantity();
     for (OrderItem returnedItem : command.returned()) {
@@ -207,8 +207,8 @@ final class CorrectionHandler {
     return amount < 0 || amount > Limits.AMOUNT;
   }
 
-  private static Refused tooManyObjects() {
-    return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.OBJECTS_PER_COMMAND));
+  private static Rejected tooManyObjects() {
+    return new Rejected(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.OBJECTS_PER_COMMAND));
   }
 
   private final class Correction {
@@ -232,15 +232,15 @@ final class CorrectionHandler {
       return taken;
     }
 
-    @Nullable Refused check() {
+    @Nullable Rejected check() {
       for (OrderItem item : command.returned()) {
         if (!returnItem(item)) {
           String label = selectionCheck.label(item.event(), item.object());
-          return new Refused(Rejection.NOT_BOOKED_BY_ORDER, label);
+          return new Rejected(Rejection.NOT_BOOKED_BY_ORDER, label);
         }
       }
       AddedSeatPricer pricer = new AddedSeatPricer(state, selectionCheck, order, returned);
-      Refused rejection = pricer.price(command.taken());
+      Rejected rejection = pricer.price(command.taken());
       if (rejection != null) {
         return rejection;
       }
@@ -274,19 +274,19 @@ final class CorrectionHandler {
       return shortfall == 0;
     }
 
-    private @Nullable Refused checkAmounts() {
+    private @Nullable Rejected checkAmounts() {
       long value = returned.stream().mapToLong(OrderLine::amount).sum();
       if (command.kept() > value || (leavesNoTickets() && command.allowance() > 0)) {
-        return new Refused(Rejection.CORRECTION_TOO_LARGE, order.reference());
+        return new Rejected(Rejection.CORRECTION_TOO_LARGE, order.reference());
       }
       OrderView correctedOrder = correctedOrder(0);
       for (int event : correctedOrder.events()) {
         if (correctedOrder.amountIn(event) < 0) {
-          return new Refused(Rejection.CORRECTION_TOO_LARGE, order.reference());
+          return new Rejected(Rejection.CORRECTION_TOO_LARGE, order.reference());
         }
       }
       return order.isFree() && correctedOrder.total() > 0
-          ? new Refused(Rejection.ORDER_WAS_FREE, order.reference())
+          ? new Rejected(Rejection.ORDER_WAS_FREE, order.reference())
           : null;
     }
 
@@ -308,7 +308,7 @@ final class CorrectionHandler {
                   .withCorrection(atPaidPrices(returned), command.kept())
                   .withCorrection(command.event(), -command.allowance()),
               wallMillis);
-      if (VersionedFeature.TICKET_HOLDERS.isEnabledAt(state.behaviourVersion())) {
+      if (VersionedFeature.TICKET_HOLDERS.isEnabledAt(state.featureVersion())) {
         correctedOrder =
             correctedOrder.withAnnotations(
                 order
@@ -322,7 +322,7 @@ final class CorrectionHandler {
       if (order.awaitsPayment()) {
         correctedOrder = OrderAccounting.withCharge(correctedOrder, correctedOrder.total());
       }
-      boolean follows = VersionedFeature.CAPTURING.isEnabledAt(state.behaviourVersion());
+      boolean follows = VersionedFeature.CAPTURING.isEnabledAt(state.featureVersion());
       return follows && order.discount() > 0
           ? correctedOrder.withDiscount(remainingDiscount())
           : correctedOrder;

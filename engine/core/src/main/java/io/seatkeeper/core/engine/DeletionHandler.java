@@ -9,7 +9,7 @@ import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.EventDeleted;
 import io.seatkeeper.core.outcome.Outcome.EventUpdated;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.DeletedEvent;
 import io.seatkeeper.core.state.Deletion;
@@ -48,8 +48,8 @@ final class DeletionHandler {
   final class Delete implements Handler<DeleteEvent> {
     @Override
     public @Nullable Outcome check(DeleteEvent command) {
-      Refused tooOld = selectionCheck.checkFeature(VersionedFeature.ORDER_LEDGERS);
-      Refused rejection =
+      Rejected tooOld = selectionCheck.checkFeature(VersionedFeature.ORDER_LEDGERS);
+      Rejected rejection =
           command.over() && tooOld != null ? tooOld : selectionCheck.checkPresent(command.event());
       if (rejection != null) {
         return rejection;
@@ -59,12 +59,12 @@ final class DeletionHandler {
         return new EventDeleted(event.number());
       }
       if (hasOrder(event, OrderView::isUnsettled)) {
-        return new Refused(Rejection.ORDERS_UNSETTLED, event.key());
+        return new Rejected(Rejection.ORDERS_UNSETTLED, event.key());
       }
       boolean hasPaidOrders =
           tooOld == null && !command.over() && hasOrder(event, OrderView::isPaid);
       if (hasPaidOrders) {
-        return new Refused(Rejection.ORDERS_PAID, event.key());
+        return new Rejected(Rejection.ORDERS_PAID, event.key());
       }
       return retainsDeleted() && !event.isFenced() ? checkNotSelling(event) : null;
     }
@@ -91,7 +91,7 @@ final class DeletionHandler {
   final class Restore implements Handler<BringEventBack> {
     @Override
     public @Nullable Outcome check(BringEventBack command) {
-      Refused rejection = checkRetained(command.event());
+      Rejected rejection = checkRetained(command.event());
       if (rejection != null) {
         return rejection;
       }
@@ -101,7 +101,7 @@ final class DeletionHandler {
       }
       return state.events().findByKey(event.key()) == null
           ? null
-          : new Refused(Rejection.EVENT_KEY_TAKEN, event.key());
+          : new Rejected(Rejection.EVENT_KEY_TAKEN, event.key());
     }
 
     @Override
@@ -117,16 +117,16 @@ final class DeletionHandler {
   final class Purge implements Handler<ForgetEvent> {
     @Override
     public @Nullable Outcome check(ForgetEvent command) {
-      Refused rejection = checkRetained(command.event());
+      Rejected rejection = checkRetained(command.event());
       if (rejection != null) {
         return rejection;
       }
       EventState event = selectionCheck.checkedEvent(command.event());
       if (!event.isDeleted()) {
-        return new Refused(Rejection.EVENT_NOT_DELETED, event.key());
+        return new Rejected(Rejection.EVENT_NOT_DELETED, event.key());
       }
       return hasOrder(event, OrderView::isUnsettled)
-          ? new Refused(Rejection.ORDERS_UNSETTLED, event.key())
+          ? new Rejected(Rejection.ORDERS_UNSETTLED, event.key())
           : null;
     }
 
@@ -157,26 +157,26 @@ final class DeletionHandler {
   }
 
   private boolean retainsDeleted() {
-    return VersionedFeature.SOFT_DELETION.isEnabledAt(state.behaviourVersion());
+    return VersionedFeature.SOFT_DELETION.isEnabledAt(state.featureVersion());
   }
 
-  private @Nullable Refused checkRetained(int event) {
-    Refused rejection = selectionCheck.checkFeature(VersionedFeature.SOFT_DELETION);
+  private @Nullable Rejected checkRetained(int event) {
+    Rejected rejection = selectionCheck.checkFeature(VersionedFeature.SOFT_DELETION);
     return rejection == null ? selectionCheck.checkPresent(event) : rejection;
   }
 
   /** Rejects deletion while places are held, or while an event with bookings is on sale. */
-  private @Nullable Refused checkNotSelling(EventState event) {
+  private @Nullable Rejected checkNotSelling(EventState event) {
     InventoryCounts counts = event.view().counts();
     WorkspaceView workspace = state.catalogue().workspace(event.origin().workspace());
     // Holds and plain bookings do not block deletion in test mode.
     boolean live = workspace == null || workspace.mode() == Mode.LIVE;
     if (live && counts.held() > 0) {
-      return new Refused(Rejection.PLACES_HELD, event.key());
+      return new Rejected(Rejection.PLACES_HELD, event.key());
     }
     boolean sold =
         (live && counts.booked() > 0) || hasOrder(event, order -> order.state().isBooked());
-    return sold && isSelling(event) ? new Refused(Rejection.EVENT_SELLS, event.key()) : null;
+    return sold && isSelling(event) ? new Rejected(Rejection.EVENT_SELLS, event.key()) : null;
   }
 
   private static boolean isSelling(EventState event) {

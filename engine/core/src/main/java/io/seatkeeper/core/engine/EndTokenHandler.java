@@ -3,7 +3,7 @@ package io.seatkeeper.core.engine;
 import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Outcome.TokenEnded;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.TokenTable;
@@ -26,19 +26,19 @@ final class EndTokenHandler implements Handler<EndToken> {
 
   @Override
   public @Nullable Outcome check(EndToken command) {
-    Refused rejection = LeaseCheck.checkShape(command.lease());
+    Rejected rejection = LeaseCheck.checkShape(command.lease());
     if (rejection != null) {
       return rejection;
     }
     String workspace = command.lease().workspace();
     if (!leaseCheck.workspaceOf(command.lease()).equals(workspace)) {
-      return new Refused(Rejection.TOKEN_OF_ANOTHER_WORKSPACE, workspace);
+      return new Rejected(Rejection.TOKEN_OF_ANOTHER_WORKSPACE, workspace);
     }
     String parkedIn = leaseCheck.frozenGroupOf(command.lease());
     if (parkedIn != null) {
-      return new Refused(Rejection.GROUP_FROZEN, parkedIn);
+      return new Rejected(Rejection.GROUP_FROZEN, parkedIn);
     }
-    Refused orderRejection = leaseCheck.checkNoOpenOrder(command.lease());
+    Rejected orderRejection = leaseCheck.checkNoOpenOrder(command.lease());
     if (orderRejection != null) {
       return orderRejection;
     }

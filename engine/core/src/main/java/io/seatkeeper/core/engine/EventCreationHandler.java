@@ -7,7 +7,7 @@ import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.EventCreated;
 import io.seatkeeper.core.outcome.Outcome.EventUpdated;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartVersion;
 import io.seatkeeper.core.state.EventOrigin;
@@ -36,9 +36,9 @@ final class EventCreationHandler {
     @Override
     public @Nullable Outcome check(CreateEvent command) {
       if (!Limits.EVENT_KEY.matcher(command.key()).matches()) {
-        return new Refused(Rejection.MALFORMED_COMMAND, "key");
+        return new Rejected(Rejection.MALFORMED_COMMAND, "key");
       }
-      Refused rejection = checkNameAndSettings(command.name(), command.settings());
+      Rejected rejection = checkNameAndSettings(command.name(), command.settings());
       if (rejection != null) {
         return rejection;
       }
@@ -49,27 +49,27 @@ final class EventCreationHandler {
         }
       }
       if (command.chartVersion() < 0) {
-        return new Refused(Rejection.MALFORMED_COMMAND, "chartVersion");
+        return new Rejected(Rejection.MALFORMED_COMMAND, "chartVersion");
       }
       if (state.catalogue().workspace(command.workspace()) == null) {
-        return new Refused(Rejection.WORKSPACE_UNKNOWN, command.workspace());
+        return new Rejected(Rejection.WORKSPACE_UNKNOWN, command.workspace());
       }
       rejection = selectionCheck.checkActive(EventOrigin.groupOf(command.key()));
       if (rejection != null) {
         return rejection;
       }
       if (state.events().findByKey(command.key()) != null) {
-        return new Refused(Rejection.EVENT_EXISTS, command.key());
+        return new Rejected(Rejection.EVENT_EXISTS, command.key());
       }
       ChartVersion chart = findChart(command);
       if (chart == null) {
-        return new Refused(Rejection.CHART_UNKNOWN, command.chart());
+        return new Rejected(Rejection.CHART_UNKNOWN, command.chart());
       }
       boolean full =
           !state.hasFreeEventNumber()
               || state.events().size() >= Limits.EVENTS
               || state.events().objectCount() + chart.venue().objectCount() > Limits.EVENT_OBJECTS;
-      return full ? new Refused(Rejection.TOO_MUCH_STATE, "events") : null;
+      return full ? new Rejected(Rejection.TOO_MUCH_STATE, "events") : null;
     }
 
     @Override
@@ -97,7 +97,7 @@ final class EventCreationHandler {
     @Override
     public @Nullable Outcome check(UpdateEvent command) {
       EventSettings settings = command.settings().appliedTo(EventSettings.DEFAULT);
-      Refused rejection = checkNameAndSettings(command.name(), settings);
+      Rejected rejection = checkNameAndSettings(command.name(), settings);
       if (rejection == null) {
         rejection = selectionCheck.checkEvent(command.event(), null);
       }
@@ -134,10 +134,10 @@ final class EventCreationHandler {
     return Objects.requireNonNull(state.event(number));
   }
 
-  private static @Nullable Refused checkNameAndSettings(
+  private static @Nullable Rejected checkNameAndSettings(
       @Nullable String name, EventSettings settings) {
     if (name != null && name.length() > Limits.EVENT_NAME_CHARACTERS) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "name");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "name");
     }
     boolean possible =
         settings.purchaseLimit() >= 0
@@ -149,6 +149,6 @@ final class EventCreationHandler {
             && settings.maxExtensions() <= Limits.EXTENSIONS
             && settings.maxExtendedMillis() >= 0
             && settings.maxExtendedMillis() <= Limits.MAX_HOLD_MILLIS;
-    return possible ? null : new Refused(Rejection.MALFORMED_COMMAND, "settings");
+    return possible ? null : new Rejected(Rejection.MALFORMED_COMMAND, "settings");
   }
 }

@@ -34,7 +34,7 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.InvariantBrokenException;
@@ -77,7 +77,7 @@ final class EventFence {
     if (first.isEmpty()) {
       throw failure;
     }
-    return new Refused(Rejection.EVENT_FENCED, first);
+    return new Rejected(Rejection.EVENT_FENCED, first);
   }
 
   void fence(EventState event, RuntimeException failure) {

@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.Command.SetTokenDeadline;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Outcome.TokenExtended;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
@@ -32,20 +32,20 @@ final class ExtendTokenHandler implements Handler<ExtendToken> {
 
   @Override
   public @Nullable Outcome check(ExtendToken command) {
-    Refused rejection = selectionCheck.checkFeature(VersionedFeature.SELLING);
+    Rejected rejection = selectionCheck.checkFeature(VersionedFeature.SELLING);
     if (rejection != null) {
       return rejection;
     }
     if (command.token() == 0) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "token");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "token");
     }
     String parkedIn = state.groups().frozenGroupOf(command.token());
     if (parkedIn != null) {
-      return new Refused(Rejection.GROUP_FROZEN, parkedIn);
+      return new Rejected(Rejection.GROUP_FROZEN, parkedIn);
     }
     int slot = tokens.slotOf(command.token());
     if (slot == TokenTable.UNKNOWN || tokens.isEnded(slot)) {
-      return new Refused(Rejection.TOKEN_EXPIRED, "");
+      return new Rejected(Rejection.TOKEN_EXPIRED, "");
     }
     long deadline = tokens.deadline(slot);
     if (command.deadlineLogMillis() <= deadline) {
@@ -73,23 +73,23 @@ final class ExtendTokenHandler implements Handler<ExtendToken> {
     return new TokenExtended(command.token(), command.deadlineLogMillis());
   }
 
-  private @Nullable Refused checkEventLimits(EventState event, ExtendToken command, int slot) {
+  private @Nullable Rejected checkEventLimits(EventState event, ExtendToken command, int slot) {
     return checkLimits(event.settings(), command, slot, event.key());
   }
 
-  private @Nullable Refused checkLimits(
+  private @Nullable Rejected checkLimits(
       EventSettings settings, ExtendToken command, int slot, String event) {
     TokenLifecycle use = tokens.lifecycle(slot);
     if (command.deadlineLogMillis() - state.logMillis() > settings.maxHoldMillis()) {
-      return new Refused(Rejection.TOKEN_LEASE_TOO_LONG, event);
+      return new Rejected(Rejection.TOKEN_LEASE_TOO_LONG, event);
     }
     if (use.extensions() >= settings.maxExtensions()) {
-      return new Refused(
+      return new Rejected(
           Rejection.TOKEN_EXTENSIONS_USED_UP, Integer.toString(settings.maxExtensions()));
     }
     long extraMillis = command.deadlineLogMillis() - tokens.deadline(slot);
     return extraMillis > settings.maxExtendedMillis() - use.extendedMillis()
-        ? new Refused(Rejection.TOKEN_LIFE_USED_UP, Long.toString(settings.maxExtendedMillis()))
+        ? new Rejected(Rejection.TOKEN_LIFE_USED_UP, Long.toString(settings.maxExtendedMillis()))
         : null;
   }
 
@@ -104,7 +104,7 @@ final class ExtendTokenHandler implements Handler<ExtendToken> {
     @Override
     public @Nullable Outcome check(SetTokenDeadline command) {
       TokenLease lease = command.lease();
-      Refused rejection = selectionCheck.checkFeature(VersionedFeature.TOKEN_DEADLINES);
+      Rejected rejection = selectionCheck.checkFeature(VersionedFeature.TOKEN_DEADLINES);
       rejection = rejection == null ? LeaseCheck.checkShape(lease) : rejection;
       rejection = rejection == null ? checkLease(lease) : rejection;
       if (rejection != null) {
@@ -121,19 +121,19 @@ final class ExtendTokenHandler implements Handler<ExtendToken> {
           : leaseCheck.checkNoOpenOrder(lease);
     }
 
-    private @Nullable Refused checkLease(TokenLease lease) {
+    private @Nullable Rejected checkLease(TokenLease lease) {
       if (!leaseCheck.workspaceOf(lease).equals(lease.workspace())) {
-        return new Refused(Rejection.TOKEN_OF_ANOTHER_WORKSPACE, lease.workspace());
+        return new Rejected(Rejection.TOKEN_OF_ANOTHER_WORKSPACE, lease.workspace());
       }
       String parkedIn = leaseCheck.frozenGroupOf(lease);
       if (parkedIn != null) {
-        return new Refused(Rejection.GROUP_FROZEN, parkedIn);
+        return new Rejected(Rejection.GROUP_FROZEN, parkedIn);
       }
       if (lease.deadlineLogMillis() <= state.logMillis()) {
-        return new Refused(Rejection.TOKEN_EXPIRED, "");
+        return new Rejected(Rejection.TOKEN_EXPIRED, "");
       }
       return lease.deadlineLogMillis() - state.logMillis() > Limits.MAX_HOLD_MILLIS
-          ? new Refused(Rejection.TOKEN_LEASE_TOO_LONG, "")
+          ? new Rejected(Rejection.TOKEN_LEASE_TOO_LONG, "")
           : leaseCheck.checkAlive(lease);
     }
 

@@ -3,7 +3,7 @@ package io.seatkeeper.core.engine;
 import io.seatkeeper.core.command.Command.ActivateGroupChunk;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.GroupChunkStored;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.PlacementGroupMoveTable;
 import io.seatkeeper.core.state.ShardState;
@@ -23,13 +23,13 @@ final class GroupUploads {
     this.groups = state.groups();
   }
 
-  static @Nullable Refused checkShape(ActivateGroupChunk chunk) {
+  static @Nullable Rejected checkShape(ActivateGroupChunk chunk) {
     if (chunk.chunk() < 0 || chunk.chunk() >= chunk.chunks()) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "chunk");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "chunk");
     }
     int length = chunk.bytes().length();
     return length == 0 || length > Limits.GROUP_CHUNK_BYTES
-        ? new Refused(Rejection.MALFORMED_COMMAND, "bytes")
+        ? new Rejected(Rejection.MALFORMED_COMMAND, "bytes")
         : null;
   }
 
@@ -43,14 +43,14 @@ final class GroupUploads {
       return new GroupChunkStored(chunk.group(), chunk.chunk());
     }
     if (!groups.expectsChunk(chunk, uploadExpiryCutoff())) {
-      return new Refused(Rejection.GROUP_CHUNK_UNEXPECTED, chunk.group());
+      return new Rejected(Rejection.GROUP_CHUNK_UNEXPECTED, chunk.group());
     }
     long others = groups.uploadBytes(uploadExpiryCutoff());
     long replacedBytes =
         chunk.chunk() == 0 ? groups.uploadBytes(chunk.group(), uploadExpiryCutoff()) : 0;
     return !isLastChunk(chunk)
             && others - replacedBytes + chunk.bytes().length() > Limits.GROUP_UPLOAD_BYTES
-        ? new Refused(Rejection.TOO_MUCH_STATE, "groups on their way")
+        ? new Rejected(Rejection.TOO_MUCH_STATE, "groups on their way")
         : null;
   }
 
@@ -59,7 +59,7 @@ final class GroupUploads {
    * file, which is always sent under the same number, could never be sent again.
    */
   private boolean mustRestart(ActivateGroupChunk chunk) {
-    return VersionedFeature.ARCHIVE.isEnabledAt(state.behaviourVersion())
+    return VersionedFeature.ARCHIVE.isEnabledAt(state.featureVersion())
         && groups.uploadBytes(chunk.group(), uploadExpiryCutoff()) == 0;
   }
 

@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import java.util.List;
@@ -33,7 +33,7 @@ final class HoldHandler implements Handler<HoldObjects> {
 
   @Override
   public @Nullable Outcome check(HoldObjects command) {
-    Refused rejection = selectionCheck.checkShape(command.selections());
+    Rejected rejection = selectionCheck.checkShape(command.selections());
     if (rejection == null) {
       rejection = LeaseCheck.checkShape(command.lease());
     }
@@ -63,8 +63,8 @@ final class HoldHandler implements Handler<HoldObjects> {
   }
 
   /** Checks that the token is alive, and that every event accepts and admits it. */
-  @Nullable Refused checkToken(TokenLease lease, List<Selection> selections, Caller caller) {
-    Refused rejection = leaseCheck.checkAlive(lease);
+  @Nullable Rejected checkToken(TokenLease lease, List<Selection> selections, Caller caller) {
+    Rejected rejection = leaseCheck.checkAlive(lease);
     for (int i = 0; rejection == null && i < selections.size(); i++) {
       rejection =
           leaseCheck.checkLeaseLength(selectionCheck.checkedEvent(selections.get(i)), lease);
@@ -77,8 +77,8 @@ final class HoldHandler implements Handler<HoldObjects> {
   }
 
   /** Checks each event's limits per token and per buyer. */
-  @Nullable Refused checkLimits(TokenLease lease, List<Selection> selections) {
-    Refused rejection = null;
+  @Nullable Rejected checkLimits(TokenLease lease, List<Selection> selections) {
+    Rejected rejection = null;
     for (int i = 0; rejection == null && i < selections.size(); i++) {
       EventState event = selectionCheck.checkedEvent(selections.get(i));
       rejection =
@@ -106,7 +106,7 @@ final class HoldHandler implements Handler<HoldObjects> {
     return new ObjectsHeld(lease.token(), leaseCheck.deadlineOf(lease), selections);
   }
 
-  private @Nullable Refused checkOrphanSeats(HoldObjects command) {
+  private @Nullable Rejected checkOrphanSeats(HoldObjects command) {
     for (int i = 0; i < command.selections().size(); i++) {
       EventState event = selectionCheck.checkedEvent(command.selections().get(i));
       if (event.settings().refusesLoneSeats()
@@ -114,14 +114,14 @@ final class HoldHandler implements Handler<HoldObjects> {
         PurchaseScope scope = saleGate.scope(event, command.access());
         int lone = new OrphanSeats(event, scope, command.selections()).findFirst();
         if (lone != OrphanSeats.NONE) {
-          return new Refused(Rejection.SEAT_LEFT_ALONE, SelectionCheck.label(event, lone));
+          return new Rejected(Rejection.SEAT_LEFT_ALONE, SelectionCheck.label(event, lone));
         }
       }
     }
     return null;
   }
 
-  private @Nullable Refused checkObjects(HoldObjects command) {
+  private @Nullable Rejected checkObjects(HoldObjects command) {
     for (int i = 0; i < command.selections().size(); i++) {
       Selection selection = command.selections().get(i);
       EventState event = selectionCheck.checkedEvent(selection);
@@ -129,7 +129,7 @@ final class HoldHandler implements Handler<HoldObjects> {
       for (int position = 0; position < selection.size(); position++) {
         int object = selection.object(position);
         int quantity = selection.quantity(position);
-        Refused rejection = selectionCheck.checkObject(event, object, quantity);
+        Rejected rejection = selectionCheck.checkObject(event, object, quantity);
         if (rejection == null) {
           rejection = selectionCheck.checkAvailable(event, object, quantity, scope);
         }

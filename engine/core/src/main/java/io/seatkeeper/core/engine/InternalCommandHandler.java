@@ -5,16 +5,16 @@ import io.seatkeeper.core.command.Command.ConfigureShard;
 import io.seatkeeper.core.command.Command.NumberEvents;
 import io.seatkeeper.core.command.Command.ShardCommand;
 import io.seatkeeper.core.command.Command.StartReceiptSeries;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.failure.StateDivergedException;
 import io.seatkeeper.core.failure.UpgradeNeededException;
 import io.seatkeeper.core.hash.RecentStateHashes;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
 import io.seatkeeper.core.outcome.Outcome.CheckpointPassed;
 import io.seatkeeper.core.outcome.Outcome.EventsNumbered;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.FeatureVersionSwitched;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Outcome.ShardConfigured;
 import io.seatkeeper.core.outcome.Outcome.Ticked;
 import io.seatkeeper.core.outcome.Rejection;
@@ -45,7 +45,7 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
     return switch (command) {
       case Tick() -> new Ticked();
       case Checkpoint checkpoint -> verifyCheckpoint(checkpoint);
-      case SwitchBehaviour to -> checkBehaviourSwitch(to.version());
+      case SwitchFeatureVersion to -> checkFeatureVersionSwitch(to.version());
       case ConfigureShard configure -> checkCacheLimits(configure);
       case NumberEvents number -> checkEventRange(number);
       case StartReceiptSeries start -> checkReceiptSeries(start.series());
@@ -55,9 +55,9 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
   @Override
   public Outcome apply(ShardCommand command) {
     return switch (command) {
-      case SwitchBehaviour to -> {
-        state.switchBehaviour(to.version());
-        yield new BehaviourSwitched(to.version());
+      case SwitchFeatureVersion to -> {
+        state.switchFeatureVersion(to.version());
+        yield new FeatureVersionSwitched(to.version());
       }
       case ConfigureShard configure -> {
         state.setCacheLimits(configure.requestCapacity(), configure.requestWindowMillis());
@@ -79,7 +79,7 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
   private Outcome verifyCheckpoint(Checkpoint checkpoint) {
     long position = checkpoint.position();
     if (position < 0 || position >= state.position()) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "position");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "position");
     }
     if (pastHashes.contains(position) && pastHashes.hashAt(position) != checkpoint.stateHash()) {
       throw new StateDivergedException(
@@ -89,24 +89,24 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
     return new CheckpointPassed(position);
   }
 
-  private @Nullable Outcome checkBehaviourSwitch(int version) {
-    if (version > SeatEngine.NEWEST_BEHAVIOUR) {
+  private @Nullable Outcome checkFeatureVersionSwitch(int version) {
+    if (version > SeatEngine.NEWEST_FEATURE_VERSION) {
       throw new UpgradeNeededException(
           "the log asks for behaviour version %d, but this build knows none above %d: upgrade it"
-              .formatted(version, SeatEngine.NEWEST_BEHAVIOUR));
+              .formatted(version, SeatEngine.NEWEST_FEATURE_VERSION));
     }
-    if (version < state.behaviourVersion()) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "version");
+    if (version < state.featureVersion()) {
+      return new Rejected(Rejection.MALFORMED_COMMAND, "version");
     }
-    return version == state.behaviourVersion() ? new BehaviourSwitched(version) : null;
+    return version == state.featureVersion() ? new FeatureVersionSwitched(version) : null;
   }
 
   private @Nullable Outcome checkCacheLimits(ConfigureShard configure) {
     if (configure.requestCapacity() < 1 || configure.requestCapacity() > Limits.REQUEST_CAPACITY) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "requestCapacity");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "requestCapacity");
     }
     if (configure.requestWindowMillis() < MIN_WINDOW_MILLIS) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "requestWindowMillis");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "requestWindowMillis");
     }
     return configure.requestCapacity() == state.requestCapacity()
             && configure.requestWindowMillis() == state.requestWindowMillis()
@@ -115,12 +115,12 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
   }
 
   private @Nullable Outcome checkReceiptSeries(int series) {
-    Refused rejection = SelectionCheck.checkFeature(state, VersionedFeature.RESTORING);
+    Rejected rejection = SelectionCheck.checkFeature(state, VersionedFeature.RESTORING);
     if (rejection != null) {
       return rejection;
     }
     if (series < 1) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "series");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "series");
     }
     return series == state.receiptSeries() ? new ShardConfigured() : null;
   }
@@ -129,18 +129,18 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
     if (number.firstEvent() < 1
         || number.lastEvent() < number.firstEvent()
         || number.lastEvent() == Integer.MAX_VALUE) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "event numbers");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "event numbers");
     }
     if (number.firstEvent() == state.firstEvent() && number.lastEvent() == state.lastEvent()) {
       return new EventsNumbered(number.firstEvent(), number.lastEvent());
     }
     boolean narrows =
-        VersionedFeature.ADDING_SHARDS.isEnabledAt(state.behaviourVersion())
+        VersionedFeature.ADDING_SHARDS.isEnabledAt(state.featureVersion())
             && number.firstEvent() == state.firstEvent()
             && number.lastEvent() < state.lastEvent()
             && number.lastEvent() >= state.nextEvent() - 1;
     return state.hasCreatedEvents() && !narrows
-        ? new Refused(Rejection.EVENT_NUMBERS_GIVEN, Integer.toString(state.firstEvent()))
+        ? new Rejected(Rejection.EVENT_NUMBERS_GIVEN, Integer.toString(state.firstEvent()))
         : null;
   }
 }

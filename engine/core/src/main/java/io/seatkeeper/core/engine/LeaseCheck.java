@@ -2,7 +2,7 @@ package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.order.TicketChange;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.OrderView;
@@ -25,8 +25,8 @@ final class LeaseCheck {
     this.tokens = state.tokens();
   }
 
-  static @Nullable Refused checkShape(TokenLease lease) {
-    return lease.token() == 0 ? new Refused(Rejection.MALFORMED_COMMAND, "token") : null;
+  static @Nullable Rejected checkShape(TokenLease lease) {
+    return lease.token() == 0 ? new Rejected(Rejection.MALFORMED_COMMAND, "token") : null;
   }
 
   String workspaceOf(TokenLease lease) {
@@ -40,17 +40,17 @@ final class LeaseCheck {
     return slot == TokenTable.UNKNOWN ? lease.deadlineLogMillis() : tokens.deadline(slot);
   }
 
-  @Nullable Refused checkAlive(TokenLease lease) {
+  @Nullable Rejected checkAlive(TokenLease lease) {
     int slot = tokens.slotOf(lease.token());
     boolean ended = slot != TokenTable.UNKNOWN && tokens.isEnded(slot);
     return ended || deadlineOf(lease) <= state.logMillis()
-        ? new Refused(Rejection.TOKEN_EXPIRED, "")
+        ? new Rejected(Rejection.TOKEN_EXPIRED, "")
         : null;
   }
 
-  @Nullable Refused checkLeaseLength(EventState event, TokenLease lease) {
+  @Nullable Rejected checkLeaseLength(EventState event, TokenLease lease) {
     return deadlineOf(lease) - state.logMillis() > event.settings().maxHoldMillis()
-        ? new Refused(Rejection.TOKEN_LEASE_TOO_LONG, event.key())
+        ? new Rejected(Rejection.TOKEN_LEASE_TOO_LONG, event.key())
         : null;
   }
 
@@ -59,42 +59,42 @@ final class LeaseCheck {
     return state.groups().frozenGroupOf(lease.token());
   }
 
-  @Nullable Refused checkNoOpenOrder(TokenLease lease) {
+  @Nullable Rejected checkNoOpenOrder(TokenLease lease) {
     List<OrderView> openOrders = state.orders().openOrdersOf(lease.token());
     return openOrders.isEmpty()
         ? null
-        : new Refused(Rejection.ORDER_STILL_OPEN, openOrders.getFirst().reference());
+        : new Rejected(Rejection.ORDER_STILL_OPEN, openOrders.getFirst().reference());
   }
 
   /** Checks that the token is registered, or that the token table has capacity. */
-  @Nullable Refused checkTokenCapacity(TokenLease lease) {
+  @Nullable Rejected checkTokenCapacity(TokenLease lease) {
     return tokens.slotOf(lease.token()) == TokenTable.UNKNOWN
             && tokens.size() + state.groups().parkedTokens() >= TokenTable.CAPACITY
-        ? new Refused(Rejection.TOO_MUCH_STATE, "hold tokens")
+        ? new Rejected(Rejection.TOO_MUCH_STATE, "hold tokens")
         : null;
   }
 
-  @Nullable Refused checkTokenLimit(EventState event, TokenLease lease, long quantity) {
+  @Nullable Rejected checkTokenLimit(EventState event, TokenLease lease, long quantity) {
     int slot = tokens.slotOf(lease.token());
     long heldCount = slot == TokenTable.UNKNOWN ? 0 : tokens.quantityIn(slot, event.number());
     int max = event.settings().objectsPerToken();
     return heldCount + quantity > max
-        ? new Refused(Rejection.TOKEN_HOLDS_TOO_MUCH, Integer.toString(max))
+        ? new Rejected(Rejection.TOKEN_HOLDS_TOO_MUCH, Integer.toString(max))
         : null;
   }
 
-  @Nullable Refused checkPurchaseLimit(EventState event, TokenLease lease, long quantity) {
+  @Nullable Rejected checkPurchaseLimit(EventState event, TokenLease lease, long quantity) {
     int slot = tokens.slotOf(lease.token());
     return checkPurchaseLimit(
         event, slot == TokenTable.UNKNOWN ? lease.buyer() : tokens.buyer(slot), quantity);
   }
 
-  @Nullable Refused checkPurchaseLimit(EventState event, String buyer, long quantity) {
+  @Nullable Rejected checkPurchaseLimit(EventState event, String buyer, long quantity) {
     int max = event.settings().purchaseLimit();
     return max > 0
             && !buyer.isEmpty()
             && event.quantityOf(buyer) + quantityOfferedBy(event, buyer) + quantity > max
-        ? new Refused(Rejection.PURCHASE_LIMIT_EXCEEDED, Integer.toString(max))
+        ? new Rejected(Rejection.PURCHASE_LIMIT_EXCEEDED, Integer.toString(max))
         : null;
   }
 
@@ -106,7 +106,7 @@ final class LeaseCheck {
             event.objects().isArea(ticket.object()) ? 1 : event.quantityFor(ticket.object());
       }
     }
-    return VersionedFeature.RETURN_CLAIMS.isEnabledAt(state.behaviourVersion()) ? quantity : 0;
+    return VersionedFeature.RETURN_CLAIMS.isEnabledAt(state.featureVersion()) ? quantity : 0;
   }
 
   /** Returns the token's slot, registering the token if it is unknown. */

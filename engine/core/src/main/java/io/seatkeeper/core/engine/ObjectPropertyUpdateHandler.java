@@ -6,7 +6,7 @@ import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ObjectsUpdated;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.AreaState;
 import io.seatkeeper.core.state.EventState;
@@ -35,12 +35,12 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
   public @Nullable Outcome check(UpdateObjects command) {
     List<ObjectUpdate> updates = command.updates();
     if (updates.isEmpty()) {
-      return new Refused(Rejection.NOTHING_SELECTED, "");
+      return new Rejected(Rejection.NOTHING_SELECTED, "");
     }
     if (updates.size() > Limits.OBJECTS_PER_COMMAND) {
-      return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.OBJECTS_PER_COMMAND));
+      return new Rejected(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.OBJECTS_PER_COMMAND));
     }
-    Refused rejection = selectionCheck.checkEvent(command.event(), null);
+    Rejected rejection = selectionCheck.checkEvent(command.event(), null);
     if (rejection != null) {
       return rejection;
     }
@@ -54,7 +54,7 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
       changing |= changesObject(event, updates.get(i));
     }
     if (countNewChannels(event, updates) > EventState.CHANNELS - event.channels().size()) {
-      return new Refused(Rejection.EVENT_NAMES_USED_UP, "channels");
+      return new Rejected(Rejection.EVENT_NAMES_USED_UP, "channels");
     }
     return changing ? null : new ObjectsUpdated(command.event(), 0);
   }
@@ -83,26 +83,26 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
     return new ObjectsUpdated(command.event(), changeCount);
   }
 
-  private @Nullable Refused checkUpdate(EventState event, List<ObjectUpdate> updates, int at) {
+  private @Nullable Rejected checkUpdate(EventState event, List<ObjectUpdate> updates, int at) {
     ObjectUpdate update = updates.get(at);
     int object = update.object();
     if (!SelectionCheck.isKnownObject(event, object)) {
-      return new Refused(Rejection.OBJECT_UNKNOWN, Integer.toString(object));
+      return new Rejected(Rejection.OBJECT_UNKNOWN, Integer.toString(object));
     }
     String label = SelectionCheck.label(event, object);
     for (int i = 0; i < at; i++) {
       if (updates.get(i).object() == object) {
-        return new Refused(Rejection.OBJECT_REPEATED, label);
+        return new Rejected(Rejection.OBJECT_REPEATED, label);
       }
     }
     if (!isValid(event, update)) {
-      return new Refused(Rejection.UPDATE_NOT_POSSIBLE, label);
+      return new Rejected(Rejection.UPDATE_NOT_POSSIBLE, label);
     }
     if (update.channelCapacities() != null && !coversTakenPlaces(event, update)) {
-      return new Refused(Rejection.CHANNEL_CAPACITY_TAKEN, label);
+      return new Rejected(Rejection.CHANNEL_CAPACITY_TAKEN, label);
     }
     List<ChannelCapacity> capacities = update.channelCapacities();
-    Refused rejection =
+    Rejected rejection =
         capacities == null
             ? null
             : selectionCheck.checkReturnsCovered(
@@ -115,7 +115,7 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
     String extraData = update.extraData();
     return extraData != null
             && extraData.getBytes(StandardCharsets.UTF_8).length > Limits.EXTRA_DATA_BYTES
-        ? new Refused(Rejection.EXTRA_DATA_TOO_LONG, label)
+        ? new Rejected(Rejection.EXTRA_DATA_TOO_LONG, label)
         : null;
   }
 

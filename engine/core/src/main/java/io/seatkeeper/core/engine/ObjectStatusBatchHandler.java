@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.Command.ChangePlaces;
 import io.seatkeeper.core.command.ObjectStatusStep;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Outcome.StatusChanged;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
@@ -43,16 +43,16 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
 
   @Override
   public @Nullable Outcome check(ChangePlaces command) {
-    Refused rejection = selectionCheck.checkFeature(VersionedFeature.STATUS_BATCHES);
+    Rejected rejection = selectionCheck.checkFeature(VersionedFeature.STATUS_BATCHES);
     if (rejection != null) {
       return rejection;
     }
     List<ObjectStatusStep> steps = command.steps();
     if (steps.isEmpty()) {
-      return new Refused(Rejection.NOTHING_SELECTED, "");
+      return new Rejected(Rejection.NOTHING_SELECTED, "");
     }
     if (steps.size() > Limits.STEPS_PER_COMMAND) {
-      return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.STEPS_PER_COMMAND));
+      return new Rejected(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.STEPS_PER_COMMAND));
     }
     for (int i = 0; rejection == null && i < steps.size(); i++) {
       rejection = checkStep(steps.get(i), steps.subList(0, i));
@@ -60,15 +60,15 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
     return rejection;
   }
 
-  private @Nullable Refused checkStep(ObjectStatusStep step, List<ObjectStatusStep> before) {
-    Refused rejection = selectionCheck.checkEvent(step.event(), null);
+  private @Nullable Rejected checkStep(ObjectStatusStep step, List<ObjectStatusStep> before) {
+    Rejected rejection = selectionCheck.checkEvent(step.event(), null);
     if (rejection != null) {
       return rejection;
     }
     EventState event = selectionCheck.checkedEvent(step.event());
     if (!before.isEmpty()
         && !selectionCheck.checkedEvent(before.getFirst().event()).group().equals(event.group())) {
-      return new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
+      return new Rejected(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
     }
     rejection = selectionCheck.checkObject(event, step.object(), step.quantity());
     rejection = rejection == null ? checkShape(event, step) : rejection;
@@ -81,19 +81,19 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
         : checkSeat(event, step, before);
   }
 
-  private @Nullable Refused checkShape(EventState event, ObjectStatusStep step) {
+  private @Nullable Rejected checkShape(EventState event, ObjectStatusStep step) {
     if (step.quantity() < 1) {
       return reject(Rejection.QUANTITY_INVALID, event, step);
     }
     if (!step.isBooking() && !StatusHandler.isSettable(step.status())) {
-      return new Refused(Rejection.STATUS_NOT_SETTABLE, step.status());
+      return new Rejected(Rejection.STATUS_NOT_SETTABLE, step.status());
     }
     if (step.isBooking()
         && (step.order().isEmpty() || step.order().length() > Limits.ORDER_CHARACTERS)) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "order");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "order");
     }
     if (step.isBooking() && selectionCheck.isOrderReference(event, step.order())) {
-      return new Refused(Rejection.ORDER_EXISTS, step.order());
+      return new Rejected(Rejection.ORDER_EXISTS, step.order());
     }
     String extraData = step.extraData();
     return extraData != null && extraData.getBytes(UTF_8).length > Limits.EXTRA_DATA_BYTES
@@ -102,12 +102,12 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
   }
 
   /** A token's holds are paid for by now, so the sale state does not apply to them. */
-  private @Nullable Refused checkOnSale(EventState event, ObjectStatusStep step) {
-    Refused rejection = step.token() == 0 ? saleGate.checkOnSale(event, Caller.ORGANISER) : null;
+  private @Nullable Rejected checkOnSale(EventState event, ObjectStatusStep step) {
+    Rejected rejection = step.token() == 0 ? saleGate.checkOnSale(event, Caller.ORGANISER) : null;
     return rejection == null ? selectionCheck.checkForSale(event, step.object()) : rejection;
   }
 
-  private @Nullable Refused checkSeat(
+  private @Nullable Rejected checkSeat(
       EventState event, ObjectStatusStep step, List<ObjectStatusStep> before) {
     String now = event.statuses().name(event.objects().status(step.object()));
     long token = event.tokenOf(step.object());
@@ -132,14 +132,14 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
         && !PurchaseScope.of(step.access()).includes(event, step.object())) {
       return reject(Rejection.CHANNEL_NOT_ALLOWED, event, step);
     }
-    Refused rejection = selectionCheck.checkNotInOrder(event, step.object());
+    Rejected rejection = selectionCheck.checkNotInOrder(event, step.object());
     if (rejection == null && !step.isRelease() && !(step.isBooking() && step.token() != 0)) {
       rejection = selectionCheck.checkReturnsCovered(event, step.object(), 1);
     }
     return rejection == null ? checkStatusLimit(event, step, before) : rejection;
   }
 
-  private static @Nullable Refused checkStatusLimit(
+  private static @Nullable Rejected checkStatusLimit(
       EventState event, ObjectStatusStep step, List<ObjectStatusStep> before) {
     if (event.statuses().numberOf(step.status()) >= 0) {
       return null;
@@ -152,11 +152,11 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
             .distinct()
             .count();
     return event.statuses().size() + newStatuses > EventState.MAX_STATUS + 1
-        ? new Refused(Rejection.EVENT_NAMES_USED_UP, "custom statuses")
+        ? new Rejected(Rejection.EVENT_NAMES_USED_UP, "custom statuses")
         : null;
   }
 
-  private @Nullable Refused checkArea(
+  private @Nullable Rejected checkArea(
       EventState event, ObjectStatusStep step, List<ObjectStatusStep> before) {
     if (!step.isBooking() && !step.isRelease()) {
       return reject(Rejection.AREA_HAS_NO_STATUS, event, step);
@@ -203,8 +203,8 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
         : other.isRelease() && first.order().equals(other.order());
   }
 
-  private static Refused reject(Rejection rejection, EventState event, ObjectStatusStep step) {
-    return new Refused(rejection, SelectionCheck.label(event, step.object()));
+  private static Rejected reject(Rejection rejection, EventState event, ObjectStatusStep step) {
+    return new Rejected(rejection, SelectionCheck.label(event, step.object()));
   }
 
   @Override

@@ -10,7 +10,7 @@ import io.seatkeeper.core.order.ReturnIndex.Offer;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.OrderOpened;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.pricing.CheckoutPricer;
 import io.seatkeeper.core.pricing.PendingHold;
@@ -62,7 +62,7 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
    *     any
    */
   @Nullable Outcome checkNew(OpenOrder command, List<OrderItem> expected) {
-    Refused rejection = checkShape(command);
+    Rejected rejection = checkShape(command);
     if (rejection == null) {
       rejection = selectionCheck.checkEvent(command.event(), null);
     }
@@ -78,11 +78,11 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
    *
    * @param requestedItems empty for all that the token holds
    */
-  @Nullable Refused checkOrder(
+  @Nullable Rejected checkOrder(
       OpenOrder command, List<OrderItem> requestedItems, PendingHold pendingHold) {
     String group = groupOf(command);
     int slot = tokens.slotOf(command.token());
-    Refused rejection =
+    Rejected rejection =
         slot == TokenTable.UNKNOWN && !pendingHold.isNone()
             ? null
             : checkToken(command, slot, group);
@@ -147,37 +147,37 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     return command.note().isNone() ? annotations : annotations.withNote(command.note());
   }
 
-  private @Nullable Refused checkShape(OpenOrder command) {
+  private @Nullable Rejected checkShape(OpenOrder command) {
     VersionedFeature feature =
         command.code().isNone() ? VersionedFeature.SELLING : VersionedFeature.ORDER_ANNOTATIONS;
     feature = command.withoutFees() ? VersionedFeature.FEE_WAIVERS : feature;
     feature = command.note().isNone() ? feature : VersionedFeature.SHOP_NOTES;
     feature = command.note().source().isEmpty() ? feature : VersionedFeature.ORDER_SOURCES;
-    Refused rejection = selectionCheck.checkFeature(feature);
+    Rejected rejection = selectionCheck.checkFeature(feature);
     if (rejection != null) {
       return rejection;
     }
     if (command.order().isEmpty() || command.order().length() > Limits.ORDER_CHARACTERS) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "order");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "order");
     }
     if (command.token() == 0) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "token");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "token");
     }
     if (command.idempotencyId().length() > Limits.PAYMENT_CHARACTERS) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "idempotencyId");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "idempotencyId");
     }
     if (!isValid(command.code())) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "code");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "code");
     }
     if (!isValid(command.note())) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "note");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "note");
     }
     if (command.items().size() > Limits.OBJECTS_PER_COMMAND) {
       return tooManyObjects();
     }
     for (OrderItem item : command.items()) {
       if (item.quantity() < 1) {
-        return new Refused(Rejection.QUANTITY_INVALID, Integer.toString(item.object()));
+        return new Rejected(Rejection.QUANTITY_INVALID, Integer.toString(item.object()));
       }
     }
     return null;
@@ -215,13 +215,13 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
                 || Quote.matchesItems(
                     existingOrder.lines(),
                     expected,
-                    VersionedFeature.PRICE_TIERS.isEnabledAt(state.behaviourVersion())));
+                    VersionedFeature.PRICE_TIERS.isEnabledAt(state.featureVersion())));
     if (!same) {
-      return new Refused(Rejection.ORDER_EXISTS, command.order());
+      return new Rejected(Rejection.ORDER_EXISTS, command.order());
     }
     return existingOrder.state() == OrderState.OPEN || existingOrder.state().isBooked()
         ? openedOutcome(existingOrder)
-        : new Refused(Rejection.ORDER_ENDED, existingOrder.state().name());
+        : new Rejected(Rejection.ORDER_ENDED, existingOrder.state().name());
   }
 
   /** Returned tickets can have other types than those that were asked for. */
@@ -229,9 +229,9 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     return order.state() == OrderState.OPEN && !state.view().returnsClaimedBy(order).isEmpty();
   }
 
-  private @Nullable Refused checkToken(OpenOrder command, int slot, String group) {
+  private @Nullable Rejected checkToken(OpenOrder command, int slot, String group) {
     if (slot == TokenTable.UNKNOWN || tokens.isEnded(slot)) {
-      return new Refused(Rejection.TOKEN_EXPIRED, "");
+      return new Rejected(Rejection.TOKEN_EXPIRED, "");
     }
     List<OrderView> openOrders = state.orders().openOrdersOf(command.token());
     String basket = command.note().basket();
@@ -240,11 +240,11 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
       if (basket.isEmpty()
           || !other.annotations().note().basket().equals(basket)
           || other.group().equals(group)) {
-        return new Refused(Rejection.ORDER_STILL_OPEN, other.reference());
+        return new Rejected(Rejection.ORDER_STILL_OPEN, other.reference());
       }
     }
     return openOrders.isEmpty() && tokens.lifecycle(slot).orders() >= Limits.ORDERS_PER_TOKEN
-        ? new Refused(Rejection.TOKEN_ORDERS_USED_UP, Integer.toString(Limits.ORDERS_PER_TOKEN))
+        ? new Rejected(Rejection.TOKEN_ORDERS_USED_UP, Integer.toString(Limits.ORDERS_PER_TOKEN))
         : null;
   }
 
@@ -262,25 +262,25 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
   }
 
   /** The events are of one group, and on sale to the caller; the token holds what is ordered. */
-  private @Nullable Refused checkItems(
+  private @Nullable Rejected checkItems(
       List<OrderItem> items, OpenOrder command, String group, PendingHold pendingHold) {
     if (items.isEmpty()) {
-      return new Refused(Rejection.NOTHING_SELECTED, "");
+      return new Rejected(Rejection.NOTHING_SELECTED, "");
     }
     if (items.size() > Limits.OBJECTS_PER_COMMAND) {
       return tooManyObjects();
     }
     if (items.stream().noneMatch(item -> item.event() == command.event())) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "event");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "event");
     }
     for (OrderItem item : items) {
-      Refused rejection = selectionCheck.checkEvent(item.event(), null);
+      Rejected rejection = selectionCheck.checkEvent(item.event(), null);
       if (rejection != null) {
         return rejection;
       }
       EventState event = selectionCheck.checkedEvent(item.event());
       if (!event.group().equals(group)) {
-        return new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
+        return new Rejected(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
       }
       rejection = saleGate.checkOnSale(event, command.caller());
       if (rejection != null) {
@@ -288,7 +288,7 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
       }
     }
     for (int i = 0; i < items.size(); i++) {
-      Refused rejection = checkHeld(items, i, command.token(), pendingHold);
+      Rejected rejection = checkHeld(items, i, command.token(), pendingHold);
       if (rejection != null) {
         return rejection;
       }
@@ -296,11 +296,11 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     return null;
   }
 
-  private @Nullable Refused checkHeld(
+  private @Nullable Rejected checkHeld(
       List<OrderItem> items, int at, long token, PendingHold pendingHold) {
     OrderItem item = items.get(at);
     EventState event = selectionCheck.checkedEvent(item.event());
-    Refused rejection = selectionCheck.checkObject(event, item.object(), item.quantity());
+    Rejected rejection = selectionCheck.checkObject(event, item.object(), item.quantity());
     if (rejection != null) {
       return rejection;
     }
@@ -309,7 +309,8 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     for (OrderItem earlierItem : items.subList(0, at)) {
       if (earlierItem.event() == item.event() && earlierItem.object() == item.object()) {
         if (!area || earlierItem.ticketType().equals(item.ticketType())) {
-          return new Refused(Rejection.OBJECT_REPEATED, SelectionCheck.label(event, item.object()));
+          return new Rejected(
+              Rejection.OBJECT_REPEATED, SelectionCheck.label(event, item.object()));
         }
         quantity += earlierItem.quantity();
       }
@@ -319,45 +320,45 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
             ? event.area(item.object()).heldBy(token) + pendingHold.quantityOf(item) >= quantity
             : event.tokenOf(item.object()) == token || pendingHold.quantityOf(item) > 0;
     if (!held) {
-      return new Refused(Rejection.NOT_HELD_BY_TOKEN, SelectionCheck.label(event, item.object()));
+      return new Rejected(Rejection.NOT_HELD_BY_TOKEN, SelectionCheck.label(event, item.object()));
     }
     boolean mayBeWithdrawn = selectionCheck.checkFeature(VersionedFeature.WITHDRAWING) == null;
     return mayBeWithdrawn ? selectionCheck.checkForSale(event, item.object()) : null;
   }
 
-  private @Nullable Refused checkPromoCode(OpenOrder command) {
+  private @Nullable Rejected checkPromoCode(OpenOrder command) {
     OrderCode code = command.code();
     return selectionCheck.checkCodeLimit(command.event(), code.code(), code.mostOrders());
   }
 
   /** Prices the order, and checks its deadline, its reference and the shard's capacity. */
-  private @Nullable Refused priceAndCheck(
+  private @Nullable Rejected priceAndCheck(
       List<OrderItem> items, OpenOrder command, PendingHold pendingHold) {
     CheckoutPricer pricer =
         new CheckoutPricer(
             state.view(),
-            (event, type) -> state.orders().ticketsOrdered(event, type, state.behaviourVersion()),
+            (event, type) -> state.orders().ticketsOrdered(event, type, state.featureVersion()),
             command,
             Limits.OBJECTS_PER_COMMAND);
-    Refused rejection = pricer.price(items, item -> pendingInGeneral(item, pendingHold));
+    Rejected rejection = pricer.price(items, item -> pendingInGeneral(item, pendingHold));
     if (rejection != null) {
       return rejection;
     }
     long now = state.logMillis();
     if (command.payByLogMillis() <= now) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "payByLogMillis");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "payByLogMillis");
     }
     for (OrderItem item : items) {
       EventState event = selectionCheck.checkedEvent(item.event());
       if (event.hasBookedUnder(command.order())) {
-        return new Refused(Rejection.ORDER_EXISTS, command.order());
+        return new Rejected(Rejection.ORDER_EXISTS, command.order());
       }
       if (command.payByLogMillis() - now > event.settings().maxHoldMillis()) {
-        return new Refused(Rejection.TOKEN_LEASE_TOO_LONG, event.key());
+        return new Rejected(Rejection.TOKEN_LEASE_TOO_LONG, event.key());
       }
     }
     if (state.orders().size() >= Limits.ORDERS) {
-      return new Refused(Rejection.TOO_MUCH_STATE, "orders");
+      return new Rejected(Rejection.TOO_MUCH_STATE, "orders");
     }
     quote = pricer.quote();
     claims = pricer.claims();
@@ -376,7 +377,7 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
         order.reference(), order.payByLogMillis(), order.currency(), order.total());
   }
 
-  private static Refused tooManyObjects() {
-    return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.OBJECTS_PER_COMMAND));
+  private static Rejected tooManyObjects() {
+    return new Rejected(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.OBJECTS_PER_COMMAND));
   }
 }

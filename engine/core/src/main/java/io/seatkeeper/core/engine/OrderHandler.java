@@ -28,7 +28,7 @@ import io.seatkeeper.core.outcome.Outcome.OrderVoided;
 import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
 import io.seatkeeper.core.outcome.Outcome.RefundFailureRecorded;
 import io.seatkeeper.core.outcome.Outcome.RefundRecorded;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.OrderAccounting;
@@ -74,7 +74,7 @@ final class OrderHandler implements Handler<OrderCommand> {
 
   @Override
   public @Nullable Outcome check(OrderCommand command) {
-    Refused rejection = selectionCheck.checkFeature(requiredFeature(command));
+    Rejected rejection = selectionCheck.checkFeature(requiredFeature(command));
     if (rejection == null) {
       rejection = checkShape(command);
     }
@@ -86,7 +86,7 @@ final class OrderHandler implements Handler<OrderCommand> {
     }
     OrderView order = findOrder(command);
     if (order == null) {
-      return new Refused(Rejection.ORDER_UNKNOWN, command.order());
+      return new Rejected(Rejection.ORDER_UNKNOWN, command.order());
     }
     return switch (command) {
       case ConfirmOrder confirm -> checkConfirm(confirm, order);
@@ -215,7 +215,7 @@ final class OrderHandler implements Handler<OrderCommand> {
    * different one than its authorisation. An uncaptured order has no duplicate payment.
    */
   private boolean isCapture(RecordPayment command, OrderView order) {
-    return VersionedFeature.CAPTURING.isEnabledAt(state.behaviourVersion())
+    return VersionedFeature.CAPTURING.isEnabledAt(state.featureVersion())
         && command.evenSecond()
         && !order.wasCaptured()
         && order.extraPaymentAmount(command.payment()) == 0
@@ -247,14 +247,14 @@ final class OrderHandler implements Handler<OrderCommand> {
         };
   }
 
-  private static @Nullable Refused checkShape(OrderCommand command) {
+  private static @Nullable Rejected checkShape(OrderCommand command) {
     return switch (command) {
       case ConfirmOrder confirm -> checkReference(confirm.payment(), true, "payment");
       case RecordPayment payment -> {
-        Refused rejection = checkReference(payment.payment(), false, "payment");
+        Rejected rejection = checkReference(payment.payment(), false, "payment");
         boolean possible = payment.taken() >= 0 && payment.taken() <= Limits.AMOUNT;
         yield rejection == null && !possible
-            ? new Refused(Rejection.MALFORMED_COMMAND, "taken")
+            ? new Rejected(Rejection.MALFORMED_COMMAND, "taken")
             : rejection;
       }
       case CorrectOrder correct -> CorrectionHandler.checkShape(correct);
@@ -264,20 +264,20 @@ final class OrderHandler implements Handler<OrderCommand> {
       case ProlongOrder prolong -> null;
       case ExtendReservation extend -> null;
       case RecordRefund refund -> {
-        Refused refused = checkReference(refund.refund(), false, "refund");
-        refused = refused == null ? checkReference(refund.payment(), true, "payment") : refused;
-        yield refused == null && refund.amount() < 0
-            ? new Refused(Rejection.MALFORMED_COMMAND, "amount")
-            : refused;
+        Rejected rejected = checkReference(refund.refund(), false, "refund");
+        rejected = rejected == null ? checkReference(refund.payment(), true, "payment") : rejected;
+        yield rejected == null && refund.amount() < 0
+            ? new Rejected(Rejection.MALFORMED_COMMAND, "amount")
+            : rejected;
       }
       case OpenOrder _, StartPurchase _ -> null;
       case RecordPaymentAttempt attempt -> {
-        Refused rejection = checkReference(attempt.payment(), false, "payment");
+        Rejected rejection = checkReference(attempt.payment(), false, "payment");
         yield rejection == null ? checkReference(attempt.method(), false, "method") : rejection;
       }
       case ConfirmExpiredOrder confirmation ->
           confirmation.codeLimit() < 0
-              ? new Refused(Rejection.MALFORMED_COMMAND, "codeLimit")
+              ? new Rejected(Rejection.MALFORMED_COMMAND, "codeLimit")
               : null;
       case FailOrder fail -> null;
       case CancelOrder cancel -> null;
@@ -285,9 +285,10 @@ final class OrderHandler implements Handler<OrderCommand> {
     };
   }
 
-  private static @Nullable Refused checkReference(String text, boolean mayBeEmpty, String subject) {
+  private static @Nullable Rejected checkReference(
+      String text, boolean mayBeEmpty, String subject) {
     return text.length() > Limits.PAYMENT_CHARACTERS || (text.isEmpty() && !mayBeEmpty)
-        ? new Refused(Rejection.MALFORMED_COMMAND, subject)
+        ? new Rejected(Rejection.MALFORMED_COMMAND, subject)
         : null;
   }
 
@@ -301,23 +302,23 @@ final class OrderHandler implements Handler<OrderCommand> {
     if (order.state().isBooked()) {
       return order.payment().equals(command.payment())
           ? new OrderConfirmed(order.reference(), 0)
-          : new Refused(Rejection.PAYMENT_DIFFERS, order.reference());
+          : new Rejected(Rejection.PAYMENT_DIFFERS, order.reference());
     }
     if (order.state() != OrderState.OPEN) {
-      return new Refused(Rejection.ORDER_ENDED, order.state().name());
+      return new Rejected(Rejection.ORDER_ENDED, order.state().name());
     }
     for (int number : order.events()) {
       EventState event = selectionCheck.checkedEvent(number);
       if (event.isFenced()) {
-        return new Refused(Rejection.EVENT_FENCED, event.key());
+        return new Rejected(Rejection.EVENT_FENCED, event.key());
       }
     }
     if (order.isFree() == command.payment().isEmpty()) {
       return null;
     }
     return order.isFree()
-        ? new Refused(Rejection.PAYMENT_NOT_NEEDED, order.reference())
-        : new Refused(Rejection.PAYMENT_NEEDED, order.reference());
+        ? new Rejected(Rejection.PAYMENT_NOT_NEEDED, order.reference())
+        : new Rejected(Rejection.PAYMENT_NEEDED, order.reference());
   }
 
   private static @Nullable Outcome checkFail(OrderView order) {
@@ -325,9 +326,9 @@ final class OrderHandler implements Handler<OrderCommand> {
       case OPEN -> null;
       case FAILED -> new OrderFailed(order.reference());
       case CONFIRMED, CAPTURED ->
-          new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
+          new Rejected(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
       case EXPIRED, CANCELLED, VOIDED, REFUND_DUE, REFUNDED ->
-          new Refused(Rejection.ORDER_ENDED, order.state().name());
+          new Rejected(Rejection.ORDER_ENDED, order.state().name());
     };
   }
 
@@ -336,7 +337,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       case OPEN, CONFIRMED, CAPTURED -> null;
       case CANCELLED, REFUND_DUE, REFUNDED ->
           new OrderCancelled(order.reference(), order.state(), 0);
-      case FAILED, EXPIRED, VOIDED -> new Refused(Rejection.ORDER_ENDED, order.state().name());
+      case FAILED, EXPIRED, VOIDED -> new Rejected(Rejection.ORDER_ENDED, order.state().name());
     };
   }
 
@@ -344,31 +345,31 @@ final class OrderHandler implements Handler<OrderCommand> {
     return switch (order.state()) {
       case CONFIRMED ->
           order.isFree()
-              ? new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name())
+              ? new Rejected(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name())
               : null;
       case VOIDED -> new OrderVoided(order.reference(), 0);
-      case OPEN -> new Refused(Rejection.ORDER_NOT_CONFIRMED, order.reference());
-      case CAPTURED -> new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
+      case OPEN -> new Rejected(Rejection.ORDER_NOT_CONFIRMED, order.reference());
+      case CAPTURED -> new Rejected(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
       case FAILED, EXPIRED, CANCELLED, REFUND_DUE, REFUNDED ->
-          new Refused(Rejection.ORDER_ENDED, order.state().name());
+          new Rejected(Rejection.ORDER_ENDED, order.state().name());
     };
   }
 
   private @Nullable Outcome checkPayment(RecordPayment command, OrderView order) {
     if (order.isFree()) {
-      return new Refused(Rejection.PAYMENT_NOT_NEEDED, order.reference());
+      return new Rejected(Rejection.PAYMENT_NOT_NEEDED, order.reference());
     }
     if (order.state() == OrderState.OPEN) {
-      return new Refused(Rejection.ORDER_NOT_CONFIRMED, order.reference());
+      return new Rejected(Rejection.ORDER_NOT_CONFIRMED, order.reference());
     }
     if (isExtraPayment(command, order)) {
       if (!command.evenSecond()) {
-        return new Refused(Rejection.PAYMENT_DIFFERS, order.reference());
+        return new Rejected(Rejection.PAYMENT_DIFFERS, order.reference());
       }
       return checkExtraPayment(command, order);
     }
     if (!matchesPrice(command, order)) {
-      return new Refused(Rejection.PAYMENT_DIFFERS, order.reference());
+      return new Rejected(Rejection.PAYMENT_DIFFERS, order.reference());
     }
     return switch (order.state()) {
       case CAPTURED, REFUND_DUE, REFUNDED -> new PaymentRecorded(order.reference(), order.state());
@@ -381,12 +382,12 @@ final class OrderHandler implements Handler<OrderCommand> {
     if (knownAmount > 0) {
       return command.taken() == 0 || command.taken() == knownAmount
           ? new PaymentRecorded(order.reference(), order.state())
-          : new Refused(Rejection.PAYMENT_DIFFERS, order.reference());
+          : new Rejected(Rejection.PAYMENT_DIFFERS, order.reference());
     }
     if (!matchesPrice(command, order) && !countsTowardsTotal(command, order)) {
-      return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
+      return new Rejected(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
     }
-    Refused rejection = checkLedgerLimit(order.ledger().secondPayments());
+    Rejected rejection = checkLedgerLimit(order.ledger().secondPayments());
     return rejection == null ? checkLedgerLimit(order.corrections().payments()) : rejection;
   }
 
@@ -399,24 +400,24 @@ final class OrderHandler implements Handler<OrderCommand> {
       if (same && refund.refund().equals(command.refund())) {
         return command.amount() == 0 || command.amount() == refund.amount()
             ? new RefundRecorded(order.reference())
-            : new Refused(Rejection.PAYMENT_DIFFERS, order.reference());
+            : new Rejected(Rejection.PAYMENT_DIFFERS, order.reference());
       }
     }
     long amountDue = order.refundDueOf(paymentOf(command, order));
     if (amountDue == 0) {
       boolean returned = order.state() == OrderState.REFUNDED;
-      return new Refused(
+      return new Rejected(
           returned ? Rejection.PAYMENT_DIFFERS : Rejection.REFUND_NOT_DUE, order.reference());
     }
     return command.amount() > amountDue
-        ? new Refused(Rejection.REFUND_TOO_LARGE, order.reference())
+        ? new Rejected(Rejection.REFUND_TOO_LARGE, order.reference())
         : checkLedgerLimit(order.ledger().refunds());
   }
 
-  private static @Nullable Refused checkLedgerLimit(List<?> entries) {
+  private static @Nullable Rejected checkLedgerLimit(List<?> entries) {
     return entries.size() < Limits.LEDGER_ENTRIES
         ? null
-        : new Refused(Rejection.TOO_MUCH_STATE, "payments of an order");
+        : new Rejected(Rejection.TOO_MUCH_STATE, "payments of an order");
   }
 
   /**
@@ -431,10 +432,10 @@ final class OrderHandler implements Handler<OrderCommand> {
     boolean known =
         order.refunds().stream().anyMatch(refund -> refund.refund().equals(command.refund()));
     if (!known && order.refundDue() == 0) {
-      return new Refused(Rejection.REFUND_NOT_DUE, order.reference());
+      return new Rejected(Rejection.REFUND_NOT_DUE, order.reference());
     }
     return order.annotations().failedRefunds().size() < Limits.LEDGER_ENTRIES
         ? null
-        : new Refused(Rejection.TOO_MUCH_STATE, "refunds of an order");
+        : new Rejected(Rejection.TOO_MUCH_STATE, "refunds of an order");
   }
 }

@@ -92,7 +92,7 @@ final class OrderTransitions {
   /** Marks a confirmed order as captured, and assigns the next receipt number. */
   void capture(OrderView order, String payment) {
     OrderView paidOrder = order.withPayment(OrderState.CAPTURED, state.wallMillis(), payment, "");
-    boolean numbered = VersionedFeature.ORDER_ANNOTATIONS.isEnabledAt(state.behaviourVersion());
+    boolean numbered = VersionedFeature.ORDER_ANNOTATIONS.isEnabledAt(state.featureVersion());
     int series = state.receiptSeries();
     int last = state.orders().receipts().lastNumber(order.event(), series);
     storeAndPublish(numbered ? paidOrder.withReceipt(series, last + 1) : paidOrder);
@@ -160,7 +160,7 @@ final class OrderTransitions {
 
   /** The places of a waiting list offer stay held until its own deadline. */
   private boolean isWaitingListOffer(EventState event, OrderView order) {
-    return VersionedFeature.RETURN_CLAIMS.isEnabledAt(state.behaviourVersion())
+    return VersionedFeature.RETURN_CLAIMS.isEnabledAt(state.featureVersion())
         && event.waitingList().offerOf(order.token()) != null;
   }
 

@@ -10,7 +10,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.OrderConfirmed;
 import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.pricing.TierBudget;
 import io.seatkeeper.core.state.EventState;
@@ -44,7 +44,7 @@ final class PaymentAttemptHandler {
   /** An order has one attempt, which can become known in any state. */
   @Nullable Outcome check(RecordPaymentAttempt command, OrderView order) {
     if (order.isFree()) {
-      return new Refused(Rejection.PAYMENT_NOT_NEEDED, order.reference());
+      return new Rejected(Rejection.PAYMENT_NOT_NEEDED, order.reference());
     }
     PaymentAttempt lastAttempt = order.annotations().attempt();
     if (lastAttempt.isNone()) {
@@ -52,7 +52,7 @@ final class PaymentAttemptHandler {
     }
     return lastAttempt.equals(attemptOf(command))
         ? new PaymentRecorded(order.reference(), order.state())
-        : new Refused(Rejection.PAYMENT_DIFFERS, order.reference());
+        : new Rejected(Rejection.PAYMENT_DIFFERS, order.reference());
   }
 
   Outcome apply(RecordPaymentAttempt command, OrderView order) {
@@ -72,15 +72,15 @@ final class PaymentAttemptHandler {
   @Nullable Outcome checkLate(ConfirmExpiredOrder command, OrderView order) {
     PaymentAttempt attempt = order.annotations().attempt();
     if (attempt.isNone()) {
-      return new Refused(Rejection.PAYMENT_NEEDED, order.reference());
+      return new Rejected(Rejection.PAYMENT_NEEDED, order.reference());
     }
     if (order.state().isBooked() && order.payment().equals(attempt.payment())) {
       return new OrderConfirmed(order.reference(), 0);
     }
     if (order.state() != OrderState.EXPIRED) {
-      return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
+      return new Rejected(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
     }
-    Refused rejection = null;
+    Rejected rejection = null;
     for (int event : order.events()) {
       rejection = rejection == null ? checkEvent(event, order) : rejection;
     }
@@ -98,27 +98,27 @@ final class PaymentAttemptHandler {
     return rejection == null ? checkTiers(order) : rejection;
   }
 
-  private @Nullable Refused checkEvent(int number, OrderView order) {
-    Refused rejection = selectionCheck.checkEvent(number, null);
+  private @Nullable Rejected checkEvent(int number, OrderView order) {
+    Rejected rejection = selectionCheck.checkEvent(number, null);
     if (rejection != null) {
       return rejection;
     }
     EventState event = selectionCheck.checkedEvent(number);
     return event.hasBookedUnder(order.reference())
-        ? new Refused(Rejection.ORDER_EXISTS, order.reference())
+        ? new Rejected(Rejection.ORDER_EXISTS, order.reference())
         : saleGate.checkOnSaleLate(event);
   }
 
-  private @Nullable Refused checkPlace(OrderLine line, OrderView order) {
+  private @Nullable Rejected checkPlace(OrderLine line, OrderView order) {
     EventState event = selectionCheck.checkedEvent(line.event());
     int quantity = order.quantityOf(line.event(), line.object());
-    Refused rejection = selectionCheck.checkObject(event, line.object(), quantity);
+    Rejected rejection = selectionCheck.checkObject(event, line.object(), quantity);
     return rejection == null
         ? selectionCheck.checkBookable(event, line.object(), quantity, saleGate.lateScope(event))
         : rejection;
   }
 
-  private @Nullable Refused checkPurchaseLimit(int number, OrderView order) {
+  private @Nullable Rejected checkPurchaseLimit(int number, OrderView order) {
     EventState event = selectionCheck.checkedEvent(number);
     List<Selection> places =
         order.lines().stream()
@@ -131,12 +131,12 @@ final class PaymentAttemptHandler {
         event, order.buyer(), selectionCheck.quantityIn(places, event));
   }
 
-  private @Nullable Refused checkTiers(OrderView order) {
+  private @Nullable Rejected checkTiers(OrderView order) {
     List<OrderLine> lines =
         OrderTable.tieredLines(order.withState(OrderState.CONFIRMED, state.wallMillis()));
     TicketCounts addedTickets = new TicketCounts();
     addedTickets.add(lines);
-    Refused rejection = selectionCheck.checkTierQuantities(lines, addedTickets);
+    Rejected rejection = selectionCheck.checkTierQuantities(lines, addedTickets);
     return rejection == null
         ? TierBudget.checkOffers(state.view(), 0, lines, addedTickets)
         : rejection;

@@ -10,7 +10,7 @@ import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.GroupActivated;
 import io.seatkeeper.core.outcome.Outcome.GroupChunkStored;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartVersion;
 import io.seatkeeper.core.state.EventState;
@@ -48,7 +48,7 @@ final class PlacementGroupActivationHandler {
 
   @Nullable Outcome check(ActivateGroupChunk command, PlacementGroupMoveRecord group) {
     content = null;
-    Refused rejection = checkShape(command);
+    Rejected rejection = checkShape(command);
     if (rejection != null) {
       return rejection;
     }
@@ -61,12 +61,12 @@ final class PlacementGroupActivationHandler {
         if (command.epoch() > group.moveEpoch()
             && (!state.moves().events(command.group()).isEmpty()
                 || state.archives().group(command.group()) != null)) {
-          return new Refused(Rejection.GROUP_THERE_ALREADY, command.group());
+          return new Rejected(Rejection.GROUP_THERE_ALREADY, command.group());
         }
       }
       case FROZEN -> {
         if (command.epoch() >= group.moveEpoch()) {
-          return new Refused(Rejection.MOVE_UNDER_WAY, command.group());
+          return new Rejected(Rejection.MOVE_UNDER_WAY, command.group());
         }
       }
       case MOVED -> {
@@ -74,7 +74,7 @@ final class PlacementGroupActivationHandler {
       }
     }
     if (command.epoch() <= group.moveEpoch()) {
-      return new Refused(Rejection.EPOCH_STALE, command.group());
+      return new Rejected(Rejection.EPOCH_STALE, command.group());
     }
     Outcome earlyOutcome = uploads.check(command);
     return earlyOutcome == null && GroupUploads.isLastChunk(command)
@@ -96,27 +96,27 @@ final class PlacementGroupActivationHandler {
     return new GroupActivated(command.group(), command.epoch());
   }
 
-  static @Nullable Refused checkGroupLimit(ShardState state, String group) {
+  static @Nullable Rejected checkGroupLimit(ShardState state, String group) {
     return state.groups().size() >= Limits.GROUPS && !state.groups().contains(group)
-        ? new Refused(Rejection.TOO_MUCH_STATE, "placement groups")
+        ? new Rejected(Rejection.TOO_MUCH_STATE, "placement groups")
         : null;
   }
 
-  private static @Nullable Refused checkShape(ActivateGroupChunk command) {
-    Refused rejection = PlacementGroupNameCheck.checkShard(command.fromShard());
+  private static @Nullable Rejected checkShape(ActivateGroupChunk command) {
+    Rejected rejection = PlacementGroupNameCheck.checkShard(command.fromShard());
     return rejection == null ? GroupUploads.checkShape(command) : rejection;
   }
 
   /** Decodes and validates the whole group when its last chunk arrives. */
-  private @Nullable Refused decodeAndCheck(ActivateGroupChunk command) {
+  private @Nullable Rejected decodeAndCheck(ActivateGroupChunk command) {
     try {
       PlacementGroupExportDecoder decoder =
           PlacementGroupExportDecoder.read(groups.assembleUpload(command));
       if (!decoder.group().equals(command.group()) || decoder.epoch() != command.epoch()) {
-        return new Refused(Rejection.GROUP_UNREADABLE, command.group());
+        return new Rejected(Rejection.GROUP_UNREADABLE, command.group());
       }
       List<ChartVersion> charts = new ArrayList<>();
-      Refused rejection = resolveCharts(decoder, charts);
+      Rejected rejection = resolveCharts(decoder, charts);
       if (rejection != null) {
         return rejection;
       }
@@ -159,15 +159,15 @@ final class PlacementGroupActivationHandler {
       throw new UpgradeNeededException("a group was exported by a newer build: " + e.getMessage());
     } catch (RuntimeException e) {
       // A group that cannot be restored on its own cannot be restored among others.
-      return new Refused(Rejection.GROUP_UNREADABLE, command.group());
+      return new Rejected(Rejection.GROUP_UNREADABLE, command.group());
     }
   }
 
-  private @Nullable Refused resolveCharts(
+  private @Nullable Rejected resolveCharts(
       PlacementGroupExportDecoder decoder, List<ChartVersion> charts) {
     for (ChartReference reference : decoder.charts()) {
       if (state.catalogue().workspace(reference.workspace()) == null) {
-        return new Refused(Rejection.WORKSPACE_UNKNOWN, reference.workspace());
+        return new Rejected(Rejection.WORKSPACE_UNKNOWN, reference.workspace());
       }
       ChartVersion chart =
           reference.version() < 1
@@ -177,10 +177,10 @@ final class PlacementGroupActivationHandler {
                   .chart(reference.workspace(), reference.chart(), reference.version());
       String name = reference.chart() + " in version " + reference.version();
       if (chart == null) {
-        return new Refused(Rejection.CHART_UNKNOWN, name);
+        return new Rejected(Rejection.CHART_UNKNOWN, name);
       }
       if (VenueCodec.hash(chart.venue()) != reference.venueHash()) {
-        return new Refused(Rejection.CHART_DIFFERS, name);
+        return new Rejected(Rejection.CHART_DIFFERS, name);
       }
       charts.add(chart);
     }
@@ -188,33 +188,33 @@ final class PlacementGroupActivationHandler {
   }
 
   /** Checks that the group conflicts with nothing on this shard, and fits within its limits. */
-  private @Nullable Refused checkFits(PlacementGroupContent groupContent) {
+  private @Nullable Rejected checkFits(PlacementGroupContent groupContent) {
     long objects = state.events().objectCount();
     int last = 0;
     for (EventStateSnapshot event : groupContent.events()) {
       if (!event.origin().group().equals(groupContent.group()) || event.number() <= last) {
-        return new Refused(Rejection.GROUP_UNREADABLE, groupContent.group());
+        return new Rejected(Rejection.GROUP_UNREADABLE, groupContent.group());
       }
       last = event.number();
       if (state.hasEvent(last) || movedWithOtherGroup(last, groupContent.group())) {
-        return new Refused(Rejection.EVENT_NUMBER_TAKEN, Integer.toString(last));
+        return new Rejected(Rejection.EVENT_NUMBER_TAKEN, Integer.toString(last));
       }
       objects += event.cells().length / 2;
     }
     if (state.events().size() + groupContent.events().size() > Limits.EVENTS
         || objects > Limits.EVENT_OBJECTS) {
-      return new Refused(Rejection.TOO_MUCH_STATE, "events");
+      return new Rejected(Rejection.TOO_MUCH_STATE, "events");
     }
     if (state.orders().size() + groupContent.orders().size() > Limits.ORDERS) {
-      return new Refused(Rejection.TOO_MUCH_STATE, "orders");
+      return new Rejected(Rejection.TOO_MUCH_STATE, "orders");
     }
     int pinnedCount =
         state.outcomeCache().pinnedCount()
             + state.outcomeCache().countNewPinned(groupContent.requests());
     if (pinnedCount > state.requestCapacity()) {
-      return new Refused(Rejection.REQUEST_LOG_FULL, "");
+      return new Rejected(Rejection.REQUEST_LOG_FULL, "");
     }
-    Refused rejection = checkTokens(groupContent);
+    Rejected rejection = checkTokens(groupContent);
     return rejection == null ? checkGroupLimit(state, groupContent.group()) : rejection;
   }
 
@@ -223,7 +223,7 @@ final class PlacementGroupActivationHandler {
     return movedWith != null && !movedWith.equals(group);
   }
 
-  private @Nullable Refused checkTokens(PlacementGroupContent groupContent) {
+  private @Nullable Rejected checkTokens(PlacementGroupContent groupContent) {
     TokenTable tokens = state.tokens();
     int unknownCount = 0;
     List<ParkedToken> parkedTokens = new ArrayList<>(groupContent.parked());
@@ -234,11 +234,11 @@ final class PlacementGroupActivationHandler {
         unknownCount++;
       } else if (!tokens.buyer(slot).equals(token.buyer())
           || !tokens.workspace(slot).equals(token.workspace())) {
-        return new Refused(Rejection.GROUP_UNREADABLE, groupContent.group());
+        return new Rejected(Rejection.GROUP_UNREADABLE, groupContent.group());
       }
     }
     return tokens.size() + state.groups().parkedTokens() + unknownCount > TokenTable.CAPACITY
-        ? new Refused(Rejection.TOO_MUCH_STATE, "hold tokens")
+        ? new Rejected(Rejection.TOO_MUCH_STATE, "hold tokens")
         : null;
   }
 }

@@ -11,7 +11,7 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.GroupForgotten;
 import io.seatkeeper.core.outcome.Outcome.GroupFrozen;
 import io.seatkeeper.core.outcome.Outcome.GroupUnfrozen;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.PlacementGroupMoveRecord;
 import io.seatkeeper.core.state.PlacementGroupStateTransfer;
@@ -48,9 +48,9 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
 
   @Override
   public @Nullable Outcome check(GroupCommand command) {
-    Refused rejection = PlacementGroupNameCheck.checkGroup(command.group());
+    Rejected rejection = PlacementGroupNameCheck.checkGroup(command.group());
     if (rejection == null && command.epoch() < FIRST_MOVE) {
-      rejection = new Refused(Rejection.MALFORMED_COMMAND, "epoch");
+      rejection = new Rejected(Rejection.MALFORMED_COMMAND, "epoch");
     }
     if (rejection == null) {
       rejection = SelectionCheck.checkFeature(state, VersionedFeature.MOVING);
@@ -94,7 +94,7 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
   }
 
   private @Nullable Outcome checkFreeze(FreezeGroup command, PlacementGroupMoveRecord group) {
-    Refused rejection = PlacementGroupNameCheck.checkShard(command.toShard());
+    Rejected rejection = PlacementGroupNameCheck.checkShard(command.toShard());
     if (rejection != null) {
       return rejection;
     }
@@ -102,7 +102,7 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
     boolean again = command.epoch() == latest;
     return switch (group.state()) {
       case ACTIVE -> {
-        Refused archiveRejection =
+        Rejected archiveRejection =
             ArchiveHandler.rejectionFor(state.archives().group(command.group()));
         yield command.epoch() <= latest
             ? rejectStaleEpoch(command)
@@ -113,13 +113,13 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
           yield new GroupFrozen(command.group(), command.epoch());
         }
         yield again
-            ? new Refused(Rejection.MOVE_UNDER_WAY, command.group())
+            ? new Rejected(Rejection.MOVE_UNDER_WAY, command.group())
             : command.epoch() < latest ? rejectStaleEpoch(command) : null;
       }
       case MOVED ->
           command.epoch() < latest
               ? rejectStaleEpoch(command)
-              : new Refused(Rejection.GROUP_MOVED, command.group());
+              : new Rejected(Rejection.GROUP_MOVED, command.group());
     };
   }
 
@@ -140,11 +140,11 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
       // Frozen for an earlier move, this may be a stale copy of a group that sells elsewhere.
       case FROZEN ->
           command.epoch() > latest
-                  && VersionedFeature.UNFREEZE_FENCING.isEnabledAt(state.behaviourVersion())
-              ? new Refused(Rejection.MOVE_UNDER_WAY, command.group())
+                  && VersionedFeature.UNFREEZE_FENCING.isEnabledAt(state.featureVersion())
+              ? new Rejected(Rejection.MOVE_UNDER_WAY, command.group())
               : null;
       case MOVED ->
-          command.epoch() > latest ? null : new Refused(Rejection.GROUP_MOVED, command.group());
+          command.epoch() > latest ? null : new Rejected(Rejection.GROUP_MOVED, command.group());
     };
   }
 
@@ -160,14 +160,14 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
     }
     return command.epoch() <= latest
         ? rejectStaleEpoch(command)
-        : new Refused(Rejection.GROUP_NOT_FROZEN, command.group());
+        : new Rejected(Rejection.GROUP_NOT_FROZEN, command.group());
   }
 
-  private @Nullable Refused checkGroupLimit(GroupCommand command) {
+  private @Nullable Rejected checkGroupLimit(GroupCommand command) {
     return PlacementGroupActivationHandler.checkGroupLimit(state, command.group());
   }
 
-  private static Refused rejectStaleEpoch(GroupCommand command) {
-    return new Refused(Rejection.EPOCH_STALE, command.group());
+  private static Rejected rejectStaleEpoch(GroupCommand command) {
+    return new Rejected(Rejection.EPOCH_STALE, command.group());
   }
 }

@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.OrderConfirmed;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.OrderView;
@@ -31,23 +31,23 @@ final class ProlongOrderHandler {
     if (order.state() != OrderState.OPEN) {
       Rejection rejection =
           order.state().isBooked() ? Rejection.ORDER_STEP_NOT_POSSIBLE : Rejection.ORDER_ENDED;
-      return new Refused(rejection, order.state().name());
+      return new Rejected(rejection, order.state().name());
     }
     if (order.annotations().prolonged()) {
       return command.payByLogMillis() == order.payByLogMillis()
           ? OpenOrderHandler.openedOutcome(order)
-          : new Refused(Rejection.ORDER_PROLONGED, order.reference());
+          : new Rejected(Rejection.ORDER_PROLONGED, order.reference());
     }
     if (command.payByLogMillis() <= order.payByLogMillis()) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "payByLogMillis");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "payByLogMillis");
     }
     for (int number : order.events()) {
       EventState event = selectionCheck.checkedEvent(number);
       if (event.isFenced()) {
-        return new Refused(Rejection.EVENT_FENCED, event.key());
+        return new Rejected(Rejection.EVENT_FENCED, event.key());
       }
       if (command.payByLogMillis() - state.logMillis() > event.settings().maxHoldMillis()) {
-        return new Refused(Rejection.TOKEN_LEASE_TOO_LONG, event.key());
+        return new Rejected(Rejection.TOKEN_LEASE_TOO_LONG, event.key());
       }
     }
     return null;
@@ -65,9 +65,9 @@ final class ProlongOrderHandler {
 
   @Nullable Outcome check(ExtendReservation command, OrderView order) {
     if (!order.awaitsPayment()) {
-      return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
+      return new Rejected(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
     }
-    boolean mayShorten = VersionedFeature.SAFE_CHANGES.isEnabledAt(state.behaviourVersion());
+    boolean mayShorten = VersionedFeature.SAFE_CHANGES.isEnabledAt(state.featureVersion());
     long extendedUntil = order.annotations().extendedUntilWallMillis();
     long deadline =
         mayShorten && extendedUntil != 0
@@ -82,11 +82,11 @@ final class ProlongOrderHandler {
             && command.originalWallMillis() == deadline
             && command.untilWallMillis() > state.wallMillis();
     if (command.untilWallMillis() < deadline && !shortens) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "untilWallMillis");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "untilWallMillis");
     }
     return state.wallMillis() < deadline
         ? null
-        : new Refused(Rejection.ORDER_ENDED, OrderState.EXPIRED.name());
+        : new Rejected(Rejection.ORDER_ENDED, OrderState.EXPIRED.name());
   }
 
   Outcome apply(ExtendReservation command, OrderView order) {

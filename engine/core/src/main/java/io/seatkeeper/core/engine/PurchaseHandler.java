@@ -6,7 +6,7 @@ import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.pricing.PendingHold;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -49,7 +49,7 @@ final class PurchaseHandler implements Handler<StartPurchase> {
   @Nullable Outcome checkHold(StartPurchase command) {
     Outcome earlyOutcome = selectionCheck.checkFeature(VersionedFeature.PURCHASES);
     if (earlyOutcome == null && command.hold().lease().token() != command.open().token()) {
-      earlyOutcome = new Refused(Rejection.MALFORMED_COMMAND, "token");
+      earlyOutcome = new Rejected(Rejection.MALFORMED_COMMAND, "token");
     }
     if (earlyOutcome == null) {
       // Items are not compared: a late retry must not buy again because its order was corrected.

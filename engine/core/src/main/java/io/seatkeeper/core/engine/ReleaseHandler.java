@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ObjectsReleased;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.EventView;
@@ -26,9 +26,9 @@ final class ReleaseHandler implements Handler<ReleaseObjects> {
 
   @Override
   public @Nullable Outcome check(ReleaseObjects command) {
-    Refused rejection = selectionCheck.checkShape(command.selections());
+    Rejected rejection = selectionCheck.checkShape(command.selections());
     if (rejection == null && command.token() != 0 && !command.order().isEmpty()) {
-      rejection = new Refused(Rejection.MALFORMED_COMMAND, "token and order");
+      rejection = new Rejected(Rejection.MALFORMED_COMMAND, "token and order");
     }
     if (rejection == null) {
       rejection = selectionCheck.checkEvents(command.selections(), null);
@@ -72,7 +72,7 @@ final class ReleaseHandler implements Handler<ReleaseObjects> {
     return new ObjectsReleased(SelectionCheck.countObjects(command.selections()));
   }
 
-  private @Nullable Refused checkNotInOrder(
+  private @Nullable Rejected checkNotInOrder(
       EventState event, int object, int quantity, ReleaseObjects command) {
     if (command.token() != 0) {
       return selectionCheck.checkNotInOpenOrder(event, object, quantity, command.token());
@@ -81,11 +81,11 @@ final class ReleaseHandler implements Handler<ReleaseObjects> {
       return selectionCheck.checkNotInOrder(event, object);
     }
     return selectionCheck.isOrderReference(event, command.order())
-        ? new Refused(Rejection.OBJECT_IN_ORDER, SelectionCheck.label(event, object))
+        ? new Rejected(Rejection.OBJECT_IN_ORDER, SelectionCheck.label(event, object))
         : null;
   }
 
-  private static @Nullable Refused checkOwner(
+  private static @Nullable Rejected checkOwner(
       EventState event, int object, int quantity, ReleaseObjects command) {
     boolean area = event.objects().isArea(object);
     Rejection rejection = null;
@@ -106,6 +106,6 @@ final class ReleaseHandler implements Handler<ReleaseObjects> {
     } else if (event.objects().status(object) == EventView.FREE) {
       rejection = Rejection.NOTHING_TO_RELEASE;
     }
-    return rejection == null ? null : new Refused(rejection, SelectionCheck.label(event, object));
+    return rejection == null ? null : new Rejected(rejection, SelectionCheck.label(event, object));
   }
 }

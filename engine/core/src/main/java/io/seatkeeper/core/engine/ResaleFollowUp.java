@@ -138,7 +138,7 @@ final class ResaleFollowUp {
   }
 
   private boolean supportsClaims() {
-    return VersionedFeature.RETURN_CLAIMS.isEnabledAt(state.behaviourVersion());
+    return VersionedFeature.RETURN_CLAIMS.isEnabledAt(state.featureVersion());
   }
 
   /** An ended order frees its offer and its tiers; a payment frees the tier of a seller. */

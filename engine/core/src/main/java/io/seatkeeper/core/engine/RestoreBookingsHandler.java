@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Outcome.StatusChanged;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
@@ -69,7 +69,7 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
 
   @Override
   public @Nullable Outcome check(RestoreBookings command) {
-    Refused rejection =
+    Rejected rejection =
         selectionCheck.checkFeature(
             command.allocations().isEmpty()
                 ? VersionedFeature.RESTORING
@@ -79,7 +79,8 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     }
     if (Math.max(command.orders().size() + command.bookings().size(), command.allocations().size())
         > Limits.RESTORED_PER_COMMAND) {
-      return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.RESTORED_PER_COMMAND));
+      return new Rejected(
+          Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.RESTORED_PER_COMMAND));
     }
     Plan plan = new Plan();
     rejection = selectionCheck.checkPresent(command.event());
@@ -97,16 +98,16 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     return same && plan.orders.isEmpty() ? new StatusChanged(0) : null;
   }
 
-  private @Nullable Refused buildPlan(Plan plan, RestoreBookings command) {
+  private @Nullable Rejected buildPlan(Plan plan, RestoreBookings command) {
     EventState home = selectionCheck.checkedEvent(command.event());
     for (RestoredOrder restoredOrder : command.orders()) {
       OrderView order = decodeOrder(restoredOrder);
       if (order == null
           || !isRestorableIn(home, order)
           || plan.buyers.put(order.reference(), order.buyer()) != null) {
-        return new Refused(Rejection.MALFORMED_COMMAND, "order");
+        return new Rejected(Rejection.MALFORMED_COMMAND, "order");
       }
-      Refused rejection =
+      Rejected rejection =
           planOrder(plan, withLatestLink(order), restoredOrder.replacesWallMillis());
       if (rejection != null) {
         return rejection;
@@ -115,16 +116,16 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     for (RestoredBooking booking : command.bookings()) {
       String reference = booking.reference();
       if (!isValidReference(reference) || booking.quantity() < 0) {
-        return new Refused(Rejection.MALFORMED_COMMAND, "booking");
+        return new Rejected(Rejection.MALFORMED_COMMAND, "booking");
       }
       if (plan.buyers.containsKey(reference) || selectionCheck.isOrderReference(home, reference)) {
-        return new Refused(Rejection.ORDER_EXISTS, reference);
+        return new Rejected(Rejection.ORDER_EXISTS, reference);
       }
       plan.quantities.put(
           new Claim(booking.event(), booking.object(), reference), booking.quantity());
     }
     return command.allocations().stream().anyMatch(allocation -> allocation.quantity() < 1)
-        ? new Refused(Rejection.MALFORMED_COMMAND, "allocation")
+        ? new Rejected(Rejection.MALFORMED_COMMAND, "allocation")
         : null;
   }
 
@@ -149,7 +150,7 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
 
   /** Whether money may still arrive for an order that has ended. */
   private boolean hasEndedWithAttempt(OrderView order) {
-    return VersionedFeature.PAYMENT_ATTEMPTS.isEnabledAt(state.behaviourVersion())
+    return VersionedFeature.PAYMENT_ATTEMPTS.isEnabledAt(state.featureVersion())
         && order.state() != OrderState.OPEN
         && !order.annotations().attempt().isNone();
   }
@@ -165,7 +166,7 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     return !text.isEmpty() && text.length() <= Limits.ORDER_CHARACTERS;
   }
 
-  private @Nullable Refused planOrder(Plan plan, OrderView order, long replacesWallMillis) {
+  private @Nullable Rejected planOrder(Plan plan, OrderView order, long replacesWallMillis) {
     OrderView before = state.orders().find(order.group(), order.reference());
     if (before != null && before.withDeadline(order.payByLogMillis()).equals(order)) {
       return null;
@@ -175,18 +176,18 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
             ? replacesWallMillis == 0
             : before.state() != OrderState.OPEN && before.changedWallMillis() == replacesWallMillis;
     if (!expected) {
-      return new Refused(Rejection.ORDER_CORRECTED, order.reference());
+      return new Rejected(Rejection.ORDER_CORRECTED, order.reference());
     }
-    Refused rejection = checkEvents(order);
+    Rejected rejection = checkEvents(order);
     if (rejection != null) {
       return rejection;
     }
     if (!keepsReceipts(plan, before, order)) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "receipt");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "receipt");
     }
     plan.newOrders += before == null ? 1 : 0;
     if (state.orders().size() + plan.newOrders > Limits.ORDERS) {
-      return new Refused(Rejection.TOO_MUCH_STATE, "orders");
+      return new Rejected(Rejection.TOO_MUCH_STATE, "orders");
     }
     plan.orders.add(order);
     for (Claim claim : before == null ? List.<Claim>of() : claimsOf(before)) {
@@ -200,9 +201,9 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
   }
 
   /** An order may outlive some of its events, but not all. */
-  private @Nullable Refused checkEvents(OrderView order) {
+  private @Nullable Rejected checkEvents(OrderView order) {
     for (int event : order.events()) {
-      Refused rejection = ArchiveHandler.rejectionFor(state.archives().findByEvent(event));
+      Rejected rejection = ArchiveHandler.rejectionFor(state.archives().findByEvent(event));
       if (rejection != null) {
         return rejection;
       }
@@ -210,11 +211,11 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     List<EventState> left =
         order.events().stream().map(state::event).filter(Objects::nonNull).toList();
     if (left.isEmpty()) {
-      return new Refused(Rejection.EVENT_UNKNOWN, Integer.toString(order.event()));
+      return new Rejected(Rejection.EVENT_UNKNOWN, Integer.toString(order.event()));
     }
     return left.stream().allMatch(event -> event.group().equals(order.group()))
         ? null
-        : new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, order.reference());
+        : new Rejected(Rejection.EVENTS_IN_DIFFERENT_GROUPS, order.reference());
   }
 
   /** No receipt is withdrawn, and none gets a number that is or will be another's. */
@@ -242,22 +243,22 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     return claims;
   }
 
-  private @Nullable Refused checkPlaces(Plan plan, EventState home) {
+  private @Nullable Rejected checkPlaces(Plan plan, EventState home) {
     for (Map.Entry<Claim, Integer> entry : plan.quantities.entrySet()) {
       Claim claim = entry.getKey();
       EventState event = state.event(claim.event);
       if (event == null) {
         return state.hasEvent(claim.event)
             ? selectionCheck.checkPresent(claim.event)
-            : new Refused(Rejection.EVENT_UNKNOWN, Integer.toString(claim.event));
+            : new Rejected(Rejection.EVENT_UNKNOWN, Integer.toString(claim.event));
       }
       if (!event.group().equals(home.group())) {
-        return new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
+        return new Rejected(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
       }
       if (event.isFenced()) {
-        return new Refused(Rejection.EVENT_FENCED, event.key());
+        return new Rejected(Rejection.EVENT_FENCED, event.key());
       }
-      Refused rejection =
+      Rejected rejection =
           selectionCheck.checkObject(event, claim.object, Math.max(1, entry.getValue()));
       if (rejection != null) {
         return rejection;
@@ -266,7 +267,7 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     return null;
   }
 
-  private @Nullable Refused checkCapacity(Plan plan) {
+  private @Nullable Rejected checkCapacity(Plan plan) {
     Map<Claim, Long> demand = new TreeMap<>(Claim.byPlace());
     for (Claim claim : plan.quantities.keySet()) {
       demand.merge(
@@ -281,7 +282,7 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
               ? PurchaseScope.EVERY.freeCapacity(event, event.area(object))
               : event.objects().status(object) == EventView.FREE ? 1 : 0;
       if (place.getValue() > room) {
-        return new Refused(
+        return new Rejected(
             area ? Rejection.AREA_FULL : Rejection.OBJECT_NOT_FREE,
             SelectionCheck.label(event, object));
       }

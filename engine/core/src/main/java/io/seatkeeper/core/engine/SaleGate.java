@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.ShardState;
@@ -27,17 +27,17 @@ final class SaleGate {
     this.state = state;
   }
 
-  @Nullable Refused checkOnSale(List<Selection> selections, SelectionCheck check, Caller caller) {
-    Refused rejection = null;
+  @Nullable Rejected checkOnSale(List<Selection> selections, SelectionCheck check, Caller caller) {
+    Rejected rejection = null;
     for (int i = 0; rejection == null && i < selections.size(); i++) {
       rejection = checkOnSale(check.checkedEvent(selections.get(i)), caller);
     }
     return rejection;
   }
 
-  @Nullable Refused checkOnSale(EventState event, Caller caller) {
+  @Nullable Rejected checkOnSale(EventState event, Caller caller) {
     if (!(caller instanceof Caller.Buyer buyer)) {
-      return event.sale().stopped() ? new Refused(Rejection.SALE_STOPPED, event.key()) : null;
+      return event.sale().stopped() ? new Rejected(Rejection.SALE_STOPPED, event.key()) : null;
     }
     Rejection rejection =
         switch (event.sale().state()) {
@@ -47,7 +47,7 @@ final class SaleGate {
           case PAUSED -> Rejection.SALE_PAUSED;
           case CLOSED -> Rejection.SALE_CLOSED;
         };
-    return rejection == null ? null : new Refused(rejection, event.key());
+    return rejection == null ? null : new Rejected(rejection, event.key());
   }
 
   /**
@@ -56,7 +56,7 @@ final class SaleGate {
    *
    * @param token the hold token; 0 for none
    */
-  @Nullable Refused checkAdmitted(EventState event, Caller caller, long token) {
+  @Nullable Rejected checkAdmitted(EventState event, Caller caller, long token) {
     WaitingRoomState room = event.room();
     if (room == null
         || !room.settings().on()
@@ -65,7 +65,7 @@ final class SaleGate {
         || hasPresaleCode(event, buyer)) {
       return null;
     }
-    return new Refused(Rejection.ROOM_FIRST, event.key());
+    return new Rejected(Rejection.ROOM_FIRST, event.key());
   }
 
   private boolean hasPresaleCode(EventState event, Caller.Buyer buyer) {
@@ -101,8 +101,8 @@ final class SaleGate {
    * Checks the sale for a buyer who has ordered before. Orders do not keep their presale code, so
    * any running presale will do.
    */
-  @Nullable Refused checkOnSaleLate(EventState event) {
-    Refused outcome = checkOnSale(event, new Caller.Buyer(""));
+  @Nullable Rejected checkOnSaleLate(EventState event) {
+    Rejected outcome = checkOnSale(event, new Caller.Buyer(""));
     return outcome != null && outcome.rejection() == Rejection.PRESALE_CODE_NEEDED ? null : outcome;
   }
 

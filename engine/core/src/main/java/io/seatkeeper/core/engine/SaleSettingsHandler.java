@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.PricesSet;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Outcome.SaleScheduled;
 import io.seatkeeper.core.outcome.Outcome.SaleStateSet;
 import io.seatkeeper.core.outcome.Rejection;
@@ -39,7 +39,7 @@ final class SaleSettingsHandler {
   final class Price implements Handler<SetPrices> {
     @Override
     public @Nullable Outcome check(SetPrices command) {
-      Refused rejection =
+      Rejected rejection =
           command.prices().hasTiers()
               ? selectionCheck.checkFeature(VersionedFeature.PRICE_TIERS)
               : null;
@@ -50,7 +50,7 @@ final class SaleSettingsHandler {
       EventState event = selectionCheck.checkedEvent(command.event());
       String fault = PriceCheck.findError(command.prices(), event.venue());
       if (fault != null) {
-        return new Refused(Rejection.PRICES_NOT_POSSIBLE, fault);
+        return new Rejected(Rejection.PRICES_NOT_POSSIBLE, fault);
       }
       return command.prices().equals(event.prices()) ? new PricesSet(event.number()) : null;
     }
@@ -68,18 +68,18 @@ final class SaleSettingsHandler {
   final class Schedule implements Handler<ScheduleSale> {
     @Override
     public @Nullable Outcome check(ScheduleSale command) {
-      Refused rejection = checkEvent(command.event());
+      Rejected rejection = checkEvent(command.event());
       if (rejection != null) {
         return rejection;
       }
       String fault = ScheduleCheck.findError(command.schedule());
       if (fault != null) {
-        return new Refused(Rejection.SCHEDULE_NOT_POSSIBLE, fault);
+        return new Rejected(Rejection.SCHEDULE_NOT_POSSIBLE, fault);
       }
       EventSale sale = selectionCheck.checkedEvent(command.event()).sale();
       boolean tooLate = sale.opened() && command.schedule().onSaleWallMillis() > state.wallMillis();
       if (sale.state() == SaleState.CLOSED || tooLate) {
-        return new Refused(Rejection.SALE_STEP_NOT_POSSIBLE, sale.state().name());
+        return new Rejected(Rejection.SALE_STEP_NOT_POSSIBLE, sale.state().name());
       }
       EventSale newSale = sale.withSchedule(command.schedule());
       return newSale.equals(sale) ? new SaleScheduled(command.event(), sale.state()) : null;
@@ -97,7 +97,7 @@ final class SaleSettingsHandler {
   final class Transition implements Handler<SetSaleState> {
     @Override
     public @Nullable Outcome check(SetSaleState command) {
-      Refused rejection = checkEvent(command.event());
+      Rejected rejection = checkEvent(command.event());
       if (rejection != null) {
         return rejection;
       }
@@ -109,7 +109,7 @@ final class SaleSettingsHandler {
       }
       return isAllowed(sale, command.state())
           ? null
-          : new Refused(Rejection.SALE_STEP_NOT_POSSIBLE, sale.state().name());
+          : new Rejected(Rejection.SALE_STEP_NOT_POSSIBLE, sale.state().name());
     }
 
     @Override
@@ -136,7 +136,7 @@ final class SaleSettingsHandler {
   final class Stop implements Handler<StopSale> {
     @Override
     public @Nullable Outcome check(StopSale command) {
-      Refused rejection = selectionCheck.checkFeature(VersionedFeature.STOPPING);
+      Rejected rejection = selectionCheck.checkFeature(VersionedFeature.STOPPING);
       if (rejection == null) {
         rejection = selectionCheck.checkEvent(command.event(), null);
       }
@@ -159,7 +159,7 @@ final class SaleSettingsHandler {
   final class End implements Handler<SetSaleEnded> {
     @Override
     public @Nullable Outcome check(SetSaleEnded command) {
-      Refused rejection = selectionCheck.checkFeature(VersionedFeature.SAFE_CHANGES);
+      Rejected rejection = selectionCheck.checkFeature(VersionedFeature.SAFE_CHANGES);
       if (rejection == null) {
         rejection = selectionCheck.checkEvent(command.event(), null);
       }
@@ -202,8 +202,8 @@ final class SaleSettingsHandler {
     draws.onSaleChanged(event);
   }
 
-  private @Nullable Refused checkEvent(int number) {
-    Refused rejection = selectionCheck.checkFeature(VersionedFeature.SELLING);
+  private @Nullable Rejected checkEvent(int number) {
+    Rejected rejection = selectionCheck.checkFeature(VersionedFeature.SELLING);
     return rejection == null ? selectionCheck.checkEvent(number, null) : rejection;
   }
 }

@@ -11,6 +11,7 @@ import io.seatkeeper.core.command.Command.CopyChartChunk;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.DeleteEvent;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.Command.ExtendToken;
 import io.seatkeeper.core.command.Command.ForgetEvent;
@@ -18,7 +19,6 @@ import io.seatkeeper.core.command.Command.GroupCommand;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.KeyCommand;
-import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.PlacementCommand;
 import io.seatkeeper.core.command.Command.ReleaseObjects;
 import io.seatkeeper.core.command.Command.RemoveChartVersion;
@@ -41,7 +41,7 @@ import io.seatkeeper.core.hash.RecentStateHashes;
 import io.seatkeeper.core.idempotency.EvictableRequests;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ArchiveContent;
 import io.seatkeeper.core.state.ArchiveSource;
@@ -64,11 +64,11 @@ import org.jspecify.annotations.Nullable;
  * arguments in the same order reaches the same state and the same state hash.
  */
 public final class SeatEngine {
-  /** The behaviour version of a new shard, and the oldest there is. */
-  public static final int OLDEST_BEHAVIOUR = 1;
+  /** The feature version of a new shard, and the oldest there is. */
+  public static final int OLDEST_FEATURE_VERSION = 1;
 
-  /** The newest behaviour version this build knows. */
-  public static final int NEWEST_BEHAVIOUR = VersionedFeature.newestVersion();
+  /** The newest feature version this build knows. */
+  public static final int NEWEST_FEATURE_VERSION = VersionedFeature.newestVersion();
 
   private final ShardState state;
   private final ChangeLog changes = new ChangeLog();
@@ -118,7 +118,7 @@ public final class SeatEngine {
   private final CommandPlacementGroupLookup requestGroups;
   private final InternalCommandHandler shard;
 
-  /** An engine with nothing in it, at behaviour version 1. */
+  /** An engine with nothing in it, at feature version 1. */
   public SeatEngine() {
     this(new ShardState());
   }
@@ -198,14 +198,14 @@ public final class SeatEngine {
    * Restores an engine from a copy of another's state.
    *
    * @throws StateDivergedException when the restored state has another hash than the copied one, or
-   *     a behaviour version this build does not know
+   *     a feature version this build does not know
    */
   public static SeatEngine fromSnapshot(ShardStateSnapshot image) {
-    if (image.behaviourVersion() < OLDEST_BEHAVIOUR
-        || image.behaviourVersion() > NEWEST_BEHAVIOUR) {
+    if (image.featureVersion() < OLDEST_FEATURE_VERSION
+        || image.featureVersion() > NEWEST_FEATURE_VERSION) {
       throw new UpgradeNeededException(
           "the state has behaviour version %d, but this build knows %d to %d: upgrade it"
-              .formatted(image.behaviourVersion(), OLDEST_BEHAVIOUR, NEWEST_BEHAVIOUR));
+              .formatted(image.featureVersion(), OLDEST_FEATURE_VERSION, NEWEST_FEATURE_VERSION));
     }
     ShardState state = image.restore();
     long actualHash = state.computeStateHash();
@@ -230,10 +230,10 @@ public final class SeatEngine {
    * @param index the log index of the entry it came in; never falls
    * @param logMillis the shard's elapsed time; never falls (an earlier value is taken as the latest
    *     seen)
-   * @param wallMillis milliseconds since the epoch, for display and for opening sales; from
-   *     behaviour version 3 on, an earlier value is taken as the latest seen
+   * @param wallMillis milliseconds since the epoch, for display and for opening sales; from feature
+   *     version 3 on, an earlier value is taken as the latest seen
    * @throws StateDivergedException when a checkpoint names another state hash, or the log asks for
-   *     a behaviour this build does not know: the replica must stop
+   *     a feature version this build does not know: the replica must stop
    */
   public ApplyResult apply(long index, long logMillis, long wallMillis, Request request) {
     state.advance(index, logMillis, wallMillis);
@@ -252,7 +252,7 @@ public final class SeatEngine {
       outcome = state.outcomeCache().outcome(cacheEntry);
       repeated = true;
     } else {
-      outcome = new Refused(Rejection.REQUEST_KEY_REUSED, "");
+      outcome = new Rejected(Rejection.REQUEST_KEY_REUSED, "");
     }
     changes.setCaller("");
     followUp.run();
@@ -267,7 +267,7 @@ public final class SeatEngine {
    * @param logMillis the shard's elapsed time now
    * @return null if it would succeed, be rejected for another reason, or depend on the log
    */
-  public @Nullable Refused precheckTaken(long logMillis, Request request) {
+  public @Nullable Rejected precheckTaken(long logMillis, Request request) {
     return takenPrecheck.findRejection(logMillis, request);
   }
 
@@ -276,7 +276,7 @@ public final class SeatEngine {
    *
    * @return null if it would succeed, or for any other command
    */
-  public @Nullable Refused precheckRejection(Command command) {
+  public @Nullable Rejected precheckRejection(Command command) {
     Outcome earlyOutcome =
         switch (command) {
           case UpdateEvent update -> updateEvent.check(update);
@@ -287,7 +287,7 @@ public final class SeatEngine {
           case BringEventBack undeletion -> restoreEvent.check(undeletion);
           default -> null;
         };
-    return earlyOutcome instanceof Refused rejection ? rejection : null;
+    return earlyOutcome instanceof Rejected rejection ? rejection : null;
   }
 
   /**
@@ -377,7 +377,7 @@ public final class SeatEngine {
       case ChangeChart change -> checkAndApply(changeChart, change, key);
       case CreateWorkspace creation -> checkAndApply(createWorkspace, creation, key);
       case KeyCommand keyCommand -> checkAndApply(keys, keyCommand, key);
-      case PaperCommand write -> checkAndApply(documents, write, key);
+      case DocumentCommand write -> checkAndApply(documents, write, key);
       case StoreChartChunk chunk -> checkAndApply(storeChart, chunk, key);
       case CopyChartChunk copy -> checkAndApply(copyChart, copy, key);
       case RemoveChartVersion request -> checkAndApply(removeChart, request, key);
@@ -398,9 +398,9 @@ public final class SeatEngine {
         return earlyOutcome;
       }
       if (key != null && state.outcomeCache().pinnedCount() >= state.requestCapacity()) {
-        return new Refused(Rejection.REQUEST_LOG_FULL, "");
+        return new Rejected(Rejection.REQUEST_LOG_FULL, "");
       }
-      if (key != null && VersionedFeature.MOVING.isEnabledAt(state.behaviourVersion())) {
+      if (key != null && VersionedFeature.MOVING.isEnabledAt(state.featureVersion())) {
         group = requestGroups.groupOf(command);
       }
       outcome = handler.apply(command);
@@ -411,7 +411,7 @@ public final class SeatEngine {
     }
     if (key != null) {
       boolean evictable =
-          VersionedFeature.CACHE_EVICTION.isEnabledAt(state.behaviourVersion())
+          VersionedFeature.CACHE_EVICTION.isEnabledAt(state.featureVersion())
               && EvictableRequests.isEvictable(command);
       OutcomeCache requests = state.outcomeCache();
       requests.evictToFit(state.requestCapacity());

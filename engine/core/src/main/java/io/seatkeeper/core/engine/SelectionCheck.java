@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.TicketCounts;
 import io.seatkeeper.core.order.TierStatus;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.EventView;
@@ -22,33 +22,33 @@ final class SelectionCheck {
     this.state = state;
   }
 
-  @Nullable Refused checkFeature(VersionedFeature feature) {
+  @Nullable Rejected checkFeature(VersionedFeature feature) {
     return checkFeature(state, feature);
   }
 
-  static @Nullable Refused checkFeature(ShardState state, VersionedFeature feature) {
-    return feature.isEnabledAt(state.behaviourVersion())
+  static @Nullable Rejected checkFeature(ShardState state, VersionedFeature feature) {
+    return feature.isEnabledAt(state.featureVersion())
         ? null
-        : new Refused(Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(feature.sinceVersion()));
+        : new Rejected(Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(feature.sinceVersion()));
   }
 
   /** Checks the number of selected objects, and that their quantities are positive. */
-  @Nullable Refused checkShape(List<Selection> selections) {
+  @Nullable Rejected checkShape(List<Selection> selections) {
     int objects = 0;
     for (int i = 0; i < selections.size(); i++) {
       objects += selections.get(i).size();
     }
     if (objects == 0) {
-      return new Refused(Rejection.NOTHING_SELECTED, "");
+      return new Rejected(Rejection.NOTHING_SELECTED, "");
     }
     if (objects > Limits.OBJECTS_PER_COMMAND) {
-      return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.OBJECTS_PER_COMMAND));
+      return new Rejected(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.OBJECTS_PER_COMMAND));
     }
     for (int i = 0; i < selections.size(); i++) {
       Selection selection = selections.get(i);
       for (int position = 0; position < selection.size(); position++) {
         if (selection.quantity(position) < 1) {
-          return new Refused(
+          return new Rejected(
               Rejection.QUANTITY_INVALID, label(selection.event(), selection.object(position)));
         }
       }
@@ -62,11 +62,11 @@ final class SelectionCheck {
    *
    * @param workspace the token's, or null when no token is concerned
    */
-  @Nullable Refused checkEvents(List<Selection> selections, @Nullable String workspace) {
+  @Nullable Rejected checkEvents(List<Selection> selections, @Nullable String workspace) {
     String group = "";
     for (int i = 0; i < selections.size(); i++) {
       Selection selection = selections.get(i);
-      Refused rejection = checkEvent(selection.event(), workspace);
+      Rejected rejection = checkEvent(selection.event(), workspace);
       if (rejection != null) {
         return rejection;
       }
@@ -74,11 +74,11 @@ final class SelectionCheck {
       if (i == 0) {
         group = event.group();
       } else if (!event.group().equals(group)) {
-        return new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
+        return new Rejected(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
       }
       for (int position = 0; position < selection.size(); position++) {
         if (isDuplicate(selections, i, position)) {
-          return new Refused(
+          return new Rejected(
               Rejection.OBJECT_REPEATED, label(selection.event(), selection.object(position)));
         }
       }
@@ -87,31 +87,31 @@ final class SelectionCheck {
   }
 
   /** The event exists, is neither frozen nor fenced, and belongs to a workspace (if given). */
-  @Nullable Refused checkEvent(int number, @Nullable String workspace) {
-    Refused rejection = checkActive(number);
+  @Nullable Rejected checkEvent(int number, @Nullable String workspace) {
+    Rejected rejection = checkActive(number);
     if (rejection != null) {
       return rejection;
     }
     EventState event = checkedEvent(number);
     if (event.isFenced()) {
-      return new Refused(Rejection.EVENT_FENCED, event.key());
+      return new Rejected(Rejection.EVENT_FENCED, event.key());
     }
     if (workspace != null && !event.origin().workspace().equals(workspace)) {
-      return new Refused(Rejection.TOKEN_OF_ANOTHER_WORKSPACE, event.key());
+      return new Rejected(Rejection.TOKEN_OF_ANOTHER_WORKSPACE, event.key());
     }
     return null;
   }
 
   /** The event exists, is not deleted, and its placement group does not move. */
-  @Nullable Refused checkActive(int number) {
+  @Nullable Rejected checkActive(int number) {
     EventState event = state.event(number);
     return event != null && event.isDeleted()
-        ? new Refused(Rejection.EVENT_UNKNOWN, Integer.toString(number))
+        ? new Rejected(Rejection.EVENT_UNKNOWN, Integer.toString(number))
         : checkPresent(number);
   }
 
   /** The event exists, deleted or not, and its placement group does not move. */
-  @Nullable Refused checkPresent(int number) {
+  @Nullable Rejected checkPresent(int number) {
     EventState event = state.event(number);
     if (event == null && state.hasEvent(number)) {
       return ArchiveHandler.rejectionFor(state.archives().findByEvent(number));
@@ -119,18 +119,18 @@ final class SelectionCheck {
     if (event == null) {
       String movedWith = state.groups().groupOfMovedEvent(number);
       return movedWith == null
-          ? new Refused(Rejection.EVENT_UNKNOWN, Integer.toString(number))
-          : new Refused(Rejection.GROUP_MOVED, movedWith);
+          ? new Rejected(Rejection.EVENT_UNKNOWN, Integer.toString(number))
+          : new Rejected(Rejection.GROUP_MOVED, movedWith);
     }
-    return event.isFrozen() ? new Refused(Rejection.GROUP_FROZEN, event.group()) : null;
+    return event.isFrozen() ? new Rejected(Rejection.GROUP_FROZEN, event.group()) : null;
   }
 
   /** A placement group neither moves nor has moved, and is not archived. */
-  @Nullable Refused checkActive(String group) {
+  @Nullable Rejected checkActive(String group) {
     return switch (state.groups().group(group).state()) {
       case ACTIVE -> ArchiveHandler.rejectionFor(state.archives().group(group));
-      case FROZEN -> new Refused(Rejection.GROUP_FROZEN, group);
-      case MOVED -> new Refused(Rejection.GROUP_MOVED, group);
+      case FROZEN -> new Rejected(Rejection.GROUP_FROZEN, group);
+      case MOVED -> new Rejected(Rejection.GROUP_MOVED, group);
     };
   }
 
@@ -148,50 +148,51 @@ final class SelectionCheck {
     return event;
   }
 
-  @Nullable Refused checkObject(EventState event, int object, int quantity) {
+  @Nullable Rejected checkObject(EventState event, int object, int quantity) {
     if (!isKnownObject(event, object)) {
-      return new Refused(Rejection.OBJECT_UNKNOWN, Integer.toString(object));
+      return new Rejected(Rejection.OBJECT_UNKNOWN, Integer.toString(object));
     }
     if (quantity != 1 && !event.objects().isArea(object)) {
-      return new Refused(Rejection.QUANTITY_INVALID, label(event, object));
+      return new Rejected(Rejection.QUANTITY_INVALID, label(event, object));
     }
     return null;
   }
 
   /** The object is for sale and not blocked. */
-  @Nullable Refused checkForSale(EventState event, int object) {
+  @Nullable Rejected checkForSale(EventState event, int object) {
     if (!event.objects().isForSale(object)) {
-      return new Refused(Rejection.OBJECT_NOT_FOR_SALE, label(event, object));
+      return new Rejected(Rejection.OBJECT_NOT_FOR_SALE, label(event, object));
     }
     if (event.objects().isBlocked(object)) {
-      return new Refused(Rejection.OBJECT_BLOCKED, label(event, object));
+      return new Rejected(Rejection.OBJECT_BLOCKED, label(event, object));
     }
     return null;
   }
 
   /** Nobody has the object, and the caller may take it; an area has room for the quantity. */
-  @Nullable Refused checkAvailable(
+  @Nullable Rejected checkAvailable(
       EventState event, int object, int quantity, PurchaseScope scope) {
-    Refused rejection = checkForSale(event, object);
+    Rejected rejection = checkForSale(event, object);
     if (rejection != null) {
       return rejection;
     }
     if (event.objects().isArea(object)) {
       return scope.freeCapacity(event, event.area(object)) < quantity
-          ? new Refused(Rejection.AREA_FULL, label(event, object))
+          ? new Rejected(Rejection.AREA_FULL, label(event, object))
           : null;
     }
     if (!scope.includes(event, object)) {
-      return new Refused(Rejection.CHANNEL_NOT_ALLOWED, label(event, object));
+      return new Rejected(Rejection.CHANNEL_NOT_ALLOWED, label(event, object));
     }
     return event.objects().status(object) == EventView.FREE
         ? null
-        : new Refused(Rejection.OBJECT_NOT_FREE, label(event, object));
+        : new Rejected(Rejection.OBJECT_NOT_FREE, label(event, object));
   }
 
   /** The places can be booked without a checkout, which would pay for an offered ticket. */
-  @Nullable Refused checkBookable(EventState event, int object, int quantity, PurchaseScope scope) {
-    Refused rejection = checkAvailable(event, object, quantity, scope);
+  @Nullable Rejected checkBookable(
+      EventState event, int object, int quantity, PurchaseScope scope) {
+    Rejected rejection = checkAvailable(event, object, quantity, scope);
     return rejection != null
         ? rejection
         : checkReturnsCovered(
@@ -206,42 +207,42 @@ final class SelectionCheck {
    * Checks that every offered ticket keeps its place if a quantity is taken; in an area, from its
    * general allotment.
    */
-  @Nullable Refused checkReturnsCovered(EventState event, int object, int takenCount) {
+  @Nullable Rejected checkReturnsCovered(EventState event, int object, int takenCount) {
     int offeredCount =
-        VersionedFeature.RETURN_CLAIMS.isEnabledAt(state.behaviourVersion())
+        VersionedFeature.RETURN_CLAIMS.isEnabledAt(state.featureVersion())
             ? event.view().returnOffers(object, false).size()
             : 0;
     return offeredCount > 0
             && takenCount > 0
             && WaitingListAllocator.freeQuantity(event, object) - takenCount < offeredCount
-        ? new Refused(Rejection.PLACE_OFFERED, label(event, object))
+        ? new Rejected(Rejection.PLACE_OFFERED, label(event, object))
         : null;
   }
 
   /** Checks that the tiers of some lines have room for the added tickets. */
-  @Nullable Refused checkTierQuantities(List<OrderLine> lines, TicketCounts addedTickets) {
+  @Nullable Rejected checkTierQuantities(List<OrderLine> lines, TicketCounts addedTickets) {
     for (OrderLine line : lines) {
       TicketType type = checkedEvent(line.event()).prices().ticketType(line.ticketType());
       int orderedCount =
-          state.orders().ticketsOrdered(line.event(), line.ticketType(), state.behaviourVersion());
+          state.orders().ticketsOrdered(line.event(), line.ticketType(), state.featureVersion());
       if (type != null
           && addedTickets.count(line.event(), type.key())
               > TierStatus.remaining(type.tier(), orderedCount)) {
-        return new Refused(Rejection.TICKET_TYPE_SOLD_OUT, line.ticketType());
+        return new Rejected(Rejection.TICKET_TYPE_SOLD_OUT, line.ticketType());
       }
     }
     return null;
   }
 
   /** Checks that one more order may use a promo code; a limit of 0 is none. */
-  @Nullable Refused checkCodeLimit(int event, String code, int limit) {
+  @Nullable Rejected checkCodeLimit(int event, String code, int limit) {
     return limit > 0 && state.orders().codeUses(event, code) >= limit
-        ? new Refused(Rejection.CODE_USED_UP, code)
+        ? new Rejected(Rejection.CODE_USED_UP, code)
         : null;
   }
 
   /** Checks that a seat, table or booth belongs to no order. */
-  @Nullable Refused checkNotInOrder(EventState event, int object) {
+  @Nullable Rejected checkNotInOrder(EventState event, int object) {
     boolean kept =
         switch (event.objects().status(object)) {
           case EventView.HELD ->
@@ -250,7 +251,7 @@ final class SelectionCheck {
           case EventView.BOOKED -> isOrderReference(event, event.orderOf(object));
           default -> false;
         };
-    return kept ? new Refused(Rejection.OBJECT_IN_ORDER, label(event, object)) : null;
+    return kept ? new Rejected(Rejection.OBJECT_IN_ORDER, label(event, object)) : null;
   }
 
   /** Whether a reference is that of an order that was opened. */
@@ -259,14 +260,14 @@ final class SelectionCheck {
   }
 
   /** Checks that a token holds at least this quantity outside its open orders. */
-  @Nullable Refused checkNotInOpenOrder(EventState event, int object, int quantity, long token) {
+  @Nullable Rejected checkNotInOpenOrder(EventState event, int object, int quantity, long token) {
     int orderedCount = state.orders().quantityInOpenOrders(token, event.number(), object);
     if (orderedCount == 0) {
       return null;
     }
     int heldCount = event.objects().isArea(object) ? event.area(object).heldBy(token) : 1;
     return heldCount - orderedCount < quantity
-        ? new Refused(Rejection.OBJECT_IN_ORDER, label(event, object))
+        ? new Rejected(Rejection.OBJECT_IN_ORDER, label(event, object))
         : null;
   }
 

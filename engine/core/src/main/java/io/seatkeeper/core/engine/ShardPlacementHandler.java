@@ -11,7 +11,7 @@ import io.seatkeeper.core.outcome.Outcome.GroupPlaced;
 import io.seatkeeper.core.outcome.Outcome.MoveAbandoned;
 import io.seatkeeper.core.outcome.Outcome.MoveBegun;
 import io.seatkeeper.core.outcome.Outcome.MoveFinished;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardPlacementTable;
 import io.seatkeeper.core.state.ShardPlacementView;
@@ -69,9 +69,9 @@ final class ShardPlacementHandler implements Handler<PlacementCommand> {
   }
 
   private @Nullable Outcome checkUpdate(UpdatePlacement command) {
-    Refused rejection = check.checkFeature(VersionedFeature.CELL_MOVES);
+    Rejected rejection = check.checkFeature(VersionedFeature.CELL_MOVES);
     if (rejection == null && command.epoch() < 1) {
-      rejection = new Refused(Rejection.MALFORMED_COMMAND, "epoch");
+      rejection = new Rejected(Rejection.MALFORMED_COMMAND, "epoch");
     }
     return rejection == null
         ? checkPlace(command.group(), command.shard(), command.epoch())
@@ -79,7 +79,7 @@ final class ShardPlacementHandler implements Handler<PlacementCommand> {
   }
 
   private @Nullable Outcome checkPlace(String group, String shard, long epoch) {
-    Refused rejection = checkNames(group, shard);
+    Rejected rejection = checkNames(group, shard);
     if (rejection != null) {
       return rejection;
     }
@@ -90,67 +90,67 @@ final class ShardPlacementHandler implements Handler<PlacementCommand> {
           : new GroupPlaced(group, placement.shard(), placement.epoch());
     }
     return placements.size() >= Limits.PLACEMENTS
-        ? new Refused(Rejection.TOO_MUCH_STATE, "placement groups")
+        ? new Rejected(Rejection.TOO_MUCH_STATE, "placement groups")
         : null;
   }
 
   private @Nullable Outcome checkBeginMove(BeginMove command) {
-    Refused rejection = checkNames(command.group(), command.toShard());
+    Rejected rejection = checkNames(command.group(), command.toShard());
     if (rejection != null) {
       return rejection;
     }
     ShardPlacementView placement = placements.placement(command.group());
     if (placement == null) {
-      return new Refused(Rejection.GROUP_UNKNOWN, command.group());
+      return new Rejected(Rejection.GROUP_UNKNOWN, command.group());
     }
     if (command.toShard().equals(placement.movingTo())) {
       return new MoveBegun(
           command.group(), placement.shard(), command.toShard(), placement.movingEpoch());
     }
     if (placement.movingTo() != null) {
-      return new Refused(Rejection.MOVE_UNDER_WAY, command.group());
+      return new Rejected(Rejection.MOVE_UNDER_WAY, command.group());
     }
     return command.toShard().equals(placement.shard())
-        ? new Refused(Rejection.GROUP_THERE_ALREADY, command.group())
+        ? new Rejected(Rejection.GROUP_THERE_ALREADY, command.group())
         : null;
   }
 
   private @Nullable Outcome checkFinishMove(FinishMove command) {
     ShardPlacementView placement = placements.placement(command.group());
     if (placement == null) {
-      return new Refused(Rejection.GROUP_UNKNOWN, command.group());
+      return new Rejected(Rejection.GROUP_UNKNOWN, command.group());
     }
     if (placement.movingTo() != null && placement.movingEpoch() == command.epoch()) {
       return null;
     }
     return placement.movingTo() == null && placement.epoch() == command.epoch()
         ? new MoveFinished(command.group(), placement.shard(), command.epoch())
-        : new Refused(Rejection.EPOCH_STALE, command.group());
+        : new Rejected(Rejection.EPOCH_STALE, command.group());
   }
 
   private @Nullable Outcome checkAbandonMove(AbandonMove command) {
     ShardPlacementView placement = placements.placement(command.group());
     if (placement == null) {
-      return new Refused(Rejection.GROUP_UNKNOWN, command.group());
+      return new Rejected(Rejection.GROUP_UNKNOWN, command.group());
     }
     if (placement.movingTo() != null && placement.movingEpoch() == command.epoch()) {
       return null;
     }
     if (placement.epoch() == command.epoch()) {
-      return new Refused(Rejection.MOVE_FINISHED, command.group());
+      return new Rejected(Rejection.MOVE_FINISHED, command.group());
     }
     boolean last = placements.lastEpoch(command.group()) == command.epoch();
     return placement.movingTo() == null && last
         ? new MoveAbandoned(command.group(), command.epoch())
-        : new Refused(Rejection.EPOCH_STALE, command.group());
+        : new Rejected(Rejection.EPOCH_STALE, command.group());
   }
 
   private ShardPlacementView placementOf(String group) {
     return Objects.requireNonNull(placements.placement(group));
   }
 
-  private static @Nullable Refused checkNames(String group, String shard) {
-    Refused rejection = PlacementGroupNameCheck.checkGroup(group);
+  private static @Nullable Rejected checkNames(String group, String shard) {
+    Rejected rejection = PlacementGroupNameCheck.checkGroup(group);
     return rejection == null ? PlacementGroupNameCheck.checkShard(shard) : rejection;
   }
 }

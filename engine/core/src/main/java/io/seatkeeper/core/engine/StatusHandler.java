@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Command.ChangeObjectStatus;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Outcome.StatusChanged;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
@@ -26,9 +26,9 @@ final class StatusHandler implements Handler<ChangeObjectStatus> {
   @Override
   public @Nullable Outcome check(ChangeObjectStatus command) {
     String status = command.status();
-    Refused rejection = selectionCheck.checkShape(command.selections());
+    Rejected rejection = selectionCheck.checkShape(command.selections());
     if (rejection == null && !isSettable(status)) {
-      rejection = new Refused(Rejection.STATUS_NOT_SETTABLE, status);
+      rejection = new Rejected(Rejection.STATUS_NOT_SETTABLE, status);
     }
     if (rejection == null) {
       rejection = selectionCheck.checkEvents(command.selections(), null);
@@ -75,22 +75,22 @@ final class StatusHandler implements Handler<ChangeObjectStatus> {
     return new StatusChanged(changeCount);
   }
 
-  private @Nullable Refused checkObject(
+  private @Nullable Rejected checkObject(
       EventState event, int object, int quantity, ChangeObjectStatus command) {
-    Refused rejection = selectionCheck.checkObject(event, object, quantity);
+    Rejected rejection = selectionCheck.checkObject(event, object, quantity);
     if (rejection != null) {
       return rejection;
     }
     String label = SelectionCheck.label(event, object);
     if (event.objects().isArea(object)) {
-      return new Refused(Rejection.AREA_HAS_NO_STATUS, label);
+      return new Rejected(Rejection.AREA_HAS_NO_STATUS, label);
     }
     String now = event.statuses().name(event.objects().status(object));
     boolean allowed =
         command.allowedPrevious().isEmpty() || command.allowedPrevious().contains(now);
     return allowed && !command.rejectedPrevious().contains(now)
         ? null
-        : new Refused(Rejection.STATUS_NOT_ALLOWED, label);
+        : new Rejected(Rejection.STATUS_NOT_ALLOWED, label);
   }
 
   /** Whether a status has no owner: it is {@code free}, or can be a custom one. */
@@ -102,10 +102,10 @@ final class StatusHandler implements Handler<ChangeObjectStatus> {
     return event.statuses().name(event.objects().status(object)).equals(status);
   }
 
-  private static @Nullable Refused checkStatusLimit(EventState event, String status) {
+  private static @Nullable Rejected checkStatusLimit(EventState event, String status) {
     boolean full = event.statuses().size() > EventState.MAX_STATUS;
     return full && event.statuses().numberOf(status) < 0
-        ? new Refused(Rejection.EVENT_NAMES_USED_UP, "custom statuses")
+        ? new Rejected(Rejection.EVENT_NAMES_USED_UP, "custom statuses")
         : null;
   }
 }

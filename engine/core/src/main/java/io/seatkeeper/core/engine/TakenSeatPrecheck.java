@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.ShardState;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ final class TakenSeatPrecheck {
     this.holdBestAvailable = holdBestAvailable;
   }
 
-  @Nullable Refused findRejection(long logMillis, Request request) {
+  @Nullable Rejected findRejection(long logMillis, Request request) {
     boolean isRepeated = request.key() != null && state.outcomeCache().find(request.key()) >= 0;
     if (isRepeated || state.view().nextDeadlineLogMillis() <= logMillis) {
       return null;
@@ -48,7 +48,7 @@ final class TakenSeatPrecheck {
                 startPurchase.checkHold(start);
             default -> null;
           };
-      return earlyOutcome instanceof Refused outcome && outcome.rejection().isSeatTaken()
+      return earlyOutcome instanceof Rejected outcome && outcome.rejection().isSeatTaken()
           ? outcome
           : null;
     } catch (RuntimeException _) {

@@ -8,7 +8,7 @@ import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.EventView;
@@ -53,30 +53,30 @@ final class TicketHandler {
     this.allocator = allocator;
   }
 
-  static @Nullable Refused checkShape(ChangeTicket command) {
+  static @Nullable Rejected checkShape(ChangeTicket command) {
     if (!command.action().isCommand()) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "action");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "action");
     }
     if (command.ordinal() < 0 || command.ordinal() > TicketHistory.MAX_ORDINAL) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "ordinal");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "ordinal");
     }
     return (command.action() == TicketAction.TRANSFER) == (command.transfer() == 0)
-        ? new Refused(Rejection.MALFORMED_COMMAND, "transfer")
+        ? new Rejected(Rejection.MALFORMED_COMMAND, "transfer")
         : null;
   }
 
-  static @Nullable Refused checkShape(AdvanceOrderLink command) {
+  static @Nullable Rejected checkShape(AdvanceOrderLink command) {
     OrderLink link = command.link();
     boolean valid =
         link.generation() >= 0
             && link.keyHash().length() == (link.generation() == 0 ? 0 : OrderLink.HASH_CHARACTERS)
             && link.codesFromSeconds() >= 0
             && link.codesFromSeconds() <= MAX_CODE_SECONDS;
-    return valid ? null : new Refused(Rejection.MALFORMED_COMMAND, "link");
+    return valid ? null : new Rejected(Rejection.MALFORMED_COMMAND, "link");
   }
 
   @Nullable Outcome check(ChangeTicket command, OrderView order) {
-    Refused rejection = selectionCheck.checkEvent(command.event(), null);
+    Rejected rejection = selectionCheck.checkEvent(command.event(), null);
     if (rejection != null) {
       return rejection;
     }
@@ -88,10 +88,10 @@ final class TicketHandler {
       return noChange;
     }
     if (!order.state().isBooked() || order.awaitsPayment()) {
-      return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
+      return new Rejected(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
     }
     if (command.corrections() != order.corrections().count()) {
-      return new Refused(Rejection.ORDER_CORRECTED, order.reference());
+      return new Rejected(Rejection.ORDER_CORRECTED, order.reference());
     }
     EventState event = selectionCheck.checkedEvent(command.event());
     if (isWithdrawal(command)) {
@@ -100,14 +100,14 @@ final class TicketHandler {
     if (offer != null) {
       return command.action() == TicketAction.OFFER_RETURN
           ? noChange
-          : new Refused(Rejection.RETURN_PENDING, order.reference());
+          : new Rejected(Rejection.RETURN_PENDING, order.reference());
     }
     rejection = checkTicketCurrent(command, order);
     return rejection == null ? checkLimits(command, order, event) : rejection;
   }
 
   /** The caller has worked out the ordinal from the corrections, but may have missed a transfer. */
-  private @Nullable Refused checkTicketCurrent(ChangeTicket command, OrderView order) {
+  private @Nullable Rejected checkTicketCurrent(ChangeTicket command, OrderView order) {
     TicketHistory history = order.annotations().tickets();
     boolean transferred =
         history.transfers().stream()
@@ -119,7 +119,7 @@ final class TicketHandler {
     if (transferred
         || (command.action() == TicketAction.OFFER_RETURN
             && history.isTransferOrdinal(command.ordinal()))) {
-      return new Refused(Rejection.TICKET_TRANSFERRED, order.reference());
+      return new Rejected(Rejection.TICKET_TRANSFERRED, order.reference());
     }
     boolean booked =
         history.withoutOffered(order.lines()).stream()
@@ -130,27 +130,27 @@ final class TicketHandler {
                         && line.ticketType().equals(command.ticketType()));
     return booked
         ? null
-        : new Refused(
+        : new Rejected(
             Rejection.NOT_BOOKED_BY_ORDER, selectionCheck.label(command.event(), command.object()));
   }
 
-  private static @Nullable Refused checkLimits(
+  private static @Nullable Rejected checkLimits(
       ChangeTicket command, OrderView order, EventState event) {
     TicketHistory history = order.annotations().tickets();
     if (command.action() == TicketAction.TRANSFER) {
       return history.transfers().size() < Limits.TRANSFERS
           ? null
-          : new Refused(Rejection.TOO_MUCH_STATE, "transfers of an order");
+          : new Rejected(Rejection.TOO_MUCH_STATE, "transfers of an order");
     }
     if (event.objects().isArea(command.object())
         && !event.area(command.object()).hasGeneralBooking(order.reference())) {
-      return new Refused(
+      return new Rejected(
           Rejection.RETURN_NOT_POSSIBLE, SelectionCheck.label(event, command.object()));
     }
     // Each resale is a correction with a refund of its own.
     return order.corrections().count() + history.offeredTickets().size() < Limits.LEDGER_ENTRIES
         ? null
-        : new Refused(Rejection.TOO_MUCH_STATE, "corrections of an order");
+        : new Rejected(Rejection.TOO_MUCH_STATE, "corrections of an order");
   }
 
   private static boolean isWithdrawal(ChangeTicket command) {
@@ -159,7 +159,7 @@ final class TicketHandler {
   }
 
   /** An expiry overrides a claim if the area has another place. */
-  private @Nullable Refused checkWithdrawal(
+  private @Nullable Rejected checkWithdrawal(
       ChangeTicket command, TicketChange offer, EventState event) {
     int object = offer.object();
     boolean possible =
@@ -168,7 +168,7 @@ final class TicketHandler {
                 || findRevocableToken(event, object) != 0);
     return possible
         ? null
-        : new Refused(Rejection.RETURN_RESERVED, SelectionCheck.label(event, object));
+        : new Rejected(Rejection.RETURN_RESERVED, SelectionCheck.label(event, object));
   }
 
   /** The token from which a seller can have a place back: the list's, an offer's or a basket's. */
@@ -186,7 +186,7 @@ final class TicketHandler {
   }
 
   private long findBasketToken(EventState event, int object) {
-    if (!VersionedFeature.RETURN_CLAIMS.isEnabledAt(state.behaviourVersion())) {
+    if (!VersionedFeature.RETURN_CLAIMS.isEnabledAt(state.featureVersion())) {
       return 0;
     }
     LongStream tokens =

@@ -12,7 +12,7 @@ import io.seatkeeper.core.command.WaitingListCommand.StartOffer;
 import io.seatkeeper.core.command.WaitingListCommand.SuspendOffer;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.OrderView;
@@ -53,7 +53,7 @@ final class WaitingListHandler implements Handler<WaitingListCommand> {
 
   @Override
   public @Nullable Outcome check(WaitingListCommand command) {
-    Refused rejection =
+    Rejected rejection =
         selectionCheck.checkFeature(
             command instanceof SuspendOffer || command instanceof HideTicketTypes
                 ? VersionedFeature.RETURN_CLAIMS
@@ -81,7 +81,7 @@ final class WaitingListHandler implements Handler<WaitingListCommand> {
       }
       case HideTicketTypes(_, List<String> types) ->
           types.size() > Limits.TICKET_TYPES
-              ? new Refused(Rejection.MALFORMED_COMMAND, "ticketTypes")
+              ? new Rejected(Rejection.MALFORMED_COMMAND, "ticketTypes")
               : null;
     };
   }
@@ -89,14 +89,14 @@ final class WaitingListHandler implements Handler<WaitingListCommand> {
   private @Nullable Outcome check(JoinWaitingList command, EventState event) {
     Demand demand = command.demand();
     if (demand.quantity() < 1 || demand.quantity() > Limits.PARTY_SIZE) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "quantity");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "quantity");
     }
     if (new TreeSet<>(demand.categories()).size() < demand.categories().size()) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "categories");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "categories");
     }
     for (String category : demand.categories()) {
       if (event.venue().categoryIndexOf(category) < 0) {
-        return new Refused(Rejection.CATEGORY_UNKNOWN, category);
+        return new Rejected(Rejection.CATEGORY_UNKNOWN, category);
       }
     }
     WaitingList list = event.waitingList();
@@ -107,20 +107,20 @@ final class WaitingListHandler implements Handler<WaitingListCommand> {
     SaleState sale = event.sale().state();
     if (list.header().mode() == Mode.CLOSED
         || (sale != SaleState.ON_SALE && sale != SaleState.PAUSED)) {
-      return new Refused(Rejection.WAITING_LIST_CLOSED, event.key());
+      return new Rejected(Rejection.WAITING_LIST_CLOSED, event.key());
     }
     if (allocator.isOnPublicSale(event, demand)) {
-      return new Refused(Rejection.PLACES_AVAILABLE, event.key());
+      return new Rejected(Rejection.PLACES_AVAILABLE, event.key());
     }
     return entry == null && list.size() >= Limits.WAITING_LIST_ENTRIES
-        ? new Refused(Rejection.TOO_MUCH_STATE, "waiting list entries of " + event.key())
+        ? new Rejected(Rejection.TOO_MUCH_STATE, "waiting list entries of " + event.key())
         : null;
   }
 
   private @Nullable Outcome check(StartOffer command, EventState event) {
     WaitingListEntry entry = event.waitingList().offerOf(command.token());
     if (entry == null || entry.id() != command.entry()) {
-      return new Refused(Rejection.OFFER_ENDED, event.key());
+      return new Rejected(Rejection.OFFER_ENDED, event.key());
     }
     if (entry.status() == Status.OFFERED) {
       return new Outcome.TokenExtended(
@@ -129,15 +129,15 @@ final class WaitingListHandler implements Handler<WaitingListCommand> {
     long now = state.logMillis();
     return command.deadlineLogMillis() <= now
             || command.deadlineLogMillis() > now + Limits.MAX_HOLD_MILLIS
-        ? new Refused(Rejection.MALFORMED_COMMAND, "deadlineLogMillis")
+        ? new Rejected(Rejection.MALFORMED_COMMAND, "deadlineLogMillis")
         : checkNoOpenOrder(entry);
   }
 
-  private @Nullable Refused checkNoOpenOrder(WaitingListEntry entry) {
+  private @Nullable Rejected checkNoOpenOrder(WaitingListEntry entry) {
     List<OrderView> openOrders = state.orders().openOrdersOf(entry.token());
     return openOrders.isEmpty()
         ? null
-        : new Refused(Rejection.ORDER_STILL_OPEN, openOrders.getFirst().reference());
+        : new Rejected(Rejection.ORDER_STILL_OPEN, openOrders.getFirst().reference());
   }
 
   @Override

@@ -10,7 +10,7 @@ import io.seatkeeper.core.command.RoomCommand.MerkleProof;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Entered;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.ShardState;
@@ -55,7 +55,7 @@ final class WaitingRoomAdmissionHandler {
   @Nullable Outcome check(Enter command, EventState event) {
     WaitingRoomState room = event.room();
     if (command.slip().length() != QueueDrawHasher.BYTES) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "slip");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "slip");
     }
     if (room == null || !room.settings().on()) {
       return WaitingRoomHandler.rejectNotOpen(event);
@@ -66,9 +66,9 @@ final class WaitingRoomAdmissionHandler {
     }
     if (admission != null
         && (hasOneTurn(command.lease()) || !hasJoinedAgain(command.proof(), admission, room))) {
-      return new Refused(Rejection.SLIP_USED, event.key());
+      return new Rejected(Rejection.SLIP_USED, event.key());
     }
-    Refused rejection = saleGate.checkOnSale(event, EVERYBODY);
+    Rejected rejection = saleGate.checkOnSale(event, EVERYBODY);
     if (rejection == null) {
       rejection = checkCalled(command, event, room);
     }
@@ -76,7 +76,7 @@ final class WaitingRoomAdmissionHandler {
       rejection = checkLease(command.lease(), event, room);
     }
     return rejection == null && room.admissions().size() - room.guests() >= room.admissionLimit()
-        ? new Refused(Rejection.ROOM_FULL, event.key())
+        ? new Rejected(Rejection.ROOM_FULL, event.key())
         : rejection;
   }
 
@@ -122,7 +122,7 @@ final class WaitingRoomAdmissionHandler {
 
   @Nullable Outcome check(AddTime command, EventState event) {
     if (command.millis() < 1 || command.millis() > Limits.MAX_HOLD_MILLIS) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "millis");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "millis");
     }
     WaitingRoomState room = event.room();
     return room == null || !room.settings().on() ? WaitingRoomHandler.rejectNotOpen(event) : null;
@@ -152,7 +152,7 @@ final class WaitingRoomAdmissionHandler {
   }
 
   private boolean supportsFairWaiting() {
-    return VersionedFeature.FAIR_WAITING.isEnabledAt(state.behaviourVersion());
+    return VersionedFeature.FAIR_WAITING.isEnabledAt(state.featureVersion());
   }
 
   private boolean hasOneTurn(TokenLease lease) {
@@ -167,22 +167,22 @@ final class WaitingRoomAdmissionHandler {
   }
 
   /** Checks that the entry is in the queue, and that its position has been called. */
-  private @Nullable Refused checkCalled(Enter command, EventState event, WaitingRoomState room) {
-    Refused notYet = new Refused(Rejection.NOT_YOUR_TURN, Long.toString(room.calledCount()));
+  private @Nullable Rejected checkCalled(Enter command, EventState event, WaitingRoomState room) {
+    Rejected notYet = new Rejected(Rejection.NOT_YOUR_TURN, Long.toString(room.calledCount()));
     if (!room.view().isDrawn()) {
       return notYet;
     }
     long position = verifiedPosition(command.slip(), command.proof(), room);
     if (position == NOT_IN_QUEUE) {
-      return new Refused(Rejection.SLIP_UNKNOWN, event.key());
+      return new Rejected(Rejection.SLIP_UNKNOWN, event.key());
     }
     return position < room.calledCount() ? null : notYet;
   }
 
-  private @Nullable Refused checkLease(TokenLease lease, EventState event, WaitingRoomState room) {
-    Refused rejection = LeaseCheck.checkShape(lease);
+  private @Nullable Rejected checkLease(TokenLease lease, EventState event, WaitingRoomState room) {
+    Rejected rejection = LeaseCheck.checkShape(lease);
     if (rejection == null && room.admissionOf(lease.token()) != null) {
-      rejection = new Refused(Rejection.MALFORMED_COMMAND, "token");
+      rejection = new Rejected(Rejection.MALFORMED_COMMAND, "token");
     }
     if (rejection == null) {
       rejection = leaseCheck.checkAlive(lease);
@@ -191,7 +191,7 @@ final class WaitingRoomAdmissionHandler {
       rejection = leaseCheck.checkTokenCapacity(lease);
     }
     return rejection == null && room.admissions().size() >= Limits.ROOM_ENTRIES
-        ? new Refused(Rejection.TOO_MUCH_STATE, "people from the waiting room of " + event.key())
+        ? new Rejected(Rejection.TOO_MUCH_STATE, "people from the waiting room of " + event.key())
         : rejection;
   }
 

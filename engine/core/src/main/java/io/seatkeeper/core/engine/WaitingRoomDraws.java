@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.RoomCommand.RecordSeed;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Outcome.SeedRecorded;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
@@ -52,7 +52,7 @@ final class WaitingRoomDraws {
   }
 
   private boolean isPostponed(EventState event, WaitingRoomState room) {
-    return VersionedFeature.FAIR_WAITING.isEnabledAt(state.behaviourVersion())
+    return VersionedFeature.FAIR_WAITING.isEnabledAt(state.featureVersion())
         && event.sale().state() == SaleState.SCHEDULED
         && event.sale().opensAtWallMillis() - room.settings().drawBeforeMillis()
             > state.wallMillis();
@@ -61,14 +61,14 @@ final class WaitingRoomDraws {
   /** Returns a rejection, the outcome for an already recorded seed, or null for a new one. */
   @Nullable Outcome check(RecordSeed command, EventState event) {
     if (command.milestones().length() != DrawSeedChain.MILESTONES * QueueDrawHasher.BYTES) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "milestones");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "milestones");
     }
     if (command.beaconValue().length() > Limits.BEACON_BYTES) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "beaconValue");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "beaconValue");
     }
     WaitingRoomState room = event.room();
     int number = room == null ? -1 : findDrawByHash(command.line(), room);
-    Refused differs = new Refused(Rejection.SEED_DIFFERS, event.key());
+    Rejected differs = new Rejected(Rejection.SEED_DIFFERS, event.key());
     if (room == null || number < 0) {
       return differs;
     }
@@ -115,9 +115,7 @@ final class WaitingRoomDraws {
     int batches = room.batches().size();
     long people = first == batches ? 0 : room.joinedCount() - room.joinedBefore(first);
     long now =
-        VersionedFeature.FAIR_WAITING.isEnabledAt(state.behaviourVersion())
-            ? state.wallMillis()
-            : 0;
+        VersionedFeature.FAIR_WAITING.isEnabledAt(state.featureVersion()) ? state.wallMillis() : 0;
     state
         .events()
         .setDraw(

@@ -15,7 +15,7 @@ import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.DoorMoved;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Outcome.RoomSet;
 import io.seatkeeper.core.outcome.Outcome.SlipsLogged;
 import io.seatkeeper.core.outcome.Rejection;
@@ -51,7 +51,7 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
 
   @Override
   public @Nullable Outcome check(RoomCommand command) {
-    Refused rejection = selectionCheck.checkFeature(VersionedFeature.WAITING_ROOMS);
+    Rejected rejection = selectionCheck.checkFeature(VersionedFeature.WAITING_ROOMS);
     if (rejection == null && needsFairWaiting(command)) {
       rejection = selectionCheck.checkFeature(VersionedFeature.FAIR_WAITING);
     }
@@ -137,7 +137,7 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
       fault = "another puzzle or seed while people are in line";
     }
     if (fault != null) {
-      return new Refused(Rejection.ROOM_NOT_POSSIBLE, fault);
+      return new Rejected(Rejection.ROOM_NOT_POSSIBLE, fault);
     }
     return settings.equals(before) ? new RoomSet(event.number()) : null;
   }
@@ -180,7 +180,7 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
 
   private static @Nullable Outcome check(SetDoor command, EventState event) {
     if (command.rule().perMinute() < 0) {
-      return new Refused(Rejection.ROOM_NOT_POSSIBLE, "fewer than no people a minute");
+      return new Rejected(Rejection.ROOM_NOT_POSSIBLE, "fewer than no people a minute");
     }
     WaitingRoomState room = event.room();
     if (room == null) {
@@ -191,17 +191,17 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
 
   private @Nullable Outcome check(LogSlips command, EventState event) {
     if (command.root().length() != QueueDrawHasher.BYTES) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "root");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "root");
     }
     if (command.people() < 1 || command.people() > Limits.JOINS_PER_BATCH) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "people");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "people");
     }
     WaitingRoomState room = event.room();
     if (room == null || !isOpen(event, room)) {
       return rejectNotOpen(event);
     }
     return room.batches().size() >= Limits.JOIN_BATCHES
-        ? new Refused(Rejection.TOO_MUCH_STATE, "people in line")
+        ? new Rejected(Rejection.TOO_MUCH_STATE, "people in line")
         : null;
   }
 
@@ -233,14 +233,14 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
 
   private static @Nullable Outcome check(CallMore command, EventState event) {
     if (command.people() < 1) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "people");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "people");
     }
     WaitingRoomState room = event.room();
     if (room == null || !room.settings().on()) {
       return rejectNotOpen(event);
     }
     if (!room.view().isDrawn() || event.sale().state() != SaleState.ON_SALE) {
-      return new Refused(
+      return new Rejected(
           Rejection.ROOM_NOT_POSSIBLE,
           "people who are called before the draw, or while nothing is on sale");
     }
@@ -251,8 +251,8 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
     return new DoorMoved(event.number(), room.calledCount(), room.admissionLimit());
   }
 
-  static Refused rejectNotOpen(EventState event) {
-    return new Refused(Rejection.ROOM_NOT_OPEN, event.key());
+  static Rejected rejectNotOpen(EventState event) {
+    return new Rejected(Rejection.ROOM_NOT_OPEN, event.key());
   }
 
   private static WaitingRoomState roomOf(EventState event) {

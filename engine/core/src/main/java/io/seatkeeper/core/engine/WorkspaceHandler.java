@@ -2,7 +2,7 @@ package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Outcome.WorkspaceCreated;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.CatalogueState;
@@ -29,20 +29,20 @@ final class WorkspaceHandler implements Handler<CreateWorkspace> {
   @Override
   public @Nullable Outcome check(CreateWorkspace command) {
     if (!NAME.matcher(command.workspace()).matches()) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "workspace");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "workspace");
     }
     if (!KEY_HASH.matcher(command.secretKeyHash()).matches()
         || !KEY_HASH.matcher(command.publicKeyHash()).matches()) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "key hash");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "key hash");
     }
     if (command.tokenSecret().length() == 0 || command.tokenSecret().length() > MAX_SECRET_BYTES) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "token secret");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "token secret");
     }
     if (catalogue.workspace(command.workspace()) != null) {
-      return new Refused(Rejection.WORKSPACE_EXISTS, command.workspace());
+      return new Rejected(Rejection.WORKSPACE_EXISTS, command.workspace());
     }
     return catalogue.workspaceCount() >= Limits.WORKSPACES
-        ? new Refused(Rejection.TOO_MUCH_STATE, "workspaces")
+        ? new Rejected(Rejection.TOO_MUCH_STATE, "workspaces")
         : null;
   }
 

@@ -4,17 +4,19 @@ import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
 import io.seatkeeper.core.outcome.Outcome.ChartChanged;
 import io.seatkeeper.core.outcome.Outcome.ChartChunkStored;
 import io.seatkeeper.core.outcome.Outcome.ChartStored;
 import io.seatkeeper.core.outcome.Outcome.CheckpointPassed;
+import io.seatkeeper.core.outcome.Outcome.DocumentRemoved;
+import io.seatkeeper.core.outcome.Outcome.DocumentStored;
 import io.seatkeeper.core.outcome.Outcome.DoorMoved;
 import io.seatkeeper.core.outcome.Outcome.Entered;
 import io.seatkeeper.core.outcome.Outcome.EventCreated;
 import io.seatkeeper.core.outcome.Outcome.EventDeleted;
 import io.seatkeeper.core.outcome.Outcome.EventUpdated;
 import io.seatkeeper.core.outcome.Outcome.EventsNumbered;
+import io.seatkeeper.core.outcome.Outcome.FeatureVersionSwitched;
 import io.seatkeeper.core.outcome.Outcome.GroupActivated;
 import io.seatkeeper.core.outcome.Outcome.GroupChunkStored;
 import io.seatkeeper.core.outcome.Outcome.GroupForgotten;
@@ -36,13 +38,11 @@ import io.seatkeeper.core.outcome.Outcome.OrderCorrected;
 import io.seatkeeper.core.outcome.Outcome.OrderFailed;
 import io.seatkeeper.core.outcome.Outcome.OrderOpened;
 import io.seatkeeper.core.outcome.Outcome.OrderVoided;
-import io.seatkeeper.core.outcome.Outcome.PaperRemoved;
-import io.seatkeeper.core.outcome.Outcome.PaperStored;
 import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
 import io.seatkeeper.core.outcome.Outcome.PricesSet;
 import io.seatkeeper.core.outcome.Outcome.RefundFailureRecorded;
 import io.seatkeeper.core.outcome.Outcome.RefundRecorded;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Outcome.RoomSet;
 import io.seatkeeper.core.outcome.Outcome.SaleScheduled;
 import io.seatkeeper.core.outcome.Outcome.SaleStateSet;
@@ -75,7 +75,7 @@ public final class OutcomeHash {
       case ChartStored chart -> hash(11, StateHash.of(chart.chart()), chart.version());
       case Ticked() -> hash(12, 0, 0);
       case CheckpointPassed checkpoint -> hash(13, checkpoint.position(), 0);
-      case BehaviourSwitched versionSwitch -> hash(14, versionSwitch.version(), 0);
+      case FeatureVersionSwitched versionSwitch -> hash(14, versionSwitch.version(), 0);
       case ShardConfigured() -> hash(15, 0, 0);
       case EventsNumbered numbering -> hash(18, numbering.firstEvent(), numbering.lastEvent());
       case GroupPlaced placement ->
@@ -120,8 +120,8 @@ public final class OutcomeHash {
       case RefundFailureRecorded failure ->
           hash(71, StateHash.of(failure.order()), stateNumber(failure.state()));
       case KeyAdded addition -> hash(39, StateHash.of(addition.name()), 0);
-      case PaperStored document -> hash(50, StateHash.of(document.name()), document.revision());
-      case PaperRemoved removal -> hash(51, StateHash.of(removal.name()), 0);
+      case DocumentStored document -> hash(50, StateHash.of(document.name()), document.revision());
+      case DocumentRemoved removal -> hash(51, StateHash.of(removal.name()), 0);
       case Outcome.Archived archival -> hash(80, StateHash.of(archival.archive()), 0);
       case Outcome.Unarchived archival -> hash(81, StateHash.of(archival.archive()), 0);
       case Outcome.ChartVersionRemoved removal ->
@@ -136,7 +136,7 @@ public final class OutcomeHash {
           StateHash.fold(hash(45, entry.event(), entry.token()), entry.deadlineLogMillis());
       case ChartChanged change -> hash(60, change.event(), change.chartVersion());
       case KeyRevoked revocation -> hash(40, StateHash.of(revocation.name()), 0);
-      case Refused rejection ->
+      case Rejected rejection ->
           hash(16, rejection.rejection().number(), StateHash.of(rejection.subject()));
     };
   }

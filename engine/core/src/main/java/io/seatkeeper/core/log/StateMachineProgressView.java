@@ -14,7 +14,7 @@ public interface StateMachineProgressView {
   /** Wall time of the command applied last, for display. */
   long wallMillis();
 
-  int behaviourVersion();
+  int featureVersion();
 
   /** The state hash, kept incrementally. */
   long stateHash();

@@ -12,7 +12,7 @@ public sealed interface Change {
   long eventVersion();
 
   /**
-   * The name of the calling secret key; empty for buyers, automatic changes and earlier behaviour
+   * The name of the calling secret key; empty for buyers, automatic changes and earlier feature
    * versions.
    */
   String by();

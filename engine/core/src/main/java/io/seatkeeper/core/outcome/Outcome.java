@@ -13,7 +13,7 @@ public sealed interface Outcome {
    * @param subject the object's label, the event's key or the value the rejection is about; may be
    *     empty
    */
-  record Refused(Rejection rejection, String subject) implements Outcome {
+  record Rejected(Rejection rejection, String subject) implements Outcome {
     /** The human-readable message. */
     public String explanation() {
       return rejection.explain(subject);
@@ -48,9 +48,9 @@ public sealed interface Outcome {
   record KeyRevoked(String name) implements Done {}
 
   /** The document was stored under a new revision. */
-  record PaperStored(String name, long revision) implements Done {}
+  record DocumentStored(String name, long revision) implements Done {}
 
-  record PaperRemoved(String name) implements Done {}
+  record DocumentRemoved(String name) implements Done {}
 
   /** An archive's content has left memory. */
   record Archived(String archive) implements Done {}
@@ -206,7 +206,7 @@ public sealed interface Outcome {
 
   record CheckpointPassed(long position) implements Done {}
 
-  record BehaviourSwitched(int version) implements Done {}
+  record FeatureVersionSwitched(int version) implements Done {}
 
   record ShardConfigured() implements Done {}
 

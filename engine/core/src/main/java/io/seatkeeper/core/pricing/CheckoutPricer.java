@@ -10,7 +10,7 @@ import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketCounts;
 import io.seatkeeper.core.order.TierAllocation;
 import io.seatkeeper.core.order.TierStatus;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
@@ -74,15 +74,16 @@ public final class CheckoutPricer {
    *
    * @param pendingInGeneral the places of an area's general allotment that the hold will take
    */
-  public @Nullable Refused price(List<OrderItem> items, ToIntFunction<OrderItem> pendingInGeneral) {
+  public @Nullable Rejected price(
+      List<OrderItem> items, ToIntFunction<OrderItem> pendingInGeneral) {
     pending = pendingInGeneral;
     return price(items);
   }
 
   /** Prices items that the command's token holds; null if they can be ordered. */
-  public @Nullable Refused price(List<OrderItem> items) {
-    Refused rejection = priceWithReturns(items, List.of());
-    if (!VersionedFeature.RETURN_CLAIMS.isEnabledAt(view.behaviourVersion())
+  public @Nullable Rejected price(List<OrderItem> items) {
+    Rejected rejection = priceWithReturns(items, List.of());
+    if (!VersionedFeature.RETURN_CLAIMS.isEnabledAt(view.featureVersion())
         || (rejection != null && !isTierRejection(rejection))) {
       return rejection;
     }
@@ -95,7 +96,7 @@ public final class CheckoutPricer {
     if (isComplimentary()) {
       return underpaid == null
           ? null
-          : new Refused(
+          : new Rejected(
               Rejection.PLACE_OFFERED,
               event(underpaid.ticket().event())
                   .venue()
@@ -121,7 +122,8 @@ public final class CheckoutPricer {
    *
    * @param neededOffers the claims that have no unsold place instead
    */
-  private @Nullable Refused atFewestSellersPrices(List<OrderItem> items, List<Offer> neededOffers) {
+  private @Nullable Rejected atFewestSellersPrices(
+      List<OrderItem> items, List<Offer> neededOffers) {
     List<Offer> offers = claims;
     List<Offer> candidates = claims;
     claims = neededOffers;
@@ -137,7 +139,7 @@ public final class CheckoutPricer {
     return atSellersPrices(items, offers);
   }
 
-  private static boolean isTierRejection(Refused outcome) {
+  private static boolean isTierRejection(Rejected outcome) {
     return outcome.rejection() == Rejection.TICKET_TYPE_SOLD_OUT
         || outcome.rejection() == Rejection.TICKET_TYPE_NOT_ON_SALE;
   }
@@ -146,8 +148,8 @@ public final class CheckoutPricer {
     return command.code().code().equals(OrderCode.COMPLIMENTARY.code());
   }
 
-  private @Nullable Refused atSellersPrices(List<OrderItem> items, List<Offer> offers) {
-    Refused rejection = priceWithReturns(withoutReturned(items, offers), offers);
+  private @Nullable Rejected atSellersPrices(List<OrderItem> items, List<Offer> offers) {
+    Rejected rejection = priceWithReturns(withoutReturned(items, offers), offers);
     return rejection != null || ofOffer ? rejection : checkPromisedTickets();
   }
 
@@ -185,14 +187,14 @@ public final class CheckoutPricer {
     return price == null ? 0 : price.amount();
   }
 
-  private @Nullable Refused priceWithReturns(List<OrderItem> items, List<Offer> offers) {
+  private @Nullable Rejected priceWithReturns(List<OrderItem> items, List<Offer> offers) {
     List<OrderItem> typedItems = items;
     if (!isComplimentary() && hasTiers(items)) {
       TierAllocation tiers =
           new TierAllocation(items, event -> event(event).prices(), ordered, view.wallMillis());
       TierAllocation.UnavailableType unavailableType = tiers.findUnavailable();
       if (unavailableType != null) {
-        return new Refused(
+        return new Rejected(
             unavailableType.status() == TierStatus.SOLD_OUT
                 ? Rejection.TICKET_TYPE_SOLD_OUT
                 : Rejection.TICKET_TYPE_NOT_ON_SALE,
@@ -201,11 +203,11 @@ public final class CheckoutPricer {
       typedItems = tiers.items();
     }
     if (typedItems.size() + offers.size() > maxLines) {
-      return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(maxLines));
+      return new Rejected(Rejection.TOO_MANY_OBJECTS, Integer.toString(maxLines));
     }
     OrderPricer pricer =
         new OrderPricer(view, command.code(), command.event(), command.withoutFees());
-    Refused rejection = pricer.addItems(typedItems);
+    Rejected rejection = pricer.addItems(typedItems);
     tiered = hasTiers(items) ? List.copyOf(pricer.quote().lines()) : List.of();
     for (Offer offer : offers) {
       rejection =
@@ -305,7 +307,7 @@ public final class CheckoutPricer {
     return line.price() + (command.withoutFees() || line.price() == 0 ? 0 : line.fee());
   }
 
-  private @Nullable Refused checkPromisedTickets() {
+  private @Nullable Rejected checkPromisedTickets() {
     if (tiered.isEmpty()) {
       return null;
     }

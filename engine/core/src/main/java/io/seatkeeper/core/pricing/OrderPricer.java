@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
 import io.seatkeeper.core.order.OrderLine;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
@@ -41,14 +41,14 @@ public final class OrderPricer {
     this.view = view;
     this.code = code;
     this.codeEvent = codeEvent;
-    this.feesOnFreeTickets = !VersionedFeature.FREE_TICKETS.isEnabledAt(view.behaviourVersion());
+    this.feesOnFreeTickets = !VersionedFeature.FREE_TICKETS.isEnabledAt(view.featureVersion());
   }
 
   /** Adds items whose events and objects were checked. */
-  public @Nullable Refused addItems(List<OrderItem> items) {
+  public @Nullable Rejected addItems(List<OrderItem> items) {
     for (OrderItem item : items) {
       EventView event = Objects.requireNonNull(view.event(item.event()));
-      Refused rejection =
+      Rejected rejection =
           event.prices().isFree() ? addFreeItem(event, item) : addPricedItem(event, item);
       if (rejection != null) {
         return rejection;
@@ -58,11 +58,11 @@ public final class OrderPricer {
   }
 
   /** Adds one returned ticket with its seller's type and price, to which no code applies. */
-  @Nullable Refused addReturned(OrderLine soldLine, String itsCurrency) {
+  @Nullable Rejected addReturned(OrderLine soldLine, String itsCurrency) {
     EventView event = Objects.requireNonNull(view.event(soldLine.event()));
     if (!itsCurrency.equals(event.prices().currency())
         || (!currency.isEmpty() && !currency.equals(itsCurrency))) {
-      return new Refused(Rejection.CURRENCIES_DIFFER, event.key());
+      return new Rejected(Rejection.CURRENCIES_DIFFER, event.key());
     }
     currency = itsCurrency;
     boolean fees = hasFees(soldLine.price());
@@ -88,7 +88,7 @@ public final class OrderPricer {
     return new Quote(currency, lines, orderFee, total + orderFee, discount);
   }
 
-  private @Nullable Refused addFreeItem(EventView event, OrderItem item) {
+  private @Nullable Rejected addFreeItem(EventView event, OrderItem item) {
     if (!item.ticketType().isEmpty()) {
       return rejectNotOffered(event, item);
     }
@@ -96,10 +96,10 @@ public final class OrderPricer {
     return null;
   }
 
-  private @Nullable Refused addPricedItem(EventView event, OrderItem item) {
+  private @Nullable Rejected addPricedItem(EventView event, OrderItem item) {
     Prices prices = event.prices();
     if (!currency.isEmpty() && !currency.equals(prices.currency())) {
-      return new Refused(Rejection.CURRENCIES_DIFFER, event.key());
+      return new Rejected(Rejection.CURRENCIES_DIFFER, event.key());
     }
 
     String type =
@@ -147,13 +147,13 @@ public final class OrderPricer {
   /** The name that an order keeps of a ticket type. */
   public static String typeName(ShardView view, int event, String key) {
     Prices.TicketType type = Objects.requireNonNull(view.event(event)).prices().ticketType(key);
-    return type == null || !VersionedFeature.PRICE_TIERS.isEnabledAt(view.behaviourVersion())
+    return type == null || !VersionedFeature.PRICE_TIERS.isEnabledAt(view.featureVersion())
         ? ""
         : type.name();
   }
 
-  private static Refused rejectNotOffered(EventView event, OrderItem item) {
-    return new Refused(
+  private static Rejected rejectNotOffered(EventView event, OrderItem item) {
+    return new Rejected(
         Rejection.TICKET_TYPE_NOT_OFFERED, event.venue().object(item.object()).label());
   }
 }

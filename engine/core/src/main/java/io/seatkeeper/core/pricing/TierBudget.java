@@ -6,7 +6,7 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.TicketCounts;
 import io.seatkeeper.core.order.TierStatus;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
@@ -81,7 +81,7 @@ public final class TierBudget {
    *
    * @param addedTickets by how many tickets each type grows
    */
-  public static @Nullable Refused checkOffers(
+  public static @Nullable Rejected checkOffers(
       ShardView view, long ownToken, List<OrderLine> lines, TicketCounts addedTickets) {
     Map<Integer, List<String>> exhaustedTiers = new TreeMap<>();
     for (OrderLine line : lines) {
@@ -94,7 +94,7 @@ public final class TierBudget {
                   line.event(),
                   _ -> new TierBudget(view, event, ownToken).typesExhaustedBy(addedTickets))
               .contains(line.ticketType())) {
-        return new Refused(Rejection.TICKET_TYPE_SOLD_OUT, line.ticketType());
+        return new Rejected(Rejection.TICKET_TYPE_SOLD_OUT, line.ticketType());
       }
     }
     return null;
@@ -137,7 +137,7 @@ public final class TierBudget {
 
   private int ticketsOnSale(int category) {
     if (!event.prices().hasTiers()
-        || !VersionedFeature.RETURN_CLAIMS.isEnabledAt(view.behaviourVersion())) {
+        || !VersionedFeature.RETURN_CLAIMS.isEnabledAt(view.featureVersion())) {
       return UNLIMITED;
     }
     return (int) Math.min(UNLIMITED, remainingTickets(typesOnSale(category)));

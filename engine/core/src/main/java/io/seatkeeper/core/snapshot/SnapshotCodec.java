@@ -42,7 +42,7 @@ public final class SnapshotCodec {
    * @throws IOException when the source throws it
    */
   public static SeatEngine restore(FrameSource source) throws IOException {
-    SnapshotReader reader = new SnapshotReader(source, SeatEngine.NEWEST_BEHAVIOUR);
+    SnapshotReader reader = new SnapshotReader(source, SeatEngine.NEWEST_FEATURE_VERSION);
     try {
       return SeatEngine.fromSnapshot(reader.read());
     } catch (UnreadableException e) {

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads archived data for a {@link ShardView}. The engine itself never does: it refuses a command
+ * Reads archived data for a {@link ShardView}. The engine itself never does: it rejects a command
  * about archived data. The results are immutable.
  */
 public interface ArchiveSource {

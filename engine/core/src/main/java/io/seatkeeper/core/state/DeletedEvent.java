@@ -18,7 +18,7 @@ public record DeletedEvent(
     EventStateSnapshot event,
     ChartVersion chart,
     List<OrderView> orders,
-    int behaviourVersion,
+    int featureVersion,
     long index,
     long logMillis,
     long wallMillis) {
@@ -39,7 +39,7 @@ public record DeletedEvent(
             EventStateSnapshot.of(event),
             event.chart(),
             orders,
-            state.behaviourVersion(),
+            state.featureVersion(),
             state.index(),
             state.logMillis(),
             state.wallMillis());
@@ -64,7 +64,7 @@ public record DeletedEvent(
   /** A part, with the orders that follow those of the part before it. */
   public ShardStateSnapshot partSnapshot(int part) {
     ShardState scratchState = new ShardState();
-    scratchState.switchBehaviour(behaviourVersion);
+    scratchState.switchFeatureVersion(featureVersion);
     scratchState.advance(index, logMillis, wallMillis);
     scratchState.catalogue().addChart(chart.stored());
     scratchState.events().restore(event);

@@ -15,7 +15,7 @@ import java.util.List;
  * @param parked the group's holds, by token
  * @param ended tokens the shard knows to have been ended before their deadline, by token
  * @param orders by reference; deadlines are relative to the freeze
- * @param wallMillis the shard's latest wall time; 0 if its behaviour version does not track that
+ * @param wallMillis the shard's latest wall time; 0 if its feature version does not track that
  * @param requests the cached outcomes of the group and of no group; their times are ages at the
  *     freeze, and their deadlines are relative to it
  */

@@ -119,7 +119,7 @@ public final class PlacementGroupStateTransfer {
     for (ParkedToken endedToken : content.ended()) {
       state.tokens().markEnded(state.tokens().slotOf(endedToken.token()));
     }
-    boolean keepOwn = VersionedFeature.TOKEN_RETRIES.isEnabledAt(state.behaviourVersion());
+    boolean keepOwn = VersionedFeature.TOKEN_RETRIES.isEnabledAt(state.featureVersion());
     state.outcomeCache().merge(content.requests(), state.logMillis(), keepOwn);
     return tokens;
   }

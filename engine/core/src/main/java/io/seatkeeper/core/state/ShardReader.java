@@ -43,8 +43,8 @@ final class ShardReader implements ShardView {
   }
 
   @Override
-  public int behaviourVersion() {
-    return state.behaviourVersion();
+  public int featureVersion() {
+    return state.featureVersion();
   }
 
   @Override

@@ -29,7 +29,7 @@ public final class ShardState {
   private long position;
   private long logMillis;
   private long wallMillis;
-  private int behaviourVersion = 1;
+  private int featureVersion = 1;
   private int requestCapacity = OutcomeCache.DEFAULT_CAPACITY;
   private long requestWindowMillis = OutcomeCache.DEFAULT_WINDOW_MILLIS;
   private int firstEvent = FIRST_EVENT;
@@ -126,8 +126,8 @@ public final class ShardState {
     return wallMillis;
   }
 
-  public int behaviourVersion() {
-    return behaviourVersion;
+  public int featureVersion() {
+    return featureVersion;
   }
 
   public int requestCapacity() {
@@ -186,19 +186,19 @@ public final class ShardState {
     clockTermNow = term;
   }
 
-  /** The latest wall time seen; 0 if the behaviour version does not track it. */
+  /** The latest wall time seen; 0 if the feature version does not track it. */
   long latestWallMillis() {
     return isWallMonotonic() ? wallMillis : 0;
   }
 
   /** Wall time must not fall once sales are scheduled, or an open sale could close again. */
   private boolean isWallMonotonic() {
-    return VersionedFeature.SELLING.isEnabledAt(behaviourVersion);
+    return VersionedFeature.SELLING.isEnabledAt(featureVersion);
   }
 
-  public void switchBehaviour(int version) {
+  public void switchFeatureVersion(int version) {
     long before = settingsHashTerm();
-    behaviourVersion = version;
+    featureVersion = version;
     hash.replace(before, settingsHashTerm());
   }
 
@@ -266,7 +266,7 @@ public final class ShardState {
     position = image.position();
     logMillis = image.logMillis();
     wallMillis = image.wallMillis();
-    behaviourVersion = image.behaviourVersion();
+    featureVersion = image.featureVersion();
     requestCapacity = image.requestCapacity();
     requestWindowMillis = image.requestWindowMillis();
     firstEvent = image.firstEvent();
@@ -283,7 +283,7 @@ public final class ShardState {
 
   long settingsHashTerm() {
     return StateHashTerms.shardSettings(
-            behaviourVersion, requestCapacity, requestWindowMillis, nextEvent)
+            featureVersion, requestCapacity, requestWindowMillis, nextEvent)
         + StateHashTerms.eventRange(firstEvent, lastEvent)
         + StateHashTerms.receiptSeries(receiptSeries);
   }

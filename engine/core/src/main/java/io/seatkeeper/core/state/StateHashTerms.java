@@ -45,8 +45,8 @@ final class StateHashTerms {
   }
 
   static long shardSettings(
-      int behaviourVersion, int requestCapacity, long requestWindowMillis, int nextEvent) {
-    long term = StateHash.fold(BOUNDS, behaviourVersion);
+      int featureVersion, int requestCapacity, long requestWindowMillis, int nextEvent) {
+    long term = StateHash.fold(BOUNDS, featureVersion);
     term = StateHash.fold(term, requestCapacity);
     term = StateHash.fold(term, requestWindowMillis);
     return StateHash.mix(StateHash.fold(term, nextEvent));

@@ -51,7 +51,7 @@ final class WaitingRoomHashTerms {
     return StateHash.fold(term, hashBytes(draw.milestones()));
   }
 
-  /** The fields that draws have since behaviour version 14. */
+  /** The fields that draws have since feature version 14. */
   private static long foldDrawExtensions(long before, QueueDraw draw) {
     long term = StateHash.fold(before, draw.firstBatch());
     term = StateHash.fold(term, draw.closedWallMillis());

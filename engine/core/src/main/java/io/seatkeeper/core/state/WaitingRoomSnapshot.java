@@ -33,7 +33,7 @@ public record WaitingRoomSnapshot(
     entries = List.copyOf(entries);
   }
 
-  /** Whether it uses nothing that behaviour version 14 added. */
+  /** Whether it uses nothing that feature version 14 added. */
   boolean isLegacy() {
     return plan.beacon().isEmpty() && draws.stream().allMatch(QueueDraw::isLegacy);
   }

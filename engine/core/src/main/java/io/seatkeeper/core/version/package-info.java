@@ -1,4 +1,4 @@
-/** Which behaviour version a feature or a command needs. */
+/** Which feature version a feature or a command needs. */
 @NullMarked
 package io.seatkeeper.core.version;
 

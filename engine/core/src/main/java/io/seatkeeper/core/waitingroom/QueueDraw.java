@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.Bytes;
  * @param batches the number of batches when it closed; later ones queue behind it
  * @param people the number of visitors in it
  * @param queueHash the queue hash when it closed; empty until then
- * @param closedWallMillis 0 while it is open, and before behaviour version 14
+ * @param closedWallMillis 0 while it is open, and before feature version 14
  * @param beacon the beacon configured when it closed; empty for none
  * @param beaconValue empty until the seed is known, and if the beacon was abandoned
  * @param milestones the hash chain that ends in the seed; empty until it is known
@@ -49,7 +49,7 @@ public record QueueDraw(
     return closed && (people == 0 || milestones.length() > 0);
   }
 
-  /** Whether it uses nothing that behaviour version 14 added. */
+  /** Whether it uses nothing that feature version 14 added. */
   public boolean isLegacy() {
     return firstBatch == 0
         && closedWallMillis == 0

@@ -1,6 +1,6 @@
 package io.seatkeeper.core.workspace;
 
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -12,15 +12,15 @@ public final class PlacementGroupNameCheck {
 
   private PlacementGroupNameCheck() {}
 
-  public static @Nullable Refused checkGroup(String group) {
+  public static @Nullable Rejected checkGroup(String group) {
     return GROUP.matcher(group).matches() ? null : malformed("group");
   }
 
-  public static @Nullable Refused checkShard(String shard) {
+  public static @Nullable Rejected checkShard(String shard) {
     return SHARD.matcher(shard).matches() ? null : malformed("shard");
   }
 
-  private static Refused malformed(String subject) {
-    return new Refused(Rejection.MALFORMED_COMMAND, subject);
+  private static Rejected malformed(String subject) {
+    return new Rejected(Rejection.MALFORMED_COMMAND, subject);
   }
 }

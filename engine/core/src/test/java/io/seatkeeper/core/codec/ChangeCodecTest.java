@@ -62,7 +62,7 @@ class ChangeCodecTest {
   }
 
   @Test
-  void shouldRefuseNewerNumbers() {
+  void shouldRejectNewerNumbers() {
     assertUnknown("01" + "1a02" + "1063", "reason");
     assertUnknown("01" + "1a02" + "2063", "status");
     assertUnknown("01" + "2202" + "0863", "fact");

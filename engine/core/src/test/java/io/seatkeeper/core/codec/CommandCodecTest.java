@@ -109,7 +109,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void shouldRefuseANewerFormat() {
+  void shouldRejectANewerFormat() {
     byte[] bytes = CommandCodec.encode(HOLD);
     bytes[0] = 2;
 
@@ -119,7 +119,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void shouldRefuseANewerMode() {
+  void shouldRejectANewerMode() {
     byte[] bytes = HexFormat.of().parseHex("01" + "a20105" + "0a0161" + "1009");
 
     assertThatExceptionOfType(UnknownFormatException.class)
@@ -142,7 +142,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void shouldRefuseQuantitiesThatDoNotFitTheObjects() {
+  void shouldRejectQuantitiesThatDoNotFitTheObjects() {
     // Two objects, one quantity.
     byte[] bytes = HexFormat.of().parseHex("01" + "2a0b" + "1a09" + "0801" + "12020102" + "1a0105");
 
@@ -152,7 +152,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void shouldRefuseToWriteHalfASurrogatePair() {
+  void shouldRejectWritingHalfASurrogatePair() {
     Request request = Request.unkeyed(new Command.ReleaseObjects(0, "x\ud83c", List.of()));
 
     assertThatExceptionOfType(IllegalArgumentException.class)

@@ -8,7 +8,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -61,8 +61,8 @@ class GoldenBytesTest {
         union(Samples.kinds(Outcome.class), List.of(Rejection.values())),
         outcomes,
         outcome ->
-            outcome instanceof Refused refused
-                ? Set.of(Refused.class, refused.rejection())
+            outcome instanceof Rejected rejected
+                ? Set.of(Rejected.class, rejected.rejection())
                 : Set.of(outcome.getClass()),
         random -> each(Samples.OUTCOMES, random, outcome -> outcome),
         OutcomeCodec::encode);

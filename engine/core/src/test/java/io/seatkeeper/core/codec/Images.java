@@ -8,26 +8,26 @@ public final class Images {
 
   /** The same state under a hash that is one higher. */
   static ShardStateSnapshot withAnotherHash(ShardStateSnapshot image) {
-    return with(image, image.behaviourVersion(), image.nextEvent(), image.stateHash() + 1);
+    return with(image, image.featureVersion(), image.nextEvent(), image.stateHash() + 1);
   }
 
-  /** The same state under another behaviour version. */
-  static ShardStateSnapshot withBehaviour(ShardStateSnapshot image, int version) {
+  /** The same state under another feature version. */
+  static ShardStateSnapshot withFeatureVersion(ShardStateSnapshot image, int version) {
     return with(image, version, image.nextEvent(), image.stateHash());
   }
 
   public static ShardStateSnapshot withNextEvent(ShardStateSnapshot image, int next, long hash) {
-    return with(image, image.behaviourVersion(), next, hash);
+    return with(image, image.featureVersion(), next, hash);
   }
 
   private static ShardStateSnapshot with(
-      ShardStateSnapshot image, int behaviourVersion, int nextEvent, long stateHash) {
+      ShardStateSnapshot image, int featureVersion, int nextEvent, long stateHash) {
     return new ShardStateSnapshot(
         image.index(),
         image.position(),
         image.logMillis(),
         image.wallMillis(),
-        behaviourVersion,
+        featureVersion,
         image.requestCapacity(),
         image.requestWindowMillis(),
         image.firstEvent(),

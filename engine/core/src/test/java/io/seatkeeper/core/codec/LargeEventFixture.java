@@ -26,8 +26,8 @@ final class LargeEventFixture {
 
   /** Events with so many seats each; every request has a key. */
   static SeatEngine sold(int events, int seats) {
-    LargeEventFixture house = new LargeEventFixture();
-    house.apply(
+    LargeEventFixture fixture = new LargeEventFixture();
+    fixture.apply(
         new Command.CreateWorkspace(
             WORKSPACE,
             Command.Mode.TEST,
@@ -35,8 +35,8 @@ final class LargeEventFixture {
             "b".repeat(64),
             Bytes.copyOf(new byte[32])));
     for (int event = 1; event <= events; event++) {
-      house.store("hall-" + event, VenueCodecTest.house(seats));
-      house.apply(
+      fixture.store("hall-" + event, VenueCodecTest.house(seats));
+      fixture.apply(
           new Command.CreateEvent(
               WORKSPACE,
               "show-" + event,
@@ -47,10 +47,10 @@ final class LargeEventFixture {
       for (int seat = 0; seat + 5 < seats; seat += 6) {
         long token = (long) event << 40 | 1 + seat * 0x9E3779B97F4AL;
         TokenLease lease = new TokenLease(token, WORKSPACE, 900_000, "buyer-" + token);
-        house.apply(
+        fixture.apply(
             new Command.HoldObjects(
                 lease, List.of(Selection.of(event, seat, seat + 1)), ChannelAccess.GENERAL));
-        house.apply(
+        fixture.apply(
             new Command.BookObjects(
                 0,
                 "order-" + event + "-" + seat,
@@ -59,7 +59,7 @@ final class LargeEventFixture {
                 ChannelAccess.GENERAL));
       }
     }
-    return house.engine;
+    return fixture.engine;
   }
 
   private void store(String chart, Venue venue) {

@@ -37,7 +37,7 @@ class OutcomeCodecTest {
   @Test
   void shouldReadEveryRejection() {
     for (Rejection rejection : Rejection.values()) {
-      Outcome outcome = new Outcome.Refused(rejection, "A-1");
+      Outcome outcome = new Outcome.Rejected(rejection, "A-1");
       byte[] bytes = OutcomeCodec.encode(outcome);
 
       assertThat(OutcomeCodec.decode(bytes, 0, bytes.length)).isEqualTo(outcome);
@@ -64,7 +64,7 @@ class OutcomeCodecTest {
   }
 
   @Test
-  void shouldRefuseANewerRejection() {
+  void shouldFailToReadANewerRejection() {
     byte[] bytes = HexFormat.of().parseHex("01" + "0a03" + "08ff7f");
 
     assertThatExceptionOfType(UnknownFormatException.class)
@@ -93,7 +93,7 @@ class OutcomeCodecTest {
         .isEqualTo("0112170909000000000000001 0a0f7361a08080712 04ac02ad02".replace(" ", ""));
     assertThat(hex(new Outcome.ObjectsBooked("order-1", 2)))
         .isEqualTo("011a0b0a076f726465722d311002");
-    assertThat(hex(new Outcome.Refused(Rejection.OBJECT_NOT_FREE, "A-1")))
+    assertThat(hex(new Outcome.Rejected(Rejection.OBJECT_NOT_FREE, "A-1")))
         .isEqualTo("010a0708101203412d31");
     assertThat(hex(new Outcome.EventCreated(3, "gala"))).isEqualTo("01ba01080803120467616c61");
   }

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * A stream of random requests to a small house: many are refused, enough are not, time passes and
+ * A stream of random requests to a small venue: many are rejected, enough are not, time passes and
  * some are repeated.
  */
 final class RandomSales {

@@ -4,6 +4,9 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.RenameDocument;
+import io.seatkeeper.core.command.Command.StoreDocument;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.command.ObjectStatusStep;
@@ -18,6 +21,7 @@ import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.FeatureVersionSwitched;
 import io.seatkeeper.core.outcome.Rejection;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -80,16 +84,14 @@ final class Samples {
                 random.nextBoolean() ? KeyRole.OWNER : KeyRole.DOOR));
     kinds.put(Command.RevokeKey.class, random -> new Command.RevokeKey(text(random), text(random)));
     kinds.put(
-        Command.StorePaper.class,
-        random ->
-            new Command.StorePaper(text(random), text(random), random.nextLong(), bytes(random)));
+        StoreDocument.class,
+        random -> new StoreDocument(text(random), text(random), random.nextLong(), bytes(random)));
     kinds.put(
-        Command.RemovePaper.class,
-        random -> new Command.RemovePaper(text(random), text(random), random.nextLong()));
+        Command.RemoveDocument.class,
+        random -> new Command.RemoveDocument(text(random), text(random), random.nextLong()));
     kinds.put(
-        Command.RenamePaper.class,
-        random ->
-            new Command.RenamePaper(text(random), text(random), random.nextLong(), text(random)));
+        RenameDocument.class,
+        random -> new RenameDocument(text(random), text(random), random.nextLong(), text(random)));
     kinds.put(
         Command.StoreChartChunk.class,
         random ->
@@ -173,7 +175,7 @@ final class Samples {
     kinds.put(
         Command.Checkpoint.class,
         random -> new Command.Checkpoint(random.nextLong(), random.nextLong()));
-    kinds.put(Command.SwitchBehaviour.class, random -> new Command.SwitchBehaviour(number(random)));
+    kinds.put(SwitchFeatureVersion.class, random -> new SwitchFeatureVersion(number(random)));
     kinds.put(
         Command.ConfigureShard.class,
         random -> new Command.ConfigureShard(number(random), random.nextLong()));
@@ -214,9 +216,9 @@ final class Samples {
         Command.UpdatePlacement.class,
         random -> new Command.UpdatePlacement(text(random), text(random), random.nextLong()));
     kinds.put(
-        Command.CopyPaper.class,
+        Command.CopyDocument.class,
         random ->
-            new Command.CopyPaper(
+            new Command.CopyDocument(
                 text(random), text(random), random.nextLong(), bytes(random), random.nextLong()));
     kinds.put(
         Command.FreezeGroup.class,
@@ -244,15 +246,15 @@ final class Samples {
   private static Map<Class<?>, Function<Random, Outcome>> outcomes() {
     Map<Class<?>, Function<Random, Outcome>> kinds = new LinkedHashMap<>();
     kinds.put(
-        Outcome.Refused.class,
-        random -> new Outcome.Refused(pick(random, Rejection.values()), text(random)));
+        Outcome.Rejected.class,
+        random -> new Outcome.Rejected(pick(random, Rejection.values()), text(random)));
     kinds.put(Outcome.WorkspaceCreated.class, random -> new Outcome.WorkspaceCreated(text(random)));
     kinds.put(Outcome.KeyAdded.class, random -> new Outcome.KeyAdded(text(random)));
     kinds.put(Outcome.KeyRevoked.class, random -> new Outcome.KeyRevoked(text(random)));
     kinds.put(
-        Outcome.PaperStored.class,
-        random -> new Outcome.PaperStored(text(random), random.nextLong()));
-    kinds.put(Outcome.PaperRemoved.class, random -> new Outcome.PaperRemoved(text(random)));
+        Outcome.DocumentStored.class,
+        random -> new Outcome.DocumentStored(text(random), random.nextLong()));
+    kinds.put(Outcome.DocumentRemoved.class, random -> new Outcome.DocumentRemoved(text(random)));
     kinds.put(
         Outcome.ChartChunkStored.class, random -> new Outcome.ChartChunkStored(number(random)));
     kinds.put(
@@ -280,8 +282,7 @@ final class Samples {
     kinds.put(Outcome.Ticked.class, _ -> new Outcome.Ticked());
     kinds.put(
         Outcome.CheckpointPassed.class, random -> new Outcome.CheckpointPassed(random.nextLong()));
-    kinds.put(
-        Outcome.BehaviourSwitched.class, random -> new Outcome.BehaviourSwitched(number(random)));
+    kinds.put(FeatureVersionSwitched.class, random -> new FeatureVersionSwitched(number(random)));
     kinds.put(Outcome.ShardConfigured.class, _ -> new Outcome.ShardConfigured());
     kinds.putAll(moveOutcomes());
     kinds.putAll(OrderSamples.outcomes());

@@ -51,7 +51,7 @@ class SnapshotCodecTest {
         });
   }
 
-  /** The random sales would prove little if they met nothing but refusals. */
+  /** The random sales would prove little if they met nothing but rejections. */
   @Test
   void shouldCoverManyOutcomesInTheRandomSales() {
     RandomSales sales = new RandomSales(new Random(1));
@@ -134,7 +134,7 @@ class SnapshotCodecTest {
   }
 
   @Test
-  void shouldRefuseFramesThatAreAltered() throws IOException {
+  void shouldRejectFramesThatAreAltered() throws IOException {
     List<byte[]> frames =
         frames(SnapshotCodec.capture(engine(new RandomSales(new Random(3)), 400)));
     Random random = new Random(3);
@@ -152,7 +152,7 @@ class SnapshotCodecTest {
   }
 
   @Test
-  void shouldRefuseASnapshotThatIsCutShort() throws IOException {
+  void shouldRejectASnapshotThatIsCutShort() throws IOException {
     List<byte[]> frames = longSnapshot();
     assertThat(frames).hasSizeGreaterThan(2);
 
@@ -165,7 +165,7 @@ class SnapshotCodecTest {
   }
 
   @Test
-  void shouldRefuseFramesThatAreMissingOrInAnotherOrder() throws IOException {
+  void shouldRejectFramesThatAreMissingOrInAnotherOrder() throws IOException {
     List<byte[]> frames = longSnapshot();
     List<byte[]> missing = new ArrayList<>(frames);
     missing.remove(1);
@@ -200,7 +200,7 @@ class SnapshotCodecTest {
   }
 
   @Test
-  void shouldRefuseANewerFormat() throws IOException {
+  void shouldRejectANewerFormat() throws IOException {
     List<byte[]> frames = frames(SnapshotCodec.capture(new SeatEngine()));
     frames.getFirst()[0] = 2;
 
@@ -212,8 +212,8 @@ class SnapshotCodecTest {
   @Test
   void shouldRejectAnUnknownFeatureVersion() throws IOException {
     List<byte[]> frames = new ArrayList<>();
-    int newer = SeatEngine.NEWEST_BEHAVIOUR + 1;
-    SnapshotWriter.write(Images.withBehaviour(new SeatEngine().image(), newer), frames::add);
+    int newer = SeatEngine.NEWEST_FEATURE_VERSION + 1;
+    SnapshotWriter.write(Images.withFeatureVersion(new SeatEngine().image(), newer), frames::add);
 
     assertThatExceptionOfType(UnknownFormatException.class)
         .isThrownBy(() -> restore(frames))
@@ -239,7 +239,7 @@ class SnapshotCodecTest {
         .withMessageContaining("is of no workspace");
   }
 
-  /** Built once, as selling this house takes seconds. Tests must not change the frames. */
+  /** Built once, as selling this venue takes seconds. Tests must not change the frames. */
   private static synchronized List<byte[]> longSnapshot() throws IOException {
     if (longSnapshot == null) {
       longSnapshot = List.copyOf(frames(SnapshotCodec.capture(LargeEventFixture.sold(2, 100_000))));

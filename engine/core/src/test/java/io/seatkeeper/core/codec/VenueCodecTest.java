@@ -69,7 +69,7 @@ class VenueCodecTest {
   }
 
   @Test
-  void shouldRefuseACompanionsSeatThatIsNotThere() {
+  void shouldRejectACompanionsSeatThatIsNotThere() {
     VenueMessage message = VenueWriter.write(withCompanions());
     byte[] body = message.toBuilder().setCompanionGaps(1, 2).build().toByteArray();
 
@@ -102,7 +102,7 @@ class VenueCodecTest {
   }
 
   @Test
-  void shouldRefuseANewerFormat() {
+  void shouldRejectANewerFormat() {
     byte[] bytes = VenueCodec.encode(house(10));
     bytes[0] = 2;
 
@@ -148,7 +148,7 @@ class VenueCodecTest {
   }
 
   @Test
-  void shouldRefuseALabelUsedTwice() {
+  void shouldRejectALabelUsedTwice() {
     VenueMessage message = VenueWriter.write(house(10));
     VenueMessage twice = message.toBuilder().setLabelShared(1, 10).setLabelRest(1, "").build();
     byte[] body = twice.toByteArray();
@@ -159,7 +159,7 @@ class VenueCodecTest {
   }
 
   @Test
-  void shouldRefuseColumnsThatDoNotFitTogether() {
+  void shouldRejectColumnsThatDoNotFitTogether() {
     byte[] body = VenueWriter.write(house(10)).toBuilder().addX(1).build().toByteArray();
 
     assertThatExceptionOfType(UnreadableException.class)

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.ArchiveCommand.Drop;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.RemovePaper;
-import io.seatkeeper.core.command.Command.RenamePaper;
-import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.RemoveDocument;
+import io.seatkeeper.core.command.Command.RenameDocument;
+import io.seatkeeper.core.outcome.Outcome.DocumentStored;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.StoredDocument;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The documents of one subject are archived together, and readers still find them. */
 final class ArchiveDocumentsTest {
   private static final String NAME = "documents/acme/gala";
-  private static final long ANY = PaperCommand.ANY_REVISION;
+  private static final long ANY = DocumentCommand.ANY_REVISION;
 
   private final ArchiveFixture archives = new ArchiveFixture();
   private final EngineFixture shard = archives.shard;
@@ -129,9 +129,9 @@ final class ArchiveDocumentsTest {
         List.of(
             ArchiveFixture.storing("scan/gala.P3"),
             ArchiveFixture.storing("drawing/gala"),
-            new RemovePaper(WORKSPACE, "show/gala", ANY),
-            new RenamePaper(WORKSPACE, "show/gala", ANY, "show/new"),
-            new RenamePaper(WORKSPACE, "scan/gal", ANY, "show/gala"))) {
+            new RemoveDocument(WORKSPACE, "show/gala", ANY),
+            new RenameDocument(WORKSPACE, "show/gala", ANY, "show/new"),
+            new RenameDocument(WORKSPACE, "scan/gal", ANY, "show/gala"))) {
       assertThat(shard.rejected(command, Rejection.ARCHIVED)).isEqualTo(NAME);
     }
   }
@@ -141,11 +141,11 @@ final class ArchiveDocumentsTest {
     archives.archiveDocuments("gala");
 
     assertThat(shard.done(ArchiveFixture.storing("scan/gala.late")))
-        .isInstanceOf(PaperStored.class);
+        .isInstanceOf(DocumentStored.class);
   }
 
   @Test
-  void shouldRefuseDocumentsThatChangedSinceTheirHashWasTaken() {
+  void shouldRejectDocumentsThatChangedSinceTheirHashWasTaken() {
     Drop command =
         archives.current(new ArchiveDocuments(WORKSPACE, "gala", ArchiveFixture.FOLDERS, 0));
     archives.store("scan/gala.P3");
@@ -154,17 +154,17 @@ final class ArchiveDocumentsTest {
   }
 
   @Test
-  void shouldRefuseASubjectWithoutDocuments() {
+  void shouldRejectASubjectWithoutDocuments() {
     assertNotArchivable("nobody", "scan/");
   }
 
   @Test
-  void shouldRefuseAPartOfASubject() {
+  void shouldRejectAPartOfASubject() {
     assertNotArchivable("gala.P2", "scan/");
   }
 
   @Test
-  void shouldRefuseAMalformedFolder() {
+  void shouldRejectAMalformedFolder() {
     assertNotArchivable("ala", "scan/g");
   }
 

@@ -10,8 +10,8 @@ import io.seatkeeper.core.codec.ArchiveIndex;
 import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.command.ArchiveCommand.ArchiveGroup;
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.StorePaper;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.command.Command.StoreDocument;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.ArchiveContent;
@@ -42,7 +42,7 @@ final class ArchiveFileTest {
   private void assertRejected(Archive archive, byte[] file, String damage) {
     assertThat(archives.upload(archive, file))
         .as(damage)
-        .isEqualTo(new Refused(Rejection.ARCHIVE_UNREADABLE, archive.name()));
+        .isEqualTo(new Rejected(Rejection.ARCHIVE_UNREADABLE, archive.name()));
     assertThatThrownBy(() -> verify(archive, file), damage).isInstanceOf(UnreadableException.class);
   }
 
@@ -97,7 +97,7 @@ final class ArchiveFileTest {
             new ArchiveContent(archive, content.events(), content.charts(), List.of(), List.of()));
 
     assertThat(archives.upload(archive, withoutOrders))
-        .isEqualTo(new Refused(Rejection.ARCHIVE_UNREADABLE, archive.name()));
+        .isEqualTo(new Rejected(Rejection.ARCHIVE_UNREADABLE, archive.name()));
   }
 
   @Test
@@ -105,7 +105,7 @@ final class ArchiveFileTest {
     // Random bytes do not compress.
     byte[] picture = new byte[3 * Limits.GROUP_CHUNK_BYTES];
     new Random(1).nextBytes(picture);
-    shard.done(new StorePaper(WORKSPACE, "show/gala", 0, Bytes.copyOf(picture)));
+    shard.done(new StoreDocument(WORKSPACE, "show/gala", 0, Bytes.copyOf(picture)));
     Archive archive = archives.archiveDocuments("gala");
 
     archives.unarchive(archive);

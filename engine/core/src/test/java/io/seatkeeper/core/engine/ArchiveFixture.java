@@ -16,9 +16,9 @@ import io.seatkeeper.core.command.ArchiveCommand.UnarchiveChunk;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.StorePaper;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.StoreDocument;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
@@ -37,7 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The house of {@link OrderFixture} in a version that archives, with its files in memory. */
+/** The venue of {@link OrderFixture} in a version that archives, with its files in memory. */
 final class ArchiveFixture implements ArchiveDecoder.Storage {
   static final List<String> FOLDERS = List.of("scan/", "show/");
 
@@ -51,7 +51,7 @@ final class ArchiveFixture implements ArchiveDecoder.Storage {
   private long tokens = 100;
 
   ArchiveFixture() {
-    shard.done(new SwitchBehaviour(VersionedFeature.ARCHIVE.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.ARCHIVE.sinceVersion()));
   }
 
   @Override
@@ -149,8 +149,8 @@ final class ArchiveFixture implements ArchiveDecoder.Storage {
   }
 
   static Command storing(String name) {
-    return new StorePaper(
-        WORKSPACE, name, PaperCommand.ANY_REVISION, Bytes.copyOf(name.getBytes(UTF_8)));
+    return new StoreDocument(
+        WORKSPACE, name, DocumentCommand.ANY_REVISION, Bytes.copyOf(name.getBytes(UTF_8)));
   }
 
   void store(String... names) {

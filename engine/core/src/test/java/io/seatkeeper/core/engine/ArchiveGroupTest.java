@@ -14,7 +14,7 @@ import io.seatkeeper.core.command.Command.FreezeGroup;
 import io.seatkeeper.core.command.Command.RemoveChartVersion;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetSaleState;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.RoomCommand.SetRoom;
 import io.seatkeeper.core.command.SaleSchedule;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When a group can be archived, and what the engine refuses while it is. */
+/** When a group can be archived, and what the engine rejects while it is. */
 final class ArchiveGroupTest {
   private static final String NAME = "group/season";
 
@@ -98,7 +98,7 @@ final class ArchiveGroupTest {
   }
 
   @Test
-  void shouldRefuseAGroupThatChangedSinceItsHashWasTaken() {
+  void shouldRejectAGroupThatChangedSinceItsHashWasTaken() {
     Drop command = current();
     archives.sell(second, "o1", 0);
 
@@ -106,7 +106,7 @@ final class ArchiveGroupTest {
   }
 
   @Test
-  void shouldRefuseAGroupThatIsArchivedWithAnotherHash() {
+  void shouldRejectAGroupThatIsArchivedWithAnotherHash() {
     archives.archiveGroup("season");
 
     assertNotArchivable("season");
@@ -114,33 +114,33 @@ final class ArchiveGroupTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"nobody", "season.first", "", "acme/season"})
-  void shouldRefuseAGroupWithoutEvents(String group) {
+  void shouldRejectAGroupWithoutEvents(String group) {
     assertNotArchivable(group);
   }
 
   @Test
-  void shouldRefuseAGroupWithAHeldSeat() {
+  void shouldRejectAGroupWithAHeldSeat() {
     shard.done(shard.hold(1, second, 0));
 
     assertNotArchivable("season");
   }
 
   @Test
-  void shouldRefuseAGroupWithHeldPlacesInAnArea() {
+  void shouldRejectAGroupWithHeldPlacesInAnArea() {
     shard.done(shard.holdArea(1, second, 2));
 
     assertNotArchivable("season");
   }
 
   @Test
-  void shouldRefuseAGroupWithAnOpenOrder() {
+  void shouldRejectAGroupWithAnOpenOrder() {
     archives.orders.openTwoSeats(first, "o1", 1, 0, 1);
 
     assertNotArchivable("season");
   }
 
   @Test
-  void shouldRefuseAGroupWithAnUncapturedPayment() {
+  void shouldRejectAGroupWithAnUncapturedPayment() {
     archives.orders.openTwoSeats(first, "o1", 1, 0, 1);
     shard.done(OrderFixture.confirm(first, "o1"));
 
@@ -148,7 +148,7 @@ final class ArchiveGroupTest {
   }
 
   @Test
-  void shouldRefuseAGroupWithARefundDue() {
+  void shouldRejectAGroupWithARefundDue() {
     archives.sell(first, "o1", 0);
     shard.done(OrderFixture.cancel(first, "o1"));
 
@@ -156,21 +156,21 @@ final class ArchiveGroupTest {
   }
 
   @Test
-  void shouldRefuseAGroupWithADeletedEvent() {
+  void shouldRejectAGroupWithADeletedEvent() {
     shard.done(new DeleteEvent(second));
 
     assertNotArchivable("season");
   }
 
   @Test
-  void shouldRefuseAGroupThatIsMoving() {
+  void shouldRejectAGroupThatIsMoving() {
     shard.done(new FreezeGroup("season", 2, "there"));
 
     assertNotArchivable("season");
   }
 
   @Test
-  void shouldRefuseAGroupWithAFencedEvent() {
+  void shouldRejectAGroupWithAFencedEvent() {
     shard.done(EngineFixture.bookFree("o1", "bea", Selection.of(first, 0)));
     Corruption.loseOrder(requireNonNull(shard.engine.state().event(first)), 0);
     shard.apply(EngineFixture.release(first, 0));
@@ -180,7 +180,7 @@ final class ArchiveGroupTest {
   }
 
   @Test
-  void shouldRefuseAGroupWhoseSaleWillOpen() {
+  void shouldRejectAGroupWhoseSaleWillOpen() {
     int draft = archives.orders.draft("season.third");
     shard.done(new ScheduleSale(draft, new SaleSchedule(2_000_000, List.of())));
 
@@ -247,9 +247,9 @@ final class ArchiveGroupTest {
   }
 
   @Test
-  void shouldRefuseTheCommandsBeforeVersion19() {
+  void shouldRejectTheCommandsBeforeVersion19() {
     EngineFixture old = new EngineFixture();
-    old.done(new SwitchBehaviour(VersionedFeature.ARCHIVE.sinceVersion() - 1));
+    old.done(new SwitchFeatureVersion(VersionedFeature.ARCHIVE.sinceVersion() - 1));
     old.event("season.first");
     Archive archive = archives.archiveGroup("season");
 

@@ -8,7 +8,7 @@ import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.codec.OutcomeCodec;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.ApplyResult;
@@ -48,7 +48,7 @@ final class CapturedOrderTest {
 
   @Test
   void shouldPayTheOrderOnceWhateverItsReference() {
-    shard.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.CAPTURING.sinceVersion()));
 
     shard.done(captured("capture-1", 0));
     shard.done(captured("capture-1", TOTAL));
@@ -60,7 +60,7 @@ final class CapturedOrderTest {
 
   @Test
   void shouldOweARefundForACaptureAfterTheOrderEnded() {
-    shard.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.CAPTURING.sinceVersion()));
     shard.done(cancel(event, "o1"));
 
     shard.done(captured("capture-1", 0));
@@ -70,17 +70,17 @@ final class CapturedOrderTest {
 
   @Test
   void shouldKeepTheOldCaptureRuleAtAnOlderFeatureVersion() {
-    shard.done(new SwitchBehaviour(VersionedFeature.SOFT_DELETION.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.SOFT_DELETION.sinceVersion()));
 
     shard.done(captured("capture-1", 0));
 
     assertStands(OrderState.CONFIRMED, "pay-o1", TOTAL);
   }
 
-  /** The file says what the first build with behaviour version 12 wrote. */
+  /** The file says what the first build with feature version 12 wrote. */
   @Test
   void shouldWriteTheSameBytesAndHashes() {
-    shard.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.CAPTURING.sinceVersion()));
     List<String> written = new ArrayList<>();
     for (Command command : List.of(captured("capture-1", TOTAL), captured("capture-2", 0))) {
       ApplyResult applied = shard.apply(command);

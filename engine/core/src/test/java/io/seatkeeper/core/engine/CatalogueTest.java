@@ -16,7 +16,7 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Outcome.ChartChunkStored;
 import io.seatkeeper.core.outcome.Outcome.ChartStored;
@@ -123,7 +123,7 @@ class CatalogueTest {
             false,
             false));
 
-    assertNeedsDisplayingBehaviour(drawn.build());
+    assertNeedsDisplayingVersion(drawn.build());
   }
 
   @Test
@@ -135,7 +135,7 @@ class CatalogueTest {
         new VenueObject(
             "S-1", ObjectKind.SEAT, category, section, 0, 0, 0, false, 1, "", true, false));
 
-    assertNeedsDisplayingBehaviour(drawn.build());
+    assertNeedsDisplayingVersion(drawn.build());
   }
 
   @Test
@@ -163,17 +163,17 @@ class CatalogueTest {
     assertNeeds(VersionedFeature.RESTRICTED_VIEW.sinceVersion(), drawn.build());
   }
 
-  private void assertNeedsDisplayingBehaviour(Venue drawn) {
+  private void assertNeedsDisplayingVersion(Venue drawn) {
     assertNeeds(VersionedFeature.DISPLAYED_LABELS.sinceVersion(), drawn);
   }
 
-  private void assertNeeds(int behaviour, Venue drawn) {
+  private void assertNeeds(int featureVersion, Venue drawn) {
     Bytes bytes = Bytes.copyOf(VenueCodec.encode(drawn));
     StoreChartChunk chart = new StoreChartChunk(WORKSPACE, "opera", 1, 0, 1, bytes);
 
-    shard.done(new SwitchBehaviour(behaviour - 1));
+    shard.done(new SwitchFeatureVersion(featureVersion - 1));
     shard.rejected(chart, Rejection.BEHAVIOUR_TOO_OLD);
-    shard.done(new SwitchBehaviour(behaviour));
+    shard.done(new SwitchFeatureVersion(featureVersion));
 
     assertThat(shard.done(chart)).isEqualTo(new ChartStored("opera", 1));
   }
@@ -248,7 +248,7 @@ class CatalogueTest {
 
   /** Each category is searched in each section: a drawing of both would fill every replica. */
   @Test
-  void shouldRefuseAChartWithTooManyCategoriesOrSections() {
+  void shouldRejectAChartWithTooManyCategoriesOrSections() {
     VenueBuilder colourful = new VenueBuilder("Colourful");
     for (int category = 0; category <= Limits.CHART_CATEGORIES; category++) {
       colourful.category(new Category("c" + category, "", "", false));

@@ -19,7 +19,7 @@ import io.seatkeeper.core.command.Command.ChangeChart;
 import io.seatkeeper.core.command.Command.FreezeGroup;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Change.EventChanged;
@@ -42,10 +42,10 @@ class ChartChangeTest {
   private final int event = shard.event("season.show");
 
   ChartChangeTest() {
-    shard.done(new SwitchBehaviour(VersionedFeature.CHART_CHANGES.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.CHART_CHANGES.sinceVersion()));
   }
 
-  /** Stores what the API makes of a drawing; the house itself is version 1. */
+  /** Stores what the API makes of a drawing; the venue itself is version 1. */
   private void draw(RevisedVenue drawing) {
     shard.storeChart(
         "hall", IndexPreservingVenueRevision.of(shard.view(event).venue(), drawing.venue()));
@@ -56,7 +56,7 @@ class ChartChangeTest {
         .isEqualTo(new ChartChanged(event, version));
   }
 
-  private String refused(Rejection rejection) {
+  private String rejected(Rejection rejection) {
     return shard.rejected(new ChangeChart(event, 2), rejection);
   }
 
@@ -138,7 +138,7 @@ class ChartChangeTest {
     shard.done(shard.holdArea(2, event, 4));
     draw(new RevisedVenue().withoutRowA().withArea(3));
 
-    assertThat(refused(Rejection.PLACES_IN_USE)).isEqualTo("A-1, A-2, GA");
+    assertThat(rejected(Rejection.PLACES_IN_USE)).isEqualTo("A-1, A-2, GA");
 
     shard.advance(EngineFixture.HOLD_MILLIS);
     shard.done(EngineFixture.releaseBooked("order", Selection.of(event, 1)));
@@ -150,7 +150,7 @@ class ChartChangeTest {
     shard.done(shard.hold(1, event, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, BOOTH));
     draw(new RevisedVenue().withoutRowA().withoutRowB().withoutBooth());
 
-    assertThat(refused(Rejection.PLACES_IN_USE)).endsWith("B-4 and 1 more");
+    assertThat(rejected(Rejection.PLACES_IN_USE)).endsWith("B-4 and 1 more");
   }
 
   @Test
@@ -158,7 +158,7 @@ class ChartChangeTest {
     shard.done(shard.hold(1, event, TABLE));
     draw(new RevisedVenue().withChairs(6));
 
-    assertThat(refused(Rejection.PLACES_IN_USE)).isEqualTo("T");
+    assertThat(rejected(Rejection.PLACES_IN_USE)).isEqualTo("T");
   }
 
   @Test
@@ -166,7 +166,7 @@ class ChartChangeTest {
     shard.done(update(event, allotments(AREA, new ChannelCapacity("club", 8))));
     draw(new RevisedVenue().withArea(7));
 
-    assertThat(refused(Rejection.PLACES_IN_USE)).isEqualTo("GA");
+    assertThat(rejected(Rejection.PLACES_IN_USE)).isEqualTo("GA");
 
     draw(new RevisedVenue().withArea(12));
     change(3);
@@ -196,15 +196,15 @@ class ChartChangeTest {
   }
 
   @Test
-  void shouldRefuseAVersionInWhichIndexesMeanOtherPlaces() {
+  void shouldRejectAVersionInWhichIndexesMeanOtherPlaces() {
     Venue drawing = new RevisedVenue().withRowA(7).venue();
     shard.storeChart("hall", drawing);
 
-    assertThat(refused(Rejection.CHART_NOT_CONTINUED)).isEqualTo("season.show");
+    assertThat(rejected(Rejection.CHART_NOT_CONTINUED)).isEqualTo("season.show");
   }
 
   @Test
-  void shouldRefuseAChartWithoutACategoryThatHasAPrice() {
+  void shouldRejectAChartWithoutACategoryThatHasAPrice() {
     int priced = orders.priced("season.gala");
     draw(new RevisedVenue().withoutBack());
 
@@ -213,12 +213,12 @@ class ChartChangeTest {
 
   @Test
   void shouldRejectInvalidChartChanges() {
-    assertThat(refused(Rejection.CHART_UNKNOWN)).isEqualTo("hall in version 2");
+    assertThat(rejected(Rejection.CHART_UNKNOWN)).isEqualTo("hall in version 2");
     shard.rejected(new ChangeChart(event, 0), Rejection.MALFORMED_COMMAND);
     shard.rejected(new ChangeChart(event + 9, 1), Rejection.EVENT_UNKNOWN);
     assertThat(shard.apply(new ChangeChart(event, 1)).changes()).isEmpty();
     shard.done(new FreezeGroup("season", 2, "there"));
-    refused(Rejection.GROUP_FROZEN);
+    rejected(Rejection.GROUP_FROZEN);
   }
 
   @Test

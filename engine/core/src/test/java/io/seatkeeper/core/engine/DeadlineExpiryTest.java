@@ -10,7 +10,7 @@ import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Outcome.TokenEnded;
 import io.seatkeeper.core.outcome.Rejection;
 import java.util.List;
@@ -65,7 +65,7 @@ class DeadlineExpiryTest {
 
     ApplyResult applied = shard.apply(bookHeld(1, "order-1", Selection.of(event, 3)));
 
-    assertThat(applied.outcome()).isEqualTo(new Refused(Rejection.TOKEN_EXPIRED, ""));
+    assertThat(applied.outcome()).isEqualTo(new Rejected(Rejection.TOKEN_EXPIRED, ""));
     assertThat(shard.statusOf(event, 3)).isEqualTo("free");
   }
 

@@ -10,7 +10,7 @@ import io.seatkeeper.core.command.Command.BringEventBack;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.ForgetEvent;
 import io.seatkeeper.core.command.Command.SetSaleState;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.OrderState;
@@ -28,7 +28,7 @@ final class DeletionTest {
 
   @BeforeEach
   void upgrade() {
-    shard.done(new SwitchBehaviour(VersionedFeature.SOFT_DELETION.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.SOFT_DELETION.sinceVersion()));
   }
 
   private int sold(String key) {
@@ -57,7 +57,7 @@ final class DeletionTest {
   }
 
   @Test
-  void shouldRefuseToDeleteAnEventThatIsSelling() {
+  void shouldRejectDeletingAnEventThatIsSelling() {
     int event = sold("gala");
 
     assertThat(shard.rejected(new DeleteEvent(event, true), Rejection.EVENT_SELLS))

@@ -9,18 +9,18 @@ import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.codec.OutcomeCodec;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.CopyPaper;
+import io.seatkeeper.core.command.Command.CopyDocument;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.RemovePaper;
-import io.seatkeeper.core.command.Command.RenamePaper;
-import io.seatkeeper.core.command.Command.StorePaper;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.RemoveDocument;
+import io.seatkeeper.core.command.Command.RenameDocument;
+import io.seatkeeper.core.command.Command.StoreDocument;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.ApplyResult;
-import io.seatkeeper.core.outcome.Outcome.PaperRemoved;
-import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.core.outcome.Outcome.DocumentRemoved;
+import io.seatkeeper.core.outcome.Outcome.DocumentStored;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.StoredDocument;
@@ -43,12 +43,13 @@ class DocumentTest {
   private final EngineFixture shard = new EngineFixture();
 
   @BeforeEach
-  void switchBehaviour() {
-    shard.done(new SwitchBehaviour(VersionedFeature.DOCUMENTS.sinceVersion()));
+  void switchFeatureVersion() {
+    shard.done(new SwitchFeatureVersion(VersionedFeature.DOCUMENTS.sinceVersion()));
   }
 
   private long store(String name, long revision, Bytes bytes) {
-    return ((PaperStored) shard.done(new StorePaper(WORKSPACE, name, revision, bytes))).revision();
+    return ((DocumentStored) shard.done(new StoreDocument(WORKSPACE, name, revision, bytes)))
+        .revision();
   }
 
   @Test
@@ -68,23 +69,23 @@ class DocumentTest {
     long first = store(NAME, 0, FIRST);
     long second = store(NAME, first, SECOND);
 
-    shard.rejected(new StorePaper(WORKSPACE, NAME, first, FIRST), Rejection.PAPER_CHANGED);
-    shard.rejected(new StorePaper(WORKSPACE, NAME, 0, FIRST), Rejection.PAPER_CHANGED);
-    shard.rejected(new RemovePaper(WORKSPACE, NAME, first), Rejection.PAPER_CHANGED);
+    shard.rejected(new StoreDocument(WORKSPACE, NAME, first, FIRST), Rejection.PAPER_CHANGED);
+    shard.rejected(new StoreDocument(WORKSPACE, NAME, 0, FIRST), Rejection.PAPER_CHANGED);
+    shard.rejected(new RemoveDocument(WORKSPACE, NAME, first), Rejection.PAPER_CHANGED);
 
     assertThat(second).isGreaterThan(first);
-    assertThat(store(NAME, PaperCommand.ANY_REVISION, FIRST)).isGreaterThan(second);
+    assertThat(store(NAME, DocumentCommand.ANY_REVISION, FIRST)).isGreaterThan(second);
   }
 
   @Test
   void shouldDeleteARemovedDocument() {
     long revision = store(NAME, 0, FIRST);
 
-    assertThat(shard.done(new RemovePaper(WORKSPACE, NAME, revision)))
-        .isEqualTo(new PaperRemoved(NAME));
+    assertThat(shard.done(new RemoveDocument(WORKSPACE, NAME, revision)))
+        .isEqualTo(new DocumentRemoved(NAME));
 
     assertThat(shard.engine.view().document(WORKSPACE, NAME)).isNull();
-    shard.rejected(new RemovePaper(WORKSPACE, NAME, revision), Rejection.PAPER_UNKNOWN);
+    shard.rejected(new RemoveDocument(WORKSPACE, NAME, revision), Rejection.PAPER_UNKNOWN);
     assertThat(store(NAME, 0, SECOND)).as("no revision comes twice").isGreaterThan(revision);
   }
 
@@ -105,39 +106,41 @@ class DocumentTest {
     Bytes nothing = Bytes.copyOf(new byte[0]);
     Bytes tooLong = Bytes.copyOf(new byte[Limits.DOCUMENT_BYTES + 1]);
 
-    shard.rejected(new StorePaper("nobody", NAME, 0, FIRST), Rejection.WORKSPACE_UNKNOWN);
-    shard.rejected(new StorePaper(WORKSPACE, "hall", 0, FIRST), Rejection.MALFORMED_COMMAND);
-    shard.rejected(new StorePaper(WORKSPACE, NAME, 0, nothing), Rejection.MALFORMED_COMMAND);
-    shard.rejected(new StorePaper(WORKSPACE, NAME, 0, tooLong), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new StoreDocument("nobody", NAME, 0, FIRST), Rejection.WORKSPACE_UNKNOWN);
+    shard.rejected(new StoreDocument(WORKSPACE, "hall", 0, FIRST), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new StoreDocument(WORKSPACE, NAME, 0, nothing), Rejection.MALFORMED_COMMAND);
+    shard.rejected(new StoreDocument(WORKSPACE, NAME, 0, tooLong), Rejection.MALFORMED_COMMAND);
   }
 
   @Test
   void shouldLimitTheStoredBytes() {
     Bytes longest = Bytes.copyOf(new byte[Limits.DOCUMENT_BYTES]);
-    long papers = Limits.LEGACY_ALL_DOCUMENT_BYTES / Limits.DOCUMENT_BYTES;
-    // Hashing all papers after each one is quadratic: 16 GB. The sum is checked after the last.
-    for (int paper = 0; paper < papers; paper++) {
-      StorePaper store = new StorePaper(WORKSPACE, "picture/" + paper, 0, longest);
-      assertThat(shard.applyUnchecked(store).outcome()).isInstanceOf(PaperStored.class);
+    long documents = Limits.LEGACY_ALL_DOCUMENT_BYTES / Limits.DOCUMENT_BYTES;
+    // Hashing all documents after each one is quadratic: 16 GB. The sum is checked after the last.
+    for (int document = 0; document < documents; document++) {
+      StoreDocument store = new StoreDocument(WORKSPACE, "picture/" + document, 0, longest);
+      assertThat(shard.applyUnchecked(store).outcome()).isInstanceOf(DocumentStored.class);
     }
 
-    shard.rejected(new StorePaper(WORKSPACE, NAME, 0, FIRST), Rejection.TOO_MUCH_STATE);
+    shard.rejected(new StoreDocument(WORKSPACE, NAME, 0, FIRST), Rejection.TOO_MUCH_STATE);
 
-    store("picture/0", PaperCommand.ANY_REVISION, FIRST);
+    store("picture/0", DocumentCommand.ANY_REVISION, FIRST);
     store(NAME, 0, FIRST);
   }
 
   @Test
   void shouldRenameInAFullStore() {
-    shard.done(new SwitchBehaviour(VersionedFeature.DOCUMENT_RESERVE.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.DOCUMENT_RESERVE.sinceVersion()));
     Bytes longest = Bytes.copyOf(new byte[Limits.DOCUMENT_BYTES]);
-    for (int paper = 0; paper < Limits.ALL_DOCUMENT_BYTES / Limits.DOCUMENT_BYTES; paper++) {
-      StorePaper store = new StorePaper(WORKSPACE, "picture/" + paper, 0, longest);
-      assertThat(shard.applyUnchecked(store).outcome()).isInstanceOf(PaperStored.class);
+    for (int document = 0;
+        document < Limits.ALL_DOCUMENT_BYTES / Limits.DOCUMENT_BYTES;
+        document++) {
+      StoreDocument store = new StoreDocument(WORKSPACE, "picture/" + document, 0, longest);
+      assertThat(shard.applyUnchecked(store).outcome()).isInstanceOf(DocumentStored.class);
     }
-    shard.rejected(new StorePaper(WORKSPACE, NAME, 0, FIRST), Rejection.TOO_MUCH_STATE);
+    shard.rejected(new StoreDocument(WORKSPACE, NAME, 0, FIRST), Rejection.TOO_MUCH_STATE);
 
-    shard.done(new RenamePaper(WORKSPACE, "picture/0", PaperCommand.ANY_REVISION, NAME));
+    shard.done(new RenameDocument(WORKSPACE, "picture/0", DocumentCommand.ANY_REVISION, NAME));
 
     assertThat(shard.engine.view().document(WORKSPACE, "picture/0")).isNull();
     assertThat(shard.engine.view().document(WORKSPACE, NAME))
@@ -149,30 +152,31 @@ class DocumentTest {
   void shouldNotRenameBeforeVersion18() {
     long revision = store(NAME, 0, FIRST);
 
-    shard.rejected(new RenamePaper(WORKSPACE, NAME, revision, "a/b"), Rejection.BEHAVIOUR_TOO_OLD);
+    shard.rejected(
+        new RenameDocument(WORKSPACE, NAME, revision, "a/b"), Rejection.BEHAVIOUR_TOO_OLD);
   }
 
   @Test
   void shouldRejectDocumentsAtAnOlderFeatureVersion() {
     EngineFixture old = new EngineFixture();
 
-    old.rejected(new StorePaper(WORKSPACE, NAME, 0, FIRST), Rejection.BEHAVIOUR_TOO_OLD);
-    old.rejected(new RemovePaper(WORKSPACE, NAME, 0), Rejection.BEHAVIOUR_TOO_OLD);
+    old.rejected(new StoreDocument(WORKSPACE, NAME, 0, FIRST), Rejection.BEHAVIOUR_TOO_OLD);
+    old.rejected(new RemoveDocument(WORKSPACE, NAME, 0), Rejection.BEHAVIOUR_TOO_OLD);
   }
 
-  /** The file says what the first build with behaviour version 8 wrote. */
+  /** The file says what the first build with feature version 8 wrote. */
   @Test
   void shouldWriteTheSameBytesAndHashes() throws IOException {
     SeatEngine engine = new SeatEngine();
     List<String> written = new ArrayList<>();
     List<Command> commands =
         List.of(
-            new SwitchBehaviour(VersionedFeature.DOCUMENTS.sinceVersion()),
+            new SwitchFeatureVersion(VersionedFeature.DOCUMENTS.sinceVersion()),
             new CreateWorkspace("hall", Mode.LIVE, "a".repeat(64), "b".repeat(64), FIRST),
-            new StorePaper("hall", "drawing/hall", 0, FIRST),
-            new StorePaper("hall", "show/gig", PaperCommand.ANY_REVISION, SECOND),
-            new StorePaper("hall", "drawing/club", 0, SECOND),
-            new RemovePaper("hall", "drawing/club", 5));
+            new StoreDocument("hall", "drawing/hall", 0, FIRST),
+            new StoreDocument("hall", "show/gig", DocumentCommand.ANY_REVISION, SECOND),
+            new StoreDocument("hall", "drawing/club", 0, SECOND),
+            new RemoveDocument("hall", "drawing/club", 5));
     for (int index = 1; index <= commands.size(); index++) {
       Request request = Request.unkeyed(commands.get(index - 1));
       ApplyResult applied = engine.apply(index, 10L * index, 1_700_000_000_000L + index, request);
@@ -198,9 +202,9 @@ class DocumentTest {
 
   @Test
   void shouldKeepTheTimeOfACopiedDocument() {
-    CopyPaper copy = new CopyPaper(WORKSPACE, NAME, 0, FIRST, 1234);
+    CopyDocument copy = new CopyDocument(WORKSPACE, NAME, 0, FIRST, 1234);
     shard.rejected(copy, Rejection.BEHAVIOUR_TOO_OLD);
-    shard.done(new SwitchBehaviour(26));
+    shard.done(new SwitchFeatureVersion(26));
 
     shard.done(copy);
 

@@ -8,18 +8,18 @@ import io.seatkeeper.core.command.Command.ChangeChart;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetPrices;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Command.UpdateEvent;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SettingsChange;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The engine says beforehand why it would refuse a change of an event. */
+/** The engine says beforehand why it would reject a change of an event. */
 final class DryRunTest {
   private static final int UNKNOWN = 99;
 
@@ -28,8 +28,8 @@ final class DryRunTest {
   private final int event = orders.priced("gala");
 
   @Test
-  void shouldGiveTheRefusalThatTheCommandGets() {
-    shard.done(new SwitchBehaviour(VersionedFeature.newestVersion()));
+  void shouldGiveTheRejectionThatTheCommandGets() {
+    shard.done(new SwitchFeatureVersion(VersionedFeature.newestVersion()));
 
     for (Command command :
         List.of(
@@ -39,14 +39,14 @@ final class DryRunTest {
             new ChangeChart(UNKNOWN, 1),
             new DeleteEvent(UNKNOWN, true),
             new BringEventBack(UNKNOWN))) {
-      Refused refused = Objects.requireNonNull(shard.engine.precheckRejection(command));
-      shard.rejected(command, refused.rejection());
+      Rejected rejected = Objects.requireNonNull(shard.engine.precheckRejection(command));
+      shard.rejected(command, rejected.rejection());
     }
   }
 
   @Test
   void shouldChangeNothing() {
-    shard.done(new SwitchBehaviour(VersionedFeature.newestVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.newestVersion()));
     long hash = shard.engine.view().stateHash();
 
     assertThat(shard.engine.precheckRejection(new DeleteEvent(event, true))).isNull();

@@ -6,7 +6,7 @@ import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.command.Command.SetSaleEnded;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.StopSale;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.Outcome.SaleStateSet;
 import io.seatkeeper.core.outcome.Rejection;
@@ -30,8 +30,8 @@ final class EndedSaleTest {
   private final int event = shard.event("show");
 
   @BeforeEach
-  void switchBehaviour() {
-    shard.done(new SwitchBehaviour(VersionedFeature.SAFE_CHANGES.sinceVersion()));
+  void switchFeatureVersion() {
+    shard.done(new SwitchFeatureVersion(VersionedFeature.SAFE_CHANGES.sinceVersion()));
   }
 
   private void end() {

@@ -5,7 +5,7 @@ import static io.seatkeeper.core.engine.MoveFixture.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.FreezeGroup;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.RoomCommand.AddTime;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
@@ -31,8 +31,8 @@ class EndedTokenMoveTest {
 
   @BeforeEach
   void moveThereAndBack() {
-    here.done(new SwitchBehaviour(VersionedFeature.FAIR_WAITING.sinceVersion()));
-    there.done(new SwitchBehaviour(VersionedFeature.FAIR_WAITING.sinceVersion()));
+    here.done(new SwitchFeatureVersion(VersionedFeature.FAIR_WAITING.sinceVersion()));
+    there.done(new SwitchFeatureVersion(VersionedFeature.FAIR_WAITING.sinceVersion()));
     here.done(new SetRoom(event, RoomFixture.PLAN));
     here.done(new LetIn(event, lease(here)));
     there.done(EngineFixture.end(lease(there)));
@@ -57,7 +57,7 @@ class EndedTokenMoveTest {
   }
 
   @Test
-  void shouldRefuseHoldsForAsLongAsTheTombstoneLasts() {
+  void shouldRejectHoldsForAsLongAsTheTombstoneLasts() {
     here.done(new AddTime(event, 4000));
     here.advance(2 * HOUR - 1001);
 

@@ -36,17 +36,17 @@ import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Done;
 import io.seatkeeper.core.outcome.Outcome.EventCreated;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import java.util.List;
 import java.util.Objects;
 
 /**
- * An engine with a small house in it, and short words for what tests do to it. After every command
+ * An engine with a small venue in it, and short words for what tests do to it. After every command
  * the incremental hash is held against the one from scratch.
  *
- * <p>The house: row A (A-1 to A-6, index 0 to 5) in category "front", row B (B-1 to B-4, index 6 to
+ * <p>The venue: row A (A-1 to A-6, index 0 to 5) in category "front", row B (B-1 to B-4, index 6 to
  * 9) in "back", a table for four (T, 10), a booth (X, 11), an area for ten (GA, 12), and an
  * accessible seat outside all rows (W-1, 13).
  */
@@ -79,13 +79,13 @@ final class EngineFixture {
   }
 
   static Venue venue() {
-    VenueBuilder house = new VenueBuilder("House");
-    int front = house.category(new Category("front", "Front", "", false));
-    int back = house.category(new Category("back", "Back", "", false));
-    house.zone(new Zone("inside", "Inside"));
-    int stalls = house.section(new Section("Stalls", "inside", ""));
-    int floor = house.section(new Section("Floor", "", ""));
-    house.addRun(
+    VenueBuilder venueBuilder = new VenueBuilder("House");
+    int front = venueBuilder.category(new Category("front", "Front", "", false));
+    int back = venueBuilder.category(new Category("back", "Back", "", false));
+    venueBuilder.zone(new Zone("inside", "Inside"));
+    int stalls = venueBuilder.section(new Section("Stalls", "inside", ""));
+    int floor = venueBuilder.section(new Section("Floor", "", ""));
+    venueBuilder.addRun(
         List.of(
             seat("A-1", front, stalls, 30),
             seat("A-2", front, stalls, 20),
@@ -93,17 +93,17 @@ final class EngineFixture {
             seat("A-4", front, stalls, 10),
             seat("A-5", front, stalls, 20),
             seat("A-6", front, stalls, 30)));
-    house.addRun(
+    venueBuilder.addRun(
         List.of(
             seat("B-1", back, stalls, 60),
             seat("B-2", back, stalls, 50),
             seat("B-3", back, stalls, 50),
             seat("B-4", back, stalls, 60)));
-    house.object(object("T", ObjectKind.TABLE, back, floor, 4));
-    house.object(object("X", ObjectKind.BOOTH, back, floor, 1));
-    house.object(object("GA", ObjectKind.AREA, back, floor, 10));
-    house.object(new VenueObject("W-1", ObjectKind.SEAT, front, stalls, 0, 0, 5, true, 1));
-    return house.build();
+    venueBuilder.object(object("T", ObjectKind.TABLE, back, floor, 4));
+    venueBuilder.object(object("X", ObjectKind.BOOTH, back, floor, 1));
+    venueBuilder.object(object("GA", ObjectKind.AREA, back, floor, 10));
+    venueBuilder.object(new VenueObject("W-1", ObjectKind.SEAT, front, stalls, 0, 0, 5, true, 1));
+    return venueBuilder.build();
   }
 
   static VenueObject seat(String label, int category, int section, int distance) {
@@ -123,7 +123,7 @@ final class EngineFixture {
     return new StoreChartChunk(WORKSPACE, chart, 7, 0, 1, Bytes.copyOf(VenueCodec.encode(venue)));
   }
 
-  /** Creates an event on the newest version of the house. */
+  /** Creates an event on the newest version of the venue. */
   int event(String key) {
     return event(key, EventSettings.DEFAULT);
   }
@@ -236,16 +236,16 @@ final class EngineFixture {
     return (Done) outcome;
   }
 
-  /** Applies a command that must be refused without a change; returns the refusal's subject. */
+  /** Applies a command that must be rejected without a change; returns the rejection's subject. */
   String rejected(Command command, Rejection rejection) {
     long content = engine.view().contentHash();
     ApplyResult applied = apply(command);
-    assertThat(applied.outcome()).isInstanceOf(Refused.class);
-    Refused refused = (Refused) applied.outcome();
-    assertThat(refused.rejection()).as("%s", refused.explanation()).isEqualTo(rejection);
+    assertThat(applied.outcome()).isInstanceOf(Rejected.class);
+    Rejected rejected = (Rejected) applied.outcome();
+    assertThat(rejected.rejection()).as("%s", rejected.explanation()).isEqualTo(rejection);
     assertThat(applied.changes()).isEmpty();
     assertThat(engine.view().contentHash()).as("the content after a refusal").isEqualTo(content);
-    return refused.subject();
+    return rejected.subject();
   }
 
   /** Lets log time pass. */

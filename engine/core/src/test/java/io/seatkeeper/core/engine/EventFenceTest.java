@@ -13,7 +13,7 @@ import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.Corruption;
 import io.seatkeeper.core.state.EventState;
@@ -35,7 +35,7 @@ class EventFenceTest {
 
     ApplyResult applied = shard.apply(bookHeld(1, "order-1", Selection.of(broken, 1)));
 
-    assertThat(applied.outcome()).isEqualTo(new Refused(Rejection.EVENT_FENCED, "broken"));
+    assertThat(applied.outcome()).isEqualTo(new Rejected(Rejection.EVENT_FENCED, "broken"));
     assertThat(applied.changes())
         .containsExactly(
             new EventChanged(broken, 4, EventFact.FENCED, "tokens hold what the objects say"));
@@ -72,7 +72,7 @@ class EventFenceTest {
   }
 
   @Test
-  void shouldRefuseEverythingOnAFencedEventButItsDeletion() {
+  void shouldRejectEverythingOnAFencedEventButItsDeletion() {
     fence();
     Selection seat = Selection.of(broken, 3);
 

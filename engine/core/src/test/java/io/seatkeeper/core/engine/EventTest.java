@@ -17,7 +17,7 @@ import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome.EventCreated;
 import io.seatkeeper.core.outcome.Outcome.EventUpdated;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardStateSnapshot;
@@ -175,7 +175,7 @@ class EventTest {
   }
 
   @Test
-  void shouldRefuseAnEventWhenEveryNumberWasUsed() {
+  void shouldRejectAnEventWhenEveryNumberWasUsed() {
     ShardStateSnapshot last = withNextEvent(shard.engine.image(), Integer.MAX_VALUE - 1, 0);
     long hash = last.restore().computeStateHash();
     EngineFixture old =
@@ -183,10 +183,10 @@ class EventTest {
             SeatEngine.fromSnapshot(withNextEvent(last, Integer.MAX_VALUE - 1, hash)));
 
     ApplyResult numbered = old.apply(Request.unkeyed(create("last")));
-    ApplyResult refused = old.apply(Request.unkeyed(create("one-more")));
+    ApplyResult rejected = old.apply(Request.unkeyed(create("one-more")));
 
     assertThat(numbered.outcome()).isEqualTo(new EventCreated(Integer.MAX_VALUE - 1, "last"));
-    assertThat(refused.outcome()).isEqualTo(new Refused(Rejection.TOO_MUCH_STATE, "events"));
+    assertThat(rejected.outcome()).isEqualTo(new Rejected(Rejection.TOO_MUCH_STATE, "events"));
   }
 
   private static CreateEvent create(String key) {

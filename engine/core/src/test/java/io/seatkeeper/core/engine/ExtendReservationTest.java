@@ -3,7 +3,7 @@ package io.seatkeeper.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.Golden;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
@@ -29,7 +29,7 @@ final class ExtendReservationTest {
 
   @BeforeEach
   void reserve() {
-    shard.done(new SwitchBehaviour(VersionedFeature.RESERVATION_EXTENSIONS.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.RESERVATION_EXTENSIONS.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     shard.done(OrderFixture.confirm(event, "o1"));
     deadline = shard.engine.view().wallMillis() + DAY_MILLIS;
@@ -58,7 +58,7 @@ final class ExtendReservationTest {
 
   @Test
   void shouldShortenADeadlineOnlyGivenTheCurrentOne() {
-    shard.done(new SwitchBehaviour(VersionedFeature.SAFE_CHANGES.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.SAFE_CHANGES.sinceVersion()));
     shard.done(extend(3));
     shard.rejected(extend(1), Rejection.MALFORMED_COMMAND);
 
@@ -70,7 +70,7 @@ final class ExtendReservationTest {
 
   @Test
   void shouldNotMoveADeadlineIntoThePast() {
-    shard.done(new SwitchBehaviour(VersionedFeature.SAFE_CHANGES.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.SAFE_CHANGES.sinceVersion()));
 
     shard.rejected(extend(-1), Rejection.MALFORMED_COMMAND);
   }

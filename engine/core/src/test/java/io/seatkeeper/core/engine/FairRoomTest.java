@@ -6,7 +6,7 @@ import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.command.AdmissionPolicy;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.ScheduleSale;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.RoomCommand.AddTime;
 import io.seatkeeper.core.command.RoomCommand.CallMore;
 import io.seatkeeper.core.command.RoomCommand.Enter;
@@ -264,7 +264,7 @@ class FairRoomTest {
     RoomFixture before = new RoomFixture(old);
     int early = before.scheduled("gala");
     before.join(early, 1);
-    old.done(new SwitchBehaviour(13));
+    old.done(new SwitchFeatureVersion(13));
     old.advance(56_000);
 
     old.done(new ScheduleSale(early, new SaleSchedule(before.wall() + 60_000, List.of())));

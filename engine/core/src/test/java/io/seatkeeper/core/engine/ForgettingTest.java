@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.ConfigureShard;
 import io.seatkeeper.core.command.Command.ExtendToken;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
@@ -31,9 +31,9 @@ class ForgettingTest {
   private final int before = shard.engine.view().requestCount();
 
   @BeforeEach
-  void switchBehaviour() {
+  void switchFeatureVersion() {
     shard.apply(
-        Request.unkeyed(new SwitchBehaviour(VersionedFeature.CACHE_EVICTION.sinceVersion())));
+        Request.unkeyed(new SwitchFeatureVersion(VersionedFeature.CACHE_EVICTION.sinceVersion())));
   }
 
   @Test
@@ -85,7 +85,8 @@ class ForgettingTest {
     old.apply(keyed(1, old.hold(1, show, 0)));
     int remembered = old.engine.view().requestCount();
 
-    old.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.CACHE_EVICTION.sinceVersion())));
+    old.apply(
+        Request.unkeyed(new SwitchFeatureVersion(VersionedFeature.CACHE_EVICTION.sinceVersion())));
     old.apply(Request.unkeyed(new ConfigureShard(remembered, WINDOW)));
 
     assertThat(old.engine.view().pinnedRequestCount()).isEqualTo(remembered);

@@ -4,7 +4,7 @@ import static io.seatkeeper.core.engine.OrderFixture.seat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.SetPrices;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
@@ -45,7 +45,7 @@ final class FreeTicketTest {
 
   @Test
   void shouldChargeNoFeeForAFreeTicket() {
-    shard.done(new SwitchBehaviour(VersionedFeature.FREE_TICKETS.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.FREE_TICKETS.sinceVersion()));
 
     assertThat(total("o", seat(event, 0, "adult"), seat(event, 1, "child")))
         .isEqualTo(ADULT + TICKET_FEE + ORDER_FEE);
@@ -53,7 +53,7 @@ final class FreeTicketTest {
 
   @Test
   void shouldGiveFreeTicketsAwayWithoutAnyFee() {
-    shard.done(new SwitchBehaviour(VersionedFeature.FREE_TICKETS.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.FREE_TICKETS.sinceVersion()));
 
     assertThat(total("o", seat(event, 0, "child"))).isZero();
     shard.done(OrderFixture.confirmFree(event, "o"));

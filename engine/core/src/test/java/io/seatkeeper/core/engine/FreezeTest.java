@@ -36,7 +36,7 @@ class FreezeTest {
   private final int other = here.event("gala");
 
   @Test
-  void shouldRefuseEverythingInAFrozenGroupAndNothingElse() {
+  void shouldRejectEverythingInAFrozenGroupAndNothingElse() {
     here.done(here.hold(1, event, 0));
     here.done(bookFree("order-1", "", Selection.of(event, 1)));
     shards.freeze(2);

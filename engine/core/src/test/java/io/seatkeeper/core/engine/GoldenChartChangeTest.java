@@ -6,12 +6,12 @@ import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.chart.IndexPreservingVenueRevision;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Command.ChangeChart;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.GroupActivated;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -36,7 +36,7 @@ class GoldenChartChangeTest {
           EngineFixture.venue(), new RevisedVenue().withRowA(7).withoutBooth().venue());
 
   GoldenChartChangeTest() {
-    shard.done(new SwitchBehaviour(VersionedFeature.CHART_CHANGES.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.CHART_CHANGES.sinceVersion()));
     shard.done(shard.hold(1, event, 2));
     shard.storeChart("hall", renewed);
     shard.done(new ChangeChart(event, 2));
@@ -61,7 +61,7 @@ class GoldenChartChangeTest {
   @Test
   void shouldMoveWithItsChart() {
     EngineFixture there = shards.target;
-    there.done(new SwitchBehaviour(VersionedFeature.CHART_CHANGES.sinceVersion()));
+    there.done(new SwitchFeatureVersion(VersionedFeature.CHART_CHANGES.sinceVersion()));
     shards.freeze(2);
     Request arrival = Request.unkeyed(MoveFixture.whole(2, shards.export(2)));
     Outcome early = there.apply(arrival).outcome();
@@ -69,7 +69,7 @@ class GoldenChartChangeTest {
 
     Outcome outcome = there.apply(arrival).outcome();
 
-    assertThat(early).isEqualTo(new Refused(Rejection.CHART_UNKNOWN, "hall in version 2"));
+    assertThat(early).isEqualTo(new Rejected(Rejection.CHART_UNKNOWN, "hall in version 2"));
     assertThat(outcome).isEqualTo(new GroupActivated(MoveFixture.GROUP, 2));
     assertThat(there.view(event).token(NEW_SEAT)).isEqualTo(1);
     assertThat(there.view(event).chartVersion()).isEqualTo(2);

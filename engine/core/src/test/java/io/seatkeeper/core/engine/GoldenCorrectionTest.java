@@ -6,7 +6,7 @@ import static io.seatkeeper.core.engine.OrderFixture.seat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.Golden;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
@@ -30,7 +30,7 @@ class GoldenCorrectionTest {
     OrderFixture orders = new OrderFixture();
     EngineFixture shard = orders.shard;
     int event = orders.priced("show");
-    shard.done(new SwitchBehaviour(VersionedFeature.CORRECTING.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.CORRECTING.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     shard.done(confirm(event, "o1"));
     shard.done(paid(event, "o1"));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.command.Command.DeleteEvent;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -23,7 +23,7 @@ class GoldenDeletionTest {
   @Test
   void shouldWriteAndRestoreTheGoldenSnapshot() throws IOException {
     EngineFixture shard = new EngineFixture();
-    shard.done(new SwitchBehaviour(VersionedFeature.SOFT_DELETION.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.SOFT_DELETION.sinceVersion()));
     int event = shard.event("show");
     shard.done(new DeleteEvent(event));
     int next = shard.event("show");

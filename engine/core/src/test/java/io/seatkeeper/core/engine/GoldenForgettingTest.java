@@ -21,7 +21,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
- * A sale with a full request log as the first build with behaviour version 6 logged it, with the
+ * A sale with a full request log as the first build with feature version 6 logged it, with the
  * snapshot and the group that it left.
  *
  * <p>A line of the log has index, log time, the state hash after it; the bytes of request and
@@ -38,7 +38,7 @@ class GoldenForgettingTest {
 
   @Test
   void shouldEvictOutcomesAsRecorded() throws IOException {
-    step(new Command.SwitchBehaviour(6));
+    step(new Command.SwitchFeatureVersion(6));
     step(new Command.ConfigureShard(shard.engine.view().requestCount() + 7, 50_000));
     for (int seat = 0; seat < 6; seat++) {
       step(shard.hold(1 + seat, event, seat));

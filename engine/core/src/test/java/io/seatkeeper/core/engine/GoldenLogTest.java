@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A log, a venue and a snapshot of the first build: whatever later builds do, they read them as
- * that build did and end at its state hash. What is to be otherwise needs a new behaviour version.
+ * that build did and end at its state hash. What is to be otherwise needs a new feature version.
  *
  * <p>A line of the log has index, both times, and the state hash after it; the bytes of request,
  * outcome and changes; and the command for people.

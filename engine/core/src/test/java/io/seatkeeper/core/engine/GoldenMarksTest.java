@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.command.Caller;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
@@ -33,7 +33,7 @@ class GoldenMarksTest {
     OrderFixture orders = new OrderFixture();
     EngineFixture shard = orders.shard;
     int event = orders.priced("show");
-    shard.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
     OrderCode code = new OrderCode("friends", 5, 10, 0, List.of());
     long payBy = shard.now + OrderFixture.PAY_MILLIS;
     shard.done(shard.hold(1, event, 0));

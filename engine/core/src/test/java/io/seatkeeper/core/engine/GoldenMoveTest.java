@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * A move between two shards as the first build with behaviour version 2 logged it, what it
- * exported, and the snapshot of the shard the group came from, at the freeze.
+ * A move between two shards as the first build with feature version 2 logged it, what it exported,
+ * and the snapshot of the shard the group came from, at the freeze.
  *
  * <p>A line of the log has the shard (1 or 2), index, log time, the state hash after it, the bytes
  * of request, outcome and changes; and the command for people.
@@ -55,7 +55,7 @@ class GoldenMoveTest {
   @Test
   void shouldMoveAsRecorded() throws IOException {
     int index = 0;
-    step(1, ++index, 0, new Command.SwitchBehaviour(2));
+    step(1, ++index, 0, new Command.SwitchFeatureVersion(2));
     for (GoldenSale.Step step : GoldenSale.steps()) {
       if (!(step.request().command() instanceof Command.Checkpoint)) {
         step(1, ++index, step.logMillis(), step.request());
@@ -66,7 +66,7 @@ class GoldenMoveTest {
     for (GoldenSale.Step step : GoldenSale.steps().subList(0, 6)) {
       step(2, ++index, step.logMillis(), step.request());
     }
-    step(2, ++index, 1000, new Command.SwitchBehaviour(2));
+    step(2, ++index, 1000, new Command.SwitchFeatureVersion(2));
     step(2, ++index, 1000, new Command.NumberEvents(1000, 1999));
     step(1, ++index, now + 7, new Command.PlaceGroup("season", "s1"));
     step(1, ++index, now + 8, new Command.BeginMove("season", "s2"));

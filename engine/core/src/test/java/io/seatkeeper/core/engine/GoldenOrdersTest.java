@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * A sale with prices and orders as the first build with behaviour version 3 logged it, the snapshot
+ * A sale with prices and orders as the first build with feature version 3 logged it, the snapshot
  * in its middle, and what it exported then.
  *
  * <p>A line of the log has index, log time, the state hash after it; the bytes of request, outcome
@@ -88,7 +88,7 @@ class GoldenOrdersTest {
     keyed(
         new Command.StoreChartChunk(
             "acme", "hall", 7, 0, 1, Bytes.copyOf(Golden.bytes("hall.txt"))));
-    keyed(new Command.SwitchBehaviour(3));
+    keyed(new Command.SwitchFeatureVersion(3));
     keyed(
         new Command.CreateEvent(
             "acme", "season.gala", "Gala", "hall", 0, EventSettings.DEFAULT, false));

@@ -168,7 +168,7 @@ public final class GoldenSale {
     keyed(status("lost", List.of(), List.of(), of(GALA, BOOTH), of(MATINEE, 3)));
     keyed(new Command.EndToken(lease(50)));
     keyed(new Command.EndToken(lease(30)));
-    unkeyed(new Command.SwitchBehaviour(1));
+    unkeyed(new Command.SwitchFeatureVersion(1));
     Step held = steps.get(18);
     step(held.request());
     step(new Request(new Command.Tick(), held.request().key()));

@@ -67,7 +67,7 @@ class HoldBestAvailableTest {
   }
 
   @Test
-  void shouldRefuseFiltersThatDoNotExist() {
+  void shouldRejectFiltersThatDoNotExist() {
     assertThat(shard.rejected(best(event, 1, List.of("front", "gold")), Rejection.CATEGORY_UNKNOWN))
         .isEqualTo("gold");
     assertThat(shard.rejected(in("Attic", null), Rejection.SECTION_UNKNOWN)).isEqualTo("Attic");
@@ -76,7 +76,7 @@ class HoldBestAvailableTest {
   }
 
   @Test
-  void shouldRefuseImpossibleCounts() {
+  void shouldRejectImpossibleCounts() {
     shard.rejected(best(event, 0), Rejection.MALFORMED_COMMAND);
     shard.rejected(best(event, 51), Rejection.MALFORMED_COMMAND);
     assertThat(shard.rejected(best(event, 50), Rejection.NO_BEST_AVAILABLE)).isEqualTo("50");

@@ -12,7 +12,7 @@ import io.seatkeeper.core.command.Command.AddKey;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Command.RevokeKey;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.ApplyResult;
@@ -36,13 +36,13 @@ class KeyTest {
 
   private final EngineFixture shard = new EngineFixture();
 
-  private void switchBehaviour() {
-    shard.done(new SwitchBehaviour(VersionedFeature.KEYS.sinceVersion()));
+  private void switchFeatureVersion() {
+    shard.done(new SwitchFeatureVersion(VersionedFeature.KEYS.sinceVersion()));
   }
 
   @Test
   void shouldAddKeysToTheWorkspacesInitialOnes() {
-    switchBehaviour();
+    switchFeatureVersion();
 
     assertThat(shard.done(new AddKey(WORKSPACE, "shop", true, HASH)))
         .isEqualTo(new KeyAdded("shop"));
@@ -53,7 +53,7 @@ class KeyTest {
 
   @Test
   void shouldStoreTheRoleOfAKey() throws IOException {
-    shard.done(new SwitchBehaviour(VersionedFeature.ROLES.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.ROLES.sinceVersion()));
     shard.done(new AddKey(WORKSPACE, "till-2", true, HASH, KeyRole.BOX_OFFICE));
 
     assertThat(keys().getLast().role()).isEqualTo(KeyRole.BOX_OFFICE);
@@ -65,7 +65,7 @@ class KeyTest {
 
   @Test
   void shouldRejectKeyRolesAtAnOlderFeatureVersion() {
-    switchBehaviour();
+    switchFeatureVersion();
 
     shard.rejected(
         new AddKey(WORKSPACE, "till-2", true, HASH, KeyRole.BOX_OFFICE),
@@ -74,7 +74,7 @@ class KeyTest {
 
   @Test
   void shouldRevokeKeys() {
-    switchBehaviour();
+    switchFeatureVersion();
     shard.done(new AddKey(WORKSPACE, "shop", true, HASH));
 
     assertThat(shard.done(new RevokeKey(WORKSPACE, "secret"))).isEqualTo(new KeyRevoked("secret"));
@@ -85,7 +85,7 @@ class KeyTest {
 
   @Test
   void shouldKeepTheLastSecretKey() {
-    switchBehaviour();
+    switchFeatureVersion();
     shard.done(new RevokeKey(WORKSPACE, "public"));
 
     shard.rejected(new RevokeKey(WORKSPACE, "secret"), Rejection.LAST_SECRET_KEY);
@@ -93,7 +93,7 @@ class KeyTest {
 
   @Test
   void shouldRejectInvalidKeys() {
-    switchBehaviour();
+    switchFeatureVersion();
 
     shard.rejected(new AddKey("nobody", "shop", true, HASH), Rejection.WORKSPACE_UNKNOWN);
     shard.rejected(new AddKey(WORKSPACE, "Shop", true, HASH), Rejection.KEY_NAME_NOT_POSSIBLE);
@@ -105,7 +105,7 @@ class KeyTest {
 
   @Test
   void shouldLimitTheNumberOfKeys() {
-    switchBehaviour();
+    switchFeatureVersion();
     for (int key = 2; key < Limits.KEYS; key++) {
       shard.done(new AddKey(WORKSPACE, "key-" + key, false, "%064x".formatted(key)));
     }
@@ -119,7 +119,7 @@ class KeyTest {
     shard.rejected(new RevokeKey(WORKSPACE, "public"), Rejection.BEHAVIOUR_TOO_OLD);
   }
 
-  /** The file says what the first build with behaviour version 4 wrote. */
+  /** The file says what the first build with feature version 4 wrote. */
   @Test
   void shouldWriteTheSameBytesAndHashes() throws IOException {
     SeatEngine engine = new SeatEngine();
@@ -127,7 +127,7 @@ class KeyTest {
     Bytes tokenSecret = Bytes.copyOf(new byte[] {1, 2, 3});
     List<Command> commands =
         List.of(
-            new SwitchBehaviour(VersionedFeature.KEYS.sinceVersion()),
+            new SwitchFeatureVersion(VersionedFeature.KEYS.sinceVersion()),
             new CreateWorkspace("hall", Mode.LIVE, "a".repeat(64), "b".repeat(64), tokenSecret),
             new AddKey("hall", "shop", true, HASH),
             new AddKey("hall", "door", false, "c".repeat(64)),

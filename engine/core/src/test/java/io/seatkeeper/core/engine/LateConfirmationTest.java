@@ -39,7 +39,7 @@ class LateConfirmationTest {
 
   @BeforeEach
   void switchVersion() {
-    shard.done(new Command.SwitchBehaviour(VersionedFeature.PAYMENT_ATTEMPTS.sinceVersion()));
+    shard.done(new Command.SwitchFeatureVersion(VersionedFeature.PAYMENT_ATTEMPTS.sinceVersion()));
   }
 
   private static Command attempt(int ofEvent) {

@@ -6,7 +6,7 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.ActivateGroupChunk;
 import io.seatkeeper.core.command.Command.ForgetGroup;
 import io.seatkeeper.core.command.Command.FreezeGroup;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.GroupActivated;
@@ -28,7 +28,8 @@ final class MoveFixture {
     target.now = 5_000_000;
     target.keys = 1_000_000;
     for (EngineFixture shard : List.of(source, target)) {
-      shard.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.MOVING.sinceVersion())));
+      shard.apply(
+          Request.unkeyed(new SwitchFeatureVersion(VersionedFeature.MOVING.sinceVersion())));
     }
   }
 

@@ -313,7 +313,7 @@ class MoveTest {
     shards.freeze(2);
     byte[] bytes = shards.export(2);
     EngineFixture empty = new EngineFixture(new SeatEngine());
-    empty.done(new Command.SwitchBehaviour(VersionedFeature.MOVING.sinceVersion()));
+    empty.done(new Command.SwitchFeatureVersion(VersionedFeature.MOVING.sinceVersion()));
     EngineFixture other = new MoveFixture().target;
     here.done(new UnfreezeGroup(GROUP, 2));
     here.storeChart("hall", GoldenSale.hall());
@@ -356,7 +356,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldRefuseDamagedBytes() {
+  void shouldRejectDamagedBytes() {
     here.done(here.hold(1, event, 0));
     shards.freeze(2);
     byte[] bytes = shards.export(2);

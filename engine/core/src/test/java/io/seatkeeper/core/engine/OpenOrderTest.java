@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Opening orders, and what lengthens a token's life: what is named, what is repeated, how far. */
 class OpenOrderTest {
-  private static final long LONGEST = EventSettings.DEFAULT.maxHoldMillis();
+  private static final long MAX_HOLD_MILLIS = EventSettings.DEFAULT.maxHoldMillis();
 
   private final OrderFixture orders = new OrderFixture();
   private final EngineFixture shard = orders.shard;
@@ -83,7 +83,7 @@ class OpenOrderTest {
   }
 
   @Test
-  void shouldRefuseAReopeningByAnotherTokenOrUnderAnotherId() {
+  void shouldRejectAReopeningByAnotherTokenOrUnderAnotherId() {
     shard.done(shard.hold(1, event, 0));
     shard.done(shard.hold(2, event, 1));
     shard.done(order("o1", 1, "i"));
@@ -159,8 +159,8 @@ class OpenOrderTest {
     shard.done(shard.hold(1, event, 0));
     OpenOrder usual = order("o", 1, "");
 
-    shard.rejected(until(usual, shard.now + LONGEST + 1), Rejection.TOKEN_LEASE_TOO_LONG);
-    shard.done(until(usual, shard.now + LONGEST));
+    shard.rejected(until(usual, shard.now + MAX_HOLD_MILLIS + 1), Rejection.TOKEN_LEASE_TOO_LONG);
+    shard.done(until(usual, shard.now + MAX_HOLD_MILLIS));
   }
 
   private static OpenOrder until(OpenOrder order, long payByLogMillis) {
@@ -184,7 +184,8 @@ class OpenOrderTest {
     long life = EventSettings.DEFAULT.maxExtendedMillis();
 
     assertThat(shard.done(new ExtendToken(1, deadline))).isEqualTo(new TokenExtended(1, deadline));
-    shard.rejected(new ExtendToken(1, shard.now + LONGEST + 1), Rejection.TOKEN_LEASE_TOO_LONG);
+    shard.rejected(
+        new ExtendToken(1, shard.now + MAX_HOLD_MILLIS + 1), Rejection.TOKEN_LEASE_TOO_LONG);
     shard.rejected(new ExtendToken(1, deadline + life + 1), Rejection.TOKEN_LIFE_USED_UP);
     assertThat(shard.done(new ExtendToken(1, deadline + life)))
         .isEqualTo(new TokenExtended(1, deadline + life));

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.DeleteEvent;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
@@ -20,7 +20,7 @@ import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.order.PromoCodeUsage;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -37,8 +37,8 @@ final class OrderCodeTest {
   private final int event = orders.priced("season.first");
 
   @BeforeEach
-  void switchBehaviour() {
-    shard.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
+  void switchFeatureVersion() {
+    shard.done(new SwitchFeatureVersion(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
   }
 
   private Command open(String order, long token, OrderCode code, OrderItem... items) {
@@ -66,7 +66,7 @@ final class OrderCodeTest {
 
   @Test
   void shouldLeaveAllFeesOutAtACounter() {
-    shard.done(new SwitchBehaviour(VersionedFeature.FEE_WAIVERS.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.FEE_WAIVERS.sinceVersion()));
     shard.done(withoutFees(TENTH));
 
     OrderView order = orders.order(event, "o1");
@@ -77,10 +77,10 @@ final class OrderCodeTest {
 
   @Test
   void shouldLeaveNoFeesOutBeforeItsVersion() {
-    shard.done(new SwitchBehaviour(VersionedFeature.FEE_WAIVERS.sinceVersion() - 1));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.FEE_WAIVERS.sinceVersion() - 1));
 
     assertThat(shard.apply(withoutFees(OrderCode.NONE)).outcome())
-        .isEqualTo(new Refused(Rejection.BEHAVIOUR_TOO_OLD, "13"));
+        .isEqualTo(new Rejected(Rejection.BEHAVIOUR_TOO_OLD, "13"));
   }
 
   @Test
@@ -97,7 +97,7 @@ final class OrderCodeTest {
 
   @Test
   void shouldReduceTheDiscountWhenPlacesAreReturned() {
-    shard.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.CAPTURING.sinceVersion()));
     opened("o1", 1, TENTH, 0, 1);
     shard.done(confirm(event, "o1"));
     shard.done(paid(event, "o1"));
@@ -112,7 +112,7 @@ final class OrderCodeTest {
 
   @Test
   void shouldKeepTheDiscountForAnotherPlaceAtTheSamePrice() {
-    shard.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.CAPTURING.sinceVersion()));
     opened("o1", 1, TENTH, 0, 1);
     shard.done(confirm(event, "o1"));
     shard.done(paid(event, "o1"));
@@ -166,7 +166,7 @@ final class OrderCodeTest {
   }
 
   @Test
-  void shouldRefuseACodeThatIsUsedUpUntilAnOrderEnds() {
+  void shouldRejectACodeThatIsUsedUpUntilAnOrderEnds() {
     opened("o1", 1, limited(2), 0);
     opened("o2", 2, limited(2), 1);
     shard.done(confirm(event, "o2"));

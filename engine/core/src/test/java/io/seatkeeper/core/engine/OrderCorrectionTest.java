@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.DeleteEvent;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
@@ -40,7 +40,7 @@ final class OrderCorrectionTest {
 
   @BeforeEach
   void sell() {
-    shard.done(new SwitchBehaviour(VersionedFeature.CORRECTING.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.CORRECTING.sinceVersion()));
     sell("o1", 1, 0, 1);
   }
 
@@ -289,7 +289,7 @@ final class OrderCorrectionTest {
   }
 
   @Test
-  void shouldRefuseAnOrderThatIsNotPaid() {
+  void shouldRejectAnOrderThatIsNotPaid() {
     orders.openTwoSeats(event, "o3", 3, 2, 3);
     Command back = new CorrectOrder(event, "o3", 0, List.of(seat(event, 2, "")), List.of(), 0, 0);
 

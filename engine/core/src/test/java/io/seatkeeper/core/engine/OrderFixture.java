@@ -8,7 +8,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.SetPrices;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
@@ -29,7 +29,7 @@ import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import java.util.Objects;
 
-/** The house of {@link EngineFixture} with prices, and short words for orders in it. */
+/** The venue of {@link EngineFixture} with prices, and short words for orders in it. */
 final class OrderFixture {
   static final long PAY_MILLIS = 30_000;
   static final String CODE = "c0".repeat(32);
@@ -49,7 +49,7 @@ final class OrderFixture {
 
   OrderFixture() {
     this(new EngineFixture());
-    shard.done(new SwitchBehaviour(VersionedFeature.SELLING.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.SELLING.sinceVersion()));
   }
 
   OrderFixture(EngineFixture fixture) {

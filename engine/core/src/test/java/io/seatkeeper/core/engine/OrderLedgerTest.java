@@ -11,7 +11,7 @@ import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.codec.OutcomeCodec;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.DeleteEvent;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.Request;
@@ -40,7 +40,7 @@ final class OrderLedgerTest {
 
   @BeforeEach
   void sell() {
-    shard.done(new SwitchBehaviour(VersionedFeature.ORDER_LEDGERS.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.ORDER_LEDGERS.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     shard.done(confirm(event, "o1"));
     shard.done(paid(event, "o1"));
@@ -126,7 +126,7 @@ final class OrderLedgerTest {
     assertThat(restored.view().order(event, "o1")).isEqualTo(orders.order(event, "o1"));
   }
 
-  /** The file says what the first build with behaviour version 5 wrote. */
+  /** The file says what the first build with feature version 5 wrote. */
   @Test
   void shouldWriteTheSameBytesAndHashes() throws IOException {
     List<String> written = new ArrayList<>();

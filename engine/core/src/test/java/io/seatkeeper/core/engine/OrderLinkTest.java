@@ -2,7 +2,7 @@ package io.seatkeeper.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
 import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.outcome.Rejection;
@@ -18,7 +18,7 @@ final class OrderLinkTest {
 
   @BeforeEach
   void book() {
-    shard.done(new SwitchBehaviour(VersionedFeature.ORDER_REISSUES.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.ORDER_REISSUES.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     shard.done(OrderFixture.confirm(event, "o1"));
   }

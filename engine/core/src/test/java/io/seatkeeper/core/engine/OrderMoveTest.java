@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.ForgetGroup;
 import io.seatkeeper.core.command.Command.ScheduleSale;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Command.UnfreezeGroup;
 import io.seatkeeper.core.command.Request;
@@ -34,7 +34,7 @@ class OrderMoveTest {
   void sellWithOrders() {
     for (OrderFixture side : List.of(here, there)) {
       side.shard.apply(
-          Request.unkeyed(new SwitchBehaviour(VersionedFeature.SELLING.sinceVersion())));
+          Request.unkeyed(new SwitchFeatureVersion(VersionedFeature.SELLING.sinceVersion())));
     }
   }
 
@@ -115,7 +115,7 @@ class OrderMoveTest {
     MoveFixture old = new MoveFixture();
     OrderFixture newer = new OrderFixture(old.source);
     newer.shard.apply(
-        Request.unkeyed(new SwitchBehaviour(VersionedFeature.SELLING.sinceVersion())));
+        Request.unkeyed(new SwitchFeatureVersion(VersionedFeature.SELLING.sinceVersion())));
     int event = newer.priced("season.gala");
     newer.openTwoSeats(event, "open", 1, 0, 1);
     old.freeze(2);

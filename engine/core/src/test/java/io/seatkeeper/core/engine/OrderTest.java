@@ -92,7 +92,7 @@ class OrderTest {
   }
 
   @Test
-  void shouldRefuseAnotherPaymentForAnOrderThatHasOne() {
+  void shouldRejectAnotherPaymentForAnOrderThatHasOne() {
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     shard.done(confirm(event, "o1"));
 
@@ -240,7 +240,7 @@ class OrderTest {
   }
 
   @Test
-  void shouldRefuseAReferenceThatHasBooked() {
+  void shouldRejectAReferenceThatHasBooked() {
     shard.done(EngineFixture.bookFree("o1", "", Selection.of(event, 2)));
     shard.done(shard.hold(1, event, 0));
 

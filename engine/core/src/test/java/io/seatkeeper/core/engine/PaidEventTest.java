@@ -7,7 +7,7 @@ import static io.seatkeeper.core.engine.OrderFixture.refunded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.DeleteEvent;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.version.VersionedFeature;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +30,7 @@ final class PaidEventTest {
   }
 
   private void upgrade() {
-    shard.done(new SwitchBehaviour(VersionedFeature.ORDER_LEDGERS.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.ORDER_LEDGERS.sinceVersion()));
   }
 
   @Test

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.ChangePlaces;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.ObjectStatusStep;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Outcome;
@@ -37,7 +37,7 @@ final class PlaceStepsTest {
   }
 
   private Command steps(ObjectStatusStep... steps) {
-    shard.done(new SwitchBehaviour(VersionedFeature.STATUS_BATCHES.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.STATUS_BATCHES.sinceVersion()));
     return new ChangePlaces(List.of(steps));
   }
 

@@ -6,7 +6,7 @@ import io.seatkeeper.core.command.Command.AbandonMove;
 import io.seatkeeper.core.command.Command.BeginMove;
 import io.seatkeeper.core.command.Command.FinishMove;
 import io.seatkeeper.core.command.Command.PlaceGroup;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Command.UpdatePlacement;
 import io.seatkeeper.core.outcome.Outcome.GroupPlaced;
 import io.seatkeeper.core.outcome.Outcome.MoveAbandoned;
@@ -91,7 +91,7 @@ class PlacementTest {
   @Test
   void shouldAdoptOnlyALaterMoveOfAnotherCatalogue() {
     main.rejected(new UpdatePlacement("season", "cell-1", 5), Rejection.BEHAVIOUR_TOO_OLD);
-    main.done(new SwitchBehaviour(26));
+    main.done(new SwitchFeatureVersion(26));
     main.rejected(new UpdatePlacement("season", "cell-1", 0), Rejection.MALFORMED_COMMAND);
     main.done(new UpdatePlacement("season", "cell-1", 5));
 

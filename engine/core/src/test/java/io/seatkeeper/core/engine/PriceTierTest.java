@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.SetPrices;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
@@ -37,8 +37,8 @@ final class PriceTierTest {
   private final int event = shard.event("gig");
 
   @BeforeEach
-  void switchBehaviour() {
-    shard.done(new SwitchBehaviour(VersionedFeature.PRICE_TIERS.sinceVersion()));
+  void switchFeatureVersion() {
+    shard.done(new SwitchFeatureVersion(VersionedFeature.PRICE_TIERS.sinceVersion()));
     shard.done(tiers(TWO, AFTER_EARLY));
   }
 

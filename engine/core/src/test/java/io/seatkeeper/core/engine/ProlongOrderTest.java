@@ -6,7 +6,7 @@ import static io.seatkeeper.core.engine.OrderFixture.fail;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.outcome.OrderState;
@@ -28,7 +28,7 @@ final class ProlongOrderTest {
 
   @BeforeEach
   void open() {
-    shard.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     payBy = shard.now + PAY_MILLIS + MORE_MILLIS;
   }
@@ -69,7 +69,7 @@ final class ProlongOrderTest {
   }
 
   @Test
-  void shouldRefuseATimeThatIsNotLater() {
+  void shouldRejectATimeThatIsNotLater() {
     shard.rejected(until(shard.now + PAY_MILLIS), Rejection.MALFORMED_COMMAND);
   }
 
@@ -82,7 +82,7 @@ final class ProlongOrderTest {
   }
 
   @Test
-  void shouldRefuseAnOrderThatIsNotOpen() {
+  void shouldRejectAnOrderThatIsNotOpen() {
     orders.openTwoSeats(event, "o2", 2, 2, 3);
     shard.done(confirm(event, "o1"));
     shard.done(fail(event, "o2"));

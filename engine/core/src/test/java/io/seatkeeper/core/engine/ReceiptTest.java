@@ -8,7 +8,7 @@ import static io.seatkeeper.core.engine.OrderFixture.refunded;
 import static io.seatkeeper.core.engine.OrderFixture.seat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -20,8 +20,8 @@ final class ReceiptTest {
   private final EngineFixture fixture = orders.shard;
   private final int event = orders.priced("season.first");
 
-  private void switchBehaviour() {
-    fixture.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
+  private void switchFeatureVersion() {
+    fixture.done(new SwitchFeatureVersion(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
   }
 
   private void sell(OrderFixture seller, String order, long token, int seat) {
@@ -36,7 +36,7 @@ final class ReceiptTest {
 
   @Test
   void shouldCountFromOneWithoutGaps() {
-    switchBehaviour();
+    switchFeatureVersion();
     orders.openTwoSeats(event, "late", 1, 0);
     fixture.done(confirm(event, "late"));
     orders.openTwoSeats(event, "lost", 2, 1);
@@ -53,7 +53,7 @@ final class ReceiptTest {
 
   @Test
   void shouldGiveNoNumberTwice() {
-    switchBehaviour();
+    switchFeatureVersion();
     sell(orders, "o1", 1, 0);
     fixture.done(cancel(event, "o1"));
     fixture.done(refunded(event, "o1"));
@@ -68,7 +68,7 @@ final class ReceiptTest {
 
   @Test
   void shouldCountInTheFirstEventOfAnOrder() {
-    switchBehaviour();
+    switchFeatureVersion();
     int second = orders.priced("season.second");
     sell(orders, "o1", 1, 0);
     fixture.done(fixture.hold(2, event, 1));
@@ -85,7 +85,7 @@ final class ReceiptTest {
   @Test
   void shouldGiveNoNumberToFreeOrPreviouslyPaidOrders() {
     sell(orders, "old", 1, 0);
-    switchBehaviour();
+    switchFeatureVersion();
     int free = fixture.event("free");
     fixture.done(fixture.hold(2, free, 0));
     fixture.done(orders.open(free, "f1", 2));
@@ -104,17 +104,19 @@ final class ReceiptTest {
     OrderFixture here = new OrderFixture(move.source);
     OrderFixture there = new OrderFixture(move.target);
     here.shard.apply(
-        Request.unkeyed(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion())));
+        Request.unkeyed(
+            new SwitchFeatureVersion(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion())));
     assertThat(here.priced("season.gala")).isEqualTo(event);
     sell(here, "o1", 1, 0);
     there.shard.apply(
-        Request.unkeyed(new SwitchBehaviour(VersionedFeature.CORRECTING.sinceVersion())));
+        Request.unkeyed(new SwitchFeatureVersion(VersionedFeature.CORRECTING.sinceVersion())));
     move.freeze(2);
     assertThat(
             move.target.rejected(MoveFixture.whole(2, move.export(2)), Rejection.BEHAVIOUR_TOO_OLD))
         .isEqualTo("10");
     there.shard.apply(
-        Request.unkeyed(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion())));
+        Request.unkeyed(
+            new SwitchFeatureVersion(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion())));
     there.shard.apply(Request.unkeyed(MoveFixture.whole(2, move.export(2))));
 
     sell(there, "o2", 2, 1);

@@ -7,7 +7,7 @@ import static io.seatkeeper.core.engine.OrderFixture.seat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
@@ -30,7 +30,7 @@ final class RefundFailureTest {
 
   @BeforeEach
   void sell() {
-    shard.done(new SwitchBehaviour(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.ORDER_ANNOTATIONS.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     shard.done(confirm(event, "o1"));
     shard.done(paid(event, "o1"));
@@ -150,7 +150,7 @@ final class RefundFailureTest {
   }
 
   @Test
-  void shouldRefuseARefundThatTheOrderCannotHaveHad() {
+  void shouldRejectARefundThatTheOrderCannotHaveHad() {
     shard.rejected(cameBack("r1"), Rejection.REFUND_NOT_DUE);
     shard.rejected(cameBack(""), Rejection.MALFORMED_COMMAND);
   }

@@ -92,7 +92,7 @@ final class RemoveChartVersionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {-1, 0, 2})
-  void shouldRefuseAnUnknownVersion(int version) {
+  void shouldRejectAnUnknownVersion(int version) {
     shard.rejected(new RemoveChartVersion(WORKSPACE, "hall", version), Rejection.CHART_UNKNOWN);
   }
 }

@@ -20,7 +20,7 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.SettingsChange;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Outcome.Ticked;
 import io.seatkeeper.core.outcome.Rejection;
 import java.util.List;
@@ -50,18 +50,18 @@ class RequestLogTest {
   }
 
   @Test
-  void shouldRefuseAnotherRequestUnderAUsedKey() {
+  void shouldRejectAnotherRequestUnderAUsedKey() {
     shard.apply(new Request(shard.hold(1, event, 0), key(1, 5)));
 
     ApplyResult reused = shard.apply(new Request(shard.hold(1, event, 1), key(1, 6)));
 
-    assertThat(reused.outcome()).isEqualTo(new Refused(Rejection.REQUEST_KEY_REUSED, ""));
+    assertThat(reused.outcome()).isEqualTo(new Rejected(Rejection.REQUEST_KEY_REUSED, ""));
     assertThat(reused.repeated()).isFalse();
     assertThat(shard.statusOf(event, 1)).isEqualTo("free");
   }
 
   @Test
-  void shouldNotRememberARefusal() {
+  void shouldNotRememberARejection() {
     shard.done(shard.hold(2, event, 0));
     Request request = new Request(shard.hold(1, event, 0), key(1, 5));
     shard.apply(request);
@@ -85,7 +85,7 @@ class RequestLogTest {
   }
 
   @Test
-  void shouldRefuseEveryKindOfChangeWhenFull() {
+  void shouldRejectEveryKindOfChangeWhenFull() {
     shard.done(shard.hold(9, event, 5));
     fill();
     String hash = "0".repeat(64);

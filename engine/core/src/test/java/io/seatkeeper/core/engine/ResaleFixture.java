@@ -1,6 +1,6 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Selection;
@@ -31,7 +31,7 @@ final class ResaleFixture {
   }
 
   ResaleFixture(int version) {
-    shard.done(new SwitchBehaviour(version));
+    shard.done(new SwitchFeatureVersion(version));
     shard.done(new SetWaitingList(event, Mode.OPEN));
   }
 

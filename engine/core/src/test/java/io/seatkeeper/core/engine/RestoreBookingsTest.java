@@ -13,13 +13,13 @@ import io.seatkeeper.core.command.Command.RestoredAllocation;
 import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.command.Command.StartReceiptSeries;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Outcome.StatusChanged;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
@@ -44,8 +44,8 @@ final class RestoreBookingsTest {
   @BeforeEach
   void branch() {
     abandoned.priced("gala");
-    abandoned.shard.done(new SwitchBehaviour(VersionedFeature.RESTORING.sinceVersion()));
-    restored.shard.done(new SwitchBehaviour(VersionedFeature.RESTORING.sinceVersion()));
+    abandoned.shard.done(new SwitchFeatureVersion(VersionedFeature.RESTORING.sinceVersion()));
+    restored.shard.done(new SwitchFeatureVersion(VersionedFeature.RESTORING.sinceVersion()));
     restored.shard.done(new StartReceiptSeries(SERIES));
   }
 
@@ -95,11 +95,11 @@ final class RestoreBookingsTest {
   }
 
   @Test
-  void shouldRefuseSeatsThatWereSoldAgain() {
+  void shouldRejectSeatsThatWereSoldAgain() {
     OrderView sold = sell(abandoned, "later", 1, 0);
     sell(restored, "new", 2, 0);
 
-    assertThat(((Refused) apply(restore(sold, 0))).rejection())
+    assertThat(((Rejected) apply(restore(sold, 0))).rejection())
         .isEqualTo(Rejection.OBJECT_NOT_FREE);
     assertThat(restored.shard.engine.view().order(event, "later")).isNull();
   }
@@ -123,21 +123,21 @@ final class RestoreBookingsTest {
   }
 
   @Test
-  void shouldRefuseToReplaceAnOrderThatChangedMeanwhile() {
+  void shouldRejectReplacingAnOrderThatChangedMeanwhile() {
     OrderView sold = sell(abandoned, "later", 1, 0);
     restored.shard.done(restore(sold, 0));
     restored.shard.done(cancel(event, "later"));
 
-    assertThat(apply(restore(sold, 0))).isEqualTo(new Refused(Rejection.ORDER_CORRECTED, "later"));
+    assertThat(apply(restore(sold, 0))).isEqualTo(new Rejected(Rejection.ORDER_CORRECTED, "later"));
   }
 
   @Test
-  void shouldRefuseAReceiptNumberThatAnotherOrderHas() {
+  void shouldRejectAReceiptNumberThatAnotherOrderHas() {
     restored.shard.done(restore(sell(abandoned, "first", 1, 0), 0));
     OrderView second = sell(abandoned, "second", 2, 1).withReceipt(0, 1);
 
     assertThat(apply(restore(second, 0)))
-        .isEqualTo(new Refused(Rejection.MALFORMED_COMMAND, "receipt"));
+        .isEqualTo(new Rejected(Rejection.MALFORMED_COMMAND, "receipt"));
   }
 
   @Test
@@ -146,9 +146,9 @@ final class RestoreBookingsTest {
     OrderView plain = abandoned.order(event, "later").withState(OrderState.EXPIRED, 1);
     OrderView attempted =
         plain.withAnnotations(plain.annotations().withAttempt(new PaymentAttempt("pi_1", "ideal")));
-    Refused malformed = new Refused(Rejection.MALFORMED_COMMAND, "order");
+    Rejected malformed = new Rejected(Rejection.MALFORMED_COMMAND, "order");
     assertThat(apply(restore(attempted, 0))).as("at an old feature version").isEqualTo(malformed);
-    apply(new SwitchBehaviour(VersionedFeature.PAYMENT_ATTEMPTS.sinceVersion()));
+    apply(new SwitchFeatureVersion(VersionedFeature.PAYMENT_ATTEMPTS.sinceVersion()));
 
     assertThat(apply(restore(plain, 0))).isEqualTo(malformed);
     assertThat(apply(restore(attempted.withState(OrderState.OPEN, 1), 0))).isEqualTo(malformed);
@@ -159,7 +159,7 @@ final class RestoreBookingsTest {
 
   @Test
   void shouldBookStandingPlacesInTheirChannelAsFarAsItHasRoom() {
-    apply(new SwitchBehaviour(VersionedFeature.RESTORED_ALLOCATIONS.sinceVersion()));
+    apply(new SwitchFeatureVersion(VersionedFeature.RESTORED_ALLOCATIONS.sinceVersion()));
     apply(
         EngineFixture.update(
             event, EngineFixture.allotments(EngineFixture.AREA, new ChannelCapacity("club", 2))));
@@ -173,10 +173,11 @@ final class RestoreBookingsTest {
   }
 
   @Test
-  void shouldRefuseAllocationsAtAnOldFeatureVersion() {
+  void shouldRejectAllocationsAtAnOldFeatureVersion() {
     String needed = Integer.toString(VersionedFeature.RESTORED_ALLOCATIONS.sinceVersion());
 
-    assertThat(apply(restoreInClub(1))).isEqualTo(new Refused(Rejection.BEHAVIOUR_TOO_OLD, needed));
+    assertThat(apply(restoreInClub(1)))
+        .isEqualTo(new Rejected(Rejection.BEHAVIOUR_TOO_OLD, needed));
     assertThat(restored.shard.view(event).areaBooked(EngineFixture.AREA)).isZero();
   }
 

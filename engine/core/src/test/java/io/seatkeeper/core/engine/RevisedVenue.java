@@ -13,7 +13,7 @@ import io.seatkeeper.core.chart.Zone;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The house of {@link EngineFixture} as somebody has drawn it again. */
+/** The venue of {@link EngineFixture} as somebody has drawn it again. */
 final class RevisedVenue {
   private int rowA = 6;
   private int rowB = 4;
@@ -59,23 +59,23 @@ final class RevisedVenue {
   }
 
   Venue venue() {
-    VenueBuilder house = new VenueBuilder("House");
-    int front = house.category(new Category("front", "Front", "", false));
-    int rear = back ? house.category(new Category("back", "Back", "", false)) : front;
-    house.zone(new Zone("inside", "Inside"));
-    int stalls = house.section(new Section("Stalls", "inside", ""));
-    int floor = house.section(new Section("Floor", "", ""));
-    house.addRun(row("A-", rowA, front, stalls));
-    house.addRun(row("B-", rowB, rear, stalls));
-    house.object(object("T", ObjectKind.TABLE, rear, floor, chairs));
+    VenueBuilder venueBuilder = new VenueBuilder("House");
+    int front = venueBuilder.category(new Category("front", "Front", "", false));
+    int rear = back ? venueBuilder.category(new Category("back", "Back", "", false)) : front;
+    venueBuilder.zone(new Zone("inside", "Inside"));
+    int stalls = venueBuilder.section(new Section("Stalls", "inside", ""));
+    int floor = venueBuilder.section(new Section("Floor", "", ""));
+    venueBuilder.addRun(row("A-", rowA, front, stalls));
+    venueBuilder.addRun(row("B-", rowB, rear, stalls));
+    venueBuilder.object(object("T", ObjectKind.TABLE, rear, floor, chairs));
     if (booth) {
-      house.object(object("X", ObjectKind.BOOTH, rear, floor, 1));
+      venueBuilder.object(object("X", ObjectKind.BOOTH, rear, floor, 1));
     }
     if (area > 0) {
-      house.object(object("GA", ObjectKind.AREA, rear, floor, area));
+      venueBuilder.object(object("GA", ObjectKind.AREA, rear, floor, area));
     }
-    house.object(new VenueObject("W-1", ObjectKind.SEAT, front, stalls, 0, 0, 5, true, 1));
-    return house.build();
+    venueBuilder.object(new VenueObject("W-1", ObjectKind.SEAT, front, stalls, 0, 0, 5, true, 1));
+    return venueBuilder.build();
   }
 
   private static List<VenueObject> row(String name, int seats, int category, int section) {

@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.ScheduleSale;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LogSlips;
 import io.seatkeeper.core.command.RoomCommand.MerkleProof;
@@ -27,7 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** A house with a waiting room: short words for who joins and comes in. */
+/** A venue with a waiting room: short words for who joins and comes in. */
 final class RoomFixture {
   static final WaitingRoomSettings PLAN =
       new WaitingRoomSettings(true, 60_000, 5000, 30_000, Bytes.copyOf(new byte[16]), 0, 100);
@@ -41,7 +41,7 @@ final class RoomFixture {
 
   RoomFixture(EngineFixture house, VersionedFeature feature) {
     this.house = house;
-    house.done(new SwitchBehaviour(feature.sinceVersion()));
+    house.done(new SwitchFeatureVersion(feature.sinceVersion()));
   }
 
   /** People who joined together, with what they were answered. */

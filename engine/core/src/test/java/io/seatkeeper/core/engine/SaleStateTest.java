@@ -211,7 +211,7 @@ class SaleStateTest {
 
   @ParameterizedTest
   @MethodSource("impossibleSchedules")
-  void shouldRefuseImpossibleSchedules(SaleSchedule schedule) {
+  void shouldRejectImpossibleSchedules(SaleSchedule schedule) {
     int event = orders.draft("show");
 
     shard.rejected(new ScheduleSale(event, schedule), Rejection.SCHEDULE_NOT_POSSIBLE);

@@ -175,7 +175,7 @@ class SaleTest {
   }
 
   @Test
-  void shouldChangeNothingWhenOneOfSeveralEventsRefuses() {
+  void shouldChangeNothingWhenOneOfSeveralEventsRejects() {
     int first = shard.event("season.first");
     int second = shard.event("season.second");
     shard.done(shard.hold(1, second, 1));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.Command.SetTokenDeadline;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
@@ -23,7 +23,7 @@ final class SetTokenDeadlineTest {
 
   @BeforeEach
   void upgrade() {
-    shard.done(new SwitchBehaviour(VersionedFeature.TOKEN_DEADLINES.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.TOKEN_DEADLINES.sinceVersion()));
   }
 
   private SetTokenDeadline endIn(long token, long millis) {

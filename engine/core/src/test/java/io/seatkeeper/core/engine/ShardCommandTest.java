@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Command.ConfigureShard;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.failure.StateDivergedException;
-import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
 import io.seatkeeper.core.outcome.Outcome.CheckpointPassed;
+import io.seatkeeper.core.outcome.Outcome.FeatureVersionSwitched;
 import io.seatkeeper.core.outcome.Outcome.ShardConfigured;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What nodes write themselves: checkpoints, behaviour versions, bounds. */
+/** What nodes write themselves: checkpoints, feature versions, bounds. */
 class ShardCommandTest {
   private final EngineFixture shard = new EngineFixture();
   private final int event = shard.event("show");
@@ -50,7 +50,7 @@ class ShardCommandTest {
   }
 
   @Test
-  void shouldRefuseACheckpointOfTheFuture() {
+  void shouldRejectACheckpointOfTheFuture() {
     long position = shard.engine.view().position();
 
     shard.rejected(new Checkpoint(position + 1, 1), Rejection.MALFORMED_COMMAND);
@@ -59,55 +59,59 @@ class ShardCommandTest {
 
   @Test
   void shouldStopBeforeAnUnknownFeatureVersion() {
-    int newest = SeatEngine.NEWEST_BEHAVIOUR;
+    int newest = SeatEngine.NEWEST_FEATURE_VERSION;
 
-    assertThat(shard.done(new SwitchBehaviour(newest))).isEqualTo(new BehaviourSwitched(newest));
-    shard.rejected(new SwitchBehaviour(0), Rejection.MALFORMED_COMMAND);
+    assertThat(shard.done(new SwitchFeatureVersion(newest)))
+        .isEqualTo(new FeatureVersionSwitched(newest));
+    shard.rejected(new SwitchFeatureVersion(0), Rejection.MALFORMED_COMMAND);
     assertThatExceptionOfType(StateDivergedException.class)
-        .isThrownBy(() -> shard.apply(new SwitchBehaviour(newest + 1)));
+        .isThrownBy(() -> shard.apply(new SwitchFeatureVersion(newest + 1)));
   }
 
   @Test
   void shouldStartAtTheOldestFeatureVersionAndKeepItInTheState() {
-    assertThat(shard.engine.view().behaviourVersion()).isEqualTo(SeatEngine.OLDEST_BEHAVIOUR);
-    assertThat(shard.engine.image().behaviourVersion()).isEqualTo(SeatEngine.OLDEST_BEHAVIOUR);
-    assertThat(shard.restored().engine.view().behaviourVersion())
-        .isEqualTo(SeatEngine.OLDEST_BEHAVIOUR);
+    assertThat(shard.engine.view().featureVersion()).isEqualTo(SeatEngine.OLDEST_FEATURE_VERSION);
+    assertThat(shard.engine.image().featureVersion()).isEqualTo(SeatEngine.OLDEST_FEATURE_VERSION);
+    assertThat(shard.restored().engine.view().featureVersion())
+        .isEqualTo(SeatEngine.OLDEST_FEATURE_VERSION);
   }
 
   @Test
-  void shouldChangeTheStateHashWithTheBehaviour() {
+  void shouldChangeTheStateHashWithTheFeatureVersion() {
     long hash = shard.engine.computeStateHash();
 
-    shard.engine.state().switchBehaviour(SeatEngine.NEWEST_BEHAVIOUR + 1);
+    shard.engine.state().switchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION + 1);
 
-    assertThat(shard.engine.view().behaviourVersion()).isEqualTo(SeatEngine.NEWEST_BEHAVIOUR + 1);
+    assertThat(shard.engine.view().featureVersion())
+        .isEqualTo(SeatEngine.NEWEST_FEATURE_VERSION + 1);
     assertThat(shard.engine.view().stateHash()).isNotEqualTo(hash);
     assertThat(shard.engine.view().stateHash()).isEqualTo(shard.engine.computeStateHash());
   }
 
-  /** Going on with an older behaviour would diverge from the replicas that know the newer one. */
+  /**
+   * Going on with an older feature version would diverge from the replicas that know the newer one.
+   */
   @Test
   void shouldNotRestoreAStateOfAnUnknownFeatureVersion() {
-    shard.engine.state().switchBehaviour(SeatEngine.NEWEST_BEHAVIOUR + 1);
+    shard.engine.state().switchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION + 1);
     ShardStateSnapshot newer = shard.engine.image();
-    shard.engine.state().switchBehaviour(SeatEngine.OLDEST_BEHAVIOUR - 1);
+    shard.engine.state().switchFeatureVersion(SeatEngine.OLDEST_FEATURE_VERSION - 1);
     ShardStateSnapshot older = shard.engine.image();
 
     for (ShardStateSnapshot unknown : List.of(newer, older)) {
       assertThatExceptionOfType(StateDivergedException.class)
           .isThrownBy(() -> SeatEngine.fromSnapshot(unknown))
-          .withMessageContaining("behaviour version " + unknown.behaviourVersion());
+          .withMessageContaining("behaviour version " + unknown.featureVersion());
     }
   }
 
   @Test
-  void shouldRefuseAnOlderBehaviourTheSameWayOnEveryReplica() {
+  void shouldRejectAnOlderFeatureVersionTheSameWayOnEveryReplica() {
     EngineFixture other = shard.restored();
 
     for (EngineFixture replica : List.of(shard, other)) {
       for (int version : new int[] {0, -1, Integer.MIN_VALUE}) {
-        assertThat(replica.rejected(new SwitchBehaviour(version), Rejection.MALFORMED_COMMAND))
+        assertThat(replica.rejected(new SwitchFeatureVersion(version), Rejection.MALFORMED_COMMAND))
             .isEqualTo("version");
       }
     }

@@ -8,7 +8,7 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.CopyChartChunk;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.NumberEvents;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.outcome.Outcome.ChartChunkStored;
 import io.seatkeeper.core.outcome.Outcome.ChartStored;
@@ -43,7 +43,7 @@ class ShardSetupTest {
     shard.event("gala");
     shard.event("opera");
     shard.rejected(new NumberEvents(1, 3), Rejection.EVENT_NUMBERS_GIVEN);
-    shard.done(new SwitchBehaviour(VersionedFeature.ADDING_SHARDS.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.ADDING_SHARDS.sinceVersion()));
 
     shard.done(new NumberEvents(1, 3));
 
@@ -55,7 +55,7 @@ class ShardSetupTest {
   }
 
   @Test
-  void shouldRefuseANumberBeyondItsRange() {
+  void shouldRejectANumberBeyondItsRange() {
     shard.done(new NumberEvents(7, 7));
     shard.event("gala");
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
@@ -25,7 +25,7 @@ final class ShopNoteTest {
 
   @BeforeEach
   void hold() {
-    shard.done(new SwitchBehaviour(VersionedFeature.SHOP_NOTES.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.SHOP_NOTES.sinceVersion()));
     shard.done(shard.hold(1, first, 0));
     shard.done(shard.hold(1, second, 0));
   }
@@ -56,7 +56,7 @@ final class ShopNoteTest {
   }
 
   @Test
-  void shouldRefuseANoteThatIsTooLong() {
+  void shouldRejectANoteThatIsTooLong() {
     String text = "x".repeat(Limits.METADATA_CHARACTERS + 1);
 
     for (ShopNote note :

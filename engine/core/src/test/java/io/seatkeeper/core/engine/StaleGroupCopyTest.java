@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.ForgetGroup;
 import io.seatkeeper.core.command.Command.FreezeGroup;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Command.UnfreezeGroup;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.Selection;
@@ -56,8 +56,8 @@ class StaleGroupCopyTest {
   }
 
   private void moveAwayAndBeginToMoveBack(int version) {
-    here.done(new SwitchBehaviour(version));
-    there.done(new SwitchBehaviour(version));
+    here.done(new SwitchFeatureVersion(version));
+    there.done(new SwitchFeatureVersion(version));
     shards.freeze(2);
     there.done(MoveFixture.whole(2, shards.export(2)));
     there.done(bookFree("order-1", "", Selection.of(event, 0)));

@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.command.Command.HoldCommand;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.OrderItem;
@@ -15,7 +15,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class StartPurchaseTest {
 
   @BeforeEach
   void enable() {
-    shard.done(new SwitchBehaviour(VersionedFeature.PURCHASES.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.PURCHASES.sinceVersion()));
   }
 
   private StartPurchase purchase(Command hold, String type, OrderItem... items) {
@@ -97,7 +97,7 @@ final class StartPurchaseTest {
     assertThat(
             shard.engine.precheckTaken(
                 shard.now, Request.unkeyed(purchase(shard.hold(1, event, 0), ""))))
-        .isEqualTo(new Refused(Rejection.OBJECT_NOT_FREE, "A-1"));
+        .isEqualTo(new Rejected(Rejection.OBJECT_NOT_FREE, "A-1"));
   }
 
   @Test

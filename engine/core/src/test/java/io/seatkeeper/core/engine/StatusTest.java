@@ -69,7 +69,7 @@ class StatusTest {
   }
 
   @Test
-  void shouldRefuseStatusesThatHaveTheirOwnCommands() {
+  void shouldRejectStatusesThatHaveTheirOwnCommands() {
     for (String status : List.of("held", "booked", "", "no spaces", "x".repeat(33))) {
       assertThat(shard.rejected(status(status, event, 0), Rejection.STATUS_NOT_SETTABLE))
           .isEqualTo(status);
@@ -77,7 +77,7 @@ class StatusTest {
   }
 
   @Test
-  void shouldRefuseAreas() {
+  void shouldRejectAreas() {
     assertThat(shard.rejected(status("broken", event, AREA), Rejection.AREA_HAS_NO_STATUS))
         .isEqualTo("GA");
   }

@@ -7,7 +7,7 @@ import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.StopSale;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.Selection;
@@ -28,8 +28,8 @@ final class StoppedSaleTest {
   private final EngineFixture shard = orders.shard;
 
   @BeforeEach
-  void switchBehaviour() {
-    shard.done(new SwitchBehaviour(VersionedFeature.STOPPING.sinceVersion()));
+  void switchFeatureVersion() {
+    shard.done(new SwitchFeatureVersion(VersionedFeature.STOPPING.sinceVersion()));
   }
 
   private void stop(int event, SaleState then) {
@@ -107,7 +107,7 @@ final class StoppedSaleTest {
     copy.rejected(copy.hold(1, event, 0), Rejection.SALE_STOPPED);
   }
 
-  /** The file says what the first build with behaviour version 5 wrote. */
+  /** The file says what the first build with feature version 5 wrote. */
   @Test
   void shouldWriteTheSameBytesAndHashes() throws IOException {
     int event = shard.event("show");

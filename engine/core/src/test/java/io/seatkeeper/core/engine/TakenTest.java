@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ class TakenTest {
     shard.done(shard.hold(1, event, 2));
 
     assertThat(foretold(shard.hold(2, event, 1, 2)))
-        .isEqualTo(new Refused(Rejection.OBJECT_NOT_FREE, "A-3"));
+        .isEqualTo(new Rejected(Rejection.OBJECT_NOT_FREE, "A-3"));
     assertThat(foretold(shard.hold(2, event, 1))).isNull();
   }
 
@@ -34,7 +34,7 @@ class TakenTest {
     shard.done(shard.holdArea(1, event, 9));
 
     assertThat(foretold(shard.holdArea(2, event, 2)))
-        .isEqualTo(new Refused(Rejection.AREA_FULL, "GA"));
+        .isEqualTo(new Rejected(Rejection.AREA_FULL, "GA"));
   }
 
   @Test
@@ -78,11 +78,11 @@ class TakenTest {
   }
 
   @Test
-  void shouldLeaveOtherRefusalsToTheLog() {
+  void shouldLeaveOtherRejectionsToTheLog() {
     assertThat(foretold(shard.hold(1, 99, 0))).isNull();
   }
 
-  private @Nullable Refused foretold(Command command) {
+  private @Nullable Rejected foretold(Command command) {
     return shard.engine.precheckTaken(shard.now, Request.unkeyed(command));
   }
 }

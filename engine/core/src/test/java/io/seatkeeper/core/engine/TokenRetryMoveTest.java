@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.ConfigureShard;
 import io.seatkeeper.core.command.Command.ExtendToken;
 import io.seatkeeper.core.command.Command.NumberEvents;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.ApplyResult;
@@ -99,8 +99,8 @@ class TokenRetryMoveTest {
   }
 
   private void switchTo(int version) {
-    here.done(new SwitchBehaviour(version));
-    there.done(new SwitchBehaviour(version));
+    here.done(new SwitchFeatureVersion(version));
+    there.done(new SwitchFeatureVersion(version));
     there.done(new NumberEvents(1000, 1999));
   }
 

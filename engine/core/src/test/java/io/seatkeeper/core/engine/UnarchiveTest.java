@@ -8,7 +8,7 @@ import io.seatkeeper.core.command.ArchiveCommand.UnarchiveChunk;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.CreateEvent;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.Request;
@@ -108,8 +108,10 @@ final class UnarchiveTest {
     archives.store("show/gala");
     Archive archive = archives.archiveDocuments("gala");
     Bytes longest = Bytes.copyOf(new byte[Limits.DOCUMENT_BYTES]);
-    for (int paper = 0; paper < Limits.ALL_DOCUMENT_BYTES / Limits.DOCUMENT_BYTES; paper++) {
-      fixture.applyUnchecked(new StorePaper(WORKSPACE, "picture/" + paper, 0, longest));
+    for (int document = 0;
+        document < Limits.ALL_DOCUMENT_BYTES / Limits.DOCUMENT_BYTES;
+        document++) {
+      fixture.applyUnchecked(new StoreDocument(WORKSPACE, "picture/" + document, 0, longest));
     }
 
     Outcome outcome =
@@ -152,7 +154,7 @@ final class UnarchiveTest {
   }
 
   @Test
-  void shouldRefuseTheFileOfAnEarlierArchive() {
+  void shouldRejectTheFileOfAnEarlierArchive() {
     Archive earlier = archives.archiveGroup("gala");
     byte[] file = archives.file(earlier);
     archives.unarchive(earlier);
@@ -197,7 +199,7 @@ final class UnarchiveTest {
   }
 
   @Test
-  void shouldRefuseAChunkOutOfOrder() {
+  void shouldRejectAChunkOutOfOrder() {
     Archive archive = archives.archiveGroup("gala");
     fixture.done(archives.third(archive, 0));
 
@@ -205,7 +207,7 @@ final class UnarchiveTest {
   }
 
   @Test
-  void shouldRefuseAnEmptyChunk() {
+  void shouldRejectAnEmptyChunk() {
     Archive archive = archives.archiveGroup("gala");
     Bytes none = Bytes.copyOf(new byte[0]);
 

@@ -7,7 +7,7 @@ import static io.seatkeeper.core.engine.OrderFixture.seat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
@@ -33,7 +33,7 @@ final class UnpaidCorrectionTest {
 
   @BeforeEach
   void reserve() {
-    shard.done(new SwitchBehaviour(VersionedFeature.UNPAID_CORRECTIONS.sinceVersion()));
+    shard.done(new SwitchFeatureVersion(VersionedFeature.UNPAID_CORRECTIONS.sinceVersion()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     shard.done(confirm(event, "o1"));
   }

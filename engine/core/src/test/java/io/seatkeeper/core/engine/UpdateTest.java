@@ -159,7 +159,7 @@ class UpdateTest {
   }
 
   @Test
-  void shouldRefuseTooMuchExtraData() {
+  void shouldRejectTooMuchExtraData() {
     shard.rejected(update(event, extraData(0, "ö".repeat(513))), Rejection.EXTRA_DATA_TOO_LONG);
     shard.done(update(event, extraData(0, "ö".repeat(512))));
   }

@@ -4,7 +4,7 @@ import static io.seatkeeper.core.engine.EngineFixture.AREA;
 import static io.seatkeeper.core.engine.OrderFixture.confirmFree;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.version.VersionedFeature;
 import org.junit.jupiter.api.Test;
@@ -15,13 +15,13 @@ final class WithdrawnSeatTest {
   private final EngineFixture shard = orders.shard;
   private final int event = shard.event("show");
 
-  private void switchBehaviour() {
-    shard.done(new SwitchBehaviour(VersionedFeature.WITHDRAWING.sinceVersion()));
+  private void switchFeatureVersion() {
+    shard.done(new SwitchFeatureVersion(VersionedFeature.WITHDRAWING.sinceVersion()));
   }
 
   @Test
   void shouldNotOrderASeatThatWasBlockedWhileHeld() {
-    switchBehaviour();
+    switchFeatureVersion();
     shard.done(shard.hold(1, event, 0, 1));
     shard.done(EngineFixture.update(event, EngineFixture.block(0, "Camera")));
 
@@ -32,7 +32,7 @@ final class WithdrawnSeatTest {
 
   @Test
   void shouldNotOrderPlacesOfAnAreaThatIsNotForSaleAnyMore() {
-    switchBehaviour();
+    switchFeatureVersion();
     shard.done(shard.holdArea(1, event, 3));
     shard.done(EngineFixture.update(event, EngineFixture.forSale(AREA, false)));
 
@@ -41,7 +41,7 @@ final class WithdrawnSeatTest {
 
   @Test
   void shouldFinishAnOrderThatWasOpenBeforeTheBlock() {
-    switchBehaviour();
+    switchFeatureVersion();
     shard.done(shard.hold(1, event, 0));
     shard.done(orders.openByBuyer(event, "o", 1));
     shard.done(EngineFixture.update(event, EngineFixture.block(0, "Camera")));

@@ -8,7 +8,7 @@ import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.replication.ArchiveDamagedException;
@@ -58,7 +58,7 @@ public final class ArchiveLoader {
 
   /** The name of the archive that a command was rejected for; null for any other outcome. */
   public static @Nullable String archiveNeededBy(@Nullable Outcome outcome) {
-    return outcome instanceof Refused rejection && rejection.rejection() == Rejection.ARCHIVED
+    return outcome instanceof Rejected rejection && rejection.rejection() == Rejection.ARCHIVED
         ? rejection.subject()
         : null;
   }
@@ -138,7 +138,7 @@ public final class ArchiveLoader {
       Reply reply = shard.submit(Request.unkeyed(chunk)).get();
       if (!(reply.outcome() instanceof Outcome.GroupChunkStored)) {
         shard.await(reply.token(), CATCH_UP).get();
-        if (reply.outcome() instanceof Refused outcome
+        if (reply.outcome() instanceof Rejected outcome
             && outcome.rejection() == Rejection.ARCHIVE_UNREADABLE) {
           throw new ArchiveDamagedException(name);
         }

@@ -11,7 +11,7 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.time.Duration;
@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Archives in two steps: a majority writes the file, then one command drops the content. Between
- * them the content stays in use. If it changes, the command is refused, and the file is left to the
- * scrubber. So a crash at any point needs no recovery.
+ * them the content stays in use. If it changes, the command is rejected, and the file is left to
+ * the scrubber. So a crash at any point needs no recovery.
  */
 public final class ArchiveWriter {
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveWriter.class);
@@ -92,7 +92,7 @@ public final class ArchiveWriter {
         .get();
     ArchiveContent content = contents.apply(command);
     if (content == null || content.archive().contentHash() != command.contentHash()) {
-      throw new PeerRefusedException(command.archive() + " has changed.");
+      throw new PeerRejectedException(command.archive() + " has changed.");
     }
     write(content);
   }

@@ -8,7 +8,7 @@ import java.util.List;
  * The end position of an event's audit log.
  *
  * @param event the event's number
- * @param segment the number of the trail's newest segment, from 1
+ * @param segment the number of the audit log's newest segment, from 1
  * @param length that segment's bytes
  * @param index the log index of the last block
  * @param version the event's version after its last change

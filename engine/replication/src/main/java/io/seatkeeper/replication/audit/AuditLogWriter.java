@@ -112,7 +112,7 @@ final class AuditLogWriter {
     close(event);
     Path directory = AuditSegment.directory(root, event);
     if (!Files.isDirectory(directory)) {
-      // Without its parents: a missing root means that the other trails are lost.
+      // Without its parents: a missing root means that the other audit logs are lost.
       Files.createDirectory(directory);
       unsyncedDirectories.add(root);
     }

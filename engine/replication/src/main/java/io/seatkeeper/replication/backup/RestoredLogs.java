@@ -100,7 +100,7 @@ public final class RestoredLogs implements AutoCloseable {
       return outcome;
     }
     for (UnarchiveChunk chunk : state.unarchiveCommands(archive)) {
-      if (apply(state, Request.unkeyed(chunk)) instanceof Outcome.Refused rejection) {
+      if (apply(state, Request.unkeyed(chunk)) instanceof Outcome.Rejected rejection) {
         return rejection;
       }
     }

@@ -176,7 +176,7 @@ final class Batch {
 
   /**
    * Submits one task to each executor, for all of its callers. Their slots are released first, so
-   * that a caller's next request is not refused because of the one that was just answered.
+   * that a caller's next request is not rejected because of the one that was just answered.
    */
   private void respondToCallers(CommandQueue queue, Responder responder) {
     IdentityHashMap<Executor, IntArrayList> executors = new IdentityHashMap<>();

@@ -12,7 +12,7 @@ import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardOverloadedException;
 import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerWriter;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -73,7 +73,7 @@ public final class ForwardMessage {
                 return position;
               });
         }
-      } catch (PeerRefusedException _) {
+      } catch (PeerRejectedException _) {
         // A later build's way to write them.
       }
       return contexts;
@@ -119,7 +119,7 @@ public final class ForwardMessage {
       if (responses.size() == commands) {
         return responses;
       }
-    } catch (PeerRefusedException | UnreadableException | CausalTokenException e) {
+    } catch (PeerRejectedException | UnreadableException | CausalTokenException e) {
       return unknownOutcomes(commands, String.valueOf(e.getMessage()));
     }
     return unknownOutcomes(commands, "it does not have one part per request");

@@ -3,7 +3,7 @@ package io.seatkeeper.replication.cell;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.placement.Cell;
@@ -33,7 +33,7 @@ public final class CellAttachment {
 
   /**
    * The part of attaching that concerns the stored data. Failures throw {@link
-   * PeerRefusedException}.
+   * PeerRejectedException}.
    */
   public interface Steps {
     void requirePromoted();
@@ -70,7 +70,7 @@ public final class CellAttachment {
     HomeUpdate update = homes;
     CellDirectory directory = router.cells();
     if (data == null || update == null || directory.isEmpty()) {
-      throw new PeerRefusedException("The node is starting, or its cluster has no cells.");
+      throw new PeerRejectedException("The node is starting, or its cluster has no cells.");
     }
     data.requirePromoted();
     Cell ownCell = registry.describeOwnCell();
@@ -85,7 +85,7 @@ public final class CellAttachment {
     }
     List<String> missingGroups = acceptLoss ? List.of() : update.findMissingGroups();
     if (!missingGroups.isEmpty()) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "The events of %s came into this cell after its restore point, and would be lost. Restore a later backup, or add --accept-loss."
               .formatted(String.join(", ", missingGroups)));
     }
@@ -106,7 +106,7 @@ public final class CellAttachment {
             .channels()
             .introduce(other, new PeerWriter().text(other.name()).text(ownCell.toLine()).toBytes());
     if (message == null) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "The cell "
               + other.name()
               + " does not respond. Start it, or add its new addresses to 'cluster.seeds' and"
@@ -114,7 +114,7 @@ public final class CellAttachment {
     }
     PeerReader response = new PeerReader(message);
     if (!response.bool()) {
-      throw new PeerRefusedException(response.text());
+      throw new PeerRejectedException(response.text());
     }
     return Cell.parse(response.text());
   }
@@ -124,7 +124,7 @@ public final class CellAttachment {
     if (directory.isEmpty()
         || !directory.own().name().equals(request.text())
         || !router.catalogue().isLedHere()) {
-      throw new PeerRefusedException("This node does not lead that cell.");
+      throw new PeerRejectedException("This node does not lead that cell.");
     }
     Cell restoredCell = Cell.parse(request.text());
     Cell knownCell =

@@ -5,7 +5,7 @@ import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.placement.Cell;
@@ -183,7 +183,7 @@ public final class CellChannels {
         return directory;
       }
     }
-    throw new PeerRefusedException(
+    throw new PeerRejectedException(
         "No seed that responds knows this cell. 'cluster.seeds' must include a node of another"
             + " cell.");
   }
@@ -197,10 +197,10 @@ public final class CellChannels {
     if (!target.equals(cluster)
         || !isAttached()
         || (router.cells().find(caller).isEmpty() && !readOnly.contains(name))) {
-      throw new PeerRefusedException("The caller or its target is not a cell of this cluster.");
+      throw new PeerRejectedException("The caller or its target is not a cell of this cluster.");
     }
     if (handler == null || !router.catalogue().isLedHere()) {
-      throw new PeerRefusedException("This node is starting, or does not lead its catalogue.");
+      throw new PeerRejectedException("This node is starting, or does not lead its catalogue.");
     }
     return handler.handleCall(request.bytes());
   }

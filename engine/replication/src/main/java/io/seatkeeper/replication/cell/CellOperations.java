@@ -4,7 +4,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.coordination.ShardSetup;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.placement.Cell;
@@ -71,7 +71,7 @@ public final class CellOperations {
   private Moves requireMoves() {
     Moves current = moves;
     if (current == null) {
-      throw new PeerRefusedException("The node is starting. Try again in a second.");
+      throw new PeerRejectedException("The node is starting. Try again in a second.");
     }
     return current;
   }
@@ -107,7 +107,7 @@ public final class CellOperations {
 
   private String retire(boolean retiring) {
     if (router.cells().isPrimary()) {
-      throw new PeerRefusedException("The primary cell cannot be retired.");
+      throw new PeerRejectedException("The primary cell cannot be retired.");
     }
     ShardSetup.requireMinimumVersion(router.catalogue());
     documents.store(RETIRING, Boolean.toString(retiring));

@@ -14,7 +14,7 @@ import io.seatkeeper.replication.coordination.ShardSetup;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.placement.Cell;
@@ -195,7 +195,7 @@ public final class CellRegistry implements AutoCloseable {
     Cell knownCell =
         directory
             .find(reportedCell.cluster())
-            .orElseThrow(() -> new PeerRefusedException("The cell was removed."));
+            .orElseThrow(() -> new PeerRejectedException("The cell was removed."));
     // A delayed report must not deactivate it.
     store(directory.with(reportedCell.active() ? reportedCell : knownCell).with(describeOwnCell()));
     return router.cells();
@@ -218,7 +218,7 @@ public final class CellRegistry implements AutoCloseable {
   /** In the primary cell: places a group in another cell, unless it has a home already. */
   public synchronized void place(String group, Cell cell) {
     if (latest().find(cell.cluster()).isEmpty()) {
-      throw new PeerRefusedException("The cell " + cell.name() + " was removed.");
+      throw new PeerRejectedException("The cell " + cell.name() + " was removed.");
     }
     Reply reply =
         catalogue
@@ -230,7 +230,7 @@ public final class CellRegistry implements AutoCloseable {
 
   private CellDirectory latest() {
     if (!router.cells().isPrimary() || !catalogue.shard().isLedHere()) {
-      throw new PeerRefusedException("The catalogue's leader has changed. Try again.");
+      throw new PeerRejectedException("The catalogue's leader has changed. Try again.");
     }
     catalogue.shard().awaitLatest(TIMEOUT).join();
     return stored();
@@ -243,7 +243,7 @@ public final class CellRegistry implements AutoCloseable {
     CellDirectory directory =
         storedDirectory.others().isEmpty() ? becomePrimary() : storedDirectory;
     if (directory.find(identity.cluster()).isEmpty()) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "The primary cell was restored. Run 'admin cells --attach' on it first.");
     }
     Cell cell = directory.find(name).orElse(null);
@@ -259,7 +259,7 @@ public final class CellRegistry implements AutoCloseable {
               .findFirst()
               .orElseThrow(
                   () ->
-                      new PeerRefusedException(
+                      new PeerRejectedException(
                           "A cluster can have up to " + Cell.MAX_CELLS + " cells."));
       NodeIdentity newIdentity = NodeIdentity.founder(identity.shards());
       cell =
@@ -287,7 +287,7 @@ public final class CellRegistry implements AutoCloseable {
             .sorted()
             .toList();
     if (names.size() > 1) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "The existing nodes are one cell, but their 'node.cell' differs: "
               + String.join(", ", names)
               + ". Give them one name first.");
@@ -308,12 +308,12 @@ public final class CellRegistry implements AutoCloseable {
             .find(name)
             .orElseThrow(
                 () ->
-                    new PeerRefusedException("There is no cell " + name + ". See 'admin cells'."));
+                    new PeerRejectedException("There is no cell " + name + ". See 'admin cells'."));
     if (cell.number() == Cell.PRIMARY) {
-      throw new PeerRefusedException("The primary cell cannot be removed.");
+      throw new PeerRejectedException("The primary cell cannot be removed.");
     }
     if (!force && (hasGroups(cell.number()) || operations.isDestination(cell))) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "The cell "
               + name
               + " is the home of events: see 'admin groups'. Retire it first. To give them up for"
@@ -322,7 +322,7 @@ public final class CellRegistry implements AutoCloseable {
     if (channels.isAttached()
         && channels.isLed(cell)
         && (hasGroups(cell.number()) || !operations.isRetired(cell))) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "The cell " + name + " is running. Stop its nodes first, or finish retiring it.");
     }
     if (cell.active()) {

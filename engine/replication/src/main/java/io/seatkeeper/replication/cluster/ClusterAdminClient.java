@@ -4,7 +4,7 @@ import io.seatkeeper.replication.cluster.PeerMonitor.Neighbour;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.placement.PlacementStep;
@@ -145,7 +145,7 @@ public final class ClusterAdminClient {
   /**
    * Transfers the leadership of a shard to a node and returns when it was accepted.
    *
-   * @throws PeerRefusedException when that is not possible, saying why
+   * @throws PeerRejectedException when that is not possible, saying why
    * @throws io.seatkeeper.replication.peer.PeerUnreachableException when the leader does not
    *     respond
    */
@@ -158,7 +158,7 @@ public final class ClusterAdminClient {
   /**
    * Starts or ends draining: the node transfers its leaderships and reports not ready.
    *
-   * @throws PeerRefusedException when no such node responds
+   * @throws PeerRejectedException when no such node responds
    * @throws io.seatkeeper.replication.peer.PeerUnreachableException when the call gets no response
    */
   public void drain(String node, boolean draining) {
@@ -168,7 +168,7 @@ public final class ClusterAdminClient {
   /**
    * Executes a step of the planner, and returns when it is done.
    *
-   * @throws PeerRefusedException when the step is not safe now
+   * @throws PeerRejectedException when the step is not safe now
    */
   public void executeStep(PlacementStep step) {
     router.executeStep(this::reachableNodes, step);
@@ -190,7 +190,7 @@ public final class ClusterAdminClient {
   private CompletableFuture<byte[]> handleReport(byte[] request) {
     Reporter makesReports = reporter;
     if (makesReports == null) {
-      throw new PeerRefusedException("The node is starting. Try again in a second.");
+      throw new PeerRejectedException("The node is starting. Try again in a second.");
     }
     PeerReader reader = new PeerReader(request);
     String subject = reader.text();

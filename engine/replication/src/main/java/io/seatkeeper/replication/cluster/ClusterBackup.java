@@ -7,7 +7,7 @@ import io.seatkeeper.replication.backupfile.BackupKeys;
 import io.seatkeeper.replication.backupfile.FullBackupWriter;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.snapshot.SnapshotFile;
@@ -129,7 +129,7 @@ public final class ClusterBackup {
    * @param placements fetches the groups' placements from the catalogue's leader
    * @param target an empty directory, or none yet
    * @param signer returns the signature of the manifest's hash
-   * @throws PeerRefusedException when a group moves; the directory then has no manifest
+   * @throws PeerRejectedException when a group moves; the directory then has no manifest
    */
   public static BackupManifest copy(
       PeerChannels peers,
@@ -163,7 +163,7 @@ public final class ClusterBackup {
             placement ->
                 copiedShards.contains(placement.shard())
                     || Cell.ofPlacement(placement).isPresent())) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "A shard was added during the backup, which was not finished. Try again.");
     }
   }
@@ -179,7 +179,7 @@ public final class ClusterBackup {
     for (ShardPlacementView placement : after) {
       if (placement.movingTo() != null
           || placement.lastEpoch() != epochs.getOrDefault(placement.group(), NEVER_MOVED)) {
-        throw new PeerRefusedException(
+        throw new PeerRejectedException(
             "Group "
                 + placement.group()
                 + " is moving. The backup was not finished; try again when the move is complete.");
@@ -190,7 +190,7 @@ public final class ClusterBackup {
   /**
    * Has a node that leads all logs write a snapshot of each, for {@link #copyDirectory}.
    *
-   * @throws PeerRefusedException when it does not lead one, or a group moves
+   * @throws PeerRejectedException when it does not lead one, or a group moves
    */
   public static Map<String, SnapshotId> takeSnapshots(List<Replica> replicas)
       throws IOException, InterruptedException {
@@ -280,7 +280,7 @@ public final class ClusterBackup {
         }
       }
     }
-    throw new PeerRefusedException(
+    throw new PeerRejectedException(
         "No node leads " + group + " now, so it cannot be backed up. Try again.");
   }
 

@@ -10,7 +10,7 @@ import io.seatkeeper.replication.entry.VoterClocks;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.placement.FaultTolerance;
@@ -116,7 +116,8 @@ public final class ClusterParticipant implements AutoCloseable {
             steps);
     this.removal =
         new NodeRemoval(replicas.get().getFirst(), controller, peerMonitor, this::nameOf, peers);
-    this.disk = new HungDiskDetector(groups, peerMonitor, config.patience().hungDiskMillis(), time);
+    this.disk =
+        new HungDiskDetector(groups, peerMonitor, config.stallTimeouts().hungDiskMillis(), time);
     this.clusterAdminClient =
         new ClusterAdminClient(
             identity.cluster().toString(),
@@ -185,7 +186,7 @@ public final class ClusterParticipant implements AutoCloseable {
                 replica.shard().logMillis(),
                 info.getLeaderId() == null ? "" : info.getLeaderId().toString(),
                 replica.member().peers(),
-                replica.appliedState().readState(StateMachineProgressView::behaviourVersion)));
+                replica.appliedState().readState(StateMachineProgressView::featureVersion)));
       } catch (IOException e) {
         LOGGER.debug("{} is not open yet", replica.group(), e);
       }
@@ -410,7 +411,7 @@ public final class ClusterParticipant implements AutoCloseable {
     /**
      * Moves a group and returns once it is active there.
      *
-     * @throws PeerRefusedException when that is not possible, saying why
+     * @throws PeerRejectedException when that is not possible, saying why
      */
     void move(String group, String toShard) throws InterruptedException;
   }
@@ -422,7 +423,7 @@ public final class ClusterParticipant implements AutoCloseable {
   private byte[] handleMove(PeerReader request) throws InterruptedException {
     Mover carriesOut = mover;
     if (carriesOut == null) {
-      throw new PeerRefusedException("The node is starting. Try again in a second.");
+      throw new PeerRejectedException("The node is starting. Try again in a second.");
     }
     carriesOut.move(request.text(), request.text());
     return new byte[0];

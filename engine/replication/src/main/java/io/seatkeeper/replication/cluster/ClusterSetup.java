@@ -8,7 +8,7 @@ import io.seatkeeper.replication.backupfile.FullBackupWriter;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.peer.ShardPlacementsMessage;
@@ -42,7 +42,7 @@ public final class ClusterSetup implements AutoCloseable {
   private static final long GROUPS_MILLIS = 10_000;
   private static final long MOVE_MILLIS = 70_000;
   private static final long CELL_MOVE_MILLIS = 1_800_000;
-  private static final long BEHAVIOUR_MILLIS = 20_000;
+  private static final long FEATURE_VERSION_MILLIS = 20_000;
 
   private final NodeConfig config;
   private final ClusterConfig cluster;
@@ -105,7 +105,7 @@ public final class ClusterSetup implements AutoCloseable {
    * new value of {@code node.cell} adds a cell.
    *
    * @throws PeerUnreachableException when no seed responds; nothing was written
-   * @throws PeerRefusedException when the seeds belong to several clusters; nothing was written
+   * @throws PeerRejectedException when the seeds belong to several clusters; nothing was written
    * @throws StorageException when the directory is not empty or cannot be written
    */
   public NodeIdentity join() {
@@ -115,7 +115,7 @@ public final class ClusterSetup implements AutoCloseable {
       identity = found.needsRegistration() ? registerCell() : identityAmong(found.requireNodes());
     } catch (PeerUnreachableException e) {
       // If any node responds, 'admin enter' must not found another cluster.
-      throw found.hasResponses() ? new PeerRefusedException(String.valueOf(e.getMessage())) : e;
+      throw found.hasResponses() ? new PeerRejectedException(String.valueOf(e.getMessage())) : e;
     }
     DataDirectory.initialise(config.dataDirectory(), identity);
     return identity;
@@ -136,7 +136,7 @@ public final class ClusterSetup implements AutoCloseable {
     Cell cell = Cell.parse(callCell("", PeerMethod.ADD_CELL, request).text());
     if (cell.active()) {
       // It may be being restored, and then has another cluster id than the registered one.
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "No node of the cell " + cell.name() + " responds. Start or restore one first.");
     }
     boolean founds = cell.addresses().equals(List.of(cluster.address()));
@@ -155,12 +155,12 @@ public final class ClusterSetup implements AutoCloseable {
     PeerStatus first = statuses.getFirst();
     for (PeerStatus other : statuses) {
       if (!other.cluster().equals(first.cluster()) || other.incarnation() != first.incarnation()) {
-        throw new PeerRefusedException(
+        throw new PeerRejectedException(
             "The seeds %s and %s belong to different clusters. List the seeds of one cluster only."
                 .formatted(first.address(), other.address()));
       }
       if (other.name().equals(cluster.name()) && !other.address().equals(cluster.address())) {
-        throw new PeerRefusedException(
+        throw new PeerRejectedException(
             "A node named %s already exists at %s. Choose another name."
                 .formatted(other.name(), other.address()));
       }
@@ -178,7 +178,7 @@ public final class ClusterSetup implements AutoCloseable {
    * keeps its identity and its data.
    *
    * @throws StorageException when it was not shut down cleanly, or is in use; nothing was changed
-   * @throws PeerRefusedException when its cluster has a leader, so that the node can rejoin
+   * @throws PeerRejectedException when its cluster has a leader, so that the node can rejoin
    */
   public NodeIdentity confirmMoved() throws IOException {
     Path place = config.dataDirectory();
@@ -192,7 +192,7 @@ public final class ClusterSetup implements AutoCloseable {
                 + " recover'.");
       }
       if (RestoredDiskHandler.clusterHasLeader(this, directory.identity())) {
-        throw new PeerRefusedException(
+        throw new PeerRejectedException(
             "The cluster is running without this node, so this copy is out of date. Start the node:"
                 + " it will join as a new node.");
       }
@@ -224,7 +224,7 @@ public final class ClusterSetup implements AutoCloseable {
    * Removes a stopped cell.
    *
    * @param force whether to give up its events
-   * @throws PeerRefusedException when that is not possible, saying why
+   * @throws PeerRejectedException when that is not possible, saying why
    */
   public void removeCell(String name, boolean force) {
     callCell("", PeerMethod.REMOVE_CELL, new PeerWriter().text(name).bool(force));
@@ -245,7 +245,7 @@ public final class ClusterSetup implements AutoCloseable {
   /**
    * Moves a placement group to a cell, wherever it is, and waits until it is active there.
    *
-   * @throws PeerRefusedException when that is not possible, saying why
+   * @throws PeerRejectedException when that is not possible, saying why
    */
   public void moveToCell(String group, String cell) {
     String home = cluster.locality().cell();
@@ -256,7 +256,7 @@ public final class ClusterSetup implements AutoCloseable {
         return;
       }
     }
-    throw new PeerRefusedException("The cells do not agree yet where the group is. Try again.");
+    throw new PeerRejectedException("The cells do not agree yet where the group is. Try again.");
   }
 
   /** Starts or cancels a cell's retirement, and describes its progress. */
@@ -291,7 +291,7 @@ public final class ClusterSetup implements AutoCloseable {
         return Optional.of(
             OperatorCommandRouter.awaitResponse(
                 peers.call(node.address(), PeerMethod.REPORT, request, REPORT_MILLIS)));
-      } catch (PeerUnreachableException | PeerRefusedException e) {
+      } catch (PeerUnreachableException | PeerRejectedException e) {
         LOGGER.debug("{} did not report on {}", node.name(), subject, e);
       }
     }
@@ -310,7 +310,7 @@ public final class ClusterSetup implements AutoCloseable {
    * Starts or ends draining: the node transfers its leaderships and reports not ready.
    *
    * @param name the node's name
-   * @throws PeerRefusedException when no such node responds
+   * @throws PeerRejectedException when no such node responds
    */
   public void drain(String name, boolean draining) {
     router.drain(hellos(), name, draining);
@@ -321,7 +321,7 @@ public final class ClusterSetup implements AutoCloseable {
    *
    * @param name the node's name, or its id
    * @param successor the name of the node that must get its votes; empty for any that has caught up
-   * @throws PeerRefusedException when the reachable voters are no majority without it, or the
+   * @throws PeerRejectedException when the reachable voters are no majority without it, or the
    *     successor has not caught up; safe to retry
    */
   public void removeNode(String name, String successor) {
@@ -332,7 +332,7 @@ public final class ClusterSetup implements AutoCloseable {
    * Copies the cluster while it sells.
    *
    * @param target an empty directory, or none yet
-   * @throws PeerRefusedException when a shard has no leader, or a group moves; what was copied has
+   * @throws PeerRejectedException when a shard has no leader, or a group moves; what was copied has
    *     no manifest then
    * @throws StorageException when the directory is not empty
    */
@@ -361,7 +361,7 @@ public final class ClusterSetup implements AutoCloseable {
    * Transfers the leadership of a shard to a node.
    *
    * @param name the node's name
-   * @throws PeerRefusedException when that is not possible, saying why
+   * @throws PeerRejectedException when that is not possible, saying why
    */
   public void transferLeadership(String shard, String name) {
     router.transferLeadership(hellos(), shard, name);
@@ -370,7 +370,7 @@ public final class ClusterSetup implements AutoCloseable {
   /**
    * Moves a placement group to another shard and waits until it is active there.
    *
-   * @throws PeerRefusedException when that is not possible, saying why
+   * @throws PeerRejectedException when that is not possible, saying why
    */
   public void move(String group, String toShard) {
     OperatorCommandRouter.awaitResponse(
@@ -384,31 +384,31 @@ public final class ClusterSetup implements AutoCloseable {
   /**
    * Switches a shard to a feature version, permanently.
    *
-   * @throws PeerRefusedException naming a member that is unreachable or does not support it
+   * @throws PeerRejectedException naming a member that is unreachable or does not support it
    */
-  public void switchBehaviour(String shard, int version) {
-    switchBehaviour(hellos(), shard, version);
+  public void switchFeatureVersion(String shard, int version) {
+    switchFeatureVersion(hellos(), shard, version);
   }
 
   /** The same through the shard's leader among the given nodes. */
-  public void switchBehaviour(List<PeerStatus> nodes, String shard, int version) {
+  public void switchFeatureVersion(List<PeerStatus> nodes, String shard, int version) {
     for (PeerStatus node : nodes) {
       for (PeerStatus.Log log : node.groups()) {
         if (log.group().equals(shard) && log.leads()) {
           if (!node.build().supportsVersion(version)) {
-            throw new PeerRefusedException(FeatureVersionSwitch.unsupportedMessage(node, version));
+            throw new PeerRejectedException(FeatureVersionSwitch.unsupportedMessage(node, version));
           }
           OperatorCommandRouter.awaitResponse(
               peers.call(
                   node.address(),
                   PeerMethod.BEHAVIOUR,
                   new PeerWriter().text(shard).number(version).toBytes(),
-                  BEHAVIOUR_MILLIS));
+                  FEATURE_VERSION_MILLIS));
           return;
         }
       }
     }
-    throw new PeerRefusedException(
+    throw new PeerRejectedException(
         "There is no leader for a shard named "
             + shard
             + " now. Check 'admin shards' and try again.");
@@ -418,7 +418,7 @@ public final class ClusterSetup implements AutoCloseable {
    * Sets the region in which a log should be led.
    *
    * @param region empty for any
-   * @throws PeerRefusedException when there is no such log or region
+   * @throws PeerRejectedException when there is no such log or region
    */
   public void preferRegion(String log, String region) {
     byte[] request = new PeerWriter().text(log).text(region).toBytes();
@@ -429,7 +429,7 @@ public final class ClusterSetup implements AutoCloseable {
   /**
    * Adds shards, and returns their names once they accept events.
    *
-   * @throws PeerRefusedException when that is not possible, saying why
+   * @throws PeerRejectedException when that is not possible, saying why
    */
   public List<String> addShards(int count) {
     byte[] request = new PeerWriter().number(count).toBytes();
@@ -465,7 +465,7 @@ public final class ClusterSetup implements AutoCloseable {
         return node.address();
       }
     }
-    throw new PeerRefusedException(
+    throw new PeerRejectedException(
         "The catalogue has no leader now. Check 'admin shards' and try again.");
   }
 

@@ -1,13 +1,13 @@
 package io.seatkeeper.replication.cluster;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
+import io.seatkeeper.core.outcome.Outcome.FeatureVersionSwitched;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ final class FeatureVersionSwitch {
    * Queries every member, and switches if all of them support the version.
    *
    * @param members including non-voters
-   * @throws PeerRefusedException when a member is unreachable or lacks support, or this node does
+   * @throws PeerRejectedException when a member is unreachable or lacks support, or this node does
    *     not lead
    */
   void switchTo(Replica replica, List<PeerStatus.Peer> members, int version) {
@@ -67,13 +67,13 @@ final class FeatureVersionSwitch {
 
   private static void requireSupport(PeerStatus node, int version) {
     if (!node.build().supportsVersion(version)) {
-      throw new PeerRefusedException(unsupportedMessage(node, version));
+      throw new PeerRejectedException(unsupportedMessage(node, version));
     }
   }
 
   static String unsupportedMessage(PeerStatus node, int version) {
     return "%s (%s) supports feature versions only up to %d, so nothing was switched to %d."
-            .formatted(node.name(), node.address(), node.build().behaviour(), version)
+            .formatted(node.name(), node.address(), node.build().featureVersion(), version)
         + " Upgrade it first, then try again.";
   }
 
@@ -84,11 +84,11 @@ final class FeatureVersionSwitch {
       if (status.node().equals(member.id())) {
         return status;
       }
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "The node at %s is not the member %s of %s, so nothing was switched. %s"
               .formatted(member.address(), member.id(), group, WHAT_TO_DO));
     } catch (CompletionException e) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "%s at %s is a member of %s and does not respond: its supported versions are unknown, so"
                   .formatted(member.id(), member.address(), group)
               + " nothing was switched. "
@@ -101,15 +101,15 @@ final class FeatureVersionSwitch {
       Outcome outcome =
           replica
               .shard()
-              .submit(Request.unkeyed(new SwitchBehaviour(version)))
+              .submit(Request.unkeyed(new SwitchFeatureVersion(version)))
               .get(ANSWER_SECONDS, TimeUnit.SECONDS)
               .outcome();
-      if (!(outcome instanceof BehaviourSwitched)) {
-        throw new PeerRefusedException(
+      if (!(outcome instanceof FeatureVersionSwitched)) {
+        throw new PeerRejectedException(
             replica.group() + " rejected feature version " + version + ": " + outcome);
       }
     } catch (ExecutionException | TimeoutException e) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "It is unknown whether "
               + replica.group()
               + " was switched: "
@@ -117,7 +117,7 @@ final class FeatureVersionSwitch {
               + ". Check 'admin behaviour'; the command is safe to repeat.");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new PeerRefusedException("This node is stopping.");
+      throw new PeerRejectedException("This node is stopping.");
     }
   }
 }

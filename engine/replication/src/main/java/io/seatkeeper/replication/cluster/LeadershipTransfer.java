@@ -2,7 +2,7 @@ package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.cluster.PeerMonitor.Neighbour;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.raft.RaftNode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ final class LeadershipTransfer {
   /**
    * Transfers the leadership of a log.
    *
-   * @throws PeerRefusedException when this node does not lead it, or it could not be handed over
+   * @throws PeerRejectedException when this node does not lead it, or it could not be handed over
    */
   void transfer(RaftGroupMember member, String target) {
     transfer(member, target, TRANSFER_MILLIS);
@@ -57,7 +57,7 @@ final class LeadershipTransfer {
         return;
       }
       if (member.members().getPeer(id) == null) {
-        throw new PeerRefusedException(
+        throw new PeerRejectedException(
             "No voter of " + group + " has the id " + target + ". See 'admin members'.");
       }
       RaftClientReply reply =
@@ -65,7 +65,7 @@ final class LeadershipTransfer {
               .transferLeadership(id, timeoutMillis)
               .get(2 * timeoutMillis, TimeUnit.MILLISECONDS);
       if (!reply.isSuccess()) {
-        throw new PeerRefusedException(
+        throw new PeerRejectedException(
             "The leadership of " + group + " was not transferred: " + failureReason(reply));
       }
       LOGGER
@@ -73,11 +73,11 @@ final class LeadershipTransfer {
           .addKeyValue("shard", group)
           .log("Transferred the leadership of {} to {}", group, target);
     } catch (IOException | ExecutionException | TimeoutException e) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "The leadership of " + group + " was not transferred: " + NodeHealth.rootMessage(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new PeerRefusedException("This node is stopping.");
+      throw new PeerRejectedException("This node is stopping.");
     }
   }
 
@@ -113,7 +113,7 @@ final class LeadershipTransfer {
         able.sort(Comparator.comparingLong(this::uptimeMillis));
         transfer(member, able.getLast().getId().toString(), HAND_OVER_MILLIS);
       }
-    } catch (IOException | PeerRefusedException e) {
+    } catch (IOException | PeerRejectedException e) {
       LOGGER
           .atWarn()
           .addKeyValue("shard", member.group())
@@ -128,7 +128,7 @@ final class LeadershipTransfer {
   void transferIfCaughtUp(RaftGroupMember member, String target) throws IOException {
     RaftPeer voter = member.members().getPeer(RaftPeerId.valueOf(target));
     if (voter == null || !canLead(member, voter)) {
-      throw new PeerRefusedException(target + " has not caught up with " + member.group() + ".");
+      throw new PeerRejectedException(target + " has not caught up with " + member.group() + ".");
     }
     transfer(member, target, HAND_OVER_MILLIS);
   }

@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.log.StateMachineProgressView;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader;
@@ -221,8 +221,8 @@ public final class LocalShard implements Shard {
   }
 
   @Override
-  public @Nullable Refused findRejection(Command command) {
-    Refused rejection = applied.findRejection(command);
+  public @Nullable Rejected findRejection(Command command) {
+    Rejected rejection = applied.findRejection(command);
     String archive = ArchiveLoader.archiveNeededBy(rejection);
     if (archive == null) {
       return rejection;

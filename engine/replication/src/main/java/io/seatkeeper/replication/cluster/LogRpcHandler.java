@@ -6,7 +6,7 @@ import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.batch.ForwardMessage;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.peer.ShardPlacementsMessage;
@@ -28,7 +28,7 @@ record LogRpcHandler(
     Supplier<List<Replica>> replicas,
     MembershipController membership,
     NodeRemoval removal,
-    FeatureVersionSwitch behaviours) {
+    FeatureVersionSwitch versionSwitch) {
   void registerWith(PeerService service) {
     service.registerBlocking(PeerMethod.ADMIT, request -> addMember(new PeerReader(request)));
     service.registerBlocking(PeerMethod.REMOVE, request -> removeMember(new PeerReader(request)));
@@ -37,7 +37,7 @@ record LogRpcHandler(
     service.registerBlocking(
         PeerMethod.PLACE, request -> executePlacementStep(new PeerReader(request)));
     service.registerBlocking(
-        PeerMethod.BEHAVIOUR, request -> switchBehaviour(new PeerReader(request)));
+        PeerMethod.BEHAVIOUR, request -> switchFeatureVersion(new PeerReader(request)));
     service.registerBlocking(PeerMethod.GROUPS, _ -> listPlacements());
     service.register(PeerMethod.FORWARD, this::executeForwarded);
     service.register(PeerMethod.READ_INDEX, this::readIndex);
@@ -53,7 +53,7 @@ record LogRpcHandler(
   private byte[] addMember(PeerReader request) {
     String group = request.text();
     if (!request.text().equals(identity.cluster().toString())) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "The node belongs to another cluster. Give it an empty data directory and join it.");
     }
     RaftPeer peer = RaftNode.peer(request.text(), request.text());
@@ -63,15 +63,15 @@ record LogRpcHandler(
     membership.runExclusively(
         () -> {
           int minVersion =
-              replica(group).appliedState().readState(StateMachineProgressView::behaviourVersion);
+              replica(group).appliedState().readState(StateMachineProgressView::featureVersion);
           // The founder sets a new cell's feature version only while it is the sole member.
           if (identity.cell() != Cell.PRIMARY
               && group.equals(DataDirectory.MAIN)
               && !VersionedFeature.CELLS.isEnabledAt(minVersion)) {
-            throw new PeerRefusedException("The cell's first node is still starting.");
+            throw new PeerRejectedException("The cell's first node is still starting.");
           }
           if (memberVersion < minVersion) {
-            throw new PeerRefusedException(
+            throw new PeerRejectedException(
                 "%s is at feature version %d, but the node's build supports only up to %d: start the"
                         .formatted(group, minVersion, memberVersion)
                     + " node with a newer build.");
@@ -85,12 +85,12 @@ record LogRpcHandler(
     return removal.execute(replica(request.text()).member(), request);
   }
 
-  private byte[] switchBehaviour(PeerReader request) throws IOException {
+  private byte[] switchFeatureVersion(PeerReader request) throws IOException {
     Replica replica = replica(request.text());
     int version = (int) request.number();
     replica.member().requireLeading();
     membership.runExclusively(
-        () -> behaviours.switchTo(replica, replica.member().peers(), version));
+        () -> versionSwitch.switchTo(replica, replica.member().peers(), version));
     return new byte[0];
   }
 
@@ -149,6 +149,6 @@ record LogRpcHandler(
         return replica;
       }
     }
-    throw new PeerRefusedException("There is no log " + group + " here.");
+    throw new PeerRejectedException("There is no log " + group + " here.");
   }
 }

@@ -3,7 +3,7 @@ package io.seatkeeper.replication.cluster;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.cluster.PeerMonitor.Neighbour;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.placement.PlacementPlanner;
 import io.seatkeeper.replication.placement.PlacementStep;
 import io.seatkeeper.replication.placement.Topology;
@@ -88,11 +88,12 @@ final class MembershipController implements AutoCloseable {
    * Adds a node to a log that this node leads, or updates its address. It becomes a voter at once
    * if the log has too few, and otherwise a non-voter.
    *
-   * @throws PeerRefusedException when this node does not lead the log, or the change did not happen
+   * @throws PeerRejectedException when this node does not lead the log, or the change did not
+   *     happen
    */
   synchronized void addMember(String group, RaftPeer peer, boolean votes) {
     if (!task.isAlive()) {
-      throw new PeerRefusedException("This node is starting. Try again in a second.");
+      throw new PeerRejectedException("This node is starting. Try again in a second.");
     }
     RaftGroupMember member = member(group);
     try {
@@ -108,7 +109,7 @@ final class MembershipController implements AutoCloseable {
         commitAddresses(member, members);
       }
     } catch (IOException e) {
-      throw new PeerRefusedException("The log " + group + " is not open here: " + e.getMessage());
+      throw new PeerRejectedException("The log " + group + " is not open here: " + e.getMessage());
     }
   }
 
@@ -120,7 +121,7 @@ final class MembershipController implements AutoCloseable {
   /**
    * Transfers the leadership of a log.
    *
-   * @throws PeerRefusedException when this node does not lead it, or it could not be handed over
+   * @throws PeerRejectedException when this node does not lead it, or it could not be handed over
    */
   void transferLeadership(String group, String target) {
     leadership.transfer(member(group), target);
@@ -146,7 +147,7 @@ final class MembershipController implements AutoCloseable {
       safe &= member.isSelf(voter) || leadership.isInSync(member, voter);
     }
     if (from == null || to == null || member.isSelf(from) || !safe) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "The members of " + move.log() + " have changed, or one of them has not caught up.");
     }
     promote(member, to, from, "to balance the cluster");
@@ -164,7 +165,7 @@ final class MembershipController implements AutoCloseable {
         return member;
       }
     }
-    throw new PeerRefusedException("There is no log " + group + ". See 'admin shards'.");
+    throw new PeerRejectedException("There is no log " + group + ". See 'admin shards'.");
   }
 
   /** Updates the members' addresses; returns whether any had changed. Voters keep their votes. */
@@ -227,14 +228,14 @@ final class MembershipController implements AutoCloseable {
       failure = e;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new PeerRefusedException("This node is stopping.");
+      throw new PeerRejectedException("This node is stopping.");
     }
     if (failure != null && NodeHealth.rootCause(failure) instanceof IllegalStateException) {
       // Elected in the middle of a change, the library keeps a sender for whom that change let
       // go, and then cannot take it in again. A leader that was elected afterwards can.
       leadership.transferToBestVoter(member);
     }
-    throw new PeerRefusedException(
+    throw new PeerRejectedException(
         "The members of "
             + member.group()
             + " were not changed: "
@@ -249,7 +250,7 @@ final class MembershipController implements AutoCloseable {
         replaceMissingVoter(member);
         removeSuperseded(member);
       }
-    } catch (IOException | PeerRefusedException e) {
+    } catch (IOException | PeerRejectedException e) {
       LOGGER
           .atWarn()
           .addKeyValue("shard", member.group())
@@ -372,7 +373,7 @@ final class MembershipController implements AutoCloseable {
       if (successor != null && !members.isVoter(successor.getId())) {
         candidates.removeIf(follower -> !follower.getId().equals(successor.getId()));
         if (candidates.isEmpty()) {
-          throw new PeerRefusedException(
+          throw new PeerRejectedException(
               "The new node has not caught up with " + member.group() + " yet. Try again later.");
         }
       }

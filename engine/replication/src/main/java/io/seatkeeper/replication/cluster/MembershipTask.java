@@ -135,7 +135,7 @@ final class MembershipTask {
                 .text(identity.node().toString())
                 .text(cluster.address())
                 .bool(cluster.votes())
-                .number(NodeBuildInfo.current().behaviour())
+                .number(NodeBuildInfo.current().featureVersion())
                 .toBytes(),
             ADMIT_MILLIS)
         .handle(

@@ -6,7 +6,7 @@ import io.seatkeeper.replication.cluster.PeerMonitor.Neighbour;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.state.ClusterDocuments;
 import io.seatkeeper.replication.storage.DataDirectory;
@@ -50,7 +50,7 @@ final class NodeRemoval {
    * Executes a removal request, or only validates it in a dry run.
    *
    * @return the id of the node; empty where the log has no such member
-   * @throws PeerRefusedException when no majority of the other voters is reachable, or this node
+   * @throws PeerRejectedException when no majority of the other voters is reachable, or this node
    *     does not lead the log
    */
   byte[] execute(RaftGroupMember member, PeerReader request) {
@@ -69,7 +69,7 @@ final class NodeRemoval {
               remove(member, members, leavingVoter, successor, dryRun);
             }
           } catch (IOException e) {
-            throw new PeerRefusedException(
+            throw new PeerRejectedException(
                 "The log " + member.group() + " is not open here: " + e.getMessage());
           }
         });
@@ -85,7 +85,7 @@ final class NodeRemoval {
       throws IOException {
     RaftPeer next = successor.isEmpty() ? null : findMember(members.all(), successor);
     if (!successor.isEmpty() && next == null) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           successor
               + " is not a member of "
               + member.group()
@@ -94,14 +94,14 @@ final class NodeRemoval {
     requireMajority(member, members, leavingVoter);
     // A dead member keeps an old cluster from the minimum version, so removal must work below it.
     if (!VersionedFeature.DOCUMENTS.isEnabledAt(
-        catalogue.shard().read(ShardView::behaviourVersion))) {
-      throw new PeerRefusedException(
+        catalogue.shard().read(ShardView::featureVersion))) {
+      throw new PeerRejectedException(
           "The cluster's feature version is too old to record removed nodes. Join a new node,"
               + " and let a repair replace this one.");
     }
     if (!dryRun) {
       if (member.isSelf(leavingVoter)) {
-        throw new PeerRefusedException(
+        throw new PeerRejectedException(
             "No other node can lead " + member.group() + " now. Try again later.");
       }
       new ClusterDocuments(catalogue.shard())
@@ -119,7 +119,7 @@ final class NodeRemoval {
     long liveCount =
         others.stream().filter(voter -> member.isSelf(voter) || isReachable(voter)).count();
     if (2 * liveCount <= others.size()) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "Without this node only %d of %d voters of %s would respond, which is not a majority. Start"
                   .formatted(liveCount, others.size(), member.group())
               + " the others first.");
@@ -143,7 +143,7 @@ final class NodeRemoval {
             .filter(member -> names.apply(member.getId().toString()).equals(node))
             .toList();
     if (matches.size() > 1) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "Several members are named %s. Specify one by its id: %s."
               .formatted(
                   node,
@@ -159,7 +159,7 @@ final class NodeRemoval {
   /**
    * Keeps a removed node from rejoining. Once it has left every log, it is told to stop.
    *
-   * @throws PeerRefusedException when it was removed
+   * @throws PeerRejectedException when it was removed
    */
   void rejectIfRemoved(String group, RaftPeer peer) {
     String id = peer.getId().toString();
@@ -172,7 +172,7 @@ final class NodeRemoval {
                 new PeerWriter().text(id).toBytes(),
                 LEAVE_MILLIS);
       }
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "The node was removed from the cluster. Join it with an empty data directory.");
     }
   }

@@ -2,7 +2,7 @@ package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.placement.PlacementStep;
@@ -36,7 +36,7 @@ record OperatorCommandRouter(Transport transport, TimeSource time) {
    *
    * @param nodes the reachable nodes
    * @param name the node's name
-   * @throws PeerRefusedException when that is not possible, saying why
+   * @throws PeerRejectedException when that is not possible, saying why
    */
   void transferLeadership(List<PeerStatus> nodes, String shard, String name) {
     PeerStatus target = nodeNamed(nodes, name);
@@ -49,7 +49,7 @@ record OperatorCommandRouter(Transport transport, TimeSource time) {
         }
       }
     }
-    throw new PeerRefusedException(
+    throw new PeerRejectedException(
         "There is no leader for a shard named "
             + shard
             + " now. Check 'admin shards' and try again.");
@@ -73,7 +73,7 @@ record OperatorCommandRouter(Transport transport, TimeSource time) {
   /**
    * Starts or ends draining: the node transfers its leaderships and reports not ready.
    *
-   * @throws PeerRefusedException when no such node responds
+   * @throws PeerRejectedException when no such node responds
    */
   void drain(List<PeerStatus> nodes, String name, boolean draining) {
     byte[] request = new PeerWriter().bool(draining).toBytes();
@@ -86,7 +86,7 @@ record OperatorCommandRouter(Transport transport, TimeSource time) {
    * @param statuses supplies the reachable nodes
    * @param name the node's name or id
    * @param successor the name of the node that must get its votes; empty for any that has caught up
-   * @throws PeerRefusedException when that is not possible, saying why
+   * @throws PeerRejectedException when that is not possible, saying why
    */
   void removeNode(Supplier<List<PeerStatus>> statuses, String name, String successor) {
     List<PeerStatus> nodes = statuses.get();
@@ -98,7 +98,7 @@ record OperatorCommandRouter(Transport transport, TimeSource time) {
       id = nodeId.isEmpty() ? id : nodeId;
     }
     if (id.isEmpty()) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "No member is named " + name + ". See 'admin members', or specify its id.");
     }
     if (answers) {
@@ -108,7 +108,7 @@ record OperatorCommandRouter(Transport transport, TimeSource time) {
       for (String log : logs.reversed()) {
         removeNode(statuses, log, id, successor, false);
       }
-    } catch (PeerRefusedException e) {
+    } catch (PeerRejectedException e) {
       if (answers) {
         drain(nodes, name, false);
       }
@@ -141,7 +141,7 @@ record OperatorCommandRouter(Transport transport, TimeSource time) {
       }
       LockSupport.parkNanos(PAUSE_NANOS);
     }
-    throw new PeerRefusedException("No node leads " + log + " now. See 'admin shards'.");
+    throw new PeerRejectedException("No node leads " + log + " now. See 'admin shards'.");
   }
 
   private static PeerStatus nodeNamed(List<PeerStatus> nodes, String name) {
@@ -150,7 +150,7 @@ record OperatorCommandRouter(Transport transport, TimeSource time) {
         return node;
       }
     }
-    throw new PeerRefusedException("No node named " + name + " responds. See 'admin members'.");
+    throw new PeerRejectedException("No node named " + name + " responds. See 'admin members'.");
   }
 
   /** Waits for a response, and unwraps a peer's failure. */
@@ -160,7 +160,7 @@ record OperatorCommandRouter(Transport transport, TimeSource time) {
     } catch (CompletionException e) {
       throw e.getCause() instanceof PeerUnreachableException unreachable
           ? unreachable
-          : e.getCause() instanceof PeerRefusedException rejection ? rejection : e;
+          : e.getCause() instanceof PeerRejectedException rejection ? rejection : e;
     }
   }
 }

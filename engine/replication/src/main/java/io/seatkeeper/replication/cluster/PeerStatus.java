@@ -3,7 +3,7 @@ package io.seatkeeper.replication.cluster;
 import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.ReplicaRole;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.placement.Locality;
@@ -148,7 +148,7 @@ public record PeerStatus(
    * @param logMillis the log's elapsed time as the node has it
    * @param leader the leader's id as the node knows it; empty for none
    * @param peers the members as the node knows them
-   * @param behaviour the state's feature version
+   * @param featureVersion the state's feature version
    */
   public record Log(
       String group,
@@ -159,7 +159,7 @@ public record PeerStatus(
       long logMillis,
       String leader,
       List<Peer> peers,
-      int behaviour) {
+      int featureVersion) {
     public Log {
       peers = List.copyOf(peers);
     }
@@ -168,7 +168,7 @@ public record PeerStatus(
       return role == ReplicaRole.LEADER;
     }
 
-    private Log withBehaviour(int version) {
+    private Log withFeatureVersion(int version) {
       return new Log(group, role, term, appliedIndex, stateHash, logMillis, leader, peers, version);
     }
   }
@@ -208,8 +208,8 @@ public record PeerStatus(
                 to.text(clock.node()).number(clock.offsetMillis()).number(clock.errorMillis()))
         .list(groups, PeerStatus::write)
         .text(build.version())
-        .number(build.behaviour())
-        .list(groups, (to, log) -> to.number(log.behaviour()))
+        .number(build.featureVersion())
+        .list(groups, (to, log) -> to.number(log.featureVersion()))
         .bool(diskTrusted)
         .number(ages.own())
         .number(ages.requester())
@@ -239,7 +239,7 @@ public record PeerStatus(
   /**
    * Decodes a status; fields that newer builds append are ignored.
    *
-   * @throws PeerRefusedException when it is malformed, or its build is too old to work with
+   * @throws PeerRejectedException when it is malformed, or its build is too old to work with
    */
   public static PeerStatus decode(byte[] message) {
     PeerReader reader = new PeerReader(message);
@@ -259,23 +259,23 @@ public record PeerStatus(
             reader.list(PeerStatus::readLog),
             new NodeBuildInfo(reader.text(), (int) reader.number()));
     if (!head.build.supportsVersion(NodeBuildInfo.MINIMUM_VERSION)) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "%s (%s) supports feature versions only up to %d, and cannot run beside this build."
-                  .formatted(head.name, head.address, head.build.behaviour())
+                  .formatted(head.name, head.address, head.build.featureVersion())
               + " Stop all nodes, install this build on each, and start them again.");
     }
     return head.readRest(reader);
   }
 
   private PeerStatus readRest(PeerReader reader) {
-    List<Integer> behaviours = reader.list(from -> (int) from.number());
-    if (behaviours.size() != groups.size()) {
-      throw new PeerRefusedException(
+    List<Integer> featureVersions = reader.list(from -> (int) from.number());
+    if (featureVersions.size() != groups.size()) {
+      throw new PeerRejectedException(
           "The message cannot be read: it does not have one feature version per log.");
     }
     List<Log> logs = new ArrayList<>();
-    for (int at = 0; at < behaviours.size(); at++) {
-      logs.add(groups.get(at).withBehaviour(behaviours.get(at)));
+    for (int at = 0; at < featureVersions.size(); at++) {
+      logs.add(groups.get(at).withFeatureVersion(featureVersions.get(at)));
     }
     return new PeerStatus(
         node,
@@ -313,7 +313,7 @@ public record PeerStatus(
     return Stream.of(ReplicaRole.values())
         .filter(role -> role.word().equals(word))
         .findFirst()
-        .orElseThrow(() -> new PeerRefusedException("A node has reported an unknown role."));
+        .orElseThrow(() -> new PeerRejectedException("A node has reported an unknown role."));
   }
 
   private static Log readLog(PeerReader reader) {
@@ -333,7 +333,8 @@ public record PeerStatus(
     try {
       return CellDirectory.parse(from.text());
     } catch (IllegalArgumentException | IndexOutOfBoundsException | NoSuchElementException _) {
-      throw new PeerRefusedException("The message cannot be read: its list of cells is malformed.");
+      throw new PeerRejectedException(
+          "The message cannot be read: its list of cells is malformed.");
     }
   }
 }

@@ -2,7 +2,7 @@ package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ public record PeerStatusRequest(String cluster, String node, String address) {
   /**
    * Decodes a request; null if it has no sender, as from the command line.
    *
-   * @throws PeerRefusedException when the sender is malformed
+   * @throws PeerRejectedException when the sender is malformed
    */
   static @Nullable PeerStatusRequest decode(byte[] question) {
     PeerReader reader = new PeerReader(question);
@@ -35,7 +35,7 @@ public record PeerStatusRequest(String cluster, String node, String address) {
           ? new PeerStatusRequest(reader.text(), reader.text(), reader.text())
           : null;
     } catch (IllegalArgumentException e) {
-      throw new PeerRefusedException(String.valueOf(e.getMessage()));
+      throw new PeerRejectedException(String.valueOf(e.getMessage()));
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.seatkeeper.replication.cluster;
 
-import io.seatkeeper.replication.NodeConfig.Patience;
+import io.seatkeeper.replication.NodeConfig.StallTimeouts;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.storage.StopReason;
 import io.seatkeeper.replication.time.ScheduledTask;
@@ -55,7 +55,7 @@ public final class ProgressWatchdog implements AutoCloseable {
   public ProgressWatchdog(
       Supplier<List<Replica>> replicas,
       BooleanSupplier member,
-      Patience timeouts,
+      StallTimeouts timeouts,
       NodeHealth health) {
     this.member = member;
     this.health = health;

@@ -4,7 +4,7 @@ import io.seatkeeper.replication.ReplicaRole;
 import io.seatkeeper.replication.archive.ArchivePeers;
 import io.seatkeeper.replication.batch.CommandBatcher;
 import io.seatkeeper.replication.batch.CommandBatcher.AppendResult;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.raft.RaftNode;
 import io.seatkeeper.replication.raft.RaftSettings;
 import java.io.IOException;
@@ -102,11 +102,11 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
   /**
    * Guards operations that only the leader can do.
    *
-   * @throws PeerRefusedException when this node does not lead it
+   * @throws PeerRejectedException when this node does not lead it
    */
   void requireLeading() throws IOException {
     if (!division().getInfo().isLeaderReady()) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "This node does not lead " + group + ". Send the request to its leader.");
     }
   }

@@ -15,7 +15,7 @@ import io.seatkeeper.replication.batch.ShardTime;
 import io.seatkeeper.replication.entry.InternalCommands;
 import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.peer.PeerChannels;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotPacing;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
@@ -113,7 +113,7 @@ public final class Replica {
     this.applied = new AppliedShard(restoredState, archives, time::nanos);
     this.audit = new CurrentAuditLogs(directory, health, restoredState);
     this.snapshots =
-        new SnapshotScheduler(store, contents, audit, config.upkeep(), time, health, newest);
+        new SnapshotScheduler(store, contents, audit, config.maintenance(), time, health, newest);
     this.transfer = new SnapshotTransfer(directory, store);
     LogClock clock = new LogClock(time::nanos, time::millis);
     this.batcher =
@@ -122,7 +122,7 @@ public final class Replica {
             config.batching(),
             time,
             clock,
-            new InternalCommands(config.upkeep(), clock, applied, states::encode),
+            new InternalCommands(config.maintenance(), clock, applied, states::encode),
             (callId, entry) -> member().append(callId, entry),
             this::onBatcherFailure);
     this.leaderRpcHandler =
@@ -303,7 +303,7 @@ public final class Replica {
         Reply reply = batcher.submit(encodeTick()).get();
         from = from < 0 ? reply.index() : from;
       } catch (ExecutionException e) {
-        throw new PeerRefusedException(
+        throw new PeerRejectedException(
             "This node does not lead " + group + ". Try again: " + NodeHealth.rootMessage(e));
       }
       for (int look = 0; look < SNAPSHOT_POLLS; look++) {
@@ -314,7 +314,7 @@ public final class Replica {
         time.sleep(Duration.ofMillis(SNAPSHOT_PAUSE_MILLIS));
       }
     }
-    throw new PeerRefusedException("No snapshot of " + group + " was written in time. Try again.");
+    throw new PeerRejectedException("No snapshot of " + group + " was written in time. Try again.");
   }
 
   private byte[] encodeTick() {

@@ -4,7 +4,7 @@ import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.snapshot.SnapshotId;
@@ -81,7 +81,7 @@ public final class StateResync {
       return true;
     } catch (IOException
         | CompletionException
-        | PeerRefusedException
+        | PeerRejectedException
         | PeerUnreachableException e) {
       LOGGER.warn(
           "{}: waiting for a leader with a majority to copy the state from: {}",
@@ -100,7 +100,7 @@ public final class StateResync {
         }
       }
     }
-    throw new PeerRefusedException(
+    throw new PeerRejectedException(
         "it has no leader. If a majority of the voters stopped on a state hash mismatch, an"
             + " operator must decide: compare 'seatkeeper admin shards' and see"
             + " docs/OPERATIONS.md.");

@@ -8,7 +8,7 @@ import io.seatkeeper.replication.backupfile.BackupKeys;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.peer.PeerMethod;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -40,7 +40,7 @@ public final class BackupSigning {
    * Calls every node, because one may still lack a key.
    *
    * @return empty if the cluster has no sealing key yet
-   * @throws PeerRefusedException when no node signs, and one that may have a key does not respond
+   * @throws PeerRejectedException when no node signs, and one that may have a key does not respond
    */
   public static String request(ClusterSetup cluster, String hash) {
     byte[] request = PeerWorkerPool.request(KIND, List.of(), hash.getBytes(UTF_8));
@@ -68,7 +68,7 @@ public final class BackupSigning {
   private static int countMembers(Collection<PeerStatus> nodes, int version) {
     return nodes.stream()
         .flatMap(node -> node.groups().stream())
-        .filter(log -> log.behaviour() >= version)
+        .filter(log -> log.featureVersion() >= version)
         .mapToInt(log -> log.peers().size())
         .max()
         .orElse(1);
@@ -91,7 +91,7 @@ public final class BackupSigning {
     }
     String signature = String.join(" ", words).strip();
     if (signature.isEmpty() && !allResponded && mayHaveKeys) {
-      throw new PeerRefusedException("No node has signed the backup. Try again.");
+      throw new PeerRejectedException("No node has signed the backup. Try again.");
     }
     return signature;
   }

@@ -9,7 +9,7 @@ import io.seatkeeper.replication.cluster.Replica;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.peer.PeerWriter;
@@ -138,7 +138,7 @@ public final class PeerWorkerPool implements WorkerPool {
     PeerReader request = new PeerReader(message);
     PeerService.BlockingHandler handler = handlers.get(request.text());
     if (handler == null) {
-      throw new PeerRefusedException("The node is starting.");
+      throw new PeerRejectedException("The node is starting.");
     }
     for (CausalToken token : request.list(from -> CausalToken.parse(from.text()))) {
       try {
@@ -155,8 +155,8 @@ public final class PeerWorkerPool implements WorkerPool {
     return handler.handleCall(request.bytes());
   }
 
-  private static PeerRefusedException notCaughtUp(CausalToken token) {
-    return new PeerRefusedException("The node has not caught up with " + token.group() + ".");
+  private static PeerRejectedException notCaughtUp(CausalToken token) {
+    return new PeerRejectedException("The node has not caught up with " + token.group() + ".");
   }
 
   private List<LocalShard> logs() {
@@ -178,9 +178,11 @@ public final class PeerWorkerPool implements WorkerPool {
         LOGGER.info("Could not delegate {} to {}: {}", kind, address, reason);
         suspend();
         boolean notBegun =
-            e.getCause() instanceof PeerRefusedException
+            e.getCause() instanceof PeerRejectedException
                 || (e.getCause() instanceof PeerUnreachableException failure && !failure.wasSent());
-        throw notBegun ? new PeerRefusedException(reason) : new PeerUnreachableException(reason, e);
+        throw notBegun
+            ? new PeerRejectedException(reason)
+            : new PeerUnreachableException(reason, e);
       }
     }
 

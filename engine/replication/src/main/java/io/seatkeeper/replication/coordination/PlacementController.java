@@ -6,7 +6,7 @@ import io.seatkeeper.replication.cluster.ClusterAdminClient;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.cluster.TopologyReader;
 import io.seatkeeper.replication.peer.PeerMethod;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.placement.PlacementPlanner;
@@ -73,7 +73,7 @@ public final class PlacementController implements AutoCloseable {
     if (schedule.isDue(nodes, topology) && !rushWithin.test(AFTER_RUSH)) {
       try {
         executeNextStep(new PlacementPlanner(topology, preferences.all()));
-      } catch (PeerRefusedException | PeerUnreachableException | ShardException e) {
+      } catch (PeerRejectedException | PeerUnreachableException | ShardException e) {
         LOGGER.info("Rebalancing is postponed: {}", e.getMessage());
         schedule.onStepFailed();
       }

@@ -5,7 +5,7 @@ import io.seatkeeper.replication.cluster.ClusterAdminClient;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.cluster.TopologyReader;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.state.ClusterDocuments;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ record RegionPreferences(Shard catalogue, ClusterAdminClient cluster) {
     List<PeerStatus> nodes =
         cluster.nodes().stream().map(ClusterAdminClient.KnownNode::status).toList();
     if (TopologyReader.logs(nodes).stream().noneMatch(other -> other.group().equals(log))) {
-      throw new PeerRefusedException("There is no shard " + log + ". See 'admin shards'.");
+      throw new PeerRejectedException("There is no shard " + log + ". See 'admin shards'.");
     }
     List<String> regions =
         nodes.stream()
@@ -38,7 +38,7 @@ record RegionPreferences(Shard catalogue, ClusterAdminClient cluster) {
             .sorted()
             .toList();
     if (!region.isEmpty() && !regions.contains(region)) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "No node in region %s may vote. Choose one of: %s."
               .formatted(region, String.join(", ", regions)));
     }

@@ -5,7 +5,7 @@ import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.cluster.Replica;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.state.ClusterDocuments;
@@ -59,7 +59,7 @@ public final class ShardExpansion {
     List<String> names = announce(new PeerReader(request).number());
     while (catalogue.shard().read(AddedShards::readFrom).awaitsActivation(names.getLast())) {
       if (time.nanos() - deadline > 0) {
-        throw new PeerRefusedException(
+        throw new PeerRejectedException(
             String.join(" ", describePending())
                 + " The cluster continues by itself; see 'admin shards'.");
       }
@@ -74,13 +74,13 @@ public final class ShardExpansion {
     AddedShards addedShards = catalogue.shard().read(AddedShards::readFrom);
     int shards = identity.shards() + addedShards.activated().size();
     if (count < 1 || count > NodeIdentity.MAX_SHARDS - shards) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "A cluster can have up to %d shards, and this one has %d. Nothing was added."
               .formatted(NodeIdentity.MAX_SHARDS, shards));
     }
     List<String> absentNodes = nodesNotServing(DataDirectory.MAIN);
     if (!absentNodes.isEmpty()) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "Adding shards requires every node. Start %s, or use 'admin remove'; then try again."
               .formatted(String.join(", ", absentNodes)));
     }
@@ -104,7 +104,7 @@ public final class ShardExpansion {
 
   static void requireHeap(String node, long heapBytes, long shards) {
     if (heapBytes >> 20 < shards * HEAP_MIB_PER_SHARD) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "%d shards need %d MiB of heap on every node, but %s has %d MiB. Nothing was added."
               .formatted(shards, shards * HEAP_MIB_PER_SHARD, node, heapBytes >> 20));
     }

@@ -10,7 +10,7 @@ import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.util.List;
@@ -54,9 +54,9 @@ public final class ShardSetup {
 
   /** Gives an added shard the catalogue's feature version, which every member supports. */
   public static void adoptFeatureVersion(Shard shard, Shard catalogue) throws InterruptedException {
-    int version = catalogue.read(ShardView::behaviourVersion);
-    if (shard.read(ShardView::behaviourVersion) < version) {
-      submit(shard, List.of(new Command.SwitchBehaviour(version)));
+    int version = catalogue.read(ShardView::featureVersion);
+    if (shard.read(ShardView::featureVersion) < version) {
+      submit(shard, List.of(new Command.SwitchFeatureVersion(version)));
     }
   }
 
@@ -65,8 +65,8 @@ public final class ShardSetup {
    * on its way to the minimum feature version. Members on an old build could not read the result.
    */
   public static void requireMinimumVersion(Shard catalogue) {
-    if (catalogue.read(ShardView::behaviourVersion) < NodeBuildInfo.MINIMUM_VERSION) {
-      throw new PeerRefusedException(
+    if (catalogue.read(ShardView::featureVersion) < NodeBuildInfo.MINIMUM_VERSION) {
+      throw new PeerRejectedException(
           "The cluster has not reached feature version %d yet. Start all its nodes on this build, then try again."
               .formatted(NodeBuildInfo.MINIMUM_VERSION));
     }
@@ -110,14 +110,14 @@ public final class ShardSetup {
         for (CompletableFuture<Reply> reply :
             batch.stream().map(Request::unkeyed).map(shard::submit).toList()) {
           if (reply.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).outcome()
-              instanceof Outcome.Refused rejection) {
-            throw new PeerRefusedException(
+              instanceof Outcome.Rejected rejection) {
+            throw new PeerRejectedException(
                 shard.name() + " could not be prepared: " + rejection + ".");
           }
         }
       }
     } catch (ExecutionException | TimeoutException e) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           shard.name() + " is not responding: " + NodeHealth.rootMessage(e) + ". Try again.");
     }
   }

@@ -21,7 +21,7 @@ public interface WorkerPool {
         }
       };
 
-  /** Accepts a kind of work. The handler declines a piece with {@link PeerRefusedException}. */
+  /** Accepts a kind of work. The handler declines a piece with {@link PeerRejectedException}. */
   void registerHandler(String kind, PeerService.BlockingHandler work);
 
   /** The node that should do the next pieces of a kind of work; empty for this one. */
@@ -42,7 +42,7 @@ public interface WorkerPool {
     /**
      * Runs a piece there, on state that is at least as recent as this node's.
      *
-     * @throws PeerRefusedException when the node did nothing
+     * @throws PeerRejectedException when the node did nothing
      * @throws PeerUnreachableException when the outcome is unknown
      */
     byte[] call(byte[] request) throws InterruptedException;

@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.log.StateMachineProgressView;
-import io.seatkeeper.replication.NodeConfig.Upkeep;
+import io.seatkeeper.replication.NodeConfig.Maintenance;
 import java.time.Duration;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ public final class InternalCommands {
   /** An opening that is farther away than this is looked at again later. */
   private static final long FAR_AWAY_MILLIS = 60_000;
 
-  private final Upkeep upkeep;
+  private final Maintenance maintenance;
   private final LogClock clock;
   private final AppliedState applied;
   private final Function<Request, byte[]> encoder;
@@ -47,8 +47,11 @@ public final class InternalCommands {
   }
 
   public InternalCommands(
-      Upkeep upkeep, LogClock clock, AppliedState applied, Function<Request, byte[]> encoder) {
-    this.upkeep = upkeep;
+      Maintenance maintenance,
+      LogClock clock,
+      AppliedState applied,
+      Function<Request, byte[]> encoder) {
+    this.maintenance = maintenance;
     this.clock = clock;
     this.applied = applied;
     this.encoder = encoder;
@@ -79,8 +82,8 @@ public final class InternalCommands {
   public byte @Nullable [] checkpointIfDue(long logMillis) {
     long commands = applied.position() - checkpointPosition;
     boolean due =
-        commands >= upkeep.checkpointCommands()
-            || (commands > 1 && logMillis - checkpointLogMillis >= upkeep.checkpointMillis());
+        commands >= maintenance.checkpointCommands()
+            || (commands > 1 && logMillis - checkpointLogMillis >= maintenance.checkpointMillis());
     if (!due) {
       return null;
     }
@@ -122,7 +125,7 @@ public final class InternalCommands {
     if (deadline == Long.MAX_VALUE) {
       return Long.MAX_VALUE;
     }
-    long regular = stampedLogMillis + upkeep.tickMillis();
+    long regular = stampedLogMillis + maintenance.tickMillis();
     return deadline > stampedLogMillis ? Math.min(regular, deadline) : regular;
   }
 }

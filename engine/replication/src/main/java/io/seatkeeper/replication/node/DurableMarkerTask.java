@@ -1,6 +1,6 @@
 package io.seatkeeper.replication.node;
 
-import io.seatkeeper.replication.NodeConfig.Upkeep;
+import io.seatkeeper.replication.NodeConfig.Maintenance;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.storage.StopReason;
@@ -22,10 +22,11 @@ final class DurableMarkerTask implements AutoCloseable {
     void renew() throws IOException;
   }
 
-  DurableMarkerTask(List<Marker> markers, Upkeep upkeep, Scheduler scheduler, NodeHealth health) {
+  DurableMarkerTask(
+      List<Marker> markers, Maintenance maintenance, Scheduler scheduler, NodeHealth health) {
     this.markers = List.copyOf(markers);
     this.health = health;
-    Duration interval = Duration.ofMillis(upkeep.markerMillis());
+    Duration interval = Duration.ofMillis(maintenance.markerMillis());
     this.task = scheduler.newTask(() -> interval, "marker", this::renewOrFailNode);
   }
 

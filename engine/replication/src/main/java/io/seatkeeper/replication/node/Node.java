@@ -163,21 +163,22 @@ public final class Node implements AutoCloseable {
             ? null
             : new EarlyElection(peers, service, cluster.electionTimeoutMillis());
     BooleanSupplier member = participant == null ? () -> true : participant::isMember;
-    ProgressWatchdog progress = new ProgressWatchdog(replicas, member, config.patience(), health);
+    ProgressWatchdog progress =
+        new ProgressWatchdog(replicas, member, config.stallTimeouts(), health);
     this.personalData =
         new PersonalDataLog(
             logs.replicaNamed(NodeIdentity.PEOPLE),
             new PersonalDataBootstrap(identity, raft, logs.catalogue()),
             PersonalDataSizing.of(
                 logs.catalogue().shard(), participant == null ? null : participant.adminClient()),
-            config.forgetMillis(),
+            config.erasureMillis(),
             config.batching().batchBytes(),
             config.scheduler(),
             health);
     List<DurableMarkerTask.Marker> markers =
         List.of(logs::advanceDurableMarkers, ages::savePeerAges);
     DurableMarkerTask marker =
-        new DurableMarkerTask(markers, config.upkeep(), config.scheduler(), health);
+        new DurableMarkerTask(markers, config.maintenance(), config.scheduler(), health);
     this.lifecycle =
         new NodeLifecycle(
             config,

@@ -2,7 +2,7 @@ package io.seatkeeper.replication.node;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.state.LogReplay;
 import io.seatkeeper.replication.state.ReplicatedState;
@@ -55,7 +55,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
    *
    * @param setup of the node that begins the new cluster; what its directory has counts, too
    * @param others the data directories of other nodes
-   * @throws PeerRefusedException when a node of the lost cluster runs
+   * @throws PeerRejectedException when a node of the lost cluster runs
    * @throws StorageException when the directories are not of one cluster, or cannot be read
    */
   public static QuorumLossRecovery open(ClusterSetup setup, List<Path> others) throws IOException {
@@ -115,7 +115,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
     for (PeerStatus node : nodes) {
       if (node.cluster().equals(oldIdentity.cluster().toString())) {
         boolean sells = node.groups().stream().anyMatch(log -> !log.leader().isEmpty());
-        throw new PeerRefusedException(
+        throw new PeerRejectedException(
             "Node %s of this cluster is running at %s. ".formatted(node.name(), node.address())
                 + (sells
                     ? "It has a leader, so nothing is lost: start this node and it will catch up."

@@ -11,7 +11,7 @@ import io.seatkeeper.replication.coordination.AddedShards;
 import io.seatkeeper.replication.coordination.InitialVoters;
 import io.seatkeeper.replication.coordination.ShardExpansion;
 import io.seatkeeper.replication.coordination.ShardSetup;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.raft.RaftNode;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StopReason;
@@ -73,7 +73,7 @@ final class ShardLoader implements AutoCloseable {
         .readState(
             view ->
                 view instanceof ShardView catalogue
-                        && VersionedFeature.ADDING_SHARDS.isEnabledAt(view.behaviourVersion())
+                        && VersionedFeature.ADDING_SHARDS.isEnabledAt(view.featureVersion())
                     ? AddedShards.readFrom(catalogue)
                     : AddedShards.NONE);
   }
@@ -95,7 +95,7 @@ final class ShardLoader implements AutoCloseable {
       if (expansion != null) {
         expansion.activate(addedShards);
       }
-    } catch (PeerRefusedException | ShardException e) {
+    } catch (PeerRejectedException | ShardException e) {
       LOGGER.info("Could not set up an added shard; will retry: {}", e.getMessage());
     } catch (IOException e) {
       task.cancel();
@@ -140,7 +140,7 @@ final class ShardLoader implements AutoCloseable {
   private static boolean isUsable(Shard shard) {
     return shard.status().ready()
         && ShardSetup.isInitialised(shard)
-        && shard.read(ShardView::behaviourVersion) >= NodeBuildInfo.MINIMUM_VERSION;
+        && shard.read(ShardView::featureVersion) >= NodeBuildInfo.MINIMUM_VERSION;
   }
 
   @Override

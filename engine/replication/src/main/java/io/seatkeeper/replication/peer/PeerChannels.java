@@ -36,7 +36,7 @@ public final class PeerChannels implements AutoCloseable {
   /**
    * Calls a peer. Calls of one method arrive in their order as long as a connection lasts.
    *
-   * @return completes with its response, or exceptionally with {@link PeerRefusedException} or
+   * @return completes with its response, or exceptionally with {@link PeerRejectedException} or
    *     {@link PeerUnreachableException}
    */
   public CompletableFuture<byte[]> call(
@@ -58,7 +58,7 @@ public final class PeerChannels implements AutoCloseable {
   }
 
   private static void rejectCall(PeerConnection.Call call) {
-    call.response().completeExceptionally(new PeerRefusedException("This node is stopping."));
+    call.response().completeExceptionally(new PeerRejectedException("This node is stopping."));
   }
 
   /** Opens the connections that sales need in advance, so that a new leader loses no time. */

@@ -118,7 +118,7 @@ final class PeerConnection implements FrameTransport.Listener {
     CompletableFuture<byte[]> caller = call.call().response();
     switch (response.kind()) {
       case PeerFrame.OK -> completeCall(call, () -> caller.complete(response.bytes()));
-      case PeerFrame.REJECTED -> fail(call, new PeerRefusedException(response.text()));
+      case PeerFrame.REJECTED -> fail(call, new PeerRejectedException(response.text()));
       default -> fail(call, unreachableError(new IOException(response.text())));
     }
     closeIfDrained();

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Reads a message between nodes. Every method throws {@link PeerRefusedException} if the message is
- * malformed.
+ * Reads a message between nodes. Every method throws {@link PeerRejectedException} if the message
+ * is malformed.
  */
 public final class PeerReader {
   private final ByteBuffer in;
@@ -69,8 +69,8 @@ public final class PeerReader {
     }
   }
 
-  private static PeerRefusedException malformedError() {
-    return new PeerRefusedException(
+  private static PeerRejectedException malformedError() {
+    return new PeerRejectedException(
         "The message cannot be read: the nodes run incompatible builds.");
   }
 }

@@ -17,7 +17,7 @@ public final class PeerService {
     /**
      * Handles a call.
      *
-     * @throws PeerRefusedException to reject it; the caller receives the same type, also from a
+     * @throws PeerRejectedException to reject it; the caller receives the same type, also from a
      *     failed future
      */
     CompletableFuture<byte[]> handle(byte[] request);
@@ -80,7 +80,7 @@ public final class PeerService {
     Handler handler = handlers.get(method);
     if (handler == null) {
       return CompletableFuture.failedFuture(
-          new PeerRefusedException("The node is starting. Try again in a second."));
+          new PeerRejectedException("The node is starting. Try again in a second."));
     }
     try {
       return handler.handle(request);
@@ -107,7 +107,7 @@ public final class PeerService {
 
   private static PeerFrame errorFrame(int id, Throwable failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-    return cause instanceof PeerRefusedException
+    return cause instanceof PeerRejectedException
         ? PeerFrame.ofText(id, PeerFrame.REJECTED, String.valueOf(cause.getMessage()))
         : PeerFrame.ofText(id, PeerFrame.FAILED, cause.toString());
   }

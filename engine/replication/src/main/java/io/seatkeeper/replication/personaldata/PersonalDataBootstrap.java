@@ -3,7 +3,7 @@ package io.seatkeeper.replication.personaldata;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
@@ -62,7 +62,7 @@ public final class PersonalDataBootstrap {
           .shard()
           .submit(
               Request.unkeyed(
-                  new StorePaper(
+                  new StoreDocument(
                       record.workspace,
                       NAME,
                       record.revision,
@@ -77,7 +77,7 @@ public final class PersonalDataBootstrap {
    */
   private VoterRecord findVoterRecord(ShardView view) {
     List<WorkspaceView> workspaces = view.workspaces();
-    if (!VersionedFeature.PERSONAL_DATA.isEnabledAt(view.behaviourVersion())
+    if (!VersionedFeature.PERSONAL_DATA.isEnabledAt(view.featureVersion())
         || workspaces.isEmpty()) {
       return new VoterRecord(null, 0, null);
     }

@@ -3,8 +3,8 @@ package io.seatkeeper.replication.personaldata;
 import io.seatkeeper.core.codec.format.UnknownFormatException;
 import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -78,7 +78,8 @@ sealed interface PersonalDataCommand {
       throw new UncheckedIOException(e);
     }
     return Request.unkeyed(
-        new StorePaper("", CARRIER, PaperCommand.ANY_REVISION, Bytes.copyOf(bytes.toByteArray())));
+        new StoreDocument(
+            "", CARRIER, DocumentCommand.ANY_REVISION, Bytes.copyOf(bytes.toByteArray())));
   }
 
   /**
@@ -87,7 +88,7 @@ sealed interface PersonalDataCommand {
    * @throws UnknownFormatException when a newer build wrote it
    * @throws UnreadableException when it is none
    */
-  static PersonalDataCommand decode(StorePaper document) {
+  static PersonalDataCommand decode(StoreDocument document) {
     byte[] bytes = document.bytes().toArray();
     try (DataInputStream from = new DataInputStream(new ByteArrayInputStream(bytes))) {
       int format = from.readUnsignedByte();

@@ -1,6 +1,6 @@
 package io.seatkeeper.replication.personaldata;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -253,7 +253,10 @@ public final class PersonalDataLog implements AutoCloseable {
     VersionedFeature review = VersionedFeature.RETENTION_REVIEW;
     if (!replica.shard().readState(view -> PersonalDataView.of(view).isReviewing())
         && sizing.cellSupports(review)) {
-      replica.shard().submit(Request.unkeyed(new SwitchBehaviour(review.sinceVersion()))).get();
+      replica
+          .shard()
+          .submit(Request.unkeyed(new SwitchFeatureVersion(review.sinceVersion())))
+          .get();
     }
   }
 

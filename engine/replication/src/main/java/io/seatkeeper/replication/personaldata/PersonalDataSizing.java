@@ -32,7 +32,7 @@ public final class PersonalDataSizing {
    */
   public static PersonalDataSizing of(Shard catalogue, @Nullable ClusterAdminClient cluster) {
     return new PersonalDataSizing(
-        () -> catalogue.read(ShardView::behaviourVersion),
+        () -> catalogue.read(ShardView::featureVersion),
         () -> cluster == null ? LongStream.of(Runtime.getRuntime().maxMemory()) : heapsOf(cluster));
   }
 

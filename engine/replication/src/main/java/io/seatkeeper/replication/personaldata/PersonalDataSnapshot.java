@@ -41,7 +41,7 @@ final class PersonalDataSnapshot {
     return encodeFields(
         to -> {
           to.writeInt(withLimits ? FORMAT_WITH_LIMITS : FORMAT);
-          to.writeInt(progress.behaviour);
+          to.writeInt(progress.featureVersion);
           to.writeLong(progress.index);
           to.writeLong(progress.position);
           to.writeLong(progress.logMillis);
@@ -91,9 +91,10 @@ final class PersonalDataSnapshot {
     if (format != FORMAT && format != FORMAT_WITH_LIMITS) {
       throw new UnknownFormatException("personal data of format " + format);
     }
-    progress.behaviour = head.readInt();
-    if (progress.behaviour > SeatEngine.NEWEST_BEHAVIOUR) {
-      throw new UnknownFormatException("personal data of feature version " + progress.behaviour);
+    progress.featureVersion = head.readInt();
+    if (progress.featureVersion > SeatEngine.NEWEST_FEATURE_VERSION) {
+      throw new UnknownFormatException(
+          "personal data of feature version " + progress.featureVersion);
     }
     progress.index = head.readLong();
     progress.position = head.readLong();

@@ -3,8 +3,8 @@ package io.seatkeeper.replication.personaldata;
 import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.Checkpoint;
-import io.seatkeeper.core.command.Command.StorePaper;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.StoreDocument;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
@@ -13,10 +13,10 @@ import io.seatkeeper.core.failure.UpgradeNeededException;
 import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
 import io.seatkeeper.core.outcome.Outcome.CheckpointPassed;
-import io.seatkeeper.core.outcome.Outcome.PaperStored;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.DocumentStored;
+import io.seatkeeper.core.outcome.Outcome.FeatureVersionSwitched;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Outcome.Ticked;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -69,7 +69,7 @@ public final class PersonalDataState implements ReplicatedState {
     long position;
     long logMillis;
     long wallMillis;
-    int behaviour = VersionedFeature.PERSONAL_DATA.sinceVersion();
+    int featureVersion = VersionedFeature.PERSONAL_DATA.sinceVersion();
     PersonalDataLimits limits = PersonalDataLimits.DEFAULT;
 
     /** The index at which the current padding began; 0 for none. */
@@ -116,36 +116,36 @@ public final class PersonalDataState implements ReplicatedState {
 
   private Outcome execute(Command command) {
     return switch (command) {
-      case StorePaper document -> execute(PersonalDataCommand.decode(document));
+      case StoreDocument document -> execute(PersonalDataCommand.decode(document));
       case Tick _ -> new Ticked();
       case Checkpoint checkpoint -> {
         validate(checkpoint);
         yield new CheckpointPassed(checkpoint.position());
       }
-      case SwitchBehaviour(int version) -> {
-        if (version > SeatEngine.NEWEST_BEHAVIOUR) {
+      case SwitchFeatureVersion(int version) -> {
+        if (version > SeatEngine.NEWEST_FEATURE_VERSION) {
           throw new UpgradeNeededException(
               "it switches to feature version %d, but this build supports only up to %d"
-                  .formatted(version, SeatEngine.NEWEST_BEHAVIOUR));
+                  .formatted(version, SeatEngine.NEWEST_FEATURE_VERSION));
         }
-        progress.behaviour = Math.max(progress.behaviour, version);
-        yield new BehaviourSwitched(progress.behaviour);
+        progress.featureVersion = Math.max(progress.featureVersion, version);
+        yield new FeatureVersionSwitched(progress.featureVersion);
       }
-      default -> new Refused(Rejection.MALFORMED_COMMAND, command.getClass().getSimpleName());
+      default -> new Rejected(Rejection.MALFORMED_COMMAND, command.getClass().getSimpleName());
     };
   }
 
   private Outcome execute(PersonalDataCommand command) {
     return switch (command) {
       case Change(var changes) -> {
-        // What is refused is in the log, too.
+        // What is rejected is in the log, too.
         progress.markDirty();
-        Refused rejection = validate(changes);
+        Rejected rejection = validate(changes);
         if (rejection == null) {
           changes.forEach(this::execute);
         }
         yield rejection == null
-            ? new PaperStored(PersonalDataCommand.CARRIER, progress.position)
+            ? new DocumentStored(PersonalDataCommand.CARRIER, progress.position)
             : rejection;
       }
       case Fill fill -> {
@@ -172,17 +172,17 @@ public final class PersonalDataState implements ReplicatedState {
   }
 
   /** A rejection names only the record's kind, because its text may be stored elsewhere. */
-  private @Nullable Refused validate(List<PersonalDataChange> changes) {
+  private @Nullable Rejected validate(List<PersonalDataChange> changes) {
     long bytes = table.totalBytes();
     boolean erases = false;
     for (PersonalDataChange change : changes) {
       PersonalDataRecord current = table.get(change.name());
       long revision = current == null ? 0 : current.revision();
       if (change.revision() != PersonalDataChange.ANY_REVISION && change.revision() != revision) {
-        return new Refused(Rejection.PAPER_CHANGED, change.kind());
+        return new Rejected(Rejection.PAPER_CHANGED, change.kind());
       }
       if (change.bytes().length() > MAX_RECORD_BYTES) {
-        return new Refused(Rejection.MALFORMED_COMMAND, change.kind());
+        return new Rejected(Rejection.MALFORMED_COMMAND, change.kind());
       }
       bytes += change.bytes().length() - (current == null ? 0 : current.bytes().length());
       erases |= change.isErasure() && current != null;
@@ -191,7 +191,7 @@ public final class PersonalDataState implements ReplicatedState {
     boolean grows = bytes > table.totalBytes() && !(erases && isReviewing());
     PersonalDataLimits limits = progress.limits;
     return grows && (bytes > limits.bytes() || table.size() + changes.size() > limits.records())
-        ? new Refused(Rejection.TOO_MUCH_STATE, "personal data")
+        ? new Rejected(Rejection.TOO_MUCH_STATE, "personal data")
         : null;
   }
 
@@ -224,7 +224,7 @@ public final class PersonalDataState implements ReplicatedState {
   }
 
   boolean isReviewing() {
-    return VersionedFeature.RETENTION_REVIEW.isEnabledAt(progress.behaviour);
+    return VersionedFeature.RETENTION_REVIEW.isEnabledAt(progress.featureVersion);
   }
 
   long hash() {

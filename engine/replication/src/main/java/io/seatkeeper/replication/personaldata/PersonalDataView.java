@@ -103,8 +103,8 @@ public final class PersonalDataView implements StateMachineProgressView {
   }
 
   @Override
-  public int behaviourVersion() {
-    return state.progress().behaviour;
+  public int featureVersion() {
+    return state.progress().featureVersion;
   }
 
   @Override

@@ -27,7 +27,7 @@ public record CellDirectory(int self, List<Cell> all) {
   }
 
   public static CellDirectory readFrom(ShardView catalogue) {
-    if (!VersionedFeature.CELLS.isEnabledAt(catalogue.behaviourVersion())) {
+    if (!VersionedFeature.CELLS.isEnabledAt(catalogue.featureVersion())) {
       return NONE;
     }
     return catalogue.workspaces().stream()

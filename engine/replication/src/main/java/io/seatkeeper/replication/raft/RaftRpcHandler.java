@@ -2,7 +2,7 @@ package io.seatkeeper.replication.raft;
 
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.peer.PeerMethod;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerService;
 import java.io.IOException;
 import java.util.HashMap;
@@ -74,7 +74,7 @@ final class RaftRpcHandler implements AutoCloseable {
   private RaftGroupId requireOwnLog(RaftRpcRequestProto head) {
     RaftGroupId log = RaftGroupId.valueOf(head.getRaftGroupId().getId());
     if (!head.getReplyId().equals(server.getId().toByteString()) || !threads.containsKey(log)) {
-      throw new PeerRefusedException("A different node is now at this address.");
+      throw new PeerRejectedException("A different node is now at this address.");
     }
     return log;
   }
@@ -200,8 +200,8 @@ final class RaftRpcHandler implements AutoCloseable {
     }
   }
 
-  private static PeerRefusedException voteNotDurableError(IOException cause) {
-    return new PeerRefusedException(
+  private static PeerRejectedException voteNotDurableError(IOException cause) {
+    return new PeerRejectedException(
         "This node cannot guarantee its vote: " + NodeHealth.rootMessage(cause));
   }
 

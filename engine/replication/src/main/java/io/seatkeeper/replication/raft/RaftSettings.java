@@ -40,7 +40,7 @@ public final class RaftSettings {
     configureFirstElection(properties, cluster.firstElectionMillis());
     // AppendSequencer keeps them in order.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
-    // Snapshots come with audit trails: the state machine fetches both by itself.
+    // Snapshots come with audit logs: the state machine fetches both by itself.
     RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, false);
     return properties;
   }

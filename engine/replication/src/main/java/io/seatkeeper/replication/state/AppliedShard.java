@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.ArchiveContent;
@@ -75,7 +75,7 @@ public final class AppliedShard implements InternalCommands.AppliedState {
       List<DeletedEvent> deleted) {}
 
   /** A rejection based on the state after an entry. */
-  public record EarlyRejection(long index, long logMillis, Refused rejection) {}
+  public record EarlyRejection(long index, long logMillis, Rejected rejection) {}
 
   /** An image of the state with the entry it was taken after. */
   record Image(SnapshotId after, FrameWriter content) {}
@@ -163,11 +163,11 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   }
 
   public static boolean isTakenRejection(ApplyResult result) {
-    return result.outcome() instanceof Refused outcome && outcome.rejection().isSeatTaken();
+    return result.outcome() instanceof Rejected outcome && outcome.rejection().isSeatTaken();
   }
 
   /** See {@link ReplicatedState#findRejection}. */
-  public @Nullable Refused findRejection(Command command) {
+  public @Nullable Rejected findRejection(Command command) {
     return read(_ -> Optional.ofNullable(state.findRejection(command))).orElse(null);
   }
 
@@ -187,7 +187,7 @@ public final class AppliedShard implements InternalCommands.AppliedState {
       return null;
     }
     try {
-      Refused rejection = state.rejectIfTaken(nowLogMillis, request);
+      Rejected rejection = state.rejectIfTaken(nowLogMillis, request);
       if (rejection == null) {
         return null;
       }

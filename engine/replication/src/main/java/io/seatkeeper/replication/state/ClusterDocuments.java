@@ -3,17 +3,17 @@ package io.seatkeeper.replication.state;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.core.outcome.Outcome.DocumentStored;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -51,10 +51,10 @@ public record ClusterDocuments(Shard catalogue) {
   /**
    * Stores a document, and waits until this node has it.
    *
-   * @throws PeerRefusedException when that fails; the message is for an operator
+   * @throws PeerRejectedException when that fails; the message is for an operator
    */
   public void store(String name, String text) {
-    write(name, text, PaperCommand.ANY_REVISION);
+    write(name, text, DocumentCommand.ANY_REVISION);
   }
 
   /** The same for a document that must not exist yet. */
@@ -65,27 +65,27 @@ public record ClusterDocuments(Shard catalogue) {
   private void write(String name, String text, long revision) {
     List<WorkspaceView> workspaces = catalogue.read(ShardView::workspaces);
     if (workspaces.isEmpty()) {
-      throw new PeerRefusedException("The cluster has no workspace yet. Start a node first.");
+      throw new PeerRejectedException("The cluster has no workspace yet. Start a node first.");
     }
-    StorePaper command =
-        new StorePaper(
+    StoreDocument command =
+        new StoreDocument(
             workspaces.getFirst().workspace(), name, revision, Bytes.copyOf(text.getBytes(UTF_8)));
     try {
       Reply reply =
           catalogue.submit(Request.unkeyed(command)).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-      if (!(reply.outcome() instanceof PaperStored)) {
-        throw new PeerRefusedException(
+      if (!(reply.outcome() instanceof DocumentStored)) {
+        throw new PeerRejectedException(
             "The catalogue did not record the change: " + reply.outcome() + ".");
       }
       catalogue.await(reply.token(), TIMEOUT).get();
     } catch (ExecutionException | TimeoutException e) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "The catalogue is not responding: "
               + NodeHealth.rootMessage(e)
               + ". The command is safe to repeat.");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new PeerRefusedException("This node is stopping.");
+      throw new PeerRejectedException("This node is stopping.");
     }
   }
 }

@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.outcome.ApplyResult;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.ArchiveContent;
 import io.seatkeeper.core.state.ArchiveSource;
@@ -29,7 +29,7 @@ public interface ReplicatedState {
    * Returns the rejection of a request for taken seats; null if they are free or only the log can
    * decide. Changes nothing.
    */
-  default @Nullable Refused rejectIfTaken(long logMillis, Request request) {
+  default @Nullable Rejected rejectIfTaken(long logMillis, Request request) {
     return null;
   }
 
@@ -79,7 +79,7 @@ public interface ReplicatedState {
   }
 
   /** Checks a change of an event's description; returns the rejection, or null. */
-  default @Nullable Refused findRejection(Command command) {
+  default @Nullable Rejected findRejection(Command command) {
     return null;
   }
 }

@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.ApplyResult;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ArchiveContent;
@@ -57,7 +57,7 @@ public final class SeatEngineStateMachine implements ReplicatedState {
   }
 
   @Override
-  public @Nullable Refused rejectIfTaken(long logMillis, Request request) {
+  public @Nullable Rejected rejectIfTaken(long logMillis, Request request) {
     return engine.precheckTaken(logMillis, request);
   }
 
@@ -107,7 +107,7 @@ public final class SeatEngineStateMachine implements ReplicatedState {
   }
 
   @Override
-  public @Nullable Refused findRejection(Command command) {
+  public @Nullable Rejected findRejection(Command command) {
     return engine.precheckRejection(command);
   }
 }

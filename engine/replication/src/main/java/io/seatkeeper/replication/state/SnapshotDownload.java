@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param snapshot the snapshot
  * @param file its file
- * @param auditFiles the audit trails' files, by their paths below their root
+ * @param auditFiles the audit logs' files, by their paths below their root
  */
 public record SnapshotDownload(
     PeerChannels peers,

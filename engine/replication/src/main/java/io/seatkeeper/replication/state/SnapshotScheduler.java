@@ -1,6 +1,6 @@
 package io.seatkeeper.replication.state;
 
-import io.seatkeeper.replication.NodeConfig.Upkeep;
+import io.seatkeeper.replication.NodeConfig.Maintenance;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.ShardObserver;
 import io.seatkeeper.replication.audit.AuditHead;
@@ -41,7 +41,7 @@ public final class SnapshotScheduler implements AutoCloseable {
 
   private final SnapshotStore store;
   private final SnapshotContents contents;
-  private final Upkeep upkeep;
+  private final Maintenance maintenance;
   private final Supplier<ShardAuditLogs> audit;
   private final TimeSource time;
   private final NodeHealth health;
@@ -68,14 +68,14 @@ public final class SnapshotScheduler implements AutoCloseable {
       SnapshotStore store,
       SnapshotContents contents,
       Supplier<ShardAuditLogs> audit,
-      Upkeep upkeep,
+      Maintenance maintenance,
       TimeSource time,
       NodeHealth health,
       @Nullable SnapshotId loaded) {
     this.store = store;
     this.contents = contents;
     this.audit = audit;
-    this.upkeep = upkeep;
+    this.maintenance = maintenance;
     this.time = time;
     this.health = health;
     this.loaded = loaded;
@@ -148,9 +148,9 @@ public final class SnapshotScheduler implements AutoCloseable {
 
   private boolean hasLogGrown(long entries) {
     long newestBytes = store.newestBytes();
-    return upkeep.isSnapshotDue(entries, bytesSinceCapture, newestBytes)
+    return maintenance.isSnapshotDue(entries, bytesSinceCapture, newestBytes)
         && (!pacing.get().isRush()
-            || upkeep.isSnapshotDue(
+            || maintenance.isSnapshotDue(
                 (long) (entries / rushFactor),
                 (long) (bytesSinceCapture / rushFactor),
                 newestBytes));

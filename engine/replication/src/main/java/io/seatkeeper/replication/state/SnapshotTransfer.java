@@ -2,7 +2,7 @@ package io.seatkeeper.replication.state;
 
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
@@ -63,7 +63,7 @@ public final class SnapshotTransfer {
     Path root = snapshot ? directory.snapshots() : directory.audit();
     Path file = root.resolve(name).normalize();
     if (!file.startsWith(root) || !Files.isRegularFile(file)) {
-      throw new PeerRefusedException("There is no file " + name + " any more.");
+      throw new PeerRejectedException("There is no file " + name + " any more.");
     }
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       long left = Math.max(0, channel.size() - position);

@@ -19,10 +19,10 @@ final class NewestTrustManager extends X509ExtendedTrustManager {
 
   private final Supplier<TlsMaterial> newest;
   private final TlsSessionLimiter tlsSessionLimiter;
-  private final RefusalLog log;
+  private final RejectionLog log;
 
   NewestTrustManager(
-      Supplier<TlsMaterial> newest, TlsSessionLimiter tlsSessionLimiter, RefusalLog log) {
+      Supplier<TlsMaterial> newest, TlsSessionLimiter tlsSessionLimiter, RejectionLog log) {
     this.newest = newest;
     this.tlsSessionLimiter = tlsSessionLimiter;
     this.log = log;

@@ -69,7 +69,7 @@ public final class PeerCertificates implements AutoCloseable {
         new NewestTrustManager(
             () -> loaded.material(),
             tlsSessionLimiter,
-            new RefusalLog(TimeSource.SYSTEM::nanos, loggers.apply(RefusalLog.class)));
+            new RejectionLog(TimeSource.SYSTEM::nanos, loggers.apply(RejectionLog.class)));
     // Real time: the TLS implementation checks certificates by the machine's clock.
     this.watcher =
         new Scheduler(TimeSource.SYSTEM).newTask(() -> poll, "certificate watch", this::pollFiles);

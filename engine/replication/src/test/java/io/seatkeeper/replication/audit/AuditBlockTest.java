@@ -41,7 +41,7 @@ class AuditBlockTest {
   }
 
   @Test
-  void shouldRefuseABlockThatIsCutShort() {
+  void shouldRejectABlockThatIsCutShort() {
     byte[] body = body();
     for (int length = 0; length < body.length; length++) {
       assertUnreadable(Arrays.copyOf(body, length));
@@ -50,7 +50,7 @@ class AuditBlockTest {
 
   /** A count of two thousand millions once had room made for as many changes. */
   @Test
-  void shouldRefuseAnotherNumberOfChanges() {
+  void shouldRejectAnotherNumberOfChanges() {
     for (int changes : new int[] {Integer.MAX_VALUE, 3, 1, -1}) {
       byte[] body = body();
       ByteBuffer.wrap(body).putInt(COUNT_AT, changes);
@@ -60,7 +60,7 @@ class AuditBlockTest {
   }
 
   @Test
-  void shouldRefuseAChangeThatGoesBeyondTheBlock() {
+  void shouldRejectAChangeThatGoesBeyondTheBlock() {
     for (int length : new int[] {Integer.MAX_VALUE, -1}) {
       byte[] body = body();
       ByteBuffer.wrap(body).putInt(COUNT_AT + 4, length);

@@ -42,7 +42,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Trails on disk: read page by page, and refused with file and place when they were changed. */
+/**
+ * Audit logs on disk: read page by page, and rejected with file and place when they were changed.
+ */
 @Tag("integration")
 class ShardAuditLogsTest {
   private static final int EVENT = 7;
@@ -57,9 +59,9 @@ class ShardAuditLogsTest {
   private final List<IOException> broken = new CopyOnWriteArrayList<>();
   private List<AuditHead> heads = List.of();
 
-  /** Writes a trail of several segments, and closes it in order. */
+  /** Writes an audit log of several segments, and closes it in order. */
   @BeforeEach
-  void writeTrail() throws Exception {
+  void writeAuditLog() throws Exception {
     try (ShardAuditLogs logs = open()) {
       for (long index = 1; index <= ENTRIES; index++) {
         logs.append(index, index * 10, index * 100, changes(index, EVENT));
@@ -91,15 +93,15 @@ class ShardAuditLogsTest {
   @ValueSource(ints = {1, 7, 1000, 10_000})
   void shouldReadEveryChangeOnceAtAnyPageSize(int limit) throws IOException {
     try (ShardAuditLogs logs = open()) {
-      int most = limit == 1 ? 50 : Integer.MAX_VALUE;
+      int max = limit == 1 ? 50 : Integer.MAX_VALUE;
 
-      List<Long> oldestFirst = versions(logs, query(Direction.OLDEST_FIRST, 0, limit), most);
-      List<Long> newestFirst = versions(logs, query(Direction.NEWEST_FIRST, 0, limit), most);
+      List<Long> oldestFirst = versions(logs, query(Direction.OLDEST_FIRST, 0, limit), max);
+      List<Long> newestFirst = versions(logs, query(Direction.NEWEST_FIRST, 0, limit), max);
 
       assertThat(oldestFirst).isEqualTo(from(1, oldestFirst.size()));
       assertThat(newestFirst.reversed())
           .isEqualTo(from(LAST_VERSION - newestFirst.size() + 1, newestFirst.size()));
-      assertThat(oldestFirst).hasSize((int) Math.min(most, LAST_VERSION));
+      assertThat(oldestFirst).hasSize((int) Math.min(max, LAST_VERSION));
       assertThat(newestFirst).hasSameSizeAs(oldestFirst);
     }
   }
@@ -210,7 +212,7 @@ class ShardAuditLogsTest {
       changed[place] ^= (byte) (1 + random.nextInt(255));
       Files.write(file, changed);
 
-      refused()
+      rejected()
           .as("byte %d, again with -Dtest=ShardAuditLogsTest -Dseatkeeper.seed=%d", place, seed)
           .withMessageContaining(file + " is damaged at byte ");
       Files.write(file, original);
@@ -248,13 +250,13 @@ class ShardAuditLogsTest {
   }
 
   @Test
-  void shouldRefuseATruncatedSegment() throws IOException {
+  void shouldRejectATruncatedSegment() throws IOException {
     for (Path file : segments()) {
       byte[] original = Files.readAllBytes(file);
       for (int length : new int[] {0, 50, 96, 97, original.length / 2, original.length - 1}) {
         Files.write(file, Arrays.copyOf(original, length));
 
-        refused().withMessageContaining(String.valueOf(file.getParent()));
+        rejected().withMessageContaining(String.valueOf(file.getParent()));
       }
       Files.write(file, original);
     }
@@ -262,12 +264,12 @@ class ShardAuditLogsTest {
   }
 
   @Test
-  void shouldRefuseASegmentThatLostItsLastBlocks() throws IOException {
+  void shouldRejectASegmentThatLostItsLastBlocks() throws IOException {
     Path file = segments().getFirst();
     List<byte[]> parts = parts(file);
     write(file, parts.subList(0, parts.size() - 1));
 
-    refused().withMessageContaining(segments().get(1) + " is damaged at byte 0");
+    rejected().withMessageContaining(segments().get(1) + " is damaged at byte 0");
   }
 
   @Test
@@ -276,33 +278,33 @@ class ShardAuditLogsTest {
       Path aside = root.resolve("aside");
       Files.move(file, aside);
 
-      refused().withMessageContaining(file + " is missing");
+      rejected().withMessageContaining(file + " is missing");
       Files.move(aside, file);
     }
     readAll();
   }
 
   @Test
-  void shouldRefuseSwappedSegments() throws IOException {
+  void shouldRejectSwappedSegments() throws IOException {
     Path first = segments().get(0);
     Path second = segments().get(1);
     byte[] bytes = Files.readAllBytes(first);
     Files.move(second, first, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
     Files.write(second, bytes);
 
-    refused().withMessageMatching(".*0000000[12].segment is damaged at byte 0: its header .*");
+    rejected().withMessageMatching(".*0000000[12].segment is damaged at byte 0: its header .*");
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
-  void shouldRefuseReorderedBlocks(int segment) throws IOException {
+  void shouldRejectReorderedBlocks(int segment) throws IOException {
     Path file = segments().get(segment);
     List<byte[]> parts = parts(file);
     byte[] second = parts.remove(2);
     parts.add(1, second);
     write(file, parts);
 
-    refused().withMessageContaining(file + " is damaged at byte " + HEADER_BYTES);
+    rejected().withMessageContaining(file + " is damaged at byte " + HEADER_BYTES);
   }
 
   @ParameterizedTest
@@ -359,7 +361,7 @@ class ShardAuditLogsTest {
     }
   }
 
-  private ThrowableAssertAlternative<AuditDamagedException> refused() {
+  private ThrowableAssertAlternative<AuditDamagedException> rejected() {
     return assertThatExceptionOfType(AuditDamagedException.class).isThrownBy(this::readAll);
   }
 
@@ -367,7 +369,7 @@ class ShardAuditLogsTest {
     return new AuditQuery(EVENT, direction, from, 0, new About.Everything(), limit);
   }
 
-  private static List<Long> versions(ShardAuditLogs logs, AuditQuery first, int most) {
+  private static List<Long> versions(ShardAuditLogs logs, AuditQuery first, int max) {
     List<Long> versions = new ArrayList<>();
     AuditQuery query = first;
     AuditPage page;
@@ -376,7 +378,7 @@ class ShardAuditLogsTest {
       assertThat(page.records()).hasSizeLessThanOrEqualTo(query.limit());
       versions.addAll(versions(page));
       query = query.nextPage(page);
-    } while (page.next() != 0 && versions.size() < most);
+    } while (page.next() != 0 && versions.size() < max);
     return versions;
   }
 

@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.backupfile.BackupKeys;
@@ -150,7 +150,7 @@ final class BackupEncryptionTest {
           new CreateWorkspace(
               workspace, Mode.TEST, hash, "f" + hash.substring(1), Bytes.copyOf(new byte[32]));
       assertThat(node.shard().submit(Request.unkeyed(create)).join().outcome())
-          .isNotInstanceOf(Refused.class);
+          .isNotInstanceOf(Rejected.class);
       return node.shard().read(ShardView::contentHash);
     }
   }

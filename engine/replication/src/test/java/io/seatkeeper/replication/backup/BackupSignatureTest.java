@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.backup.BackupCopier.UnsignedException;
 import io.seatkeeper.replication.backup.BackupSegment.Entry;
@@ -236,7 +236,7 @@ final class BackupSignatureTest {
     try (Node node = openNode();
         ContinuousBackup _ = startBackup(node, () -> BackupKeys.derivedFrom(keys))) {
       assertThat(node.shard().submit(Request.unkeyed(workspace(workspace))).join().outcome())
-          .isNotInstanceOf(Refused.class);
+          .isNotInstanceOf(Rejected.class);
     }
   }
 

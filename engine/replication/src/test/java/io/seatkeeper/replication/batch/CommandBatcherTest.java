@@ -14,7 +14,7 @@ import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.LapsedException;
 import io.seatkeeper.replication.LedgerState;
 import io.seatkeeper.replication.NodeConfig.Batching;
-import io.seatkeeper.replication.NodeConfig.Upkeep;
+import io.seatkeeper.replication.NodeConfig.Maintenance;
 import io.seatkeeper.replication.Nodes;
 import io.seatkeeper.replication.OutcomeUnknownException;
 import io.seatkeeper.replication.Reply;
@@ -48,7 +48,7 @@ class CommandBatcherTest {
     start((callId, entry) -> CompletableFuture.completedFuture(AppendResult.UNKNOWN));
 
     for (int request = 0; request < 3; request++) {
-      assertRefused(batcher.submit(TICK), OutcomeUnknownException.class);
+      assertRejected(batcher.submit(TICK), OutcomeUnknownException.class);
     }
     assertThat(batcher.entriesInFlight()).isZero();
     assertThat(broken).isEmpty();
@@ -62,7 +62,7 @@ class CommandBatcherTest {
         });
 
     for (int request = 0; request < 3; request++) {
-      assertRefused(batcher.submit(TICK), OutcomeUnknownException.class);
+      assertRejected(batcher.submit(TICK), OutcomeUnknownException.class);
     }
     assertThat(broken).isEmpty();
   }
@@ -72,7 +72,7 @@ class CommandBatcherTest {
     start((callId, entry) -> CompletableFuture.failedFuture(new IllegalStateException("no")));
 
     for (int request = 0; request < 3; request++) {
-      assertRefused(batcher.submit(TICK), OutcomeUnknownException.class);
+      assertRejected(batcher.submit(TICK), OutcomeUnknownException.class);
     }
   }
 
@@ -89,10 +89,10 @@ class CommandBatcherTest {
     CompletableFuture<Reply> waiting = batcher.submit(TICK);
     go.complete(null);
 
-    assertRefused(inFlight, OutcomeUnknownException.class);
-    assertRefused(waiting, ShardUnavailableException.class);
+    assertRejected(inFlight, OutcomeUnknownException.class);
+    assertRejected(waiting, ShardUnavailableException.class);
     assertThat(broken).singleElement().isInstanceOf(StackOverflowError.class);
-    assertRefused(batcher.submit(TICK), ShardUnavailableException.class);
+    assertRejected(batcher.submit(TICK), ShardUnavailableException.class);
   }
 
   @Test
@@ -104,9 +104,9 @@ class CommandBatcherTest {
 
     batcher.abortRequests();
 
-    assertRefused(inFlight, OutcomeUnknownException.class);
-    assertRefused(waiting, ShardUnavailableException.class);
-    assertRefused(batcher.submit(TICK), ShardUnavailableException.class);
+    assertRejected(inFlight, OutcomeUnknownException.class);
+    assertRejected(waiting, ShardUnavailableException.class);
+    assertRejected(batcher.submit(TICK), ShardUnavailableException.class);
   }
 
   @Test
@@ -118,7 +118,7 @@ class CommandBatcherTest {
 
     batcher.onLeadershipLost();
 
-    assertRefused(waiting, ShardUnavailableException.class);
+    assertRejected(waiting, ShardUnavailableException.class);
     assertThat(inFlight).isNotDone();
   }
 
@@ -126,7 +126,7 @@ class CommandBatcherTest {
   void shouldKeepAbandonedCommandsOutOfTheLog() {
     start((callId, entry) -> new CompletableFuture<>());
 
-    assertRefused(
+    assertRejected(
         batcher.submit(CommandQueueTest.HOLD, CommandTrace.NONE, () -> false, null),
         LapsedException.class);
 
@@ -189,7 +189,7 @@ class CommandBatcherTest {
     LogClock clock = new LogClock(System::nanoTime, System::currentTimeMillis);
     InternalCommands own =
         new InternalCommands(
-            new Upkeep(1000, 1000, 1000, 60_000, 1000, 1000),
+            new Maintenance(1000, 1000, 1000, 60_000, 1000, 1000),
             clock,
             new NothingApplied(),
             CommandCodec::encode);
@@ -197,12 +197,12 @@ class CommandBatcherTest {
         "test", ONE_IN_FLIGHT, TimeSource.SYSTEM, clock, own, log, broken::add);
   }
 
-  private static void assertRefused(CompletableFuture<Reply> reply, Class<?> refusal) {
+  private static void assertRejected(CompletableFuture<Reply> reply, Class<?> rejection) {
     assertThat(reply)
         .failsWithin(Duration.ofSeconds(Nodes.TIMEOUT_SECONDS))
         .withThrowableOfType(ExecutionException.class)
         .havingCause()
-        .isInstanceOf(refusal);
+        .isInstanceOf(rejection);
   }
 
   private static final class NothingApplied implements InternalCommands.AppliedState {

@@ -30,8 +30,8 @@ class ForwardMessageTest {
                 assertThat(answer)
                     .isInstanceOfSatisfying(
                         LeaderForwarder.Failure.class,
-                        refused ->
-                            assertThat(refused.error())
+                        rejected ->
+                            assertThat(rejected.error())
                                 .isInstanceOf(OutcomeUnknownException.class)
                                 .hasMessageContaining("Retry with the same idempotency key.")));
   }
@@ -84,7 +84,7 @@ class ForwardMessageTest {
     }
   }
 
-  /** It was once taken for a refusal, and a command that was carried out was sent again. */
+  /** It was once taken for a rejection, and a command that was carried out was sent again. */
   @Test
   void shouldReportAnUnknownOutcomeForAResponseOfANewerBuild() {
     byte[] outcomeOfTomorrow = {99, 1};

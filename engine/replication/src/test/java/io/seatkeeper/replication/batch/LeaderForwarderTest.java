@@ -98,11 +98,11 @@ class LeaderForwarderTest {
           forwarder.submit(
               new byte[100], true, false, CommandTrace.NONE, CancellationCheck.ALWAYS, null);
 
-      CompletableFuture<Reply> refused =
+      CompletableFuture<Reply> rejected =
           forwarder.submit(
               new byte[100], true, false, CommandTrace.NONE, CancellationCheck.ALWAYS, null);
 
-      assertThat(refused).isCompletedExceptionally();
+      assertThat(rejected).isCompletedExceptionally();
       assertThat(waits).isNotDone();
       assertThat(forwarder.pendingCount()).isEqualTo(1);
       assertThat(forwarder.pendingBytes()).isEqualTo(100);

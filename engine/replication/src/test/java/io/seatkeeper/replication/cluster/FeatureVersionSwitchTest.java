@@ -3,7 +3,7 @@ package io.seatkeeper.replication.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.state.ShardView;
@@ -11,7 +11,7 @@ import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Cluster;
 import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.Nodes;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @Tag("integration")
 class FeatureVersionSwitchTest {
-  private static final int NEWEST = SeatEngine.NEWEST_BEHAVIOUR;
+  private static final int NEWEST = SeatEngine.NEWEST_FEATURE_VERSION;
   private static final int OLDER = VersionedFeature.MOVING.sinceVersion();
 
   @TempDir private Path root;
@@ -30,17 +30,17 @@ class FeatureVersionSwitchTest {
   void shouldUpgradeAClusterOfAnOlderBuildToTheNewestVersion() {
     try (Cluster cluster = Cluster.stableOfSeats(root, 3, 1_000_000);
         ClusterSetup operator = new ClusterSetup(cluster.config(1))) {
-      Nodes.submit(cluster.node(0), Request.unkeyed(new SwitchBehaviour(OLDER)));
+      Nodes.submit(cluster.node(0), Request.unkeyed(new SwitchFeatureVersion(OLDER)));
       assertThat(operator.hellos())
           .hasSize(3)
           .allSatisfy(node -> assertThat(node.build()).isEqualTo(NodeBuildInfo.current()));
 
-      operator.switchBehaviour("main", NEWEST);
+      operator.switchFeatureVersion("main", NEWEST);
 
-      assertThat(cluster.settled("main", ShardView::behaviourVersion)).isEqualTo(NEWEST);
+      assertThat(cluster.settled("main", ShardView::featureVersion)).isEqualTo(NEWEST);
       assertThat(operator.hellos())
           .flatExtracting(PeerStatus::groups)
-          .extracting(PeerStatus.Log::behaviour)
+          .extracting(PeerStatus.Log::featureVersion)
           .containsOnly(NEWEST);
       assertThat(cluster.broken()).isEmpty();
     }
@@ -52,12 +52,12 @@ class FeatureVersionSwitchTest {
       cluster.stop(cluster.aFollowingVoter("main"));
       int leader = cluster.leader("main");
       try (ClusterSetup operator = new ClusterSetup(cluster.config(leader))) {
-        assertThatExceptionOfType(PeerRefusedException.class)
-            .isThrownBy(() -> operator.switchBehaviour("main", NEWEST))
+        assertThatExceptionOfType(PeerRejectedException.class)
+            .isThrownBy(() -> operator.switchFeatureVersion("main", NEWEST))
             .withMessageContaining("does not respond")
             .withMessageContaining("nothing was switched");
       }
-      assertThat(cluster.settled("main", ShardView::behaviourVersion)).isLessThan(NEWEST);
+      assertThat(cluster.settled("main", ShardView::featureVersion)).isLessThan(NEWEST);
     }
   }
 
@@ -65,8 +65,8 @@ class FeatureVersionSwitchTest {
   void shouldRejectSwitchToUnknownFeatureVersion() {
     try (Cluster cluster = Cluster.stableOfSeats(root, 1, 1_000_000);
         ClusterSetup operator = new ClusterSetup(cluster.config(0))) {
-      assertThatExceptionOfType(PeerRefusedException.class)
-          .isThrownBy(() -> operator.switchBehaviour("main", NEWEST + 1))
+      assertThatExceptionOfType(PeerRejectedException.class)
+          .isThrownBy(() -> operator.switchFeatureVersion("main", NEWEST + 1))
           .withMessageContaining("n1")
           .withMessageContaining("supports feature versions only up to " + NEWEST);
       assertThat(cluster.broken()).isEmpty();
@@ -76,7 +76,7 @@ class FeatureVersionSwitchTest {
   @Test
   void shouldReportTheFeatureVersionOfItsOwnBuild() {
     assertThat(new NodeBuildInfo("0.1.0", OLDER).supportsVersion(NEWEST)).isFalse();
-    assertThat(NodeBuildInfo.current().behaviour()).isEqualTo(NEWEST);
+    assertThat(NodeBuildInfo.current().featureVersion()).isEqualTo(NEWEST);
     assertThat(NodeBuildInfo.current().version()).isNotEqualTo("unknown").doesNotContain("$");
   }
 }

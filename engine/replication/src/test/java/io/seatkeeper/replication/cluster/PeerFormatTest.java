@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.replication.CausalToken;
@@ -19,7 +19,7 @@ import io.seatkeeper.replication.ReplicaRole;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.batch.ForwardMessage;
 import io.seatkeeper.replication.batch.LeaderForwarder;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.peer.ShardPlacementsMessage;
 import io.seatkeeper.replication.state.SeatEngineStateMachine;
@@ -45,7 +45,7 @@ class PeerFormatTest {
         .orElseThrow();
   }
 
-  private static PeerStatus hello(NodeBuildInfo build, int behaviour) {
+  private static PeerStatus hello(NodeBuildInfo build, int featureVersion) {
     return new PeerStatus(
         "n1",
         "c",
@@ -70,7 +70,7 @@ class PeerFormatTest {
                 List.of(
                     new PeerStatus.Peer("n1", "a:1", true),
                     new PeerStatus.Peer("n4", "d:1", false)),
-                behaviour)),
+                featureVersion)),
         build);
   }
 
@@ -93,7 +93,7 @@ class PeerFormatTest {
   void shouldRejectTheHelloOfABuildBeforeThePreviousRelease() {
     byte[] message = hello(new NodeBuildInfo("0.2.0", 22), 22).toBytes();
 
-    assertThatExceptionOfType(PeerRefusedException.class)
+    assertThatExceptionOfType(PeerRejectedException.class)
         .isThrownBy(() -> PeerStatus.decode(message))
         .withMessageContainingAll("n1 (a:1)", "only up to 22", "Stop all nodes");
   }
@@ -110,7 +110,7 @@ class PeerFormatTest {
   void shouldRejectAStatusRequestWithAnInvalidAddress() {
     byte[] question = new PeerWriter().text("c").text("n1").text("nowhere").toBytes();
 
-    assertThatExceptionOfType(PeerRefusedException.class)
+    assertThatExceptionOfType(PeerRejectedException.class)
         .isThrownBy(() -> PeerStatusRequest.decode(question))
         .withMessageContaining("host:port");
   }
@@ -139,7 +139,7 @@ class PeerFormatTest {
             new LeaderForwarder.Success(
                 new Reply(9, 10, new Outcome.WorkspaceCreated("w"), true, TOKEN)),
             new LeaderForwarder.Success(
-                new Reply(10, 11, new Refused(Rejection.EVENT_UNKNOWN, "7"), false, TOKEN)));
+                new Reply(10, 11, new Rejected(Rejection.EVENT_UNKNOWN, "7"), false, TOKEN)));
     assertThat(read.subList(2, 6))
         .extracting(answer -> ((LeaderForwarder.Failure) answer).error().getClass().getSimpleName())
         .containsExactly(

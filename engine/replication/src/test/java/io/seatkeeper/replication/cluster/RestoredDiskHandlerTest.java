@@ -7,7 +7,7 @@ import io.seatkeeper.replication.Cluster;
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.Nodes;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.NodeIdentity;
@@ -151,7 +151,7 @@ final class RestoredDiskHandlerTest {
       Path copy = Nodes.crashImage(directory, temporary.resolve("copy"));
       Way.IN_PLACE_OF_THE_DIRECTORY.restore(copy, directory);
 
-      assertThatExceptionOfType(PeerRefusedException.class)
+      assertThatExceptionOfType(PeerRejectedException.class)
           .isThrownBy(() -> moved(cluster, 2))
           .withMessageContaining("is running without this node");
     }

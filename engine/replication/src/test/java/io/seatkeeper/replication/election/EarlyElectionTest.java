@@ -30,8 +30,8 @@ class EarlyElectionTest {
       long term = cluster.node(follower).member("main").division().getInfo().getCurrentTerm();
       String address = Objects.requireNonNull(cluster.config(follower).cluster()).address();
 
-      for (boolean refused : new boolean[] {true, false}) {
-        byte[] question = new PeerWriter().text("main").number(term).bool(refused).toBytes();
+      for (boolean rejected : new boolean[] {true, false}) {
+        byte[] question = new PeerWriter().text("main").number(term).bool(rejected).toBytes();
         assertThat(Nodes.get(peers.call(address, PeerMethod.LEADER_GONE, question, 30_000)))
             .isEmpty();
       }

@@ -36,7 +36,7 @@ class EntryFormatTest {
   }
 
   @Test
-  void shouldRefuseAnEntryThatIsCutShort() {
+  void shouldRejectAnEntryThatIsCutShort() {
     for (int length = 0; length < ENTRY.length; length++) {
       byte[] cut = Arrays.copyOf(ENTRY, length);
 
@@ -48,7 +48,7 @@ class EntryFormatTest {
 
   /** A count of two thousand millions once had room made for as many answers. */
   @Test
-  void shouldRefuseMoreCommandsThanThereIsRoomFor() {
+  void shouldRejectMoreCommandsThanThereIsRoomFor() {
     for (int commands : new int[] {Integer.MAX_VALUE, 4, -1, Integer.MIN_VALUE}) {
       byte[] entry = ENTRY.clone();
       ByteBuffer.wrap(entry).putInt(17, commands);
@@ -60,7 +60,7 @@ class EntryFormatTest {
   }
 
   @Test
-  void shouldRefuseACommandThatGoesBeyondTheEntry() {
+  void shouldRejectACommandThatGoesBeyondTheEntry() {
     for (int length : new int[] {Integer.MAX_VALUE, 9, -1}) {
       byte[] entry = ENTRY.clone();
       ByteBuffer.wrap(entry).putInt(EntryFormat.HEADER_BYTES, length);

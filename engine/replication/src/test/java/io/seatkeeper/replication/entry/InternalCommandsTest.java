@@ -8,7 +8,7 @@ import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.replication.LedgerState;
-import io.seatkeeper.replication.NodeConfig.Upkeep;
+import io.seatkeeper.replication.NodeConfig.Maintenance;
 import java.time.Duration;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class InternalCommandsTest {
-  private static final Upkeep UPKEEP = new Upkeep(1000, 1000, 100, 60_000, 1000, 1000);
+  private static final Maintenance MAINTENANCE =
+      new Maintenance(1000, 1000, 100, 60_000, 1000, 1000);
 
   private final LedgerState state = new LedgerState();
   private final Applied applied = new Applied();
@@ -62,7 +63,7 @@ class InternalCommandsTest {
   @BeforeEach
   void lead() {
     LogClock clock = new LogClock(() -> elapsedMillis * 1_000_000, () -> wallMillis);
-    own = new InternalCommands(UPKEEP, clock, applied, CommandCodec::encode);
+    own = new InternalCommands(MAINTENANCE, clock, applied, CommandCodec::encode);
     own.beginLeadership();
   }
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(180)
 @Tag("integration")
 final class PeerPortTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final byte[] WORD = {1, 2, 3};
 
   /** Other releases rely on these bytes. */
@@ -92,12 +92,12 @@ final class PeerPortTest {
     service.registerBlocking(
         PeerMethod.MOVE,
         _ -> {
-          throw new PeerRefusedException("Zürich stays.");
+          throw new PeerRejectedException("Zürich stays.");
         });
 
     assertThatThrownBy(call(PeerMethod.MOVE, WORD)::join)
         .cause()
-        .isInstanceOf(PeerRefusedException.class)
+        .isInstanceOf(PeerRejectedException.class)
         .hasMessage("Zürich stays.");
   }
 
@@ -131,16 +131,16 @@ final class PeerPortTest {
         .isInstanceOfSatisfying(
             PeerUnreachableException.class, why -> assertThat(why.wasSent()).isTrue());
     assertThatThrownBy(call(PeerMethod.FORWARD, WORD)::join)
-        .hasCauseInstanceOf(PeerRefusedException.class);
+        .hasCauseInstanceOf(PeerRejectedException.class);
   }
 
   @Test
   void shouldReportNotSentForAClosedPort() {
     String address = address();
     port.close();
-    Until.holds("its port refuses", () -> isRefused(address));
+    Until.holds("its port refuses", () -> isRejected(address));
 
-    assertThatThrownBy(peers.call(address, PeerMethod.FORWARD, WORD, PATIENCE.toMillis())::join)
+    assertThatThrownBy(peers.call(address, PeerMethod.FORWARD, WORD, TIMEOUT.toMillis())::join)
         .cause()
         .isInstanceOfSatisfying(
             PeerUnreachableException.class, why -> assertThat(why.wasSent()).isFalse());
@@ -160,7 +160,7 @@ final class PeerPortTest {
     int number = port.port();
     call(PeerMethod.FETCH, WORD).join();
     port.close();
-    Until.holds("its port refuses", () -> isRefused(address));
+    Until.holds("its port refuses", () -> isRejected(address));
 
     port = listen(number);
 
@@ -176,7 +176,7 @@ final class PeerPortTest {
 
     peers.close();
 
-    assertThat(lost).succeedsWithin(PATIENCE);
+    assertThat(lost).succeedsWithin(TIMEOUT);
   }
 
   @Test
@@ -242,7 +242,7 @@ final class PeerPortTest {
   private Socket connect() throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port.port());
     socket.setTcpNoDelay(true);
-    socket.setSoTimeout((int) PATIENCE.toMillis());
+    socket.setSoTimeout((int) TIMEOUT.toMillis());
     return socket;
   }
 
@@ -251,12 +251,12 @@ final class PeerPortTest {
   }
 
   private CompletableFuture<byte[]> call(PeerMethod method, byte[] request) {
-    return peers.call(address(), method, request, PATIENCE.toMillis());
+    return peers.call(address(), method, request, TIMEOUT.toMillis());
   }
 
-  private boolean isRefused(String address) {
+  private boolean isRejected(String address) {
     return peers
-        .call(address, PeerMethod.FETCH, WORD, PATIENCE.toMillis())
+        .call(address, PeerMethod.FETCH, WORD, TIMEOUT.toMillis())
         .handle(
             (_, failure) ->
                 failure instanceof PeerUnreachableException why && why.isConnectionRefused())

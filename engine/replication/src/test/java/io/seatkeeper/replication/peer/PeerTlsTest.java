@@ -63,14 +63,14 @@ final class PeerTlsTest {
   }
 
   @Test
-  void shouldRefuseAServerWhoseCertificateIsForAnotherHost() {
+  void shouldRejectAServerWhoseCertificateIsForAnotherHost() {
     assertThatThrownBy(() -> call(ours, "127.0.0.1:" + port.port()))
         .hasCauseInstanceOf(PeerUnreachableException.class)
         .hasMessageContaining("127.0.0.1 found");
   }
 
   @Test
-  void shouldRefuseACallerWithoutACertificate() throws Exception {
+  void shouldRejectACallerWithoutACertificate() throws Exception {
     SslContext trustsAnybody =
         GrpcSslContexts.forClient().trustManager(InsecureTrustManagerFactory.INSTANCE).build();
 
@@ -79,7 +79,7 @@ final class PeerTlsTest {
   }
 
   @Test
-  void shouldRefuseANodeOfAnotherAuthority() {
+  void shouldRejectANodeOfAnotherAuthority() {
     assertThatThrownBy(() -> call(strange, "localhost:" + port.port()))
         .hasCauseInstanceOf(PeerUnreachableException.class);
   }

@@ -3,11 +3,11 @@ package io.seatkeeper.replication.personaldata;
 import static io.seatkeeper.replication.personaldata.PersonalDataChange.ANY_REVISION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.PaperStored;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.DocumentStored;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.personaldata.PersonalDataCommand.Change;
@@ -53,19 +53,19 @@ final class PersonalDataLimitsTest {
   void shouldRejectRecordsUntilTheLimitIsRaised() {
     limit(1, 100);
     store("K7");
-    assertThat(store("K8")).isEqualTo(new Refused(Rejection.TOO_MUCH_STATE, "personal data"));
+    assertThat(store("K8")).isEqualTo(new Rejected(Rejection.TOO_MUCH_STATE, "personal data"));
 
     limit(2, 100);
 
-    assertThat(store("K8")).isInstanceOf(PaperStored.class);
+    assertThat(store("K8")).isInstanceOf(DocumentStored.class);
   }
 
   @Test
   void shouldRejectBytesBeyondTheLimit() {
     limit(100, 3);
 
-    assertThat(store("K7")).isInstanceOf(PaperStored.class);
-    assertThat(store("K8")).isInstanceOf(Refused.class);
+    assertThat(store("K7")).isInstanceOf(DocumentStored.class);
+    assertThat(store("K8")).isInstanceOf(Rejected.class);
   }
 
   @Test
@@ -82,7 +82,8 @@ final class PersonalDataLimitsTest {
   void shouldStillEraseAtTheLimitIfTheTraceIsLargerThanTheRecord() {
     byte[] upgrade =
         PersonalDataState.FACTORY.encode(
-            Request.unkeyed(new SwitchBehaviour(VersionedFeature.RETENTION_REVIEW.sinceVersion())));
+            Request.unkeyed(
+                new SwitchFeatureVersion(VersionedFeature.RETENTION_REVIEW.sinceVersion())));
     var _ = state.apply(1, 1, 1, upgrade, 0, upgrade.length);
     limit(1, 3);
     store("K7");
@@ -95,7 +96,7 @@ final class PersonalDataLimitsTest {
                     PersonalDataChange.store(
                         "arena", "erasure", "order/K7", 0, Long.MAX_VALUE, new byte[9]))));
 
-    assertThat(outcome).isInstanceOf(PaperStored.class);
+    assertThat(outcome).isInstanceOf(DocumentStored.class);
   }
 
   @Test

@@ -149,9 +149,9 @@ final class JoiningVoterActivatorTest {
     start();
     wouldVoteFor(OTHER, 1);
 
-    AppendEntriesReplyProto refusal = peer.lead(1);
+    AppendEntriesReplyProto rejection = peer.lead(1);
 
-    assertThat(peer.lead(refusal.getTerm()).getResult()).isEqualTo(AppendResult.SUCCESS);
+    assertThat(peer.lead(rejection.getTerm()).getResult()).isEqualTo(AppendResult.SUCCESS);
   }
 
   /** Until then those who voted before the change count, too. */

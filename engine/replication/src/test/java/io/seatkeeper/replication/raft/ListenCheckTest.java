@@ -102,12 +102,13 @@ final class ListenCheckTest {
   }
 
   @Test
-  void shouldRefuseToOpenANodeWhosePortIsInUse(@TempDir Path directory) throws Exception {
+  void shouldRejectOpeningANodeWhosePortIsInUse(@TempDir Path directory) throws Exception {
     HttpServer other = answering();
     try {
       ClusterConfig cluster =
           ClusterConfig.of("n1", HERE + ":" + other.getAddress().getPort(), List.of());
-      NodeConfig config = NodeConfig.in(directory).withUpkeep(Nodes.RARE_UPKEEP).inCluster(cluster);
+      NodeConfig config =
+          NodeConfig.in(directory).withMaintenance(Nodes.RARE_MAINTENANCE).inCluster(cluster);
       try (ClusterSetup setup = new ClusterSetup(config)) {
         setup.init(1);
       }

@@ -9,7 +9,7 @@ import io.seatkeeper.replication.Nodes;
 import io.seatkeeper.replication.PowerCutDisk;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.peer.PeerChannels;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
@@ -124,7 +124,7 @@ final class VoteTest {
             });
 
     assertThatThrownBy(() -> peer.askForVote(TERM))
-        .hasCauseInstanceOf(PeerRefusedException.class)
+        .hasCauseInstanceOf(PeerRejectedException.class)
         .hasMessageContaining("no room");
     int answers = tried.get();
     Nodes.await("it wants to be elected", () -> tried.get() > answers);

@@ -34,8 +34,8 @@ final class SnapshotTransferTest {
       RaftGroupDirectory source = from.group(DataDirectory.MAIN);
       SnapshotStore store = SnapshotStore.open(source.snapshots());
       write(store, 10);
-      Path trail = Files.createDirectories(source.audit().resolve("7")).resolve("1");
-      Files.writeString(trail, "until 10");
+      Path auditLog = Files.createDirectories(source.audit().resolve("7")).resolve("1");
+      Files.writeString(auditLog, "until 10");
       SnapshotTransfer transfer = new SnapshotTransfer(source, store);
       PeerService service = new PeerService();
       service.register(PeerMethod.LIST_SNAPSHOT, _ -> answer(transfer::listFiles));
@@ -46,8 +46,8 @@ final class SnapshotTransferTest {
                   () -> {
                     byte[] piece = transfer.readChunk(request);
                     if (newest(store) == 10) {
-                      Files.writeString(trail, ", until 30", StandardOpenOption.APPEND);
-                      Files.writeString(trail.resolveSibling("2"), "another one");
+                      Files.writeString(auditLog, ", until 30", StandardOpenOption.APPEND);
+                      Files.writeString(auditLog.resolveSibling("2"), "another one");
                       write(store, 20);
                       write(store, 30);
                     }

@@ -32,7 +32,7 @@ final class AdjustableTimeTest {
   }
 
   @Test
-  void shouldRefuseToGoBackwards() {
+  void shouldRejectGoingBackwards() {
     assertThatIllegalArgumentException().isThrownBy(() -> time.advance(Duration.ofNanos(-1)));
   }
 

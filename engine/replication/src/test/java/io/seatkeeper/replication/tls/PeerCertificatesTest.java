@@ -82,11 +82,11 @@ class PeerCertificatesTest {
   }
 
   @Test
-  void shouldRefuseAServerOfAnotherHost() throws Exception {
+  void shouldRejectAServerOfAnotherHost() throws Exception {
     try (PeerCertificates one = open(authority, "elsewhere");
         PeerCertificates two = open(authority, "n2");
         TlsEcho echo = TlsEcho.serve(one)) {
-      assertRefused(echo, two);
+      assertRejected(echo, two);
 
       assertThat(lines.texts())
           .first()
@@ -136,13 +136,13 @@ class PeerCertificatesTest {
   }
 
   @Test
-  void shouldRefuseAClientOfAnotherAuthority() throws Exception {
+  void shouldRejectAClientOfAnotherAuthority() throws Exception {
     TlsFiles trusting = stranger.files(folder.resolve("trusting"), "n1");
     Certificates.replace(trusting.authorities(), authority.authority() + stranger.authority());
     try (PeerCertificates one = open(authority, "n1");
         PeerCertificates two = open(trusting);
         TlsEcho echo = TlsEcho.serve(one)) {
-      assertRefused(echo, two);
+      assertRejected(echo, two);
 
       assertThat(lines.texts())
           .first()
@@ -153,11 +153,11 @@ class PeerCertificatesTest {
   }
 
   @Test
-  void shouldRefuseAServerOfAnotherAuthority() throws Exception {
+  void shouldRejectAServerOfAnotherAuthority() throws Exception {
     try (PeerCertificates one = open(stranger, "n1");
         PeerCertificates two = open(authority, "n2");
         TlsEcho echo = TlsEcho.serve(one)) {
-      assertRefused(echo, two);
+      assertRejected(echo, two);
 
       assertThat(lines.texts())
           .first()
@@ -167,7 +167,7 @@ class PeerCertificatesTest {
   }
 
   @Test
-  void shouldRefuseACertificateThatExpiredInUse() throws Exception {
+  void shouldRejectACertificateThatExpiredInUse() throws Exception {
     X509Certificate[] expired = {expired()};
     try (PeerCertificates one = open(authority, "n1")) {
       assertThatExceptionOfType(CertificateException.class)
@@ -178,7 +178,7 @@ class PeerCertificatesTest {
   }
 
   @Test
-  void shouldRefuseAConnectionThatDoesNotCheckTheHost() throws Exception {
+  void shouldRejectAConnectionThatDoesNotCheckTheHost() throws Exception {
     try (PeerCertificates one = open(authority, "n1")) {
       X509Certificate[] chain = one.keyManager().getCertificateChain("node-1");
 
@@ -224,7 +224,7 @@ class PeerCertificatesTest {
       Certificates.replace(files.authorities(), stranger.authority());
       until(() -> one.trustManager().getAcceptedIssuers().length == 1);
 
-      assertRefused(echo, client);
+      assertRejected(echo, client);
     }
   }
 
@@ -245,7 +245,7 @@ class PeerCertificatesTest {
       // It says so once sessions are forgotten, too.
       until(() -> lines.texts().stream().anyMatch(line -> line.startsWith("New TLS files are")));
 
-      assertRefused(echo, keepsSessions);
+      assertRejected(echo, keepsSessions);
     }
   }
 
@@ -285,11 +285,11 @@ class PeerCertificatesTest {
     return PemFile.read("The file", file).certificates().getFirst();
   }
 
-  private static void assertRefused(TlsEcho echo, PeerCertificates client) {
-    assertRefused(echo, TlsEcho.client(client));
+  private static void assertRejected(TlsEcho echo, PeerCertificates client) {
+    assertRejected(echo, TlsEcho.client(client));
   }
 
-  private static void assertRefused(TlsEcho echo, SslContext client) {
+  private static void assertRejected(TlsEcho echo, SslContext client) {
     assertThatExceptionOfType(StatusRuntimeException.class)
         .isThrownBy(() -> echo.ask("localhost", client, "hello"))
         .withMessageContaining("UNAVAILABLE");

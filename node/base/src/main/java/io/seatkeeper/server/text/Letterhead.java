@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The organiser's branding on a list, a ticket or an email.
  *
- * @param name of the house; empty where nobody has said it
+ * @param name of the venue; empty where nobody has said it
  * @param logo the name of a JPEG or PNG picture; empty for none
  * @param picture its bytes; null for none
  * @param color as {@code #rrggbb}; empty for none

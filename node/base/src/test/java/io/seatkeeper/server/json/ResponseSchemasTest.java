@@ -85,7 +85,7 @@ class ResponseSchemasTest {
   }
 
   @Test
-  void shouldRefuseTwoRecordsOfOneName() {
+  void shouldRejectTwoRecordsOfOneName() {
     assertThatThrownBy(() -> BodySchemas.reachableFrom(List.of(Row.class, Others.Row.class)))
         .hasMessage("two records are named Row");
   }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodes {@code host:port} of each data node's gateway port
  * @param tls the files it speaks TLS with to them; null for plain text
  * @param timeoutMillis how long a data node may take to begin an answer
- * @param watchers live feeds at once; more are refused
+ * @param watchers live feeds at once; more are rejected
  * @param bounds what bounds its HTTP side
  * @param admission how many purchases may begin here
  * @param proxies whose word is taken for the address behind them

@@ -127,21 +127,21 @@ class GatewayPassageTest extends GatewayCase {
 
   @Test
   void shouldLimitTheAdmittedPurchases() throws Exception {
-    int refused = 0;
+    int rejected = 0;
     for (int turn = 0; turn < 6; turn++) {
       HttpResponse<String> answer = post("/v1/events/e/holds", "b", "k" + turn);
       if (answer.statusCode() == 503) {
         assertThat(answer.body()).contains("OVERLOADED");
         assertThat(answer.headers().firstValue("retry-after")).isPresent();
-        refused++;
+        rejected++;
       }
     }
 
-    assertThat(refused).isPositive();
+    assertThat(rejected).isPositive();
     assertThat(post("/v1/events/e/bookings", "b", "k").statusCode()).isEqualTo(200);
-    String counted = "route=\"none\",status=\"503\"} " + refused;
+    String counted = "route=\"none\",status=\"503\"} " + rejected;
     assertThat(metrics().lines())
-        .contains("seatkeeper_refused_total{reason=\"admission\"} " + refused + ".0")
+        .contains("seatkeeper_refused_total{reason=\"admission\"} " + rejected + ".0")
         .contains("seatkeeper_refused_total{reason=\"requests-in-progress\"} 0.0")
         .anyMatch(
             line ->

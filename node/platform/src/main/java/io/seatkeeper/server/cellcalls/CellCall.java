@@ -1,7 +1,7 @@
 package io.seatkeeper.server.cellcalls;
 
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.placement.CellDirectory;
@@ -81,7 +81,7 @@ public final class CellCall<Q extends Record, R extends Record> {
       return List.of(handler.handle(request));
     }
     TimeSource time = cells.time();
-    long deadline = time.nanos() + CellMoves.PATIENCE.toNanos();
+    long deadline = time.nanos() + CellMoves.TIMEOUT.toNanos();
     do {
       long beganNanos = time.nanos();
       List<Response<R>> responses = new ArrayList<>();
@@ -134,7 +134,7 @@ public final class CellCall<Q extends Record, R extends Record> {
           .bytes(encode(responseType, response))
           .number(cells.moves().settledMillis())
           .toBytes();
-    } catch (PeerRefusedException notLeader) {
+    } catch (PeerRejectedException notLeader) {
       throw notLeader;
     } catch (RuntimeException e) {
       return new PeerWriter().bool(false).bytes(Problems.of(e).toJson()).toBytes();

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.cellcalls;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.server.datakinds.DocumentKind;
@@ -143,9 +143,9 @@ public record CellMove(
   }
 
   /** The command that replaces the record that a catalogue has now. */
-  public StorePaper storeCommand(ShardView catalogue) {
+  public StoreDocument storeCommand(ShardView catalogue) {
     StoredDocument document = documentOf(catalogue, group);
-    return new StorePaper(
+    return new StoreDocument(
         document == null ? catalogue.workspaces().getFirst().workspace() : document.workspace(),
         KIND.prefix() + group,
         document == null ? 0 : document.revision(),

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** This node's view of the catalogue's {@link CellMove} records. Lookups do not block. */
 public final class CellMoves implements ChangeListener {
   /** The time for which a request waits for a hand-over before it is rejected. */
-  public static final Duration PATIENCE = Duration.ofSeconds(5);
+  public static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   public static final Duration RETRY_INTERVAL = Duration.ofMillis(50);
   private static final Duration CATCH_UP = Duration.ofSeconds(2);

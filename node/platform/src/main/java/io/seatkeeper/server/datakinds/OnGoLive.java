@@ -15,7 +15,7 @@ public enum OnGoLive {
   /** Announced openings and waiting rooms: nothing goes on sale by itself. */
   SKIP_SCHEDULES("schedules"),
   SKIP_TILLS("tills"),
-  /** Scanner tokens and scans belong to the test tickets. */
+  /** Scanner codes and scans belong to the test tickets. */
   SKIP_CHECK_IN("door"),
   /** Keys and sessions: a key that was passed around for testing must not open live sales. */
   SKIP_KEYS("keys"),

@@ -3,9 +3,9 @@ package io.seatkeeper.server.keys;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.RemovePaper;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.RemoveDocument;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.workspace.WorkspaceKey;
@@ -64,24 +64,25 @@ public final class BuyerSecrets {
   }
 
   /** The commands that remove the secrets of keys that no longer exist. */
-  public static List<RemovePaper> removalsOfRevoked(ShardView catalogue) {
-    List<RemovePaper> removals = new ArrayList<>();
+  public static List<RemoveDocument> removalsOfRevoked(ShardView catalogue) {
+    List<RemoveDocument> removals = new ArrayList<>();
     for (WorkspaceView workspace : catalogue.workspaces()) {
       for (StoredDocument document :
           catalogue.indexes().residentDocuments(workspace.workspace(), KIND.prefix())) {
         if (workspace.keys().stream().noneMatch(key -> document.name().endsWith(key.hash()))) {
-          removals.add(new RemovePaper(document.workspace(), document.name(), document.revision()));
+          removals.add(
+              new RemoveDocument(document.workspace(), document.name(), document.revision()));
         }
       }
     }
     return removals;
   }
 
-  public static StorePaper storeCommand(String workspace, String verifier, String sealedSecret) {
-    return new StorePaper(
+  public static StoreDocument storeCommand(String workspace, String verifier, String sealedSecret) {
+    return new StoreDocument(
         workspace,
         KIND.prefix() + verifier,
-        PaperCommand.ANY_REVISION,
+        DocumentCommand.ANY_REVISION,
         Bytes.copyOf(sealedSecret.getBytes(UTF_8)));
   }
 }

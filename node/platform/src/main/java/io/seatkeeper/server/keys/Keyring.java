@@ -50,7 +50,7 @@ public final class Keyring {
   public record Stored(boolean seals, List<OfWorkspace> workspaces) {
     public static Stored read(ShardView view) {
       return new Stored(
-          VersionedFeature.SEALED_SECRETS.isEnabledAt(view.behaviourVersion()),
+          VersionedFeature.SEALED_SECRETS.isEnabledAt(view.featureVersion()),
           view.workspaces().stream()
               .map(
                   workspace ->

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.keys;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.datakinds.DocumentKind;
 import io.seatkeeper.server.datakinds.DocumentKind.Archiving;
@@ -102,9 +102,9 @@ public record StoredSigningKey(
     return new StoredSigningKey(id, secret, ticketKey, fromMillis, active, versions);
   }
 
-  public StorePaper storeCommand(String workspace) {
+  public StoreDocument storeCommand(String workspace) {
     byte[] json = Json.type(StoredSigningKey.class).toJsonBytes(this);
-    return new StorePaper(
-        workspace, KIND.prefix() + id, PaperCommand.ANY_REVISION, Bytes.copyOf(json));
+    return new StoreDocument(
+        workspace, KIND.prefix() + id, DocumentCommand.ANY_REVISION, Bytes.copyOf(json));
   }
 }

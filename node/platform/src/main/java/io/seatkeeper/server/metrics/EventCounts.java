@@ -27,7 +27,7 @@ final class EventCounts {
       case BOOKED -> bookings.add(object.quantity());
       case EXPIRED -> expiries.add(object.quantity());
       default -> {
-        // Releases and what organisers do are in the audit trail.
+        // Releases and what organisers do are in the audit log.
       }
     }
   }

@@ -13,7 +13,7 @@ import java.util.List;
 public record LimitUsage(String name, long used, long max, boolean archivable) {
   public static List<LimitUsage> of(ShardView view) {
     ShardView.Usage usage = view.indexes().usage();
-    int version = view.behaviourVersion();
+    int version = view.featureVersion();
     return List.of(
         new LimitUsage("orders", view.orderCount(), Limits.ORDERS, true),
         new LimitUsage("events", view.eventCount(), Limits.EVENTS, true),

@@ -15,7 +15,7 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.node.Node;
@@ -91,7 +91,7 @@ public final class MetricRegistry implements AutoCloseable {
   }
 
   private static long queueRejections(Node node) {
-    return node.shards().stream().map(Shard::status).mapToLong(ShardStatus::commandsRefused).sum();
+    return node.shards().stream().map(Shard::status).mapToLong(ShardStatus::commandsRejected).sum();
   }
 
   private static MetricSnapshots collectBuildInfo() {
@@ -139,7 +139,7 @@ public final class MetricRegistry implements AutoCloseable {
 
   public void recordReply(
       String shard, Command command, Outcome outcome, boolean repeated, long nanos) {
-    if (outcome instanceof Refused) {
+    if (outcome instanceof Rejected) {
       commandRates.recordRejection();
     } else {
       commandRates.recordCommit(Command.holdOf(command) != null, nanos);
@@ -147,7 +147,7 @@ public final class MetricRegistry implements AutoCloseable {
     countCommand(
         shard,
         command,
-        outcome instanceof Refused rejection
+        outcome instanceof Rejected rejection
             ? rejection.rejection().name()
             : repeated ? "repeated" : "done");
   }
@@ -166,9 +166,9 @@ public final class MetricRegistry implements AutoCloseable {
   }
 
   /** Counts a hold or booking request. */
-  public void recordAttempt(int event, boolean refused) {
-    rates.recordAttempt(event, refused);
-    if (enabled && refused) {
+  public void recordAttempt(int event, boolean rejected) {
+    rates.recordAttempt(event, rejected);
+    if (enabled && rejected) {
       events.recordRejection(event);
     }
   }

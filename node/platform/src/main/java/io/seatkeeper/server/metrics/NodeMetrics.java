@@ -52,7 +52,7 @@ final class NodeMetrics implements MultiCollector {
         "version",
         NodeBuildInfo.current().version(),
         "behaviour",
-        Integer.toString(SeatEngine.NEWEST_BEHAVIOUR));
+        Integer.toString(SeatEngine.NEWEST_FEATURE_VERSION));
   }
 
   @Override
@@ -104,7 +104,7 @@ final class NodeMetrics implements MultiCollector {
     families.counter(
         "commands_overload",
         "Commands rejected because the queue was full",
-        status.commandsRefused(),
+        status.commandsRejected(),
         SHARD,
         shard);
     families.counter(

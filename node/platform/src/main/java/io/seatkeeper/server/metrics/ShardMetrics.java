@@ -80,7 +80,7 @@ final class ShardMetrics implements ShardObserver {
     return Counter.builder(MetricRegistry.PREFIX + "commands")
         .description("Commands received by this node, by type and outcome")
         .tag(SHARD, shard)
-        .tag("command", kind.getSimpleName())
+        .tag("command", CommandLabels.of(kind))
         .tag("outcome", outcome)
         .register(registry);
   }

@@ -19,7 +19,7 @@ public record AllowedOrigins(Set<String> listed) {
 
   public static final String ANY = "*";
 
-  public static final int MOST = 100;
+  public static final int MAX = 100;
 
   private static final Pattern ORIGIN =
       Pattern.compile("https?://([a-z0-9._-]{1,253}|\\[[0-9a-f:.]{2,45}])(:[0-9]{1,5})?");
@@ -38,8 +38,8 @@ public record AllowedOrigins(Set<String> listed) {
     if (origins.isEmpty() || origins.equals(List.of(ANY))) {
       return ALL;
     }
-    if (origins.size() > MOST) {
-      throw new IllegalArgumentException("can list " + MOST + " origins at most");
+    if (origins.size() > MAX) {
+      throw new IllegalArgumentException("can list " + MAX + " origins at most");
     }
     for (String origin : origins) {
       if (!isOrigin(origin)) {

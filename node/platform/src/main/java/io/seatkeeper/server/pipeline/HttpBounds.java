@@ -3,13 +3,13 @@ package io.seatkeeper.server.pipeline;
 /**
  * The limits of a node's HTTP server.
  *
- * @param requestsInProgress requests begun and not answered at once; more are refused
+ * @param requestsInProgress requests begun and not answered at once; more are rejected
  * @param bodyBytes what all bodies that are arriving may take together
- * @param blockingRequests requests on virtual threads at once; more are refused
+ * @param blockingRequests requests on virtual threads at once; more are rejected
  * @param bodyMillis how long a body may take to arrive
  * @param causalMillis how long a read waits for its causal token
- * @param watchers who may watch live maps at once; more are refused
- * @param drainMillis how long a node that stops says so, and still serves, before it refuses
+ * @param watchers who may watch live maps at once; more are rejected
+ * @param drainMillis how long a node that stops says so, and still serves, before it rejects
  * @param idleMillis how long a connection may be silent while none of its requests is running
  * @param proxyIdleMillis the same for those of trusted proxies, which must be the first to close
  *     them

@@ -9,10 +9,10 @@ package io.seatkeeper.server.pipeline;
 public record Rate(int perSecond, int burst) {
   public static final Rate UNLIMITED = new Rate(0, 1);
 
-  public static final int MOST = 1_000_000;
+  public static final int MAX = 1_000_000;
 
   public Rate {
-    if (perSecond < 0 || perSecond > MOST || burst < 1 || burst > MOST) {
+    if (perSecond < 0 || perSecond > MAX || burst < 1 || burst > MAX) {
       throw new IllegalArgumentException("this rate would reject every request");
     }
   }

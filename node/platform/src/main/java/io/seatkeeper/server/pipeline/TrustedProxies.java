@@ -20,7 +20,7 @@ public final class TrustedProxies {
   /** Trusts no proxy: the client is the connection's peer. */
   public static final TrustedProxies NONE = new TrustedProxies(List.of(), _ -> false);
 
-  public static final int MOST = 100;
+  public static final int MAX = 100;
 
   /**
    * Says the port of a client's connection, where {@code X-Forwarded-For} says its address alone.
@@ -60,8 +60,8 @@ public final class TrustedProxies {
    * @throws IllegalArgumentException with a sentence that says what is wrong and how it is right
    */
   public static TrustedProxies of(List<String> texts) {
-    if (texts.size() > MOST) {
-      throw new IllegalArgumentException("can list " + MOST + " proxies at most");
+    if (texts.size() > MAX) {
+      throw new IllegalArgumentException("can list " + MAX + " proxies at most");
     }
     List<CidrRange> networks = new ArrayList<>();
     for (String text : texts) {

@@ -2,7 +2,7 @@ package io.seatkeeper.server.problem;
 
 import io.avaje.jsonb.Json;
 import io.avaje.jsonb.JsonType;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param status the HTTP status
  * @param detail what happened to this request, and what to do
  * @param code the stable text that programs look at
- * @param number the rejection's number, when the engine refused
+ * @param number the rejection's number, when the engine rejected
  * @param objects the labels or keys it is about
  * @param field the request's field, header or parameter it is about
  * @param pointer the place in the body, as a JSON pointer
@@ -82,7 +82,7 @@ public record Problem(
   }
 
   /** A rejection by the engine. */
-  public static Problem of(Refused outcome) {
+  public static Problem of(Rejected outcome) {
     return of(outcome.rejection(), outcome.subject());
   }
 

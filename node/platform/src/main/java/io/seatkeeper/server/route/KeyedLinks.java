@@ -18,7 +18,7 @@ public final class KeyedLinks {
 
   /** Whether no older node can serve a link any more; may block. */
   public static boolean isUpgraded(Shard shard) {
-    return VersionedFeature.FRAGMENT_KEYS.isEnabledAt(shard.read(ShardView::behaviourVersion));
+    return VersionedFeature.FRAGMENT_KEYS.isEnabledAt(shard.read(ShardView::featureVersion));
   }
 
   /** An empty key is omitted. */

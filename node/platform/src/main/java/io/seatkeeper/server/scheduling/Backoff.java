@@ -2,7 +2,7 @@ package io.seatkeeper.server.scheduling;
 
 /**
  * The delay before a restart: {@code firstMillis}, doubled for each consecutive run shorter than
- * {@code stableMillis}, up to {@code longestMillis}.
+ * {@code stableMillis}, up to {@code maxMillis}.
  */
 public record Backoff(long firstMillis, long maxMillis, long stableMillis) {
   /** Restarts a node promptly after a stable run, and every ten seconds in a crash loop. */

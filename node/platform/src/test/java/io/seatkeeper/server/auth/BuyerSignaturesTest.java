@@ -34,7 +34,7 @@ class BuyerSignaturesTest {
   }
 
   @Test
-  void shouldRefuseAnotherBuyersOrAnotherShopsSignature() {
+  void shouldRejectAnotherBuyersOrAnotherShopsSignature() {
     assertThat(signatures.verify("anna-8", ANNA)).isFalse();
     assertThat(new BuyerSignatures(WorkspaceKeys.hash("sk_test_other")).verify("anna-7", ANNA))
         .isFalse();

@@ -38,7 +38,7 @@ class HoldTokenSignerTest {
   }
 
   @Test
-  void shouldRefuseATokenWithAnyByteChanged() {
+  void shouldRejectATokenWithAnyByteChanged() {
     byte[] signed = Base64.getUrlDecoder().decode(signer.issue(random, 5000, 900_000, "b").text());
 
     for (int index = 0; index < signed.length; index++) {
@@ -46,20 +46,20 @@ class HoldTokenSignerTest {
       changed[index] ^= 1;
       String text = Base64.getUrlEncoder().withoutPadding().encodeToString(changed);
 
-      assertThat(refusal(signer, text))
+      assertThat(rejection(signer, text))
           .as("byte %d", index)
           .isIn("HOLD_TOKEN_INVALID", "TOKEN_OF_ANOTHER_WORKSPACE");
     }
   }
 
   @Test
-  void shouldRefuseATokenOfAnotherNodeOrWorkspace() {
+  void shouldRejectATokenOfAnotherNodeOrWorkspace() {
     HoldToken made = signer.issue(random, 5000, 900_000, "");
 
-    assertThat(refusal(new HoldTokenSigner("main", SigningKeys.of(new byte[] {1})), made.text()))
+    assertThat(rejection(new HoldTokenSigner("main", SigningKeys.of(new byte[] {1})), made.text()))
         .isEqualTo("HOLD_TOKEN_INVALID");
     assertThat(
-            refusal(
+            rejection(
                 new HoldTokenSigner(
                     "other", SigningKeys.of("a secret of the node".getBytes(UTF_8))),
                 made.text()))
@@ -69,11 +69,11 @@ class HoldTokenSignerTest {
   @Test
   void shouldRejectAMalformedToken() {
     for (String text : new String[] {"", "x", "!!!!", "A".repeat(401), "AQ", "A".repeat(200)}) {
-      assertThat(refusal(signer, text)).as(text).isEqualTo("HOLD_TOKEN_INVALID");
+      assertThat(rejection(signer, text)).as(text).isEqualTo("HOLD_TOKEN_INVALID");
     }
   }
 
-  private static String refusal(HoldTokenSigner signer, String text) {
+  private static String rejection(HoldTokenSigner signer, String text) {
     return catchThrowableOfType(ProblemException.class, () -> signer.verify(text)).problem().code();
   }
 }

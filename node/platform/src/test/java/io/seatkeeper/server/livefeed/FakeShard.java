@@ -30,12 +30,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A shard of fake events: a test applies entries to it, and it keeps their trail. */
+/** A shard of fake events: a test applies entries to it, and it keeps their audit log. */
 final class FakeShard implements Shard, AuditReader {
   static final long INCARNATION = 77;
 
   private final Map<Integer, FakeEvent> events = new LinkedHashMap<>();
-  private final List<AuditRecord> trail = new ArrayList<>();
+  private final List<AuditRecord> auditLog = new ArrayList<>();
   private final List<ChangeListener> listeners = new CopyOnWriteArrayList<>();
   private final ShardView view =
       (ShardView)
@@ -78,7 +78,7 @@ final class FakeShard implements Shard, AuditReader {
     begin(entry).run();
   }
 
-  /** Applies one log entry; its trail and its listeners have it when the result is run. */
+  /** Applies one log entry; its audit log and its listeners have it when the result is run. */
   Runnable begin(Supplier<List<Change>> entry) {
     List<Change> changes;
     long applied;
@@ -89,7 +89,7 @@ final class FakeShard implements Shard, AuditReader {
     }
     return () -> {
       synchronized (this) {
-        changes.forEach(change -> trail.add(new AuditRecord(applied, applied, applied, change)));
+        changes.forEach(change -> auditLog.add(new AuditRecord(applied, applied, applied, change)));
       }
       listeners.forEach(listener -> listener.onEntry(applied, applied, applied, changes));
     };
@@ -162,12 +162,12 @@ final class FakeShard implements Shard, AuditReader {
   @Override
   public synchronized AuditPage read(AuditQuery query) {
     List<AuditRecord> found = new ArrayList<>();
-    int most = Math.min(query.limit(), pageSize);
-    for (AuditRecord each : trail) {
+    int max = Math.min(query.limit(), pageSize);
+    for (AuditRecord each : auditLog) {
       if (each.change().event() == query.event()
           && each.index() > query.afterIndex()
           && each.change().eventVersion() > query.from()) {
-        if (found.size() == most) {
+        if (found.size() == max) {
           return new AuditPage(found, found.getLast().change().eventVersion());
         }
         found.add(each);

@@ -338,7 +338,7 @@ class LiveFeedTest {
   }
 
   @Test
-  void shouldRefuseMoreWatchersThanItMayHave() throws Exception {
+  void shouldRejectMoreWatchersThanItMayHave() throws Exception {
     serve(new LiveFeedLimits(1, 1000, 50, 10_000, 10_000, 100));
     try (SseClient first = open(null)) {
       first.nextNews();

@@ -75,14 +75,14 @@ class AdaptiveAdmissionTest {
 
     Figures figures = node.run(30);
 
-    assertThat(figures.refusalsPerSecond()).isLessThan(2.5 * figures.answersPerSecond());
+    assertThat(figures.rejectionsPerSecond()).isLessThan(2.5 * figures.answersPerSecond());
   }
 
   @Test
   void shouldRejectNobodyWhileLatencyIsLow() {
     CrowdedNode node = new CrowdedNode(50, 1000, 20, SEED);
 
-    assertThat(node.run(30).refusalsPerSecond()).isZero();
+    assertThat(node.run(30).rejectionsPerSecond()).isZero();
   }
 
   @Test

@@ -26,7 +26,7 @@ final class CrowdedNode {
   private long number;
 
   /** What came of a while. */
-  record Figures(double answersPerSecond, double refusalsPerSecond, double p99Millis) {}
+  record Figures(double answersPerSecond, double rejectionsPerSecond, double p99Millis) {}
 
   private record Step(long nanos, long number, LongConsumer what) {}
 
@@ -58,7 +58,7 @@ final class CrowdedNode {
   Figures run(int seconds) {
     Histogram micros = new Histogram(3);
     tookMicros = micros;
-    long refusedBefore = admission.rejections();
+    long rejectedBefore = admission.rejections();
     long endNanos = nowNanos + seconds * SECOND;
     while (!steps.isEmpty() && steps.element().nanos() <= endNanos) {
       Step next = steps.remove();
@@ -68,7 +68,7 @@ final class CrowdedNode {
     nowNanos = endNanos;
     return new Figures(
         (double) micros.getTotalCount() / seconds,
-        (double) (admission.rejections() - refusedBefore) / seconds,
+        (double) (admission.rejections() - rejectedBefore) / seconds,
         micros.getValueAtPercentile(99) / 1000.0);
   }
 

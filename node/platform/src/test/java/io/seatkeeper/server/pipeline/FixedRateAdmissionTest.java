@@ -52,9 +52,9 @@ class FixedRateAdmissionTest {
 
     List<Integer> next = come(admission, 50, SECOND);
 
-    List<Integer> refused = next.subList(1, next.size());
-    assertThat(refused).contains(1, 2, 3, 4, 5).allMatch(seconds -> seconds <= 6);
-    assertThat(refused.stream().filter(seconds -> seconds == 1).count()).isBetween(8L, 12L);
+    List<Integer> rejected = next.subList(1, next.size());
+    assertThat(rejected).contains(1, 2, 3, 4, 5).allMatch(seconds -> seconds <= 6);
+    assertThat(rejected.stream().filter(seconds -> seconds == 1).count()).isBetween(8L, 12L);
   }
 
   @Test

@@ -65,13 +65,13 @@ class RouteTableTest {
   }
 
   @Test
-  void shouldRefusePathsThatCannotBeDecoded() {
+  void shouldRejectPathsThatCannotBeDecoded() {
     for (String segment : new String[] {"%", "%4", "%zz", "%ff", "%C3%28", "a%E2%82"}) {
-      ProblemException refusal =
+      ProblemException rejection =
           catchThrowableOfType(ProblemException.class, () -> table.match("/v1/events/" + segment));
 
-      assertThat(refusal).as(segment).isNotNull();
-      assertThat(refusal.problem().code()).isEqualTo("PATH_MALFORMED");
+      assertThat(rejection).as(segment).isNotNull();
+      assertThat(rejection.problem().code()).isEqualTo("PATH_MALFORMED");
     }
   }
 

@@ -14,11 +14,11 @@ final class PeriodicTaskTest {
   @Test
   void shouldStopATaskWithoutAPauseOnClose() throws Exception {
     CountDownLatch begun = new CountDownLatch(1);
-    ScheduledTask upkeep =
+    ScheduledTask maintenance =
         PeriodicTask.every(new Scheduler(TimeSource.SYSTEM), 0, NAME, begun::countDown);
     begun.await();
 
-    upkeep.close();
+    maintenance.close();
 
     assertThat(Thread.getAllStackTraces().keySet())
         .extracting(Thread::getName)

@@ -3,7 +3,7 @@ package io.seatkeeper.server.cli;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.cluster.ClusterSetup;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
@@ -104,7 +104,7 @@ public final class AdminCommand implements Runnable {
       }
       try (ClusterSetup setup = new ClusterSetup(node)) {
         return action.applyAsInt(setup);
-      } catch (PeerUnreachableException | PeerRefusedException e) {
+      } catch (PeerUnreachableException | PeerRejectedException e) {
         throw new CommandException(ExitCode.NOT_VERIFIED, String.valueOf(e.getMessage()), e);
       } catch (NodeStartException e) {
         throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.cli;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.raft.EmptySeeds;
 import io.seatkeeper.replication.storage.NodeIdentity;
@@ -146,7 +146,7 @@ final class ClusterAutoJoinCommand extends AdminCommand.Subcommand {
       return null;
     } catch (PeerUnreachableException e) {
       return e;
-    } catch (PeerRefusedException e) {
+    } catch (PeerRejectedException e) {
       if (!hasCell()) {
         throw e;
       }

@@ -3,7 +3,7 @@ package io.seatkeeper.server.cli;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.cluster.status.ClusterEndpoints;
@@ -92,7 +92,7 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
         problem = findLogProblem(statuses);
       }
       return problem.isEmpty() ? findGroupProblem() : problem;
-    } catch (PeerUnreachableException | PeerRefusedException e) {
+    } catch (PeerUnreachableException | PeerRejectedException e) {
       return String.valueOf(e.getMessage());
     }
   }
@@ -186,7 +186,7 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
           .filter(status -> status.name().equals(node))
           .flatMap(status -> status.groups().stream())
           .anyMatch(PeerStatus.Log::leads);
-    } catch (PeerUnreachableException | PeerRefusedException _) {
+    } catch (PeerUnreachableException | PeerRejectedException _) {
       return true;
     }
   }
@@ -195,7 +195,7 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
   public void drain(String node, boolean draining) throws IOException {
     try {
       operator.drain(node, draining);
-    } catch (PeerUnreachableException | PeerRefusedException e) {
+    } catch (PeerUnreachableException | PeerRejectedException e) {
       throw new IOException(e.getMessage(), e);
     }
   }
@@ -219,7 +219,7 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
               operator.hellos().stream().filter(peer -> peer.name().equals(node)).toList(),
               ClusterEndpoints.REQUESTS_SUBJECT)
           .map(report -> RequestCounts.parse(new String(report, StandardCharsets.UTF_8)));
-    } catch (PeerUnreachableException | PeerRefusedException _) {
+    } catch (PeerUnreachableException | PeerRejectedException _) {
       return Optional.empty();
     }
   }

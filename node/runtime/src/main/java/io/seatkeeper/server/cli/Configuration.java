@@ -3,8 +3,8 @@ package io.seatkeeper.server.cli;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeConfig.Batching;
-import io.seatkeeper.replication.NodeConfig.Patience;
-import io.seatkeeper.replication.NodeConfig.Upkeep;
+import io.seatkeeper.replication.NodeConfig.Maintenance;
+import io.seatkeeper.replication.NodeConfig.StallTimeouts;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
@@ -112,7 +112,7 @@ public record Configuration(
             readMaintenance(log),
             readTimeouts(log),
             ClusterSettings.read(root, nodeSection),
-            log.number("forget-millis", NodeConfig.FORGET_MILLIS, 1_000, DAY_MILLIS / 2),
+            log.number("forget-millis", NodeConfig.ERASURE_MILLIS, 1_000, DAY_MILLIS / 2),
             new Scheduler(TimeSource.SYSTEM));
     boolean gatewayOnly = GatewaySettings.isGatewayOnly(nodeSection);
     nodeSection.rejectUnknownKeys();
@@ -237,9 +237,9 @@ public record Configuration(
         log.number("answer-millis", defaults.answerMillis(), 100, 600_000));
   }
 
-  private static Upkeep readMaintenance(YamlSection log) {
-    Upkeep defaults = Upkeep.DEFAULT;
-    return new Upkeep(
+  private static Maintenance readMaintenance(YamlSection log) {
+    Maintenance defaults = Maintenance.DEFAULT;
+    return new Maintenance(
         log.number("snapshot-entries", defaults.snapshotEntries(), 1, 1L << 40),
         log.number("snapshot-bytes", defaults.snapshotBytes(), 1, 1L << 40),
         log.number("checkpoint-commands", defaults.checkpointCommands(), 1, 1L << 40),
@@ -248,9 +248,9 @@ public record Configuration(
         log.number("marker-millis", defaults.markerMillis(), 10, 60_000));
   }
 
-  private static Patience readTimeouts(YamlSection log) {
-    Patience defaults = Patience.DEFAULT;
-    return new Patience(
+  private static StallTimeouts readTimeouts(YamlSection log) {
+    StallTimeouts defaults = StallTimeouts.DEFAULT;
+    return new StallTimeouts(
         log.number("stuck-millis", defaults.stuckMillis(), 1_000, DAY_MILLIS),
         log.number("standstill-millis", defaults.standstillMillis(), 1_000, DAY_MILLIS),
         defaults.hungDiskMillis());
@@ -259,11 +259,11 @@ public record Configuration(
   /** A gateway's default limit for bodies leaves heap for its live feed clients. */
   private static HttpBounds readHttpBounds(YamlSection bounds, boolean gatewayOnly) {
     HttpBounds defaults = HttpBounds.DEFAULT;
-    long mostBodyBytes = gatewayOnly ? Runtime.getRuntime().maxMemory() / 4 : Long.MAX_VALUE;
+    long maxBodyBytes = gatewayOnly ? Runtime.getRuntime().maxMemory() / 4 : Long.MAX_VALUE;
     return new HttpBounds(
         bounds.number("requests-in-progress", defaults.requestsInProgress(), 1, 1_000_000),
         bounds.number(
-            "body-bytes", Math.min(defaults.bodyBytes(), mostBodyBytes), 1 << 20, 64L << 30),
+            "body-bytes", Math.min(defaults.bodyBytes(), maxBodyBytes), 1 << 20, 64L << 30),
         bounds.number("blocking-requests", defaults.blockingRequests(), 1, 100_000),
         bounds.number("body-millis", defaults.bodyMillis(), 100, DAY_MILLIS),
         bounds.number("causal-millis", defaults.causalMillis(), 0, 60_000),
@@ -297,7 +297,7 @@ public record Configuration(
   private static RetryMemory readRetries(YamlSection memory) {
     RetryMemory defaults = RetryMemory.DEFAULT;
     return new RetryMemory(
-        memory.number("outcomes", defaults.outcomes(), 0, RetryMemory.MOST_OUTCOMES),
+        memory.number("outcomes", defaults.outcomes(), 0, RetryMemory.MAX_OUTCOMES),
         memory.number(
             "window-millis",
             defaults.windowMillis(),

@@ -43,9 +43,9 @@ public final class FeatureVersionCommand extends AdminCommand.Subcommand {
 
   @Override
   public Integer call() {
-    int version = to == null ? NodeBuildInfo.current().behaviour() : to;
+    int version = to == null ? NodeBuildInfo.current().featureVersion() : to;
     NumberBounds.check(
-        "--to", version, NodeBuildInfo.MINIMUM_VERSION, NodeBuildInfo.current().behaviour());
+        "--to", version, NodeBuildInfo.MINIMUM_VERSION, NodeBuildInfo.current().featureVersion());
     return runOnCluster(
         setup -> {
           if (switches) {
@@ -72,7 +72,7 @@ public final class FeatureVersionCommand extends AdminCommand.Subcommand {
 
   /** The latest version that all nodes support. */
   static int maxCommonVersion(List<PeerStatus> nodes) {
-    return nodes.stream().mapToInt(node -> node.build().behaviour()).min().orElse(0);
+    return nodes.stream().mapToInt(node -> node.build().featureVersion()).min().orElse(0);
   }
 
   private static void printVersions(List<PeerStatus> nodes) {
@@ -88,7 +88,7 @@ public final class FeatureVersionCommand extends AdminCommand.Subcommand {
           "%-12s %-16s %s%n",
           node.name(),
           node.build().version(),
-          node.build().behaviour());
+          node.build().featureVersion());
     }
   }
 }

@@ -36,8 +36,8 @@ final class LimitSettings {
   }
 
   private static boolean isSet(YamlSection section, String prefix) {
-    return section.number(prefix + "-requests", UNSET, 0, Rate.MOST) != UNSET
-        || section.number(prefix + "-burst", UNSET, 1, Rate.MOST) != UNSET;
+    return section.number(prefix + "-requests", UNSET, 0, Rate.MAX) != UNSET
+        || section.number(prefix + "-burst", UNSET, 1, Rate.MAX) != UNSET;
   }
 
   private static TrustedProxies readProxies(YamlSection section) {
@@ -50,7 +50,7 @@ final class LimitSettings {
 
   private static Rate readRate(YamlSection section, String prefix, Rate defaults) {
     return new Rate(
-        section.number(prefix + "-requests", defaults.perSecond(), 0, Rate.MOST),
-        section.number(prefix + "-burst", defaults.burst(), 1, Rate.MOST));
+        section.number(prefix + "-requests", defaults.perSecond(), 0, Rate.MAX),
+        section.number(prefix + "-burst", defaults.burst(), 1, Rate.MAX));
   }
 }

@@ -26,7 +26,7 @@ public record ProgramClasspath(String classPath) {
 
   private static final String JAR = "seatkeeper-server.jar";
   private static final String PROGRAM = "seatkeeper ";
-  private static final String BEHAVIOUR = "behaviour versions up to ";
+  private static final String FEATURE_VERSION_PREFIX = "behaviour versions up to ";
   private static final long TIMEOUT_SECONDS = 60;
 
   public static ProgramClasspath current() {
@@ -70,14 +70,14 @@ public record ProgramClasspath(String classPath) {
   OptionalInt maxFeatureVersion() throws InterruptedException {
     String text = readVersionOutput();
     return text.lines()
-        .filter(line -> line.startsWith(BEHAVIOUR))
-        .mapToInt(line -> Integer.parseInt(line.substring(BEHAVIOUR.length()).strip()))
+        .filter(line -> line.startsWith(FEATURE_VERSION_PREFIX))
+        .mapToInt(line -> Integer.parseInt(line.substring(FEATURE_VERSION_PREFIX.length()).strip()))
         .findFirst();
   }
 
   /** The output of {@code --version}. */
-  public static String[] versionLines(String version, int newestBehaviour) {
-    return new String[] {PROGRAM + version, BEHAVIOUR + newestBehaviour};
+  public static String[] versionLines(String version, int newestFeatureVersion) {
+    return new String[] {PROGRAM + version, FEATURE_VERSION_PREFIX + newestFeatureVersion};
   }
 
   private String readVersionOutput() throws InterruptedException {

@@ -4,7 +4,7 @@ import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.server.upgrade.CellVersions;
 import io.seatkeeper.server.upgrade.RollingUpgrade;
@@ -150,7 +150,7 @@ final class UpgradeCommand implements Callable<Integer> {
       return options.folder == null
           ? upgrade(Objects.requireNonNull(options.elsewhere), target)
           : upgrade(options.folder.toAbsolutePath(), target);
-    } catch (PeerUnreachableException | PeerRefusedException | NodeStartException e) {
+    } catch (PeerUnreachableException | PeerRejectedException | NodeStartException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
       throw new CommandException(ExitCode.USAGE, "Nothing was done: " + e.getMessage(), e);
@@ -282,7 +282,7 @@ final class UpgradeCommand implements Callable<Integer> {
         adviseToSwitch(nodes);
         FeatureVersionCommand.printOtherCells(operator, nodes);
       }
-    } catch (PeerUnreachableException | PeerRefusedException e) {
+    } catch (PeerUnreachableException | PeerRejectedException e) {
       if (finish) {
         throw new CommandException(
             NOT_SWITCHED,

@@ -3,7 +3,7 @@ package io.seatkeeper.server.upgrade;
 import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.placement.CellDirectory;
@@ -53,13 +53,13 @@ public record CellVersions(String own, List<Other> others) {
       int minVersion =
           logs()
               .filter(log -> !log.group().equals(NodeIdentity.PEOPLE))
-              .mapToInt(PeerStatus.Log::behaviour)
+              .mapToInt(PeerStatus.Log::featureVersion)
               .min()
               .orElse(0);
       String state =
           "%s: build %s, feature version %d."
               .formatted(name, String.join(" and ", builds), minVersion);
-      if (!supports(build.behaviour())) {
+      if (!supports(build.featureVersion())) {
         return state + " Upgrade it.";
       }
       if (!builds.equals(List.of(build.version()))) {
@@ -100,7 +100,7 @@ public record CellVersions(String own, List<Other> others) {
       return operator.nodesOf(cell).stream()
           .filter(node -> node.cluster().equals(cell.cluster().toString()))
           .toList();
-    } catch (PeerUnreachableException | PeerRefusedException _) {
+    } catch (PeerUnreachableException | PeerRejectedException _) {
       return List.of();
     }
   }
@@ -108,17 +108,17 @@ public record CellVersions(String own, List<Other> others) {
   /**
    * Checks that this cell may switch to a feature version.
    *
-   * @throws PeerRefusedException naming a cell that may not support it
+   * @throws PeerRejectedException naming a cell that may not support it
    */
   public void requireSupportFor(int version) {
     for (Other cell : others) {
       if (!cell.supports(version)) {
-        throw new PeerRefusedException(
+        throw new PeerRejectedException(
             "The cell %s does not support feature version %d, so nothing was switched. Upgrade it first."
                 .formatted(cell.name, version));
       }
       if (!cell.isFullyKnown()) {
-        throw new PeerRefusedException(
+        throw new PeerRejectedException(
             "Not all nodes of the cell "
                 + cell.name
                 + " respond: their supported versions are unknown, so nothing was switched.");
@@ -130,12 +130,12 @@ public record CellVersions(String own, List<Other> others) {
    * Checks that this cell may install a build. An unreachable cell is no obstacle, because the
    * build may be what repairs the link.
    *
-   * @throws PeerRefusedException naming a cell whose feature version the build does not support
+   * @throws PeerRejectedException naming a cell whose feature version the build does not support
    */
   public void requireAtMost(int maxVersion) {
     for (Other cell : others) {
-      if (cell.logs().anyMatch(log -> log.behaviour() > maxVersion)) {
-        throw new PeerRefusedException(
+      if (cell.logs().anyMatch(log -> log.featureVersion() > maxVersion)) {
+        throw new PeerRejectedException(
             "The cell %s is past feature version %d, the newest that this build supports. Use a newer build."
                 .formatted(cell.name, maxVersion));
       }

@@ -14,7 +14,7 @@ public final class ShardVersions {
     return nodes.stream()
         .flatMap(node -> node.groups().stream())
         .filter(log -> log.group().equals(shard))
-        .mapToInt(PeerStatus.Log::behaviour)
+        .mapToInt(PeerStatus.Log::featureVersion)
         .max()
         .orElse(0);
   }
@@ -22,7 +22,7 @@ public final class ShardVersions {
   /**
    * Switches every shard that is at an older version. Safe to repeat.
    *
-   * @throws io.seatkeeper.replication.peer.PeerRefusedException unless every node of every cell
+   * @throws io.seatkeeper.replication.peer.PeerRejectedException unless every node of every cell
    *     responds and supports the version
    */
   public static void switchAll(ClusterSetup setup, int version, Consumer<String> progress) {
@@ -35,7 +35,7 @@ public final class ShardVersions {
         progress.accept(shard + " is at behaviour version " + before + " already.");
       } else {
         cells.requireSupportFor(version);
-        setup.switchBehaviour(shard, version);
+        setup.switchFeatureVersion(shard, version);
         progress.accept(shard + " is at behaviour version " + version + " now. This is permanent.");
       }
     }

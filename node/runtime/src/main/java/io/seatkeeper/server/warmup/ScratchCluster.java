@@ -187,7 +187,7 @@ final class ScratchCluster implements AutoCloseable {
   }
 
   private static Rate generousIf(boolean limited) {
-    return limited ? new Rate(Rate.MOST, Rate.MOST) : Rate.UNLIMITED;
+    return limited ? new Rate(Rate.MAX, Rate.MAX) : Rate.UNLIMITED;
   }
 
   /** An ephemeral port, because any other may belong to a service that is restarting. */

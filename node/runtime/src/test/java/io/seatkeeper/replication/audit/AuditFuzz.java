@@ -7,7 +7,7 @@ import io.seatkeeper.server.fuzz.GoldenBytes;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Blocks of the audit trail and the changes in them, behind the hash chain. */
+/** Blocks of the audit log and the changes in them, behind the hash chain. */
 public final class AuditFuzz {
   private AuditFuzz() {}
 

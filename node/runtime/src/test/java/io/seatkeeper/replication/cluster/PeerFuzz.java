@@ -11,7 +11,7 @@ import io.seatkeeper.replication.ShardOverloadedException;
 import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.replication.batch.ForwardMessage;
 import io.seatkeeper.replication.batch.LeaderForwarder;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import java.util.Arrays;
 import java.util.List;
 
@@ -33,7 +33,7 @@ public final class PeerFuzz {
         case 2 -> ForwardMessage.encodeResponses(ForwardMessage.decodeResponses(message, ANSWERS));
         default -> {}
       }
-    } catch (PeerRefusedException expected) {
+    } catch (PeerRejectedException expected) {
       return;
     }
   }

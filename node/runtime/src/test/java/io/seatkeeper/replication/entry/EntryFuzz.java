@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * Log entries, applied to engines that have sold something (the first byte says which): what can be
- * read may be refused, but breaks nothing.
+ * read may be rejected, but breaks nothing.
  */
 public final class EntryFuzz {
   private static final int COMMANDS_AN_ENTRY = 8;

@@ -44,7 +44,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void shouldRefuseAQueueThatIsSmallerThanABatch() throws IOException {
+  void shouldRejectAQueueThatIsSmallerThanABatch() throws IOException {
     Path file = file("log:\n  batch-bytes: 2000\n  queue-bytes: 1999\n");
 
     assertThatExceptionOfType(CommandException.class)
@@ -64,7 +64,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void shouldRefuseARateLimitWithoutKeys() throws IOException {
+  void shouldRejectARateLimitWithoutKeys() throws IOException {
     Path file = file("payments: {stripe-rate-limit: 500}");
 
     assertThatExceptionOfType(CommandException.class)
@@ -102,7 +102,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void shouldTakeTheNameForACertificateOrItsRefusal() throws IOException {
+  void shouldTakeTheNameForACertificateOrItsRejection() throws IOException {
     assertThat(Configuration.read(file("https: Tickets.Example\n")).integrations().acme().name())
         .isEqualTo("tickets.example");
     assertThat(Configuration.read(file("https: off\n")).integrations().acme())
@@ -110,7 +110,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void shouldRefuseTwoWaysToACertificate() throws IOException {
+  void shouldRejectTwoWaysToACertificate() throws IOException {
     Path file = file("https: tickets.example\nhttp:\n  tls: {certificate: a.pem, key: a.key}\n");
 
     assertThatExceptionOfType(CommandException.class)
@@ -162,7 +162,7 @@ class ConfigurationTest {
                 """));
 
     assertThat(configuration.node().dataDirectory()).isEqualTo(Path.of("/d"));
-    assertThat(configuration.node().upkeep().tickMillis()).isEqualTo(50);
+    assertThat(configuration.node().maintenance().tickMillis()).isEqualTo(50);
     assertThat(configuration.node().batching()).isEqualTo(NodeConfig.Batching.DEFAULT);
     assertThat(configuration.port()).isZero();
     assertThat(configuration.keysFile()).isEqualTo(Path.of("k"));
@@ -257,7 +257,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void shouldRefuseAPortThatDoesNotExist() {
+  void shouldRejectAPortThatDoesNotExist() {
     assertThatExceptionOfType(CommandException.class)
         .isThrownBy(() -> Configuration.read(null).overriddenBy(null, null, 65_536, null))
         .withMessageContaining("--port must be from 0 to 65535");

@@ -34,23 +34,23 @@ final class ServePortsTest {
 
   @Test
   void shouldReportThatThePortForBuyersIsInUse() throws IOException {
-    assertThat(refusal(taken.getAddress().getPort(), FreePort.any(), 0))
+    assertThat(rejection(taken.getAddress().getPort(), FreePort.any(), 0))
         .contains("the port is in use", "'host' or 'port'");
   }
 
   @Test
   void shouldReportThatThePortForNodesIsInUse() throws IOException {
-    assertThat(refusal(0, taken.getAddress().getPort(), 0))
+    assertThat(rejection(0, taken.getAddress().getPort(), 0))
         .contains("the port is in use", "'cluster.address'");
   }
 
   @Test
   void shouldReportThatThePortForGatewaysIsInUse() throws IOException {
-    assertThat(refusal(0, FreePort.any(), taken.getAddress().getPort()))
+    assertThat(rejection(0, FreePort.any(), taken.getAddress().getPort()))
         .contains("the port is in use", "'cluster.gateway-port'");
   }
 
-  private String refusal(int port, int peerPort, int gatewayPort) throws IOException {
+  private String rejection(int port, int peerPort, int gatewayPort) throws IOException {
     Path data = folder.resolve("data");
     Path config =
         Files.writeString(
@@ -69,10 +69,10 @@ final class ServePortsTest {
     ServeCommand serve = new ServeCommand();
     new CommandLine(serve).parseArgs("--config", config.toString());
 
-    CommandException refused = catchThrowableOfType(CommandException.class, serve::call);
+    CommandException rejected = catchThrowableOfType(CommandException.class, serve::call);
 
-    assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(rejected.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(data).doesNotExist();
-    return String.valueOf(refused.getMessage());
+    return String.valueOf(rejected.getMessage());
   }
 }

@@ -34,13 +34,13 @@ class UpgradeCommandTest {
           .isThrownBy(() -> UpgradeCommand.finishUpgrade(operator, true))
           .withMessageStartingWith("Every node runs the build, but ")
           .satisfies(
-              refusal -> assertThat(refusal.exitCode()).isEqualTo(UpgradeCommand.NOT_SWITCHED));
+              rejection -> assertThat(rejection.exitCode()).isEqualTo(UpgradeCommand.NOT_SWITCHED));
       assertThatNoException().isThrownBy(() -> UpgradeCommand.finishUpgrade(operator, false));
     }
   }
 
-  private static PeerStatus node(String name, int behaviour) {
-    NodeBuildInfo build = new NodeBuildInfo("1", behaviour);
+  private static PeerStatus node(String name, int featureVersion) {
+    NodeBuildInfo build = new NodeBuildInfo("1", featureVersion);
     return new PeerStatus(
         name, "c", 1, 1, name, "", name + ":1", true, false, 0, List.of(), List.of(), build);
   }

@@ -42,7 +42,7 @@ public final class Engines {
     SeatEngine engine = new SeatEngine();
     List<Command> setup =
         List.of(
-            new Command.SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR),
+            new Command.SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION),
             new Command.NumberEvents(1000, 2000),
             new Command.CreateWorkspace(
                 workspace.workspace(),
@@ -80,8 +80,8 @@ public final class Engines {
     }
   }
 
-  private static ShardStateSnapshot image(String behaviour) {
-    Iterator<byte[]> frames = GoldenBytes.field(behaviour + "/snapshot.txt", 0).iterator();
+  private static ShardStateSnapshot image(String folder) {
+    Iterator<byte[]> frames = GoldenBytes.field(folder + "/snapshot.txt", 0).iterator();
     try {
       return SnapshotCodec.restore(() -> frames.hasNext() ? frames.next() : null).image();
     } catch (IOException e) {

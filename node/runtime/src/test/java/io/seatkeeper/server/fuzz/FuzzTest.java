@@ -39,7 +39,7 @@ class FuzzTest {
   private static final long SECONDS = Long.getLong("seatkeeper.fuzz.seconds", 900);
 
   private static final long INPUTS = SHORT ? 10_000 : Long.MAX_VALUE;
-  private static final long LEAST_INPUTS = 1_000;
+  private static final long MIN_INPUTS = 1_000;
   private static final long SEED = Long.getLong("seatkeeper.fuzz.seed", TestSeed.first());
   private static final @Nullable String INPUT = System.getProperty("seatkeeper.fuzz.input");
   private static final int AT_A_TIME = 2;
@@ -94,6 +94,6 @@ class FuzzTest {
     assertThat(findings).as(String.join("\n\n", findings)).isEmpty();
     assertThat(inputs)
         .as("inputs that Jazzer thought of: give it more time")
-        .isGreaterThan(LEAST_INPUTS * targets.size());
+        .isGreaterThan(MIN_INPUTS * targets.size());
   }
 }

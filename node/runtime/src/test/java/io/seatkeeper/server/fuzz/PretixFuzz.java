@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 
-/** Seating plans of pretix: refused in words, or a venue that the log and the map can carry. */
+/** Seating plans of pretix: rejected in words, or a venue that the log and the map can carry. */
 public final class PretixFuzz {
   private PretixFuzz() {}
 

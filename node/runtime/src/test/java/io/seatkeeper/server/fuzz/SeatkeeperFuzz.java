@@ -16,10 +16,10 @@ public final class SeatkeeperFuzz {
   public static void fuzzerTestOneInput(byte[] drawing) {
     SeatsioFuzz.fuzzerTestOneInput(drawing);
     DraftDrawingReader.read(() -> new ByteArrayInputStream(drawing));
-    if (DrawingImporter.read(drawing) instanceof Success house) {
-      byte[] written = NativeDrawingWriter.write(house.venue());
+    if (DrawingImporter.read(drawing) instanceof Success imported) {
+      byte[] written = NativeDrawingWriter.write(imported.venue());
       if (!(DrawingImporter.read(written) instanceof Success again)
-          || again.venue().seatCount() != house.venue().seatCount()) {
+          || again.venue().seatCount() != imported.venue().seatCount()) {
         throw new AssertionError(
             "what was written is another house: " + new String(written, UTF_8));
       }

@@ -10,7 +10,7 @@ import io.seatkeeper.server.charts.drawing.VenueJson;
 import io.seatkeeper.server.charts.jsonformats.DrawingImporter;
 import java.util.List;
 
-/** Drawings of Seats.io: refused in words, or a venue that the log and the map can carry. */
+/** Drawings of Seats.io: rejected in words, or a venue that the log and the map can carry. */
 public final class SeatsioFuzz {
   private static final String CATEGORIES =
       "\"categories\":{\"list\":[{\"key\":1,\"label\":\"Front\",\"color\":\"#aa0000\"},"

@@ -60,7 +60,7 @@ final class SharedConnectionTest {
   }
 
   @Test
-  void shouldEndOnlyTheUploadThatItRefuses() {
+  void shouldEndOnlyTheUploadThatItRejects() {
     try (SharedConnection connection = SharedConnection.secured(VERTX, port)) {
       AtomicLong read = connection.watch(MAP, key());
       AtomicBoolean ended = new AtomicBoolean();

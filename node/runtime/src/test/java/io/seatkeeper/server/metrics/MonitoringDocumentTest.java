@@ -8,7 +8,7 @@ import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.server.http.HttpsSettings;
 import io.seatkeeper.server.http.TestCertificates;
@@ -167,7 +167,7 @@ class MonitoringDocumentTest {
     try {
       setup.backup(folder.resolve("backup"));
       return true;
-    } catch (PeerRefusedException _) {
+    } catch (PeerRejectedException _) {
       return false;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -36,8 +36,8 @@ class ApiModelTest {
   private static final long FIRST_SEED = TestSeed.first();
   private static final int MAX_COVERING_SCENARIOS = 40;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final Duration SHRINKING_PATIENCE = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration SHRINKING_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration SHRINKING = Duration.ofSeconds(90);
 
   @TempDir private static Path directory;
@@ -51,7 +51,7 @@ class ApiModelTest {
     Map<String, String> broken = new LinkedHashMap<>();
 
     for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
-      for (Fault fault : Scenario.of(seed).play(newRun(PATIENCE))) {
+      for (Fault fault : Scenario.of(seed).play(newRun(TIMEOUT))) {
         if (!broken.containsKey(fault.rule())) {
           broken.put(
               fault.rule(), "%nSeed %d: %s".formatted(seed, report(Scenario.of(seed), fault)));
@@ -77,7 +77,7 @@ class ApiModelTest {
     left.removeAll(ExemptRoutes.ALL);
 
     for (int part = 0; part < MAX_COVERING_SCENARIOS && !left.isEmpty(); part++) {
-      Run run = newRun(PATIENCE);
+      Run run = newRun(TIMEOUT);
       assertThat(Scenario.covering(part).play(run)).as("part %d", part).isEmpty();
       assertThat(run.archived).as("groups archived in part %d", part).isPositive();
       assertThat(run.routes).doesNotContainAnyElementsOf(ExemptRoutes.ALL);
@@ -98,7 +98,7 @@ class ApiModelTest {
         new Scenario(
             Fixture.PLAIN,
             List.of(rename, guest, guest, new Step(new Operation("check", 1, noOrders), 1)));
-    Fault fault = scenario.play(newRun(PATIENCE)).getFirst();
+    Fault fault = scenario.play(newRun(TIMEOUT)).getFirst();
 
     assertThat(report(scenario, fault)).containsOnlyOnce("/guest-lists").doesNotContain("rename");
   }
@@ -113,7 +113,7 @@ class ApiModelTest {
               if (System.nanoTime() - deadline > 0) {
                 return false;
               }
-              Run run = newRun(SHRINKING_PATIENCE);
+              Run run = newRun(SHRINKING_TIMEOUT);
               Optional<Fault> same =
                   scenario.play(run).stream()
                       .filter(each -> each.rule().equals(fault.rule()))
@@ -128,12 +128,12 @@ class ApiModelTest {
     return fault.getMessage() + "\n" + String.join("\n", shortest);
   }
 
-  private static Run newRun(Duration patience) {
+  private static Run newRun(Duration timeout) {
     if (node != null && node.isUsedUp()) {
       node.close();
       node = null;
     }
-    return new Run(node(), patience);
+    return new Run(node(), timeout);
   }
 
   private static ModelNode node() {

@@ -56,7 +56,7 @@ final class Audience {
     String subject = run.unique(SUBJECT);
     JsonObject message = JsonObject.of("subject", subject, "text", "Doors open at eight.");
     if (run.trial != null && !event.workspace.isLive()) {
-      run.refused(owner, "POST " + EVENT + "/messages", message, event.key);
+      run.rejected(owner, "POST " + EVENT + "/messages", message, event.key);
       return;
     }
     run.eventually(() -> MailChecks.all(run));
@@ -112,7 +112,7 @@ final class Audience {
               String key = order.event.workspace.browser();
               JsonObject body = JsonObject.of("key", order.key);
               if (order.is(Stage.BOOKED)) {
-                run.refused(key, route, body, order.event.key, order.reference);
+                run.rejected(key, route, body, order.event.key, order.reference);
               } else {
                 run.change(key, route, body, order.event.key, order.reference);
                 order.end();

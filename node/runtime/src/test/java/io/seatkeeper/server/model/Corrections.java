@@ -91,7 +91,7 @@ final class Corrections {
                 ? named(ticket).put("ticketType", ticket.type)
                 : named(ticket)));
     if (order.hasOffer(ticket.event()) || order.hasOffer(to)) {
-      run.refused(
+      run.rejected(
           run.seller(to), "POST " + ORDER + "/corrections", body, order.event.key, order.reference);
       return false;
     }

@@ -61,11 +61,11 @@ final class Door {
             });
   }
 
-  static void revokePasses(Run run) {
+  static void revokeScannerCodes(Run run) {
     Event event = run.pick(run.ledger.events);
     JsonObject old = JsonObject.of("pass", pass(run, event), "event", event.key);
     run.changeOnce(event.workspace.door(), "DELETE " + EVENT + "/door-passes", null, event.key);
-    run.refused(event.workspace.door(), "POST /v1/door/places", old);
+    run.rejected(event.workspace.door(), "POST /v1/door/places", old);
   }
 
   /** Imports a guest's row again, with the barcode of another system. */

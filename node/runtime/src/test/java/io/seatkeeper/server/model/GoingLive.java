@@ -6,15 +6,15 @@ import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Ends the trial in the middle of a scenario, which goes on in the live workspace. */
+/** Ends test mode in the middle of a scenario, which goes on in the live workspace. */
 final class GoingLive {
   private GoingLive() {}
 
   /**
-   * @param doorPass made in the trial for an event whose key is a live event's now
+   * @param scannerCode made in test mode for an event whose key is a live event's now
    * @param mails how many each order's buyer had got when the node went live
    */
-  record Trial(Workspace workspace, String doorPass, String event, Map<Order, Integer> mails) {}
+  record Trial(Workspace workspace, String scannerCode, String event, Map<Order, Integer> mails) {}
 
   /** Sets no price, tax or payment way again: later steps fail unless they were carried over. */
   static void goLive(Run run) {
@@ -28,7 +28,7 @@ final class GoingLive {
     run.trial = new Trial(trial, Door.pass(run, event), event.key, mails);
     JsonObject started =
         run.change(trial.owner(), "POST /v1/real-workspace", JsonObject.of("endTrial", true));
-    // Counted only now: until the response, the trial may still send mails.
+    // Counted only now: until the response, test mode may still send mails.
     run.ledger.orders.forEach(order -> mails.put(order, MailChecks.received(run, order).size()));
     Workspace live =
         run.node.withRoles("live", started.getString("secretKey"), started.getString("publicKey"));
@@ -47,16 +47,16 @@ final class GoingLive {
         .forEach(each -> Organiser.openSale(run, each));
   }
 
-  /** Neither the trial's door pass nor its webhook learns of a live order. */
-  static void checkTrial(Run run) {
+  /** Neither test mode's scanner code nor its webhook learns of a live order. */
+  static void checkTestMode(Run run) {
     Trial trial = run.trial;
     if (trial == null) {
       return;
     }
-    run.refused(
+    run.rejected(
         trial.workspace.door(),
         "POST /v1/door/places",
-        JsonObject.of("pass", trial.doorPass, "event", trial.event));
+        JsonObject.of("pass", trial.scannerCode, "event", trial.event));
     String delivered =
         String.valueOf(run.node.delivered.get(Organiser.webhookPath(run, trial.workspace)));
     for (Order order : run.ledger.orders) {

@@ -287,7 +287,7 @@ final class Ledger {
     }
   }
 
-  /** The trial's events begin anew in the live workspace; its sales stay behind. */
+  /** Test mode's events begin anew in the live workspace; its sales stay behind. */
   void goLive(Workspace trial, Workspace live) {
     events.replaceAll(event -> event.workspace.equals(trial) ? event.in(live) : event);
     orders.removeIf(order -> order.event.workspace.equals(trial));

@@ -65,7 +65,7 @@ final class Operations {
           new Operation("end basket", 3, Payments::endBasket),
           new Operation("refund basket", 5, Payments::refundBasket),
           new Operation("barcode", 3, Door::importBarcode),
-          new Operation("revoke passes", 0.5, Door::revokePasses),
+          new Operation("revoke passes", 0.5, Door::revokeScannerCodes),
           new Operation("answer", 6, BuyerRules::answer),
           new Operation("correct address", 5, BuyerRules::correctAddress),
           new Operation("reissue", 2, Reissues::reissue),

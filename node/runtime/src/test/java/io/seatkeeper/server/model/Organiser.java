@@ -148,7 +148,7 @@ final class Organiser {
             });
   }
 
-  /** Deletes an event and brings it back. That is refused while it holds buyers' money. */
+  /** Deletes an event and brings it back. That is rejected while it holds buyers' money. */
   static void deleteEvent(Run run) {
     Event event = run.pick(run.ledger.events);
     String owner = event.workspace.owner();
@@ -156,7 +156,7 @@ final class Organiser {
     Payments.closeTills(run);
     if (run.ledger.orders.stream()
         .anyMatch(each -> each.events.contains(event) && isUnsettled(each))) {
-      run.refused(owner, delete, null, event.key);
+      run.rejected(owner, delete, null, event.key);
       return;
     }
     boolean ahead =
@@ -167,7 +167,7 @@ final class Organiser {
             .tickets(each -> each.is(Stage.BOOKED) && !each.free)
             .anyMatch(ticket -> ticket.event() == event);
     if (ahead && paid) {
-      run.refused(owner, delete, null, event.key);
+      run.rejected(owner, delete, null, event.key);
       return;
     }
     // Mails that still wait at a deletion are not sent.

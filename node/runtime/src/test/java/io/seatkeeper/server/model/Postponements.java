@@ -51,7 +51,7 @@ final class Postponements {
     details.put("startsAt", to.toString());
     String owner = event.workspace.owner();
     if (hasTwin(run, event, to)) {
-      run.refused(owner, "PUT " + EVENT + "/show", details, event.key);
+      run.rejected(owner, "PUT " + EVENT + "/show", details, event.key);
     }
     // A postponement gives a reservation the deadline of today's time zone and payment methods.
     // Other steps change those, so only RunPostponement lets deadlines follow a later start.

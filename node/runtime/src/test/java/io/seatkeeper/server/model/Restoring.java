@@ -180,9 +180,9 @@ final class Restoring {
       for (JsonObject ticket : objects(new JsonObject(restored.body()), "tickets")) {
         String[] path = {ticket.getString("event"), order, ticket.getString("ticket")};
         JsonObject friend = JsonObject.of("mail", "pending@example.org");
-        run.refused(owner, "PUT " + Run.TICKET + "/transfer", friend, path);
-        run.refused(owner, "PUT " + Run.TICKET + "/return", new JsonObject(), path);
-        run.refused(owner, "DELETE " + Run.TICKET + "/return", null, path);
+        run.rejected(owner, "PUT " + Run.TICKET + "/transfer", friend, path);
+        run.rejected(owner, "PUT " + Run.TICKET + "/return", new JsonObject(), path);
+        run.rejected(owner, "DELETE " + Run.TICKET + "/return", null, path);
       }
     }
   }

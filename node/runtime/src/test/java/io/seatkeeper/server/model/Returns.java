@@ -35,7 +35,7 @@ final class Returns {
                 ticket.offeredLink = held.shown().getString("link");
                 return;
               }
-              run.refused(
+              run.rejected(
                   run.seller(ticket.event()),
                   "PUT " + TICKET + "/return",
                   new JsonObject(),
@@ -79,7 +79,7 @@ final class Returns {
                           EVENT + "/status-changes",
                           "/seatsio/events/{event}/actions/book",
                           "/seatsio/events/{event}/actions/change-object-status"));
-              run.refused(
+              run.rejected(
                   event.workspace.owner(),
                   "POST " + route,
                   route.contains("status") ? seat.put("status", "cleaning") : seat,

@@ -54,7 +54,7 @@ final class Run {
   final List<String> log = new ArrayList<>();
   final Set<String> routes = new TreeSet<>();
 
-  /** What is left of the trial; null until the node goes live. */
+  /** What is left of test mode; null until the node goes live. */
   GoingLive.@Nullable Trial trial;
 
   /** How often a group was archived. */
@@ -68,7 +68,7 @@ final class Run {
   /** The number of mails that each address had when the current step began. */
   private final Map<String, Integer> earlierMails = new HashMap<>();
 
-  private final Duration patience;
+  private final Duration timeout;
   private int names;
 
   /**
@@ -91,12 +91,12 @@ final class Run {
   }
 
   /**
-   * @param patience how long background work may take
+   * @param timeout how long background work may take
    */
-  Run(ModelNode node, Duration patience) {
+  Run(ModelNode node, Duration timeout) {
     this.node = node;
     this.name = node.nextRun();
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   String unique(String prefix) {
@@ -203,8 +203,8 @@ final class Run {
         sent.response.body().isEmpty() ? new JsonObject() : new JsonObject(sent.response.body()));
   }
 
-  /** Sends a change that must be refused. */
-  void refused(String key, String route, @Nullable Object body, String... arguments) {
+  /** Sends a change that must be rejected. */
+  void rejected(String key, String route, @Nullable Object body, String... arguments) {
     Response response = attempt(key, route, body, arguments).response;
     Fault.require(route + " is refused", response.status() / 100 == 4, response);
   }
@@ -277,11 +277,11 @@ final class Run {
    * the time by less than an open order lives.
    */
   void eventually(Runnable check) {
-    long deadline = System.nanoTime() + patience.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     AtomicInteger advances = new AtomicInteger();
     Until.holds(
         "background work is done",
-        patience.multipliedBy(2),
+        timeout.multipliedBy(2),
         () -> {
           try {
             check.run();

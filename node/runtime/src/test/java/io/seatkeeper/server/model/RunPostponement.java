@@ -65,7 +65,7 @@ final class RunPostponement {
     List<Performance> leadingFirst = days > 0 ? dates.reversed() : dates;
     if (Math.abs(days) == DAYS_APART) {
       Performance trailing = leadingFirst.getLast();
-      run.refused(
+      run.rejected(
           owner,
           "PUT " + EVENT + "/show",
           withStart(trailing.day, trailing.day.plusDays(days)),

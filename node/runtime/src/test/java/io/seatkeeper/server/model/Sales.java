@@ -59,7 +59,7 @@ final class Sales {
   private static String orderingKey(Run run, Event event) {
     boolean byBuyer = run.random.nextBoolean();
     if (byBuyer && event.workspace.isLive() && event.price == 0) {
-      run.refused(event.workspace.browser(), PURCHASE, purchaseOf(List.of("A-1")), event.key);
+      run.rejected(event.workspace.browser(), PURCHASE, purchaseOf(List.of("A-1")), event.key);
       return run.seller(event);
     }
     return byBuyer ? event.workspace.browser() : run.seller(event);
@@ -239,11 +239,11 @@ final class Sales {
             label -> {
               JsonObject seat = JsonObject.of("objects", List.of(label));
               switch (run.random.nextInt(4)) {
-                case 3 -> run.refused(owner, PURCHASE, purchaseOf(List.of(label)), event.key);
-                case 0 -> run.refused(owner, "POST " + EVENT + "/bookings", seat, event.key);
-                case 1 -> run.refused(owner, "POST " + SEATSIO + "/actions/book", seat, event.key);
+                case 3 -> run.rejected(owner, PURCHASE, purchaseOf(List.of(label)), event.key);
+                case 0 -> run.rejected(owner, "POST " + EVENT + "/bookings", seat, event.key);
+                case 1 -> run.rejected(owner, "POST " + SEATSIO + "/actions/book", seat, event.key);
                 default ->
-                    run.refused(
+                    run.rejected(
                         owner,
                         "POST " + EVENT + "/holds",
                         held(token(run, owner), label),

@@ -110,7 +110,7 @@ record Scenario(Fixture fixture, List<Step> steps) {
           Payments::closeTills,
           run -> run.eventually(() -> MailChecks.all(run)),
           run -> run.eventually(() -> OrderChecks.webhooks(run)),
-          GoingLive::checkTrial,
+          GoingLive::checkTestMode,
           KeyRotations::endOldKeys);
 
   record Operation(String name, double weight, Consumer<Run> action) {}

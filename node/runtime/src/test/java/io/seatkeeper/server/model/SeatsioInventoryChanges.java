@@ -33,7 +33,7 @@ final class SeatsioInventoryChanges {
               require(run, event, "channel", "", key);
               run.change(owner, "POST " + CHANNEL, objects("B-1"), event.key, key);
               require(run, event, "channel", key, "");
-              run.refused(owner, "POST " + SEATSIO + "/actions/book", objects("B-1"), event.key);
+              run.rejected(owner, "POST " + SEATSIO + "/actions/book", objects("B-1"), event.key);
               run.change(
                   owner,
                   "POST " + SEATSIO + "/channels/replace",

@@ -84,7 +84,7 @@ final class Transfers {
               String browser = ticket.event().workspace.browser();
               JsonObject key = JsonObject.of("key", ticket.invitation.getLast());
               if (ticket.invited == null || ticket.scanned) {
-                run.refused(browser, ACCEPT, key, path(ticket));
+                run.rejected(browser, ACCEPT, key, path(ticket));
                 return;
               }
               run.eventually(() -> MailChecks.all(run));

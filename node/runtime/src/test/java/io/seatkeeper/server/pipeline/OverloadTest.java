@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OverloadTest {
   private static final int QUEUE = 16;
   private static final int CALLERS = 50;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path directory;
 
@@ -57,10 +57,10 @@ class OverloadTest {
         IntStream.range(0, CALLERS).mapToObj(caller -> change(busy, caller)).toList();
 
     until(() -> answered(asked) >= CALLERS - QUEUE - 1);
-    List<Response> refused =
+    List<Response> rejected =
         asked.stream().filter(CompletableFuture::isDone).map(CompletableFuture::join).toList();
-    assertThat(refused).hasSizeLessThan(CALLERS);
-    assertThat(refused).allSatisfy(OverloadTest::assertOverloaded);
+    assertThat(rejected).hasSizeLessThan(CALLERS);
+    assertThat(rejected).allSatisfy(OverloadTest::assertOverloaded);
     assertThat(busy.shard().status().queuedCommands()).isLessThanOrEqualTo(QUEUE);
 
     gate.countDown();
@@ -121,17 +121,17 @@ class OverloadTest {
     assertOverloaded(busy.get("/v1/events/show"));
     assertThat(busy.get("/health/live").status()).isEqualTo(200);
     assertThat(busy.get("/metrics").status()).isEqualTo(200);
-    // One was begun before, three found a place, and the last look was refused, too.
-    int refused = CALLERS - 3 + 1;
+    // One was begun before, three found a place, and the last look was rejected, too.
+    int rejected = CALLERS - 3 + 1;
     until(
         () ->
             busy.get("/metrics")
                 .body()
-                .contains("seatkeeper_refused_total{reason=\"requests-in-progress\"} " + refused));
+                .contains("seatkeeper_refused_total{reason=\"requests-in-progress\"} " + rejected));
     assertThat(busy.get("/metrics").body())
         .contains(
             "seatkeeper_http_requests_seconds_count{method=\"none\",route=\"none\",status=\"503\"} "
-                + refused);
+                + rejected);
   }
 
   @Test
@@ -167,7 +167,7 @@ class OverloadTest {
   private TestServer stalled(HttpBounds bounds) {
     NodeConfig node =
         NodeConfig.in(directory)
-            .withBatching(new Batching(QUEUE, 1 << 20, 64 * 1024, 1, PATIENCE.toMillis()));
+            .withBatching(new Batching(QUEUE, 1 << 20, 64 * 1024, 1, TIMEOUT.toMillis()));
     TestServer started =
         TestServer.start(TestServer.config(directory).withNode(node).withBounds(bounds));
     server = started;
@@ -221,7 +221,7 @@ class OverloadTest {
   }
 
   private static void until(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (!condition.getAsBoolean()) {
       assertThat(System.nanoTime()).isLessThan(deadline);
       LockSupport.parkNanos(Duration.ofMillis(2).toNanos());

@@ -308,9 +308,9 @@ class RateLimitTest {
                   .formatted(token));
 
       assertThat(holds.getFirst().status()).isEqualTo(201);
-      List<Response> refused = holds.stream().filter(hold -> hold.status() == 503).toList();
-      assertThat(refused).isNotEmpty().allMatch(hold -> hold.code().equals("OVERLOADED"));
-      assertThat(refused).allMatch(hold -> Integer.parseInt(hold.header("Retry-After")) >= 1);
+      List<Response> rejected = holds.stream().filter(hold -> hold.status() == 503).toList();
+      assertThat(rejected).isNotEmpty().allMatch(hold -> hold.code().equals("OVERLOADED"));
+      assertThat(rejected).allMatch(hold -> Integer.parseInt(hold.header("Retry-After")) >= 1);
       assertThat(booked.status()).as(booked.body()).isEqualTo(201);
     }
   }
@@ -326,14 +326,14 @@ class RateLimitTest {
   }
 
   @Test
-  void shouldRefuseSimulatedFansOnLive() {
+  void shouldRejectSimulatedFansOnLive() {
     Map<String, String> simulated =
         Map.of("Seatkeeper-Simulation", "fans", "Idempotency-Key", "simulated-1");
     try (TestServer server = start(Mode.LIVE, RateLimits.DEFAULT)) {
-      Response refused =
+      Response rejected =
           server.send("POST", "/v1/hold-tokens", server.secretKey(), "{}", simulated);
 
-      assertThat(refused.code()).isEqualTo("TEST_MODE_ONLY");
+      assertThat(rejected.code()).isEqualTo("TEST_MODE_ONLY");
     }
     try (TestServer server = TestServer.start(directory.resolve("test"))) {
       assertThat(

@@ -92,10 +92,10 @@ class RequestIdTest {
 
       Response good = hold(node, token, "r-good");
       pause(node);
-      Response refused = hold(node, token, "r-503");
+      Response rejected = hold(node, token, "r-503");
 
       assertThat(good.status()).isEqualTo(201);
-      assertThat(refused.json("requestId")).isEqualTo("r-503");
+      assertThat(rejected.json("requestId")).isEqualTo("r-503");
       assertThat(linesOf(log, "r-503", "POST /v1/events/{event}/holds failed: 503 SALE_PAUSED"))
           .singleElement()
           .satisfies(

@@ -98,7 +98,7 @@ class LogSecrecyTest {
     shop.step(opened, "cancellation", "{\"note\":\"" + NOTE + "\"}");
   }
 
-  /** Requests that are refused, in ways that somebody could think of logging. */
+  /** Requests that are rejected, in ways that somebody could think of logging. */
   private static void complain(TestServer server, List<String> secrets) {
     String unknown = "sk_test_" + "unknownKEY0".repeat(3);
     secrets.add(unknown);

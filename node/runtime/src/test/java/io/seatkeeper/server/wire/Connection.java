@@ -17,7 +17,7 @@ import java.util.Map;
 
 /** A connection that says anything, and reads one HTTP answer at a time. */
 final class Connection implements Closeable {
-  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int TIMEOUT_MILLIS = 60_000;
   private static final int MAX_BYTES = 4 << 20;
 
   private final Socket socket;
@@ -25,7 +25,7 @@ final class Connection implements Closeable {
 
   Connection(int port) throws IOException {
     socket = new Socket(InetAddress.getLoopbackAddress(), port);
-    socket.setSoTimeout(PATIENCE_MILLIS);
+    socket.setSoTimeout(TIMEOUT_MILLIS);
     socket.setTcpNoDelay(true);
     in = new BufferedInputStream(socket.getInputStream());
   }

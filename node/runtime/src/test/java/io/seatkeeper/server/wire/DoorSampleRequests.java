@@ -6,14 +6,14 @@ import io.seatkeeper.server.wire.RoomSampleRequests.Change;
 import java.time.Duration;
 import java.time.Instant;
 
-/** An entrance with its pass, and requests that it accepts. */
+/** An entrance with its scanner code, and requests that it accepts. */
 final class DoorSampleRequests {
   private static final String NEW = "{\"events\":[\"show\"],\"entrance\":\"North\"}";
 
-  private final String pass;
+  private final String scannerCode;
 
   DoorSampleRequests(TestServer server) {
-    pass = (String) server.post("/v1/door-passes", NEW).json("pass");
+    scannerCode = (String) server.post("/v1/door-passes", NEW).json("pass");
   }
 
   void each(Change change) {
@@ -41,6 +41,6 @@ final class DoorSampleRequests {
   }
 
   private String shown() {
-    return "\"pass\":\"" + pass + "\"";
+    return "\"pass\":\"" + scannerCode + "\"";
   }
 }

@@ -16,10 +16,10 @@ final class Draft {
   enum Answer {
     /** A problem. */
     PROBLEM,
-    /** A refusal in words: the path is outside the API, or the method cannot carry a body. */
-    REFUSAL,
-    /** A refusal, or the end of the connection: there is no request to answer. */
-    REFUSAL_OR_END
+    /** A rejection in words: the path is outside the API, or the method cannot carry a body. */
+    REJECTION,
+    /** A rejection, or the end of the connection: there is no request to answer. */
+    REJECTION_OR_END
   }
 
   String method;
@@ -76,18 +76,18 @@ final class Draft {
   /** Sends these bytes instead. */
   void raw(byte[] bytes) {
     raw = bytes;
-    answer = Answer.REFUSAL_OR_END;
+    answer = Answer.REJECTION_OR_END;
   }
 
   /** Sends all but the last bytes, and ends the connection. */
   void cutOff(int bytes) {
     cut = bytes;
-    answer = Answer.REFUSAL_OR_END;
+    answer = Answer.REJECTION_OR_END;
   }
 
   /** Whether the connection is of no use to another request. */
   boolean spoilsConnection() {
-    return raw != null || cut > 0 || answer == Answer.REFUSAL_OR_END;
+    return raw != null || cut > 0 || answer == Answer.REJECTION_OR_END;
   }
 
   boolean endsEarly() {

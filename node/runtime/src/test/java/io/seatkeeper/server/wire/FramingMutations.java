@@ -74,26 +74,26 @@ final class FramingMutations {
 
   private static void badLength(Draft draft, SampleRequest sample, RandomGenerator random) {
     draft.header("Content-Length", pick(BAD_LENGTHS, random));
-    draft.answer = Draft.Answer.REFUSAL_OR_END;
+    draft.answer = Draft.Answer.REJECTION_OR_END;
   }
 
   private static void twoLengths(Draft draft, SampleRequest sample, RandomGenerator random) {
     int length = Objects.requireNonNull(draft.body).length;
     draft.header("Content-Length", Integer.toString(length));
     draft.header("Content-Length", Integer.toString(length + 1 + random.nextInt(100)));
-    draft.answer = Draft.Answer.REFUSAL_OR_END;
+    draft.answer = Draft.Answer.REJECTION_OR_END;
   }
 
   private static void badChunk(Draft draft, SampleRequest sample, RandomGenerator random) {
     draft.header("Transfer-Encoding", "chunked");
     draft.body = pick(BAD_CHUNKS, random).getBytes(ISO_8859_1);
-    draft.answer = Draft.Answer.REFUSAL_OR_END;
+    draft.answer = Draft.Answer.REJECTION_OR_END;
   }
 
   private static void announceTooMuch(Draft draft, SampleRequest sample, RandomGenerator random) {
-    long most = sample.route().maxBodyBytes();
-    draft.header("Content-Length", Long.toString(most + 1 + random.nextLong(1L << 40)));
-    draft.answer = Draft.Answer.REFUSAL_OR_END;
+    long max = sample.route().maxBodyBytes();
+    draft.header("Content-Length", Long.toString(max + 1 + random.nextLong(1L << 40)));
+    draft.answer = Draft.Answer.REJECTION_OR_END;
   }
 
   private static void spliced(Draft draft, UnaryOperator<String> change) {

@@ -172,6 +172,7 @@ final class HeadMutations {
           draft.segments.set(
               draft.segments.size() - 1, draft.segments.size() == 1 ? "nowhere" : "");
     }
-    draft.answer = draft.segments.getFirst().startsWith("v1") ? draft.answer : Draft.Answer.REFUSAL;
+    draft.answer =
+        draft.segments.getFirst().startsWith("v1") ? draft.answer : Draft.Answer.REJECTION;
   }
 }

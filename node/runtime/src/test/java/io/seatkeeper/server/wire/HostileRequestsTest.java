@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Thousands of wrong requests, each refused in words and none with any effect.
+ * Thousands of wrong requests, each rejected in words and none with any effect.
  *
  * <p>Each is a request that its route accepts, spoilt in one place so that nobody may accept it.
  * {@code -Dseatkeeper.seed} chooses others, {@code -Dseatkeeper.requests} more.
@@ -154,7 +154,7 @@ class HostileRequestsTest {
   /** What is wrong with an answer; empty for nothing. */
   private static String fault(ApiDescription description, Draft draft, Reply reply) {
     if (reply.status() == 0) {
-      return draft.answer == Draft.Answer.REFUSAL_OR_END ? "" : "there was no answer";
+      return draft.answer == Draft.Answer.REJECTION_OR_END ? "" : "there was no answer";
     }
     if (reply.status() < 0) {
       return "the connection stays open without an answer";
@@ -162,7 +162,7 @@ class HostileRequestsTest {
     if (reply.status() < 400 || reply.status() > 499) {
       return "it was not refused";
     }
-    if (draft.answer == Draft.Answer.REFUSAL) {
+    if (draft.answer == Draft.Answer.REJECTION) {
       return reply.body().strip().endsWith(".") ? "" : "there is no sentence";
     }
     if (!reply.header("content-type").equals("application/problem+json")) {

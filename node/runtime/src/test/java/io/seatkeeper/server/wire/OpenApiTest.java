@@ -104,7 +104,7 @@ class OpenApiTest {
 
   @ParameterizedTest
   @MethodSource("operations")
-  void shouldDescribeSuccessAndRefusal(Operation operation) {
+  void shouldDescribeSuccessAndRejection(Operation operation) {
     Map<String, Object> responses = map(operation.described(), "responses");
 
     assertThat(responses.keySet())

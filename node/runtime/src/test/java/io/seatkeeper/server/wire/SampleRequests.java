@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A house half sold, and for every route at least one request that it accepts in this order. */
+/** A venue half sold, and for every route at least one request that it accepts in this order. */
 final class SampleRequests {
   /** The least that a picture in WebP's format has. */
   private static final String PICTURE = "RIFF    WEBPVP8 ";

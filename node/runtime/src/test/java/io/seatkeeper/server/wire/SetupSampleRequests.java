@@ -1,6 +1,6 @@
 package io.seatkeeper.server.wire;
 
-/** What an owner sets. The last request ends the trial, so nothing can follow it. */
+/** What an owner sets. The last request ends test mode, so nothing can follow it. */
 final class SetupSampleRequests {
   private SetupSampleRequests() {}
 

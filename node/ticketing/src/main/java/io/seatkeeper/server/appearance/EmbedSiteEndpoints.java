@@ -6,7 +6,7 @@ import static io.seatkeeper.server.pipeline.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
-import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.appearance.theme.Website;
 import io.seatkeeper.server.pipeline.ApiResponse;
@@ -59,7 +59,10 @@ final class EmbedSiteEndpoints {
                 .toList());
     Reply reply =
         store.store(
-            exchange.credential().workspace(), EmbedSites.NAME, PaperCommand.ANY_REVISION, sites);
+            exchange.credential().workspace(),
+            EmbedSites.NAME,
+            DocumentCommand.ANY_REVISION,
+            sites);
     onChange.run();
     return CommandDispatcher.withCausalToken(ApiResponse.json(200, sites), reply);
   }

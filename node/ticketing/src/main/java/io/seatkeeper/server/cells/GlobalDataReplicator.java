@@ -5,7 +5,7 @@ import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.cell.CellRegistry;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.time.ScheduledTask;
@@ -122,7 +122,7 @@ public final class GlobalDataReplicator implements WorkspacePropagation {
             cells.registry().prepareCell();
             pull();
           }
-        } catch (ProblemException | PeerRefusedException | ShardException e) {
+        } catch (ProblemException | PeerRejectedException | ShardException e) {
           status = String.valueOf(e.getMessage());
         }
         if (poll % POLLS_PER_LOG_LINE == 0) {
@@ -283,7 +283,7 @@ public final class GlobalDataReplicator implements WorkspacePropagation {
       for (Item item : list.on(other, new Type(type.name())).items) {
         if (type instanceof GlobalWorkspaces
             && ownItems.stream().noneMatch(ownItem -> ownItem.path().equals(item.path()))) {
-          throw new PeerRefusedException(
+          throw new PeerRejectedException(
               "The cell "
                   + other.name()
                   + " has gone live since the restore point. Restore this cell to a later time.");

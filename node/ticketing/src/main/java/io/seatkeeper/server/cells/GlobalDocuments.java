@@ -1,9 +1,9 @@
 package io.seatkeeper.server.cells;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.RemovePaper;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.RemoveDocument;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.log.ChangeJournal.Changes;
 import io.seatkeeper.core.log.ChangeJournal.Cursor;
 import io.seatkeeper.core.state.ShardView;
@@ -111,8 +111,8 @@ final class GlobalDocuments implements GlobalData {
     if (kinds.isGlobal(item.name())) {
       sender.send(
           catalogue,
-          new StorePaper(
-              item.workspace(), item.name(), PaperCommand.ANY_REVISION, Bytes.copyOf(content)));
+          new StoreDocument(
+              item.workspace(), item.name(), DocumentCommand.ANY_REVISION, Bytes.copyOf(content)));
     }
   }
 
@@ -128,6 +128,6 @@ final class GlobalDocuments implements GlobalData {
       return;
     }
     sender.send(
-        catalogue, new RemovePaper(item.workspace(), item.name(), PaperCommand.ANY_REVISION));
+        catalogue, new RemoveDocument(item.workspace(), item.name(), DocumentCommand.ANY_REVISION));
   }
 }

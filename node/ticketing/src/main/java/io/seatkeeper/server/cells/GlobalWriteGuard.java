@@ -1,9 +1,9 @@
 package io.seatkeeper.server.cells;
 
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.datakinds.DataKinds;
 import io.seatkeeper.server.problem.Problem;
@@ -24,7 +24,7 @@ record GlobalWriteGuard(DataKinds kinds) implements CommandDispatcher.BeforeComm
   }
 
   @Override
-  public @Nullable Refused intercept(Shard shard, Command command) {
+  public @Nullable Rejected intercept(Shard shard, Command command) {
     if (!COPYING.isBound() && isGlobal(command)) {
       throw Problem.of(
               ProblemCode.NOT_ACROSS_CELLS,
@@ -37,6 +37,6 @@ record GlobalWriteGuard(DataKinds kinds) implements CommandDispatcher.BeforeComm
   private boolean isGlobal(Command command) {
     return command instanceof Command.KeyCommand
         || command instanceof Command.StoreChartChunk
-        || (command instanceof PaperCommand document && kinds.isGlobal(document.name()));
+        || (command instanceof DocumentCommand document && kinds.isGlobal(document.name()));
   }
 }

@@ -2,7 +2,7 @@ package io.seatkeeper.server.cells;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ClusterConfig;
@@ -89,7 +89,7 @@ public final class HomeAssigner implements HomeAssignment, CommandDispatcher.Bef
 
   /** A group that starts in this cell, such as that of a copied event, is claimed first. */
   @Override
-  public @Nullable Refused intercept(Shard shard, Command command) throws InterruptedException {
+  public @Nullable Rejected intercept(Shard shard, Command command) throws InterruptedException {
     CellDirectory directory = cells.directory();
     if (command instanceof Command.PlaceGroup place
         && claim.onPrimary(new Claim(place.group(), directory.self())).cell != directory.self()) {

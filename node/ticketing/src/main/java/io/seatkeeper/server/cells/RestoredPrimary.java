@@ -2,13 +2,13 @@ package io.seatkeeper.server.cells;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.cell.CellAttachment;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.cellcalls.CellCall;
 import io.seatkeeper.server.cellcalls.CellCall.Empty;
@@ -58,7 +58,7 @@ final class RestoredPrimary implements CellAttachment.Steps, CommandDispatcher.B
   }
 
   @Override
-  public @Nullable Refused intercept(Shard shard, Command command) {
+  public @Nullable Rejected intercept(Shard shard, Command command) {
     if ((command instanceof Command.PlaceGroup || command instanceof Command.StoreChartChunk)
         && cells.directory().isDivided()
         && !cells.registry().channels().isAttached()) {
@@ -73,7 +73,7 @@ final class RestoredPrimary implements CellAttachment.Steps, CommandDispatcher.B
   @Override
   public void requirePromoted() {
     if (restores.isQuarantined()) {
-      throw new PeerRefusedException("The cell is in quarantine. Run 'admin promote' first.");
+      throw new PeerRejectedException("The cell is in quarantine. Run 'admin promote' first.");
     }
   }
 
@@ -87,7 +87,7 @@ final class RestoredPrimary implements CellAttachment.Steps, CommandDispatcher.B
       }
       replicator.recoverFrom(other);
     } catch (ProblemException | ShardException e) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           Problems.of(e).detail()
               + " If the cell "
               + other.name()

@@ -89,7 +89,7 @@ record CellRouter(
         };
     exchange.retryOn(
         problem -> {
-          deadline.compareAndSet(null, time.nanos() + CellMoves.PATIENCE.toNanos());
+          deadline.compareAndSet(null, time.nanos() + CellMoves.TIMEOUT.toNanos());
           boolean retries =
               CellMoves.isCausedByMove(problem)
                   && time.nanos() - Objects.requireNonNull(deadline.get()) < 0;

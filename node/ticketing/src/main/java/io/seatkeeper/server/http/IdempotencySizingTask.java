@@ -3,7 +3,7 @@ package io.seatkeeper.server.http;
 import io.seatkeeper.core.command.Command.ConfigureShard;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.state.ShardReplicationStatus;
@@ -84,7 +84,7 @@ final class IdempotencySizingTask implements AutoCloseable {
             .submit(Request.unkeyed(new ConfigureShard(outcomes, retries.windowMillis())))
             .get()
             .outcome();
-    if (outcome instanceof Refused) {
+    if (outcome instanceof Rejected) {
       LOG.warn("{} rejected its idempotency cache settings: {}", shard.name(), outcome);
     } else {
       LOG.info("The idempotency cache of {} holds up to {} outcomes", shard.name(), outcomes);

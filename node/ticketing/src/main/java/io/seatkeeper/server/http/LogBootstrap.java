@@ -1,10 +1,10 @@
 package io.seatkeeper.server.http;
 
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
@@ -51,7 +51,7 @@ final class LogBootstrap {
       Shard shard = shards.get(ordinal);
       if (shard.status().leader()) {
         if (switches) {
-          switchBehaviour(shard);
+          switchFeatureVersion(shard);
         }
         if (ordinal > 0 && primary) {
           numberEvents(shard, ordinal);
@@ -86,9 +86,8 @@ final class LogBootstrap {
   /** Returns false if a switch would leave no way back to the previous build. */
   private static boolean backUpIfOutdated(ServerConfig config, Node node) throws IOException {
     // The catalogue is switched first, so a start that was interrupted after that has its backup.
-    int newest = NodeBuildInfo.current().behaviour();
-    if (node.shard()
-        .read(view -> view.behaviourVersion() >= newest || view.workspaces().isEmpty())) {
+    int newest = NodeBuildInfo.current().featureVersion();
+    if (node.shard().read(view -> view.featureVersion() >= newest || view.workspaces().isEmpty())) {
       return true;
     }
     try {
@@ -98,20 +97,20 @@ final class LogBootstrap {
     }
   }
 
-  /** A single node has no peers on older builds, so it can use its newest behaviour. */
-  private static void switchBehaviour(Shard shard) {
-    int newest = NodeBuildInfo.current().behaviour();
-    if (shard.read(ShardView::behaviourVersion) < newest) {
-      submitOrThrow(shard, new SwitchBehaviour(newest));
+  /** A single node has no peers on older builds, so it can use its newest feature version. */
+  private static void switchFeatureVersion(Shard shard) {
+    int newest = NodeBuildInfo.current().featureVersion();
+    if (shard.read(ShardView::featureVersion) < newest) {
+      submitOrThrow(shard, new SwitchFeatureVersion(newest));
     }
   }
 
   private static void numberEvents(Shard shard, int ordinal) {
     Outcome outcome = submitAndWait(shard, ShardSetup.eventNumbers(Cell.PRIMARY, ordinal));
     boolean numbered =
-        outcome instanceof Refused rejection
+        outcome instanceof Rejected rejection
             && rejection.rejection() == Rejection.EVENT_NUMBERS_GIVEN;
-    if (outcome instanceof Refused && !numbered) {
+    if (outcome instanceof Rejected && !numbered) {
       throw new IllegalStateException("The shard cannot number events: " + outcome);
     }
   }
@@ -145,7 +144,7 @@ final class LogBootstrap {
 
   private static void submitOrThrow(Shard shard, Command command) {
     Outcome outcome = submitAndWait(shard, command);
-    if (outcome instanceof Refused) {
+    if (outcome instanceof Rejected) {
       throw new IllegalStateException(
           "The shard rejected a " + command.getClass().getSimpleName() + ": " + outcome);
     }

@@ -8,7 +8,7 @@ import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.storage.Stop;
@@ -36,7 +36,7 @@ final class MinimumVersionGate {
   /** Whether every shard of a node has the minimum version. */
   static boolean isReached(Node node) {
     return node.shards().stream()
-        .allMatch(shard -> shard.read(ShardView::behaviourVersion) >= MINIMUM_VERSION);
+        .allMatch(shard -> shard.read(ShardView::featureVersion) >= MINIMUM_VERSION);
   }
 
   /**
@@ -59,7 +59,7 @@ final class MinimumVersionGate {
         try {
           rejectOldBuildsInOtherCells(node, operator);
           switchLogs(node, operator);
-        } catch (PeerRefusedException | PeerUnreachableException e) {
+        } catch (PeerRejectedException | PeerUnreachableException e) {
           String obstacle = String.valueOf(e.getMessage());
           if (!obstacle.equals(loggedObstacle)) {
             LOG.warn("Not serving before feature version {}: {}", MINIMUM_VERSION, obstacle);
@@ -90,8 +90,8 @@ final class MinimumVersionGate {
   private static void switchLogs(Node node, ClusterSetup operator) {
     List<PeerStatus> nodes = node.cluster().orElseThrow().adminClient().reachableNodes();
     for (PeerStatus.Log log : nodes.getFirst().groups()) {
-      if (log.behaviour() < MINIMUM_VERSION) {
-        operator.switchBehaviour(nodes, log.group(), MINIMUM_VERSION);
+      if (log.featureVersion() < MINIMUM_VERSION) {
+        operator.switchFeatureVersion(nodes, log.group(), MINIMUM_VERSION);
       }
     }
   }

@@ -12,7 +12,7 @@ public record RetryMemory(int outcomes, long windowMillis) {
   public static final int AS_THE_HEAP_ALLOWS = 0;
 
   /** The most outcomes a shard can be told to remember. */
-  public static final int MOST_OUTCOMES = 16_000_000;
+  public static final int MAX_OUTCOMES = 16_000_000;
 
   /** The shortest window a shard can be told to keep. */
   public static final long SHORTEST_WINDOW_MILLIS = 1000;
@@ -35,7 +35,7 @@ public record RetryMemory(int outcomes, long windowMillis) {
   private static final int SHARE_OF_HEAP = 8;
 
   public RetryMemory {
-    if (outcomes < 0 || outcomes > MOST_OUTCOMES || windowMillis < SHORTEST_WINDOW_MILLIS) {
+    if (outcomes < 0 || outcomes > MAX_OUTCOMES || windowMillis < SHORTEST_WINDOW_MILLIS) {
       throw new IllegalArgumentException("invalid idempotency cache limits");
     }
   }

@@ -6,7 +6,7 @@ import io.seatkeeper.replication.backupfile.FullBackupWriter;
 import io.seatkeeper.replication.cluster.BackupManifest;
 import io.seatkeeper.replication.cluster.ClusterBackup;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.personaldata.PersonalDataLog;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.storage.DataDirectory;
@@ -53,7 +53,7 @@ record UpgradeBackup(Path dataDirectory, TimeSource time) {
     DurableFiles.deleteTree(folder());
     try {
       write(node);
-    } catch (IOException | UncheckedIOException | PeerRefusedException | StorageException e) {
+    } catch (IOException | UncheckedIOException | PeerRejectedException | StorageException e) {
       DurableFiles.deleteTree(folder());
       if (!MinimumVersionGate.isReached(node)) {
         throw new NodeStartException(

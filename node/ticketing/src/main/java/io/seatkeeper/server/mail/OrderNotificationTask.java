@@ -242,7 +242,7 @@ public final class OrderNotificationTask implements AutoCloseable {
     for (CellMove move = resumedGroups.peek(); move != null; move = resumedGroups.peek()) {
       String group = move.group();
       Shard shard = Objects.requireNonNullElse(shards.named(move.shard()), shards.catalogue());
-      ShardReads.catchUp(List.of(shard), CellMoves.PATIENCE);
+      ShardReads.catchUp(List.of(shard), CellMoves.TIMEOUT);
       long since = time.millis() - LOOKBACK_MILLIS;
       for (OrderView order : shard.read(view -> view.indexes().ordersOfGroup(group))) {
         if (order.changedWallMillis() >= since) {

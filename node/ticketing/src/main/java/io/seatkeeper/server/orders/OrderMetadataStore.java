@@ -83,7 +83,6 @@ public final class OrderMetadataStore {
   }
 
   private boolean isInUse() {
-    return VersionedFeature.RETENTION_REVIEW.isEnabledAt(
-        catalogue.read(ShardView::behaviourVersion));
+    return VersionedFeature.RETENTION_REVIEW.isEnabledAt(catalogue.read(ShardView::featureVersion));
   }
 }

@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.SaleState;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
@@ -179,7 +179,7 @@ public final class OrderOpener {
                       code,
                       spec.withoutFees,
                       note));
-      if (!(reply.outcome() instanceof Refused outcome)) {
+      if (!(reply.outcome() instanceof Rejected outcome)) {
         return reply;
       }
       if (outcome.rejection() != Rejection.ORDER_EXISTS || attempt + 1 == MAX_ATTEMPTS) {

@@ -5,7 +5,7 @@ import static io.seatkeeper.server.state.commands.CommandDispatcher.allowRejecti
 import io.seatkeeper.core.codec.OrderCodec;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.auth.OrderKeys;
@@ -62,7 +62,7 @@ final class PendingSales {
   private final DiscardedTransfers transfers;
   private final PendingEventChanges eventChanges;
 
-  /** Concurrent decisions would withhold the same free places, and refuse each other. */
+  /** Concurrent decisions would withhold the same free places, and reject each other. */
   private final Lock deciding = new ReentrantLock(true);
 
   PendingSales(
@@ -105,7 +105,7 @@ final class PendingSales {
     String event = request.event();
     if (event != null
         && store.listPending(workspace).noneMatch(sale -> sale.eventKey().equals(event))) {
-      // A mistyped key is refused, so that nobody takes it for an event without later sales.
+      // A mistyped key is rejected, so that nobody takes it for an event without later sales.
       var _ = events.findIncludingDeleted(WorkspaceScope.of(workspace), event);
     }
     boolean apply = request.decision().equals("apply");
@@ -226,7 +226,7 @@ final class PendingSales {
           Request.unkeyed(
               LaterSales.storeCommand(workspace, document, current.revision(), keptSales));
       if (!(allowRejection(() -> dispatcher.submit(shards.catalogue(), request)).outcome()
-          instanceof Refused outcome)) {
+          instanceof Rejected outcome)) {
         return;
       }
       if (outcome.rejection() != Rejection.PAPER_CHANGED) {

@@ -5,9 +5,9 @@ import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.RemovePaper;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.RemoveDocument;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.pipeline.ApiResponse;
@@ -175,7 +175,7 @@ final class WebhookEndpoints {
   private void resetProgress(String workspace, String name) throws InterruptedException {
     WebhookProgress progress =
         WebhookProgress.startingAt(feed.latestCursor(), time.millis() - CLOCK_SKEW_MILLIS);
-    store.progress.store(workspace, name, PaperCommand.ANY_REVISION, progress);
+    store.progress.store(workspace, name, DocumentCommand.ANY_REVISION, progress);
   }
 
   /** Copies are paused: they have new secrets, which their shops do not know yet. */
@@ -185,7 +185,7 @@ final class WebhookEndpoints {
       resetProgress(liveWorkspace, storedHook.name());
       Hook pausedHook =
           new Hook(hook.url(), hook.types(), hook.events(), true, store.newSalt(), null);
-      store.hooks.store(liveWorkspace, storedHook.name(), PaperCommand.ANY_REVISION, pausedHook);
+      store.hooks.store(liveWorkspace, storedHook.name(), DocumentCommand.ANY_REVISION, pausedHook);
     }
   }
 
@@ -292,12 +292,12 @@ final class WebhookEndpoints {
   /**
    * Each cell delivers its own changes, so its progress starts and ends with its copy of a webhook.
    */
-  @Nullable Refused beforeCopy(Command command) throws InterruptedException {
-    if (command instanceof PaperCommand document
+  @Nullable Rejected beforeCopy(Command command) throws InterruptedException {
+    if (command instanceof DocumentCommand document
         && WebhookStore.WEBHOOKS.matches(document.name())) {
       String name = WebhookStore.WEBHOOKS.stripPrefix(document.name());
       Versioned<Hook> before = store.hooks.get(document.workspace(), name);
-      if (command instanceof RemovePaper) {
+      if (command instanceof RemoveDocument) {
         store.progress.delete(document.workspace(), name);
       } else if (before.revision() == 0) {
         resetProgress(document.workspace(), name);

@@ -2,7 +2,7 @@ package io.seatkeeper.server.webhooks;
 
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.replication.coordination.WorkerPool;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.json.Json;
@@ -86,7 +86,7 @@ final class WebhookSender {
         worker.suspend();
       }
       return results;
-    } catch (PeerRefusedException _) {
+    } catch (PeerRejectedException _) {
       return List.of();
     }
   }

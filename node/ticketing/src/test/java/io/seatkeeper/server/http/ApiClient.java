@@ -12,7 +12,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.UUID;
 
-/** An organiser's program: asks a node with a secret key and accepts no refusal. */
+/** An organiser's program: asks a node with a secret key and accepts no rejection. */
 public final class ApiClient implements AutoCloseable {
   private final HttpClient client = HttpClient.newHttpClient();
   private final URI node;

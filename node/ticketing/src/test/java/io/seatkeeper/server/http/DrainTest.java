@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** How a node stops behind a load balancer. */
 @Timeout(180)
 class DrainTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final long DRAIN_MILLIS = 600_000;
 
   @TempDir private Path directory;
@@ -51,13 +51,13 @@ class DrainTest {
       assertThat(node.token()).isNotEmpty();
 
       Until.holds("it waits", () -> stopping.getState() == Thread.State.TIMED_WAITING);
-      Duration rest = PATIENCE.multipliedBy(2);
+      Duration rest = TIMEOUT.multipliedBy(2);
       node.advance(Duration.ofMillis(DRAIN_MILLIS).minus(rest));
       assertThat(node.token()).isNotEmpty();
       assertThat(stopping.isAlive()).isTrue();
 
       node.advance(rest);
-      stopping.join(PATIENCE);
+      stopping.join(TIMEOUT);
       assertThat(stopping.isAlive()).isFalse();
 
       assertThatExceptionOfType(IOException.class)

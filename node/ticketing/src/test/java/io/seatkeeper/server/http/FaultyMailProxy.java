@@ -29,9 +29,9 @@ public final class FaultyMailProxy implements AutoCloseable {
   private final AtomicInteger sessions = new AtomicInteger();
   private final AtomicInteger peakSessions = new AtomicInteger();
   private volatile String greeting = "";
-  private volatile String refused = "nobody";
-  private volatile String refusal = "";
-  private volatile String letterRefusal = "";
+  private volatile String rejected = "nobody";
+  private volatile String rejection = "";
+  private volatile String letterRejection = "";
 
   /** What logs in; empty where nobody has to. */
   private volatile String login = "";
@@ -65,16 +65,16 @@ public final class FaultyMailProxy implements AutoCloseable {
     mute.set(on);
   }
 
-  /** Refuses an address with some words. */
+  /** Rejects an address with some words. */
   public void reject(String address, String words) {
-    refusal = words;
-    refused = address;
+    rejection = words;
+    rejected = address;
   }
 
-  /** Refuses letters to an address once it has them, with some words. */
-  public void refuseLetters(String address, String words) {
-    refused = address;
-    letterRefusal = words;
+  /** Rejects letters to an address once it has them, with some words. */
+  public void rejectLetters(String address, String words) {
+    rejected = address;
+    letterRejection = words;
   }
 
   /** Lets somebody in with a token alone, as XOAUTH2 has it. */
@@ -103,7 +103,7 @@ public final class FaultyMailProxy implements AutoCloseable {
       BufferedReader answered = reader(server);
       pass(answered, caller);
       boolean inLetter = false;
-      boolean refuses = false;
+      boolean rejects = false;
       boolean isIn = login.isEmpty();
       for (String line = asked.readLine(); line != null; line = asked.readLine()) {
         if (line.startsWith("EHLO")) {
@@ -123,14 +123,14 @@ public final class FaultyMailProxy implements AutoCloseable {
           continue;
         }
         if (line.startsWith("RCPT")) {
-          refuses = line.contains(refused);
-          if (refuses && letterRefusal.isEmpty()) {
-            write(caller, refusal);
+          rejects = line.contains(rejected);
+          if (rejects && letterRejection.isEmpty()) {
+            write(caller, rejection);
             continue;
           }
         }
-        if (inLetter && line.equals(END_OF_LETTER) && refuses) {
-          write(caller, letterRefusal);
+        if (inLetter && line.equals(END_OF_LETTER) && rejects) {
+          write(caller, letterRejection);
           return;
         }
         if (line.startsWith("EHLO") && !login.isEmpty()) {

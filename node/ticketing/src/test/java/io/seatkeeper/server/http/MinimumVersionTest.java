@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -20,7 +20,7 @@ import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerPort;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.peer.PeerWriter;
@@ -82,10 +82,10 @@ class MinimumVersionTest {
     try (ClusterSetup operator = new ClusterSetup(configs.getFirst().node())) {
       Until.holds("two of three nodes have opened their logs", () -> openNodes(operator) == 2);
 
-      assertThatExceptionOfType(PeerRefusedException.class)
-          .isThrownBy(() -> operator.switchBehaviour("main", MINIMUM_VERSION));
+      assertThatExceptionOfType(PeerRejectedException.class)
+          .isThrownBy(() -> operator.switchFeatureVersion("main", MINIMUM_VERSION));
       assertThat(operator.hellos())
-          .extracting(node -> node.groups().getFirst().behaviour())
+          .extracting(node -> node.groups().getFirst().featureVersion())
           .containsOnly(OLD);
       assertThat(starts).noneMatch(Future::isDone);
     }
@@ -96,7 +96,7 @@ class MinimumVersionTest {
       Until.holds("the node is ready", server::isReady);
 
       assertThat(server.router().shards())
-          .extracting(shard -> shard.<Integer>read(ShardView::behaviourVersion))
+          .extracting(shard -> shard.<Integer>read(ShardView::featureVersion))
           .containsExactly(MINIMUM_VERSION, MINIMUM_VERSION, MINIMUM_VERSION);
       assertThat(server.freshKeys()).isNull();
       assertThat(server.shard().read(ShardView::workspaces))
@@ -204,7 +204,7 @@ class MinimumVersionTest {
                   .anyMatch(
                       log -> log.group().equals("s1") && ShardSetup.isInitialised(log.shard())));
 
-      node.shard().submit(Request.unkeyed(new SwitchBehaviour(MINIMUM_VERSION))).join();
+      node.shard().submit(Request.unkeyed(new SwitchFeatureVersion(MINIMUM_VERSION))).join();
 
       assertThat(firstServedVersion.join()).isEqualTo(MINIMUM_VERSION);
     }
@@ -223,7 +223,7 @@ class MinimumVersionTest {
   private Node openOldNode(ServerConfig config, NodeIdentity identity) {
     DataDirectory.initialise(config.node().dataDirectory(), identity);
     Node node = Node.open(config.node(), config.fatal());
-    node.shard().submit(Request.unkeyed(new SwitchBehaviour(OLD_WITH_CELLS))).join();
+    node.shard().submit(Request.unkeyed(new SwitchFeatureVersion(OLD_WITH_CELLS))).join();
     node.shard().submit(Request.unkeyed(NewWorkspace.createCommand(keys, false))).join();
     return node;
   }
@@ -268,7 +268,7 @@ class MinimumVersionTest {
   }
 
   private static int versionOf(Shard shard) {
-    return shard.read(ShardView::behaviourVersion);
+    return shard.read(ShardView::featureVersion);
   }
 
   private static ClusterConfig clusterOf(ServerConfig config) {
@@ -316,7 +316,7 @@ class MinimumVersionTest {
       }
       Node founder = nodes.getFirst();
       for (Shard shard : founder.shards()) {
-        shard.submit(Request.unkeyed(new SwitchBehaviour(OLD))).join();
+        shard.submit(Request.unkeyed(new SwitchFeatureVersion(OLD))).join();
       }
       founder.shard().submit(Request.unkeyed(NewWorkspace.createCommand(keys, false))).join();
       Until.holds(

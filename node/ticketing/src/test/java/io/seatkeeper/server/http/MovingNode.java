@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.ConfigureShard;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
@@ -231,8 +231,8 @@ public final class MovingNode implements AutoCloseable {
   public void remember(String shard, int outcomes) {
     Reply reply =
         shard(shard).submit(Request.unkeyed(new ConfigureShard(outcomes, 86_400_000))).join();
-    if (reply.outcome() instanceof Refused refused) {
-      throw new AssertionError(refused.toString());
+    if (reply.outcome() instanceof Rejected rejected) {
+      throw new AssertionError(rejected.toString());
     }
   }
 

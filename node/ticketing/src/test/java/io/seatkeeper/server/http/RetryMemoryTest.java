@@ -24,11 +24,11 @@ class RetryMemoryTest {
       assertThat(server.post("/v1/charts/hall", TestVenue.DRAWING).status()).isEqualTo(201);
       assertThat(server.post("/v1/events", event("first")).status()).isEqualTo(201);
 
-      TestServer.Response refused = server.post("/v1/events", event("second"));
+      TestServer.Response rejected = server.post("/v1/events", event("second"));
 
-      assertThat(refused.status()).isEqualTo(503);
-      assertThat(refused.json("code")).isEqualTo("REQUEST_LOG_FULL");
-      assertThat(refused.header("retry-after")).isEqualTo("30");
+      assertThat(rejected.status()).isEqualTo(503);
+      assertThat(rejected.json("code")).isEqualTo("REQUEST_LOG_FULL");
+      assertThat(rejected.header("retry-after")).isEqualTo("30");
       assertThat(server.get("/metrics").body())
           .contains("seatkeeper_requests_capacity{shard=\"main\"} 2.0");
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends a test's requests to a node over loopback. */
 final class TestClient implements AutoCloseable {
-  private static final long PATIENCE_NANOS = Duration.ofSeconds(60).toNanos();
+  private static final long TIMEOUT_NANOS = Duration.ofSeconds(60).toNanos();
   private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
 
   private final HttpClient client =
@@ -43,7 +43,7 @@ final class TestClient implements AutoCloseable {
     while (patient
         && response.status() == 503
         && response.body().contains(text)
-        && System.nanoTime() - beganNanos < PATIENCE_NANOS) {
+        && System.nanoTime() - beganNanos < TIMEOUT_NANOS) {
       LockSupport.parkNanos(PAUSE_NANOS);
       response = request.get();
     }

@@ -8,7 +8,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
-import io.seatkeeper.replication.NodeConfig.Patience;
+import io.seatkeeper.replication.NodeConfig.StallTimeouts;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.backup.BackupEncryption;
@@ -171,9 +171,10 @@ public final class TestServer implements AutoCloseable {
    * taken for a dead one.
    */
   public static NodeConfig stableMember(Path dataDirectory, ClusterConfig cluster) {
-    Patience usual = Patience.DEFAULT;
+    StallTimeouts usual = StallTimeouts.DEFAULT;
     return NodeConfig.in(dataDirectory)
-        .withPatience(new Patience(usual.stuckMillis(), usual.standstillMillis(), STABLE_MILLIS))
+        .withStallTimeouts(
+            new StallTimeouts(usual.stuckMillis(), usual.standstillMillis(), STABLE_MILLIS))
         .inCluster(cluster.withElectionTimeouts(cluster.firstElectionMillis(), STABLE_MILLIS));
   }
 

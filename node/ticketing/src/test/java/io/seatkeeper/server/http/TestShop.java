@@ -124,7 +124,7 @@ public record TestShop(TestServer server, String event, long holdMillis) {
     return new TestShop(other, event, holdMillis);
   }
 
-  /** How often an order came into a state, by the event's trail. */
+  /** How often an order came into a state, by the event's audit log. */
   public long countTransitions(String state) {
     return server.get(path("/audit?limit=1000")).list("items").stream()
         .filter(item -> item.toString().contains("what=order-" + state))
@@ -158,7 +158,7 @@ public record TestShop(TestServer server, String event, long holdMillis) {
     return "/v1/events/" + event + rest;
   }
 
-  /** The response, which must not be a refusal. */
+  /** The response, which must not be a rejection. */
   public static Response succeeded(Response response) {
     if (response.status() >= 300) {
       throw new AssertionError("it was refused: " + response);

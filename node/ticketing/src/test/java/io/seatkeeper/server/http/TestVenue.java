@@ -1,7 +1,7 @@
 package io.seatkeeper.server.http;
 
 /**
- * A house small enough to know by heart: rows A and B of eight seats in section Stalls, a table of
+ * A venue small enough to know by heart: rows A and B of eight seats in section Stalls, a table of
  * four sold whole, an area of ten, and a wheelchair place.
  */
 public final class TestVenue {
@@ -11,7 +11,7 @@ public final class TestVenue {
   /** Places: 17 seats, a table, ten in the area. */
   public static final int SEATS = 28;
 
-  /** The house as a drawing. */
+  /** The venue as a drawing. */
   public static final String DRAWING = drawing();
 
   private TestVenue() {}

@@ -16,11 +16,11 @@ import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.FreezeGroup;
 import io.seatkeeper.core.command.Command.PlaceGroup;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.ClusterConfig;
@@ -66,10 +66,10 @@ class UpgradeBackupTest {
 
     try (SeatkeeperServer server = SeatkeeperServer.start(config)) {
       FullBackup backup = new FullBackup(folder);
-      assertThat(backup.contentsAtRestorePoint().catalogue().behaviourVersion()).isEqualTo(OLD);
+      assertThat(backup.contentsAtRestorePoint().catalogue().featureVersion()).isEqualTo(OLD);
       assertThat(backup.personalData()).isNotNull();
-      assertThat(server.shard().read(ShardView::behaviourVersion))
-          .isEqualTo(SeatEngine.NEWEST_BEHAVIOUR);
+      assertThat(server.shard().read(ShardView::featureVersion))
+          .isEqualTo(SeatEngine.NEWEST_FEATURE_VERSION);
 
       ((AdjustableTime) config.node().time()).advance(Duration.ofDays(1));
 
@@ -84,7 +84,7 @@ class UpgradeBackupTest {
     var _ = outgrowTheDisk();
 
     try (SeatkeeperServer server = SeatkeeperServer.start(config)) {
-      assertThat(server.shard().read(ShardView::behaviourVersion))
+      assertThat(server.shard().read(ShardView::featureVersion))
           .isEqualTo(NodeBuildInfo.MINIMUM_VERSION);
     }
   }
@@ -103,9 +103,9 @@ class UpgradeBackupTest {
     Files.delete(hugeFile);
     try (SeatkeeperServer server = SeatkeeperServer.start(config)) {
       FullBackup backup = new FullBackup(data.resolve(UpgradeBackup.FOLDER));
-      assertThat(backup.contentsAtRestorePoint().catalogue().behaviourVersion()).isEqualTo(version);
-      assertThat(server.shard().read(ShardView::behaviourVersion))
-          .isEqualTo(SeatEngine.NEWEST_BEHAVIOUR);
+      assertThat(backup.contentsAtRestorePoint().catalogue().featureVersion()).isEqualTo(version);
+      assertThat(server.shard().read(ShardView::featureVersion))
+          .isEqualTo(SeatEngine.NEWEST_FEATURE_VERSION);
     }
   }
 
@@ -151,7 +151,7 @@ class UpgradeBackupTest {
       WorkspaceKeys keys = WorkspaceKeys.random(workspace, config.mode(), new SecureRandom());
       Shard source = node.shard("s1");
       for (Shard shard : node.shards()) {
-        apply(shard, new SwitchBehaviour(NodeBuildInfo.MINIMUM_VERSION - 1));
+        apply(shard, new SwitchFeatureVersion(NodeBuildInfo.MINIMUM_VERSION - 1));
       }
       apply(source, ShardSetup.eventNumbers(Cell.PRIMARY, 1));
       for (Shard shard : List.of(node.shard(), source)) {
@@ -175,7 +175,7 @@ class UpgradeBackupTest {
 
   private static void apply(Shard shard, Command command) {
     assertThat(shard.submit(Request.unkeyed(command)).join().outcome())
-        .isNotInstanceOf(Refused.class);
+        .isNotInstanceOf(Rejected.class);
   }
 
   /** The file is sparse, so it takes no space itself. */
@@ -198,7 +198,7 @@ class UpgradeBackupTest {
     try (Node node = Node.open(config.node(), config.fatal())) {
       WorkspaceKeys keys =
           WorkspaceKeys.random(config.workspace(), config.mode(), new SecureRandom());
-      node.shard().submit(Request.unkeyed(new SwitchBehaviour(version))).join();
+      node.shard().submit(Request.unkeyed(new SwitchFeatureVersion(version))).join();
       node.shard().submit(Request.unkeyed(NewWorkspace.createCommand(keys, false))).join();
     }
   }

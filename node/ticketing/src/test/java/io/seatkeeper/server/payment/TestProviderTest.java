@@ -131,7 +131,7 @@ class TestProviderTest {
   }
 
   @Test
-  void shouldRefuseCardsThatAreNoTestCardsAndLiveOrders() {
+  void shouldRejectCardsThatAreNoTestCardsAndLiveOrders() {
     Charge live = new Charge(NAME, Mode.LIVE, "a", "EUR", 1, "", 0);
 
     assertThat(provider.fault(new Card("4242 4242 4242 4242"))).isNull();

@@ -156,13 +156,13 @@ class PageTextsTest {
 
   @Test
   void shouldHaveTextsOnlyForExistingRejections() {
-    Set<String> refusals = new TreeSet<>();
-    Stream.of(Rejection.values()).forEach(rejection -> refusals.add("refused.why." + rejection));
-    Stream.of(ProblemCode.values()).forEach(code -> refusals.add("refused.why." + code));
+    Set<String> rejections = new TreeSet<>();
+    Stream.of(Rejection.values()).forEach(rejection -> rejections.add("refused.why." + rejection));
+    Stream.of(ProblemCode.values()).forEach(code -> rejections.add("refused.why." + code));
 
     assertThat(names("en"))
         .filteredOn(name -> name.startsWith("refused.why."))
-        .isSubsetOf(refusals);
+        .isSubsetOf(rejections);
   }
 
   @Test

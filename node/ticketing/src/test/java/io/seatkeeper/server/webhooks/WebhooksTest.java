@@ -206,9 +206,9 @@ class WebhooksTest {
 
   @Test
   void shouldRejectAnInternalAddressThatIsNotConfigured() {
-    Response refused = server.put("/v1/webhooks/shop", "{\"url\":\"https://127.0.0.2:9/\"}");
+    Response rejected = server.put("/v1/webhooks/shop", "{\"url\":\"https://127.0.0.2:9/\"}");
 
-    assertThat(refused.body()).contains("webhooks.own-network");
+    assertThat(rejected.body()).contains("webhooks.own-network");
     assertThat(server.get("/v1/webhooks").list("items")).isEmpty();
   }
 

@@ -17,7 +17,7 @@ import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import java.util.List;
 
-/** I5: a refused or repeated request changes nothing, a done one all it was asked for. */
+/** I5: a rejected or repeated request changes nothing, a done one all it was asked for. */
 final class AtomicityInvariant {
   private AtomicityInvariant() {}
 
@@ -39,7 +39,7 @@ final class AtomicityInvariant {
       own |= !expiry;
       objects += !expiry && change instanceof ObjectChanged ? 1 : 0;
     }
-    boolean nothing = result.repeated() || result.outcome() instanceof Outcome.Refused;
+    boolean nothing = result.repeated() || result.outcome() instanceof Outcome.Rejected;
     if (nothing && own) {
       faults.add("I5: not carried out, yet it changed " + result.changes());
     }

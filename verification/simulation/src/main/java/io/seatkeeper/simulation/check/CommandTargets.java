@@ -20,11 +20,10 @@ import org.jspecify.annotations.Nullable;
 record CommandTargets(Map<Integer, ShadowEventState> events) {
   /** Returns the command's group: empty if it has none, null if that cannot be determined. */
   @Nullable String groupOf(Command command, ShardView view) {
-    if (!VersionedFeature.MOVING.isEnabledAt(view.behaviourVersion())) {
+    if (!VersionedFeature.MOVING.isEnabledAt(view.featureVersion())) {
       return "";
     }
-    String ofToken =
-        VersionedFeature.TOKEN_RETRIES.isEnabledAt(view.behaviourVersion()) ? "" : null;
+    String ofToken = VersionedFeature.TOKEN_RETRIES.isEnabledAt(view.featureVersion()) ? "" : null;
     return switch (command) {
       case Command.CreateEvent create -> EventOrigin.groupOf(create.key());
       case EndToken end -> ofToken;

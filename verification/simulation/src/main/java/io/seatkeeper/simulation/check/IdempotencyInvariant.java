@@ -86,11 +86,11 @@ final class IdempotencyInvariant {
       }
     }
     windowMillis = view.requestWindowMillis();
-    keepsOwn = VersionedFeature.TOKEN_RETRIES.isEnabledAt(view.behaviourVersion());
+    keepsOwn = VersionedFeature.TOKEN_RETRIES.isEnabledAt(view.featureVersion());
     RequestKey key = request.key();
     if (key != null) {
       boolean light =
-          view.behaviourVersion() >= CacheEvictionRules.BEHAVIOUR
+          view.featureVersion() >= CacheEvictionRules.FEATURE_VERSION
               && CacheEvictionRules.isEvictable(request.command());
       recordResponse(
           new Response(key, result.outcome(), view.logMillis(), group, light),
@@ -182,7 +182,7 @@ final class IdempotencyInvariant {
   /** Only responses that changed something must be cached. */
   private static boolean changedSomething(RequestKey key, ApplyResult result, ShardView view) {
     return switch (result.outcome()) {
-      case Outcome.Refused rejection -> false;
+      case Outcome.Rejected rejection -> false;
       case ObjectsBooked booking -> booking.objects() > 0;
       case Outcome.StatusChanged change -> change.objects() > 0 || view.outcomeOf(key) != null;
       case Outcome.ObjectsUpdated update -> update.objects() > 0;
@@ -199,7 +199,7 @@ final class IdempotencyInvariant {
       case Outcome.SaleDone sale -> view.outcomeOf(key) != null;
       case TokenExtended extension -> view.outcomeOf(key) != null;
       case Outcome.RoomDone room -> view.outcomeOf(key) != null;
-      case Outcome.BehaviourSwitched versionSwitch -> view.outcomeOf(key) != null;
+      case Outcome.FeatureVersionSwitched versionSwitch -> view.outcomeOf(key) != null;
       case Outcome.ShardConfigured configuration -> view.outcomeOf(key) != null;
       case Outcome.EventsNumbered numbering -> view.outcomeOf(key) != null;
       case Outcome.GroupPlaced placement -> view.outcomeOf(key) != null;
@@ -267,7 +267,7 @@ final class IdempotencyInvariant {
   }
 
   /**
-   * Adds another shard's responses. Of two with one identity the later stays, but from behaviour
+   * Adds another shard's responses. Of two with one identity the later stays, but from feature
    * version 15 on, one that belongs to no group replaces nothing.
    */
   void importResponses(List<Response> imports, long logMillis) {

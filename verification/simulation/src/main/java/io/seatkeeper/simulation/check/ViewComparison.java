@@ -167,7 +167,7 @@ public final class ViewComparison {
     expectEqual("position", expected.position(), actual.position());
     expectEqual("logMillis", expected.logMillis(), actual.logMillis());
     expectEqual("wallMillis", expected.wallMillis(), actual.wallMillis());
-    expectEqual("behaviourVersion", expected.behaviourVersion(), actual.behaviourVersion());
+    expectEqual("featureVersion", expected.featureVersion(), actual.featureVersion());
     expectEqual("eventCount", expected.eventCount(), actual.eventCount());
     expectEqual("orderCount", expected.orderCount(), actual.orderCount());
     expectEqual("archived", expected.archiveTotals(), actual.archiveTotals());

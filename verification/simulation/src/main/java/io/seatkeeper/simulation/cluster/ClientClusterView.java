@@ -13,7 +13,7 @@ import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.NumberEvents;
 import io.seatkeeper.core.command.Command.PlacementCommand;
 import io.seatkeeper.core.command.Command.ReleaseObjects;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.OrderCommand;
@@ -97,8 +97,8 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
   }
 
   @Override
-  public int behaviourVersion() {
-    return view(catalogueShard()).behaviourVersion();
+  public int featureVersion() {
+    return view(catalogueShard()).featureVersion();
   }
 
   @Override
@@ -267,7 +267,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
 
   /** Substitutes a tick for a command that needs a single shard or a newer build. */
   Command toAllowedCommand(Command command, int oldestBuild) {
-    if (command instanceof SwitchBehaviour to && to.version() > oldestBuild) {
+    if (command instanceof SwitchFeatureVersion to && to.version() > oldestBuild) {
       return new Tick();
     }
     if (!hasTwoShards()) {
@@ -277,7 +277,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
       case CatalogueCommand catalogue -> new Tick();
       case PlacementCommand placement -> new Tick();
       case NumberEvents numbers -> new Tick();
-      case SwitchBehaviour versionSwitch -> new Tick();
+      case SwitchFeatureVersion versionSwitch -> new Tick();
       case HoldObjects hold ->
           new HoldObjects(withSignedIdentity(hold.lease()), hold.selections(), hold.access());
       case HoldBestAvailable best -> TimeShift.withLease(best, withSignedIdentity(best.lease()));

@@ -235,7 +235,7 @@ final class HashCoverage {
         image.position(),
         image.logMillis(),
         image.wallMillis(),
-        image.behaviourVersion(),
+        image.featureVersion(),
         image.requestCapacity(),
         image.requestWindowMillis(),
         image.firstEvent(),

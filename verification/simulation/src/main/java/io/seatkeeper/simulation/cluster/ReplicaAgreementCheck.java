@@ -11,7 +11,7 @@ import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.GroupActivated;
 import io.seatkeeper.core.outcome.Outcome.OrderConfirmed;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
@@ -187,7 +187,7 @@ final class ReplicaAgreementCheck {
 
   /** Whether the latest command added or removed an archive. */
   private boolean countArchives(ShardView view, ApplyResult result) {
-    if (result.outcome() instanceof Refused outcome && outcome.rejection() == Rejection.ARCHIVED) {
+    if (result.outcome() instanceof Rejected outcome && outcome.rejection() == Rejection.ARCHIVED) {
       trace.countEvent(SimulationEvent.ARCHIVE_NEEDED);
     }
     ShardView.ArchiveTotals before = archived;

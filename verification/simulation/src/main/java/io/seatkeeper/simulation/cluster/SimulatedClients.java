@@ -3,7 +3,7 @@ package io.seatkeeper.simulation.cluster;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.ApplyResult;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.simulation.workload.SeededRandom;
 import io.seatkeeper.simulation.workload.WorkloadGenerator;
@@ -139,7 +139,7 @@ final class SimulatedClients implements SimulatedResponseChannel {
     }
     flight.onResponse(result.outcome());
     responses.add(new ReceivedResponse(flight.request, shard, position, result));
-    if (result.outcome() instanceof Refused outcome
+    if (result.outcome() instanceof Rejected outcome
         && TRY_AGAIN.contains(outcome.rejection())
         && random.chance(60)) {
       onNoResponse(flight);

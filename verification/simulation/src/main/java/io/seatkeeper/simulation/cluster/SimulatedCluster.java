@@ -10,12 +10,12 @@ import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.NumberEvents;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ChartStored;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.simulation.model.NaiveShard;
@@ -62,7 +62,9 @@ public final class SimulatedCluster {
     this.trace = new SimulationTrace(everything);
     boolean two = seed % TWO_SHARDS == 2;
     int build =
-        two || random.chance(75) ? SeatEngine.NEWEST_BEHAVIOUR : SeatEngine.OLDEST_BEHAVIOUR;
+        two || random.chance(75)
+            ? SeatEngine.NEWEST_FEATURE_VERSION
+            : SeatEngine.OLDEST_FEATURE_VERSION;
     for (int number = 0; number < machineCount; number++) {
       machines.add(new SimulatedMachine(number, build));
     }
@@ -176,10 +178,10 @@ public final class SimulatedCluster {
   private void setUpSale() {
     clientClusterView.advanceTo(worldMillis);
     shards.forEach(shard -> shard.electLeader(worldMillis, simulatedClients));
-    boolean newest = machines.getFirst().buildVersion() == SeatEngine.NEWEST_BEHAVIOUR;
+    boolean newest = machines.getFirst().buildVersion() == SeatEngine.NEWEST_FEATURE_VERSION;
     for (SimulatedShard shard : shards) {
       if (newest) {
-        applyImmediately(shard, new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
+        applyImmediately(shard, new SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION));
       }
       if (random.chance(60)) {
         applyImmediately(
@@ -206,7 +208,7 @@ public final class SimulatedCluster {
       return;
     }
     Outcome outcome = shard.applyImmediately(command, worldMillis, simulatedClients);
-    if (outcome instanceof Refused && command instanceof CreateEvent create) {
+    if (outcome instanceof Rejected && command instanceof CreateEvent create) {
       shard.applyImmediately(withDefaultSettings(create), worldMillis, simulatedClients);
     }
     if (!clientClusterView.hasTwoShards()

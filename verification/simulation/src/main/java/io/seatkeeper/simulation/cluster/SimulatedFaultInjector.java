@@ -1,6 +1,6 @@
 package io.seatkeeper.simulation.cluster;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.simulation.workload.SeededRandom;
@@ -34,7 +34,7 @@ final class SimulatedFaultInjector {
     this.upgradeFrom = random.between(100, 1200);
   }
 
-  /** The behaviour version that every machine's build knows. */
+  /** The feature version that every machine's build knows. */
   int oldestBuild() {
     int oldest = Integer.MAX_VALUE;
     for (SimulatedMachine machine : machines) {
@@ -111,23 +111,23 @@ final class SimulatedFaultInjector {
     }
   }
 
-  /** One machine after the other gets the new build; then a leader switches the behaviour. */
+  /** One machine after the other gets the new build; then a leader switches the feature version. */
   private void upgrade(SimulatedMachine machine) {
     if (trace.size() < upgradeFrom || !random.onceIn(20)) {
       return;
     }
-    if (machine.buildVersion() < SeatEngine.NEWEST_BEHAVIOUR) {
+    if (machine.buildVersion() < SeatEngine.NEWEST_FEATURE_VERSION) {
       trace.countEvent(SimulationEvent.UPGRADE);
       kill(machine);
-      machine.upgrade(SeatEngine.NEWEST_BEHAVIOUR);
+      machine.upgrade(SeatEngine.NEWEST_FEATURE_VERSION);
       restartMachine(machine);
       return;
     }
     for (SimulatedShard shard : shards) {
       SimulatedReplica front = shard.mostAdvancedReplica();
-      if (front != null && front.view().behaviourVersion() < oldestBuild()) {
-        int next = front.view().behaviourVersion() + 1;
-        shard.receive(null, Request.unkeyed(new SwitchBehaviour(next)));
+      if (front != null && front.view().featureVersion() < oldestBuild()) {
+        int next = front.view().featureVersion() + 1;
+        shard.receive(null, Request.unkeyed(new SwitchFeatureVersion(next)));
       }
     }
   }

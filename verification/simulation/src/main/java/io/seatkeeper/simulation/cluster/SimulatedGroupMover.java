@@ -16,7 +16,7 @@ import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome.GroupUnfrozen;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.EventView;
@@ -134,7 +134,7 @@ final class SimulatedGroupMover {
       abandonedMoves.put(move, send(destination, new UnfreezeGroup(group, epoch)));
       return false;
     }
-    if (request.lastOutcome() instanceof Refused outcome
+    if (request.lastOutcome() instanceof Rejected outcome
         && outcome.rejection() == Rejection.MOVE_UNDER_WAY) {
       purgeStaleCopy(group, epoch, destination);
       abandonedMoves.put(move, send(destination, new UnfreezeGroup(group, epoch)));

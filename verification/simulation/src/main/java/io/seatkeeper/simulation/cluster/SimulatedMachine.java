@@ -13,7 +13,7 @@ final class SimulatedMachine {
   private int pausedRounds;
   private long offsetMillis;
 
-  /** The newest behaviour version that its build knows. */
+  /** The newest feature version that its build knows. */
   private int buildVersion;
 
   SimulatedMachine(int number, int buildVersion) {

@@ -28,7 +28,7 @@ public enum SimulationEvent {
   ORDERS_ARCHIVED,
   /** Such a group returned to memory. */
   ORDERS_UNARCHIVED,
-  /** A command was refused because it needs an archive's content. */
+  /** A command was rejected because it needs an archive's content. */
   ARCHIVE_NEEDED,
   /** A replica restored a snapshot that has archives. */
   RESTART_WITH_ARCHIVES,

@@ -14,8 +14,8 @@ import java.util.List;
 
 /** Model rules for the API keys of workspaces. */
 final class ApiKeyRules {
-  private static final int KEYS_BEHAVIOUR = 4;
-  private static final int ROLES_BEHAVIOUR = 9;
+  private static final int KEYS_FEATURE_VERSION = 4;
+  private static final int ROLES_FEATURE_VERSION = 9;
 
   private final NaiveShard shard;
 
@@ -25,7 +25,7 @@ final class ApiKeyRules {
 
   Outcome apply(KeyCommand command) {
     boolean hasRole = command instanceof AddKey add && add.role() != KeyRole.OWNER;
-    shard.checkBehaviour(hasRole ? ROLES_BEHAVIOUR : KEYS_BEHAVIOUR);
+    shard.checkFeatureVersion(hasRole ? ROLES_FEATURE_VERSION : KEYS_FEATURE_VERSION);
     WorkspaceView workspace = shard.workspaces.get(command.workspace());
     if (workspace == null) {
       throw ModelRejection.of(Rejection.WORKSPACE_UNKNOWN, command.workspace());

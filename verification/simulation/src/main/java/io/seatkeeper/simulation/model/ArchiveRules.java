@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /** Model rules for archives. The model keeps all data, and only notes what is archived. */
 final class ArchiveRules {
-  static final int BEHAVIOUR = 19;
+  static final int FEATURE_VERSION = 19;
   private static final long ABANDONED_AFTER_MILLIS = 10L * 60 * 1000;
 
   private final NaiveShard shard;
@@ -38,7 +38,7 @@ final class ArchiveRules {
   }
 
   Outcome apply(ArchiveCommand command) {
-    shard.checkBehaviour(BEHAVIOUR);
+    shard.checkFeatureVersion(FEATURE_VERSION);
     return switch (command) {
       case Drop drop -> archive(drop);
       case UnarchiveChunk chunk -> unarchive(chunk);

@@ -7,10 +7,10 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.CatalogueCommand;
 import io.seatkeeper.core.command.Command.CopyChartChunk;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.command.Command.KeyCommand;
-import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
@@ -70,7 +70,7 @@ final class CatalogueRules {
     return switch (command) {
       case CreateWorkspace create -> createWorkspace(create);
       case KeyCommand key -> apiKeyRules.apply(key);
-      case PaperCommand document -> applyDocumentCommand(document);
+      case DocumentCommand document -> applyDocumentCommand(document);
       case StoreChartChunk chunk -> storeChartChunk(chunk);
       case Command.RemoveChartVersion remove -> removeChartVersion(remove);
       case CopyChartChunk _ ->
@@ -126,12 +126,12 @@ final class CatalogueRules {
     Venue venue = decodeVenue(upload.withChunk(command.bytes(), shard.now));
     checkSize(venue);
     if (IntStream.range(0, venue.objectCount()).anyMatch(i -> venue.object(i).companion())) {
-      shard.checkBehaviour(5);
+      shard.checkFeatureVersion(5);
     }
     if (venue.hasInheritedIndexes()
         || IntStream.range(0, venue.objectCount())
             .anyMatch(i -> venue.object(i).restrictedView())) {
-      shard.checkBehaviour(8);
+      shard.checkFeatureVersion(8);
     }
     shard.beginChange();
     uploads.removeIf(other -> other.isFor(command));
@@ -141,7 +141,7 @@ final class CatalogueRules {
   }
 
   private Outcome removeChartVersion(Command.RemoveChartVersion command) {
-    shard.checkBehaviour(ArchiveRules.BEHAVIOUR);
+    shard.checkFeatureVersion(ArchiveRules.FEATURE_VERSION);
     String workspace = command.workspace();
     String chart = command.chart();
     int version = command.version();
@@ -223,21 +223,21 @@ final class CatalogueRules {
     return actualChart;
   }
 
-  private Outcome applyDocumentCommand(PaperCommand command) {
-    if (command instanceof Command.CopyPaper copy) {
-      shard.checkBehaviour(26);
+  private Outcome applyDocumentCommand(DocumentCommand command) {
+    if (command instanceof Command.CopyDocument copy) {
+      shard.checkFeatureVersion(26);
       return applyDocumentCommand(
-          new StorePaper(copy.workspace(), copy.name(), copy.revision(), copy.bytes()),
+          new StoreDocument(copy.workspace(), copy.name(), copy.revision(), copy.bytes()),
           copy.storedWallMillis());
     }
     return applyDocumentCommand(command, shard.wallMillis);
   }
 
-  private Outcome applyDocumentCommand(PaperCommand command, long wallMillis) {
+  private Outcome applyDocumentCommand(DocumentCommand command, long wallMillis) {
     String name = command.name();
     String workspace = command.workspace();
-    String newName = command instanceof Command.RenamePaper rename ? rename.newName() : name;
-    shard.checkBehaviour(command instanceof Command.RenamePaper ? 18 : 8);
+    String newName = command instanceof Command.RenameDocument rename ? rename.newName() : name;
+    shard.checkFeatureVersion(command instanceof Command.RenameDocument ? 18 : 8);
     boolean named = name.matches(DOCUMENT) && newName.matches(DOCUMENT);
     ModelRejection.throwIf(!named, Rejection.MALFORMED_COMMAND, "name");
     ModelRejection.throwIf(
@@ -245,27 +245,27 @@ final class CatalogueRules {
     shard.archiveRules.checkDocument(workspace, name);
     shard.archiveRules.checkDocument(workspace, newName);
     StoredDocument current = shard.document(workspace, name);
-    boolean stores = command instanceof StorePaper;
+    boolean stores = command instanceof StoreDocument;
     ModelRejection.throwIf(!stores && current == null, Rejection.PAPER_UNKNOWN, name);
     long revision = current == null ? 0 : current.revision();
     boolean changed = command.revision() != -1 && command.revision() != revision;
     ModelRejection.throwIf(changed, Rejection.PAPER_CHANGED, name);
-    boolean empty = command instanceof StorePaper(_, _, _, var bytes) && bytes.length() == 0;
+    boolean empty = command instanceof StoreDocument(_, _, _, var bytes) && bytes.length() == 0;
     ModelRejection.throwIf(empty, Rejection.MALFORMED_COMMAND, "bytes");
 
     shard.beginChange();
     shard.documents.remove(current);
-    if (command instanceof StorePaper store) {
+    if (command instanceof StoreDocument store) {
       shard.documents.add(
           new StoredDocument(workspace, name, shard.position, wallMillis, store.bytes()));
-      return new Outcome.PaperStored(name, shard.position);
+      return new Outcome.DocumentStored(name, shard.position);
     }
-    if (command instanceof Command.RenamePaper && current != null) {
+    if (command instanceof Command.RenameDocument && current != null) {
       shard.documents.remove(shard.document(workspace, newName));
       shard.documents.add(
           new StoredDocument(workspace, newName, shard.position, wallMillis, current.bytes()));
-      return new Outcome.PaperStored(newName, shard.position);
+      return new Outcome.DocumentStored(newName, shard.position);
     }
-    return new Outcome.PaperRemoved(name);
+    return new Outcome.DocumentRemoved(name);
   }
 }

@@ -25,7 +25,7 @@ final class ChartChangeRules {
   }
 
   Outcome change(ChangeChart command) {
-    shard.checkBehaviour(8);
+    shard.checkFeatureVersion(8);
     NaiveEvent event = shard.requireUndeletedEvent(command.event());
     int version = command.chartVersion();
     ModelRejection.throwIf(version < 1, Rejection.MALFORMED_COMMAND, "chartVersion");

@@ -154,7 +154,7 @@ final class CorrectionRules {
     boolean onlyPlaces =
         command.kept() + command.allowance() == 0 && order.ledger().secondPayments().isEmpty();
     ModelRejection.throwIf(
-        isUnpaid(order) && !(shard.behaviourVersion >= 16 && onlyPlaces),
+        isUnpaid(order) && !(shard.featureVersion >= 16 && onlyPlaces),
         Rejection.ORDER_STEP_NOT_POSSIBLE,
         state);
     int before = order.ledger().corrections().count();
@@ -309,7 +309,7 @@ final class CorrectionRules {
     OrderView newOrder =
         copyOrder(
             shard.ticketRules.withTicketNumbers(order), order.state(), lines, total, corrections);
-    if (shard.behaviourVersion < 12 || order.discount() == 0) {
+    if (shard.featureVersion < 12 || order.discount() == 0) {
       return newOrder;
     }
     long oldDiscount = returnedLines.stream().mapToLong(this::discountOf).sum();

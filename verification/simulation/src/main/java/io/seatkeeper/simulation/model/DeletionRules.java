@@ -20,7 +20,7 @@ import java.util.Objects;
 /** Model rules for deleting and restoring events. */
 final class DeletionRules {
   private static final long DAY_MILLIS = 24L * 60 * 60 * 1000;
-  private static final int KEEPING_BEHAVIOUR = 11;
+  private static final int KEEPING_FEATURE_VERSION = 11;
 
   private final NaiveShard shard;
 
@@ -30,7 +30,7 @@ final class DeletionRules {
 
   Outcome delete(DeleteEvent command) {
     if (command.over()) {
-      shard.checkBehaviour(5);
+      shard.checkFeatureVersion(5);
     }
     NaiveEvent event = event(command.event());
     if (event.deleted()) {
@@ -39,12 +39,12 @@ final class DeletionRules {
     List<OrderView> orders = shard.orders(event.number);
     checkSettled(event);
     ModelRejection.throwIf(
-        shard.behaviourVersion >= 5
+        shard.featureVersion >= 5
             && !command.over()
             && orders.stream().anyMatch(order -> order.state() == OrderState.CAPTURED),
         Rejection.ORDERS_PAID,
         event.key);
-    if (shard.behaviourVersion < KEEPING_BEHAVIOUR) {
+    if (shard.featureVersion < KEEPING_FEATURE_VERSION) {
       shard.beginChange();
       purge(event, EventFact.DELETED);
       return new Outcome.EventDeleted(event.number);
@@ -71,7 +71,7 @@ final class DeletionRules {
   }
 
   Outcome restore(BringEventBack command) {
-    shard.checkBehaviour(KEEPING_BEHAVIOUR);
+    shard.checkFeatureVersion(KEEPING_FEATURE_VERSION);
     NaiveEvent event = event(command.event());
     if (event.deleted()) {
       ModelRejection.throwIf(
@@ -85,7 +85,7 @@ final class DeletionRules {
   }
 
   Outcome purge(ForgetEvent command) {
-    shard.checkBehaviour(KEEPING_BEHAVIOUR);
+    shard.checkFeatureVersion(KEEPING_FEATURE_VERSION);
     NaiveEvent event = event(command.event());
     ModelRejection.throwIf(!event.deleted(), Rejection.EVENT_NOT_DELETED, event.key);
     checkSettled(event);

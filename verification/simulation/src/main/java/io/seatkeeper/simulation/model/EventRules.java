@@ -39,7 +39,7 @@ final class EventRules {
     checkName(command.name());
     checkSettings(command.settings());
     if (command.draft()) {
-      shard.checkBehaviour(3);
+      shard.checkFeatureVersion(3);
     }
     ModelRejection.throwIf(command.chartVersion() < 0, Rejection.MALFORMED_COMMAND, "chartVersion");
     ModelRejection.throwIf(

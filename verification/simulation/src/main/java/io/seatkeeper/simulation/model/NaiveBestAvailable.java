@@ -69,7 +69,7 @@ final class NaiveBestAvailable {
     }
   }
 
-  /** The chosen places in the order of their indexes, or a refusal. */
+  /** The chosen places in the order of their indexes, or a rejection. */
   List<Pick> choose() {
     List<NaiveObject> seats = searchByCategory(this::findAdjacentSeats);
     if (seats == null && command.scattered()) {

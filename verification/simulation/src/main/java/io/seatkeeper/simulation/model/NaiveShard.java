@@ -22,7 +22,7 @@ import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetPrices;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.StopSale;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Command.UpdateEvent;
 import io.seatkeeper.core.command.Command.UpdateObjects;
@@ -78,7 +78,7 @@ public final class NaiveShard extends NaiveView {
       new TicketRules(this, releaseRules, offerRules, orderRules.correctionRules);
   private final WaitingRoomRules waitingRoomRules = new WaitingRoomRules(this, saleRules);
   private final ShardPlacementRules placementRules =
-      new ShardPlacementRules(this::beginChange, this::checkBehaviour);
+      new ShardPlacementRules(this::beginChange, this::checkFeatureVersion);
   final ArchiveRules archiveRules = new ArchiveRules(this);
   ArchiveOracle oracle = ArchiveOracle.PLACEHOLDERS;
   int firstEvent = 1;
@@ -108,7 +108,7 @@ public final class NaiveShard extends NaiveView {
   public ApplyResult apply(long atIndex, long logMillis, long atWallMillis, Request request) {
     index = Math.max(index, atIndex);
     now = Math.max(now, logMillis);
-    wallMillis = behaviourVersion >= 3 ? Math.max(wallMillis, atWallMillis) : atWallMillis;
+    wallMillis = featureVersion >= 3 ? Math.max(wallMillis, atWallMillis) : atWallMillis;
     position++;
     changes = new ArrayList<>();
     followUps = new ArrayList<>();
@@ -129,7 +129,7 @@ public final class NaiveShard extends NaiveView {
       return sameBody
           ? new ApplyResult(cachedResponse.outcome(), true, changes, followUps)
           : new ApplyResult(
-              new Outcome.Refused(Rejection.REQUEST_KEY_REUSED, ""), false, changes, followUps);
+              new Outcome.Rejected(Rejection.REQUEST_KEY_REUSED, ""), false, changes, followUps);
     }
 
     keyed = key != null;
@@ -143,7 +143,7 @@ public final class NaiveShard extends NaiveView {
     }
     if (key != null && changing) {
       boolean light =
-          behaviourVersion >= CacheEvictionRules.BEHAVIOUR
+          featureVersion >= CacheEvictionRules.FEATURE_VERSION
               && CacheEvictionRules.isEvictable(request.command());
       CacheEvictionRules.evictIfFull(requestLog, CachedResponse::evictable, requestCapacity);
       requestLog.add(new CachedResponse(key, outcome, now, light));
@@ -195,7 +195,7 @@ public final class NaiveShard extends NaiveView {
       case RoomCommand room -> waitingRoomRules.apply(room);
       case Tick tick -> new Outcome.Ticked();
       case Checkpoint checkpoint -> new Outcome.CheckpointPassed(checkpoint.position());
-      case SwitchBehaviour versionSwitch -> switchBehaviour(versionSwitch);
+      case SwitchFeatureVersion versionSwitch -> switchFeatureVersion(versionSwitch);
       case ConfigureShard configure -> configure(configure);
       case NumberEvents numbers -> numberEvents(numbers);
       case PlacementCommand placement -> placementRules.apply(placement);
@@ -215,14 +215,14 @@ public final class NaiveShard extends NaiveView {
   }
 
   /** The version never decreases; one that the model does not know ends the run. */
-  private Outcome switchBehaviour(SwitchBehaviour command) {
+  private Outcome switchFeatureVersion(SwitchFeatureVersion command) {
     ModelRejection.throwIf(
-        command.version() < behaviourVersion, Rejection.MALFORMED_COMMAND, "version");
-    if (command.version() != behaviourVersion) {
+        command.version() < featureVersion, Rejection.MALFORMED_COMMAND, "version");
+    if (command.version() != featureVersion) {
       beginChange();
     }
-    behaviourVersion = command.version();
-    return new Outcome.BehaviourSwitched(command.version());
+    featureVersion = command.version();
+    return new Outcome.FeatureVersionSwitched(command.version());
   }
 
   private Outcome numberEvents(NumberEvents command) {
@@ -234,7 +234,7 @@ public final class NaiveShard extends NaiveView {
         "event numbers");
     if (first != firstEvent || last != lastEvent) {
       boolean dropsUnused =
-          behaviourVersion >= 23
+          featureVersion >= 23
               && first == firstEvent
               && last < lastEvent
               && last - first + 1 >= eventsEver;
@@ -277,9 +277,9 @@ public final class NaiveShard extends NaiveView {
     }
   }
 
-  /** Commands that came with a behaviour version are refused before it. */
-  void checkBehaviour(int minVersion) {
-    ModelRejection.throwIf(behaviourVersion < minVersion, Rejection.BEHAVIOUR_TOO_OLD, minVersion);
+  /** Commands that came with a feature version are rejected before it. */
+  void checkFeatureVersion(int minVersion) {
+    ModelRejection.throwIf(featureVersion < minVersion, Rejection.BEHAVIOUR_TOO_OLD, minVersion);
   }
 
   /** The event that a command is about, deleted or not. */

@@ -42,7 +42,7 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
   long position;
   long now;
   long wallMillis;
-  int behaviourVersion = 1;
+  int featureVersion = 1;
   int requestCapacity = 2_000_000;
   long requestWindowMillis = 24L * 60 * 60 * 1000;
 
@@ -99,8 +99,8 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
   }
 
   @Override
-  public int behaviourVersion() {
-    return behaviourVersion;
+  public int featureVersion() {
+    return featureVersion;
   }
 
   /** The model keeps no hash: always 0. */

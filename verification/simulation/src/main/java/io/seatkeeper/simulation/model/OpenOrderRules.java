@@ -44,7 +44,7 @@ final class OpenOrderRules {
     this.tierRules = new TierRules(shard);
   }
 
-  /** The first behaviour version that has all of an opening. */
+  /** The first feature version that has all of an opening. */
   static int requiredVersion(OpenOrder openOrder) {
     if (!openOrder.note().source().isEmpty()) {
       return 29;
@@ -173,7 +173,7 @@ final class OpenOrderRules {
   }
 
   private void checkShape(OpenOrder command) {
-    shard.checkBehaviour(requiredVersion(command));
+    shard.checkFeatureVersion(requiredVersion(command));
     int length = command.order().length();
     ModelRejection.throwIf(length == 0 || length > 64, Rejection.MALFORMED_COMMAND, "order");
     ModelRejection.throwIf(command.token() == 0, Rejection.MALFORMED_COMMAND, "token");
@@ -206,7 +206,7 @@ final class OpenOrderRules {
       List<OrderLine> left = new ArrayList<>(order.lines());
       for (OrderItem item : items) {
         boolean split =
-            item.ticketType().isEmpty() && shard.behaviourVersion >= TierRules.BEHAVIOUR;
+            item.ticketType().isEmpty() && shard.featureVersion >= TierRules.FEATURE_VERSION;
         int tickets = 0;
         while (!left.isEmpty() && (tickets == 0 || (split && tickets < item.quantity()))) {
           OrderLine line = left.removeFirst();
@@ -289,7 +289,7 @@ final class OpenOrderRules {
           object.heldBy(command.token()) < sum,
           Rejection.NOT_HELD_BY_TOKEN,
           object.definition.label());
-      if (shard.behaviourVersion >= 5) {
+      if (shard.featureVersion >= 5) {
         SelectionRules.checkNotWithdrawn(object);
       }
     }
@@ -336,7 +336,7 @@ final class OpenOrderRules {
   }
 
   private boolean hasFees(long price) {
-    return price > 0 || shard.behaviourVersion < 5;
+    return price > 0 || shard.featureVersion < 5;
   }
 
   private OrderView buildOrder(

@@ -208,7 +208,7 @@ final class OrderAnnotationRules {
     ModelRejection.throwIf(!reserved, Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
     long until = command.untilWallMillis();
     long extendedUntil = order.annotations().extendedUntilWallMillis();
-    boolean mayShorten = shard.behaviourVersion >= 32;
+    boolean mayShorten = shard.featureVersion >= 32;
     List<Long> deadlines =
         mayShorten && extendedUntil != 0
             ? List.of(extendedUntil)
@@ -232,7 +232,7 @@ final class OrderAnnotationRules {
 
   /** A paid order with the next number of its first event. */
   OrderView withReceiptNumber(OrderView order) {
-    if (shard.behaviourVersion < 10) {
+    if (shard.featureVersion < 10) {
       return order;
     }
     int receipts = 0;

@@ -71,7 +71,7 @@ final class OrderRules {
           case RecordRefund refund -> refund.payment().isEmpty() && refund.amount() == 0 ? 3 : 5;
           default -> 3;
         };
-    shard.checkBehaviour(minVersion);
+    shard.checkFeatureVersion(minVersion);
     return switch (command) {
       case OpenOrder openOrder -> openRules.open(openOrder);
       case OrderCommand.StartPurchase start -> shard.holdRules.startPurchase(start, openRules);
@@ -284,7 +284,7 @@ final class OrderRules {
             || command.taken() == BalanceRules.chargedAmount(order)
             || BalanceRules.takesAnyAmount(order);
     boolean known = order.wasCaptured() || BalanceRules.isSecondPayment(order, command.payment());
-    return shard.behaviourVersion >= 12 && command.evenSecond() && full && !known;
+    return shard.featureVersion >= 12 && command.evenSecond() && full && !known;
   }
 
   private void recordSecondPayment(RecordPayment command, OrderView order) {

@@ -41,12 +41,12 @@ final class OrphanSeatRules {
             .collect(Collectors.toSet());
     OrphanSeatRules rules = new OrphanSeatRules(event, access);
     for (int seat = 0; seat < event.venue.spotCount(); seat++) {
-      boolean refused =
+      boolean rejected =
           rules.isOrphan(seat, chosenSpots)
               && (rules.canShiftToFill(seat, -1, chosenSpots)
                   || rules.canShiftToFill(seat, 1, chosenSpots));
       ModelRejection.throwIf(
-          refused, Rejection.SEAT_LEFT_ALONE, event.venue.objectAtSpot(seat).label());
+          rejected, Rejection.SEAT_LEFT_ALONE, event.venue.objectAtSpot(seat).label());
     }
   }
 

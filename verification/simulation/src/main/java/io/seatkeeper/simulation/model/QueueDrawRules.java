@@ -45,7 +45,7 @@ final class QueueDrawRules {
       close(event, room);
     }
     boolean postponed =
-        shard.behaviourVersion >= 14
+        shard.featureVersion >= 14
             && event.sale.state() == SaleState.SCHEDULED
             && shard.wallMillis < SaleRules.openingWallMillis(event) - room.plan.drawBeforeMillis();
     if (postponed && room.latestDraw().closed()) {
@@ -100,7 +100,7 @@ final class QueueDrawRules {
             room.batchCount(),
             room.joinedCount() - room.joinedBefore(openDraw.firstBatch()),
             Bytes.copyOf(line),
-            shard.behaviourVersion < 14 ? 0 : shard.wallMillis,
+            shard.featureVersion < 14 ? 0 : shard.wallMillis,
             room.plan.beacon()));
     shard.recordChange(event.eventChanged(EventFact.DRAW_CLOSED));
   }

@@ -48,7 +48,7 @@ final class RestoreRules {
   }
 
   Outcome startSeries(int series) {
-    shard.checkBehaviour(17);
+    shard.checkFeatureVersion(17);
     ModelRejection.throwIf(series < 1, Rejection.MALFORMED_COMMAND, "series");
     if (series != shard.receiptSeries) {
       shard.beginChange();
@@ -58,7 +58,7 @@ final class RestoreRules {
   }
 
   Outcome restore(RestoreBookings command) {
-    shard.checkBehaviour(command.allocations().isEmpty() ? 17 : 30);
+    shard.checkFeatureVersion(command.allocations().isEmpty() ? 17 : 30);
     NaiveEvent home = event(command.event());
     command.orders().forEach(order -> planRestore(home, order));
     command.bookings().forEach(booking -> planRestore(home, booking));
@@ -97,7 +97,7 @@ final class RestoreRules {
     ModelRejection.throwIf(
         order.state() == OrderState.OPEN
             || (List.of(OrderState.FAILED, OrderState.EXPIRED).contains(order.state())
-                && (shard.behaviourVersion < 29 || order.annotations().attempt().isNone()))
+                && (shard.featureVersion < 29 || order.annotations().attempt().isNone()))
             || !order.group().equals(home.group())
             || !order.workspace().equals(home.workspace())
             || buyers.put(order.reference(), order.buyer()) != null,

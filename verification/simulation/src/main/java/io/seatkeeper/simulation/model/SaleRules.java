@@ -91,7 +91,7 @@ final class SaleRules {
   Outcome setPrices(SetPrices command) {
     boolean tiered =
         command.prices().ticketTypes().stream().anyMatch(type -> !type.tier().equals(Tier.NONE));
-    shard.checkBehaviour(tiered ? TierRules.BEHAVIOUR : 3);
+    shard.checkFeatureVersion(tiered ? TierRules.FEATURE_VERSION : 3);
     NaiveEvent event = selectionRules.event(command.event());
     Prices prices = command.prices();
     if (!prices.equals(Prices.FREE)) {
@@ -156,7 +156,7 @@ final class SaleRules {
   }
 
   Outcome schedule(ScheduleSale command) {
-    shard.checkBehaviour(3);
+    shard.checkFeatureVersion(3);
     NaiveEvent event = selectionRules.event(command.event());
     SaleSchedule schedule = command.schedule();
     checkSchedule(schedule);
@@ -202,7 +202,7 @@ final class SaleRules {
   }
 
   Outcome setState(SetSaleState command) {
-    shard.checkBehaviour(3);
+    shard.checkFeatureVersion(3);
     NaiveEvent event = selectionRules.event(command.event());
     SaleState next = command.state();
     SaleState now = event.sale.state();
@@ -239,7 +239,7 @@ final class SaleRules {
   }
 
   Outcome stop(StopSale command) {
-    shard.checkBehaviour(5);
+    shard.checkFeatureVersion(5);
     NaiveEvent event = selectionRules.event(command.event());
     EventSale sale = event.sale;
     List<SaleState> buying = List.of(SaleState.ON_SALE, SaleState.SCHEDULED);
@@ -252,7 +252,7 @@ final class SaleRules {
   }
 
   Outcome setEnded(SetSaleEnded command) {
-    shard.checkBehaviour(32);
+    shard.checkFeatureVersion(32);
     NaiveEvent event = selectionRules.event(command.event());
     EventSale sale = event.sale;
     SaleState openState = command.ended() ? sale.state() : sale.reopensAs();

@@ -100,7 +100,7 @@ final class StatusRules {
   }
 
   Outcome change(ChangePlaces command) {
-    ModelRejection.throwIf(shard.behaviourVersion < 13, Rejection.BEHAVIOUR_TOO_OLD, 13);
+    ModelRejection.throwIf(shard.featureVersion < 13, Rejection.BEHAVIOUR_TOO_OLD, 13);
     ModelRejection.throwIf(command.steps().isEmpty(), Rejection.NOTHING_SELECTED, "");
     ModelRejection.throwIf(command.steps().size() > 1000, Rejection.TOO_MANY_OBJECTS, 1000);
     String group = selectionRules.event(command.steps().getFirst().event()).group();

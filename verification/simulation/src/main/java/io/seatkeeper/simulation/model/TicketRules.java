@@ -179,7 +179,7 @@ final class TicketRules {
     List<Long> holders =
         new ArrayList<>(event.waitingList.offers().stream().map(WaitingListEntry::token).toList());
     holders.add(event.waitingList.header.holdToken());
-    if (shard.behaviourVersion >= 24) {
+    if (shard.featureVersion >= 24) {
       // Among baskets, the lowest token loses the place.
       holders.addFirst(object.token);
       event.areaShares(object.index).stream()
@@ -219,7 +219,7 @@ final class TicketRules {
 
   /** An order whose lines are about to change. */
   OrderView withTicketNumbers(OrderView order) {
-    return shard.behaviourVersion < 24
+    return shard.featureVersion < 24
         ? order
         : withHistory(
             order,
@@ -243,7 +243,7 @@ final class TicketRules {
 
   void checkLeavesReturns(NaiveObject object, int takenCount) {
     ModelRejection.throwIf(
-        shard.behaviourVersion >= 24
+        shard.featureVersion >= 24
             && takenCount > 0
             && offers(object, false).size()
                 > Math.max(0, WaitingListOfferRules.freeCapacity(object) - takenCount),
@@ -256,7 +256,7 @@ final class TicketRules {
     return event.returnOffers().stream()
         .filter(
             offer ->
-                shard.behaviourVersion >= 24
+                shard.featureVersion >= 24
                     && Objects.requireNonNull(order(event, offer.order())).buyer().equals(buyer))
         .map(offer -> event.objects.get(offer.ticket().object()))
         .mapToInt(object -> object.isArea() ? 1 : object.definition.capacity())
@@ -266,7 +266,7 @@ final class TicketRules {
   /** The places of an object in the open order that claims an offer. */
   private int quantityInOpenOrder(NaiveObject object, Offer offer) {
     OrderView buyer = order(object.event, offer.ticket().buyerOrder());
-    return shard.behaviourVersion >= 24 && buyer != null && buyer.state() == OrderState.OPEN
+    return shard.featureVersion >= 24 && buyer != null && buyer.state() == OrderState.OPEN
         ? buyer.quantityOf(object.event.number, object.index)
         : 0;
   }
@@ -354,7 +354,7 @@ final class TicketRules {
     OrderView after = correctionRules.withoutTicket(resale, seller);
     TicketHistory history =
         after.annotations().tickets().withoutChange(offer.ticket()).withChange(resale);
-    if (shard.behaviourVersion >= 24
+    if (shard.featureVersion >= 24
         && seller.lines().stream().mapToInt(OrderLine::quantity).sum() == 1) {
       history =
           history.withChange(

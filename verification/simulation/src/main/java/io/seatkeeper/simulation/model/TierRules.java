@@ -17,7 +17,7 @@ import java.util.List;
 
 /** Model rules for price tiers. Every count is taken anew from all orders. */
 final class TierRules {
-  static final int BEHAVIOUR = 20;
+  static final int FEATURE_VERSION = 20;
 
   private static final String COMPLIMENTARY = "-";
 
@@ -30,7 +30,7 @@ final class TierRules {
   }
 
   private int ticketsOrdered(int event, String type) {
-    return ticketsOrdered(event, type, shard.behaviourVersion >= 24);
+    return ticketsOrdered(event, type, shard.featureVersion >= 24);
   }
 
   int ticketsOrdered(int event, String type, boolean withOffered) {
@@ -89,9 +89,7 @@ final class TierRules {
       OrderView order, List<OrderLine> returnedLines, List<NewPlace> newPlaces) {
     List<OrderLine> result = new ArrayList<>(returnedLines);
     for (ReturnIndex.Offer offer :
-        shard.behaviourVersion < 24
-            ? List.<ReturnIndex.Offer>of()
-            : shard.returnsClaimedBy(order)) {
+        shard.featureVersion < 24 ? List.<ReturnIndex.Offer>of() : shard.returnsClaimedBy(order)) {
       returnedLines.stream()
           .filter(offer.ticket()::matchesLine)
           .filter(
@@ -110,7 +108,7 @@ final class TierRules {
   /** The name that a new line keeps of its type. */
   String typeName(int event, String key) {
     for (TicketType type : types(event)) {
-      if (type.key().equals(key) && shard.behaviourVersion >= BEHAVIOUR) {
+      if (type.key().equals(key) && shard.featureVersion >= FEATURE_VERSION) {
         return type.name();
       }
     }
@@ -190,7 +188,7 @@ final class TierRules {
   NewPlace withCurrentTier(
       NewPlace place, OrderView order, List<OrderLine> returnedLines, List<OrderLine> takenLines) {
     OrderItem item = place.item();
-    if (shard.behaviourVersion < 24
+    if (shard.featureVersion < 24
         || order.code().equals(COMPLIMENTARY)
         || !item.ticketType().isEmpty()
         || types(item.event()).isEmpty()) {

@@ -28,7 +28,7 @@ final class TokenRules {
   }
 
   Outcome extend(ExtendToken command) {
-    shard.checkBehaviour(3);
+    shard.checkFeatureVersion(3);
     ModelRejection.throwIf(command.token() == 0, Rejection.MALFORMED_COMMAND, "token");
     NaiveToken token = shard.knownToken(command.token());
     if (token == null || token.ended) {
@@ -54,7 +54,7 @@ final class TokenRules {
   }
 
   Outcome setDeadline(TokenLease lease) {
-    shard.checkBehaviour(21);
+    shard.checkFeatureVersion(21);
     ModelRejection.throwIf(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
     NaiveToken token = shard.knownToken(lease.token());
     long deadline = lease.deadlineLogMillis();

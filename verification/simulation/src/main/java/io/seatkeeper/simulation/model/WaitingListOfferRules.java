@@ -43,7 +43,7 @@ final class WaitingListOfferRules {
 
   /** Whether the places of an order that ends stay with an offer. */
   static boolean keepsPlaces(NaiveEvent event, OrderView order) {
-    return event.shard.behaviourVersion >= 24
+    return event.shard.featureVersion >= 24
         && order.state() == OrderState.OPEN
         && event.waitingList.offerOf(order.token()) != null;
   }
@@ -60,12 +60,12 @@ final class WaitingListOfferRules {
         }
       } else if (change instanceof Change.OrderChanged order) {
         reallocate |=
-            shard.behaviourVersion >= 24
+            shard.featureVersion >= 24
                 && (order.state().isBooked()
                     ? event.prices.hasTiers()
                     : order.state() != OrderState.OPEN);
       } else if (change instanceof EventChanged fact) {
-        reallocate |= shard.behaviourVersion >= 24 && fact.fact() == EventFact.PRICED;
+        reallocate |= shard.featureVersion >= 24 && fact.fact() == EventFact.PRICED;
         reallocate |= fact.fact().name().matches("WAITING_LIST_.*|SALE_.*|DELETED|BROUGHT_BACK");
         if (fact.fact() == EventFact.CHART_CHANGED) {
           event.objects.forEach(object -> returnedObjects.add(object.index));

@@ -37,7 +37,7 @@ final class WaitingListRules {
   }
 
   Outcome apply(WaitingListCommand command) {
-    shard.checkBehaviour(
+    shard.checkFeatureVersion(
         command instanceof SuspendOffer || command instanceof HideTicketTypes ? 24 : 22);
     NaiveEvent event = shard.requireUndeletedEvent(command.event());
     NaiveWaitingList list = event.waitingList;

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Model rules for queueing for an event and for admission. */
 final class WaitingRoomRules {
   private static final long MONTH_MILLIS = 30L * 24 * 60 * 60 * 1000;
-  private static final int FAIR_QUEUE_BEHAVIOUR = 14;
+  private static final int FAIR_QUEUE_FEATURE_VERSION = 14;
   private static final int HASH = 32;
   private static final int MILESTONES = 64 * HASH;
 
@@ -52,12 +52,12 @@ final class WaitingRoomRules {
   }
 
   Outcome apply(RoomCommand command) {
-    shard.checkBehaviour(7);
+    shard.checkFeatureVersion(7);
     if (command instanceof AddTime
         || command instanceof CallMore
         || (command instanceof SetRoom set && !set.plan().beacon().isEmpty())
         || (command instanceof RecordSeed seed && seed.beaconValue().length() > 0)) {
-      shard.checkBehaviour(FAIR_QUEUE_BEHAVIOUR);
+      shard.checkFeatureVersion(FAIR_QUEUE_FEATURE_VERSION);
     }
     NaiveEvent event = selectionRules.event(command.event());
     Outcome outcome = apply(command, event);
@@ -223,7 +223,8 @@ final class WaitingRoomRules {
   }
 
   private void registerToken(TokenLease lease) {
-    if (shard.behaviourVersion >= FAIR_QUEUE_BEHAVIOUR && shard.knownToken(lease.token()) == null) {
+    if (shard.featureVersion >= FAIR_QUEUE_FEATURE_VERSION
+        && shard.knownToken(lease.token()) == null) {
       shard.tokens.add(
           new NaiveToken(
               lease.token(), lease.workspace(), lease.buyer(), lease.deadlineLogMillis()));
@@ -244,7 +245,7 @@ final class WaitingRoomRules {
     int again = command.proof().batch();
     String buyer = command.lease().buyer();
     boolean once =
-        shard.behaviourVersion >= FAIR_QUEUE_BEHAVIOUR
+        shard.featureVersion >= FAIR_QUEUE_FEATURE_VERSION
             && !buyer.isEmpty()
             && !buyer.startsWith("token:");
     ModelRejection.throwIf(

@@ -5,7 +5,7 @@ import io.seatkeeper.core.codec.Snapshot;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.ApplyResult;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ArchiveContent;
 import io.seatkeeper.core.state.InvariantBrokenException;
@@ -26,7 +26,7 @@ public record EngineUnderTest(SeatEngine engine, ArchiveFiles files) implements 
 
   @Override
   public ApplyResult apply(long index, long logMillis, long wallMillis, Request request) {
-    Refused rejection = engine.precheckTaken(logMillis, request);
+    Rejected rejection = engine.precheckTaken(logMillis, request);
     ApplyResult result = engine.apply(index, logMillis, wallMillis, request);
     if (rejection != null && !result.outcome().equals(rejection)) {
       throw new InvariantBrokenException(

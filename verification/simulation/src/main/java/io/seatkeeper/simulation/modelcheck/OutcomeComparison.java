@@ -2,7 +2,7 @@ package io.seatkeeper.simulation.modelcheck;
 
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import java.util.List;
 
@@ -32,9 +32,9 @@ public final class OutcomeComparison {
 
   /** The detail of a malformed command's rejection is left to the engine. */
   private static boolean areEquivalent(Outcome expected, Outcome actual) {
-    if (expected instanceof Refused(Rejection rejection, String _)
+    if (expected instanceof Rejected(Rejection rejection, String _)
         && rejection == Rejection.MALFORMED_COMMAND) {
-      return actual instanceof Refused outcome
+      return actual instanceof Rejected outcome
           && outcome.rejection() == Rejection.MALFORMED_COMMAND;
     }
     return expected.equals(actual);

@@ -23,7 +23,7 @@ public final class ShardPlacementRules {
   private static final String SHARD = "[a-z0-9][a-z0-9-]{0,31}";
 
   private final Runnable beginChange;
-  private final IntConsumer checkBehaviour;
+  private final IntConsumer checkFeatureVersion;
   private final SortedMap<String, Placement> placements = new TreeMap<>();
 
   /** One group: where it is, where it goes, and which epochs it was given so far. */
@@ -43,8 +43,8 @@ public final class ShardPlacementRules {
   }
 
   /** {@code beginChange} runs before each change, and may still reject the command. */
-  public ShardPlacementRules(Runnable beginChange, IntConsumer checkBehaviour) {
-    this.checkBehaviour = checkBehaviour;
+  public ShardPlacementRules(Runnable beginChange, IntConsumer checkFeatureVersion) {
+    this.checkFeatureVersion = checkFeatureVersion;
     this.beginChange = beginChange;
   }
 
@@ -70,7 +70,7 @@ public final class ShardPlacementRules {
   }
 
   private Outcome update(UpdatePlacement command) {
-    checkBehaviour.accept(26);
+    checkFeatureVersion.accept(26);
     ModelRejection.throwIf(command.epoch() < 1, Rejection.MALFORMED_COMMAND, "epoch");
     checkNames(command.group(), command.shard());
     Placement placement = placements.get(command.group());

@@ -40,7 +40,7 @@ public record ClaimRules(
   public record PricedOrder(List<OrderLine> listed, List<OrderLine> returned, List<Offer> claims) {}
 
   public PricedOrder price(List<OrderItem> items) {
-    if (view.behaviourVersion() < 24) {
+    if (view.featureVersion() < 24) {
       return new PricedOrder(listPrices.apply(items), List.of(), List.of());
     }
     List<Offer> neededOffers = claims(items, false);

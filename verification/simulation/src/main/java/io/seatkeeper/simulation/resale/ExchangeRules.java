@@ -25,7 +25,7 @@ public record ExchangeRules(
     ShardView view, String currency, BiFunction<NewPlace, List<OrderLine>, OrderLine> pricer) {
   public List<OrderLine> priceNewPlaces(List<NewPlace> places, List<OrderLine> returnedLines) {
     List<OrderLine> movingLines = new ArrayList<>();
-    if (view.behaviourVersion() >= 24) {
+    if (view.featureVersion() >= 24) {
       returnedLines.forEach(line -> movingLines.addAll(Collections.nCopies(line.quantity(), line)));
     }
     Map<NewPlace, List<OrderLine>> stayingLines = new HashMap<>();

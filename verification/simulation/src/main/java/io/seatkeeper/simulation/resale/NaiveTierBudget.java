@@ -34,7 +34,7 @@ public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
 
   /** Rejects more tickets of a type if offers would then lack theirs. */
   public void checkOffers(String type, ToIntFunction<String> additions) {
-    if (view.behaviourVersion() < 24
+    if (view.featureVersion() < 24
         || !event.prices().hasTiers()
         || additions.applyAsInt(type) <= 0) {
       return;
@@ -80,7 +80,7 @@ public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
 
   private long balance(int category) {
     List<TicketType> types = typesOnSale(category);
-    if (view.behaviourVersion() < 24
+    if (view.featureVersion() < 24
         || !event.prices().hasTiers()
         || types.stream().anyMatch(type -> type.tier().quantity() == 0)) {
       return Long.MAX_VALUE;

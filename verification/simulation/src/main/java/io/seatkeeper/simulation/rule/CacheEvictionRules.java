@@ -15,8 +15,8 @@ import java.util.function.Predicate;
  * oldest first.
  */
 public final class CacheEvictionRules {
-  /** The first behaviour version that evicts responses early. */
-  public static final int BEHAVIOUR = 6;
+  /** The first feature version that evicts responses early. */
+  public static final int FEATURE_VERSION = 6;
 
   /** The maximum number of responses that one new response evicts. */
   public static final int MAX_EVICTIONS = 16;

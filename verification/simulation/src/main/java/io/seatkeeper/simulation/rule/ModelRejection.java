@@ -1,6 +1,6 @@
 package io.seatkeeper.simulation.rule;
 
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 
 /**
@@ -9,9 +9,9 @@ import io.seatkeeper.core.outcome.Rejection;
  */
 public final class ModelRejection extends RuntimeException {
   private static final long serialVersionUID = 1L;
-  private final transient Refused outcome;
+  private final transient Rejected outcome;
 
-  private ModelRejection(Refused outcome) {
+  private ModelRejection(Rejected outcome) {
     super(null, null, false, false);
     this.outcome = outcome;
   }
@@ -23,7 +23,7 @@ public final class ModelRejection extends RuntimeException {
   }
 
   public static ModelRejection of(Rejection rejection, Object subject) {
-    return new ModelRejection(new Refused(rejection, String.valueOf(subject)));
+    return new ModelRejection(new Rejected(rejection, String.valueOf(subject)));
   }
 
   /** Built on demand: the model catches nearly every rejection. */
@@ -32,7 +32,7 @@ public final class ModelRejection extends RuntimeException {
     return outcome.explanation();
   }
 
-  public Refused outcome() {
+  public Rejected outcome() {
     return outcome;
   }
 }

@@ -9,12 +9,12 @@ import io.seatkeeper.core.command.ArchiveCommand.ArchiveGroup;
 import io.seatkeeper.core.command.ArchiveCommand.UnarchiveChunk;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.command.Command.ReleaseObjects;
 import io.seatkeeper.core.command.Command.RemoveChartVersion;
-import io.seatkeeper.core.command.Command.RemovePaper;
-import io.seatkeeper.core.command.Command.RenamePaper;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.RemoveDocument;
+import io.seatkeeper.core.command.Command.RenameDocument;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.OrderCommand.FailOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
@@ -146,15 +146,15 @@ final class ArchiveCommandGenerator {
 
   private Command storeDocument(String workspace, String name) {
     Bytes bytes = Bytes.copyOf(new byte[random.between(1, 40)]);
-    return new StorePaper(workspace, name, PaperCommand.ANY_REVISION, bytes);
+    return new StoreDocument(workspace, name, DocumentCommand.ANY_REVISION, bytes);
   }
 
   private Command changeDocument(String workspace, String name, String other) {
     return random.oneOf(
         storeDocument(workspace, name),
-        new RemovePaper(workspace, name, PaperCommand.ANY_REVISION),
-        new RenamePaper(workspace, name, PaperCommand.ANY_REVISION, other),
-        new RenamePaper(workspace, other, PaperCommand.ANY_REVISION, name));
+        new RemoveDocument(workspace, name, DocumentCommand.ANY_REVISION),
+        new RenameDocument(workspace, name, DocumentCommand.ANY_REVISION, other),
+        new RenameDocument(workspace, other, DocumentCommand.ANY_REVISION, name));
   }
 
   /** A file in one to three chunks; sometimes one is missing, repeated, misplaced or damaged. */

@@ -15,13 +15,13 @@ import io.seatkeeper.core.command.Command.ChangeChart;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.DeleteEvent;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.command.Command.ForgetEvent;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.RemoveDocument;
 import io.seatkeeper.core.command.Command.RevokeKey;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Command.UpdateEvent;
 import io.seatkeeper.core.command.Command.UpdateObjects;
 import io.seatkeeper.core.command.EventSettings;
@@ -159,19 +159,20 @@ final class EventCommandGenerator {
   /** Stores a document, and sometimes renames or removes it. */
   private List<Command> documentCommands(String workspace) {
     String name = random.chance(95) ? random.oneOf("drawing/hall", "show/gig") : "Not possible";
-    long revision = random.chance(80) ? PaperCommand.ANY_REVISION : random.oneOf(0L, 7L);
+    long revision = random.chance(80) ? DocumentCommand.ANY_REVISION : random.oneOf(0L, 7L);
     Bytes bytes = Bytes.copyOf(new byte[random.between(0, 40)]);
-    StorePaper store = new StorePaper(workspace, name, revision, bytes);
+    StoreDocument store = new StoreDocument(workspace, name, revision, bytes);
     if (random.chance(10)) {
-      return List.of(new Command.CopyPaper(workspace, name, revision, bytes, random.between(0, 9)));
+      return List.of(
+          new Command.CopyDocument(workspace, name, revision, bytes, random.between(0, 9)));
     }
     if (random.chance(25)) {
       String newName = random.oneOf("drawing/hall", "deleted/7.show", "Not possible");
-      return List.of(store, new Command.RenamePaper(workspace, name, revision, newName));
+      return List.of(store, new Command.RenameDocument(workspace, name, revision, newName));
     }
     return random.chance(50)
         ? List.of(store)
-        : List.of(store, new RemovePaper(workspace, name, -1));
+        : List.of(store, new RemoveDocument(workspace, name, -1));
   }
 
   private Command addOrRevokeKey(String workspace) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The state visible to command generators, so that their commands have a chance of succeeding. */
 public interface GeneratorContext {
-  int behaviourVersion();
+  int featureVersion();
 
   /** All events that are not deleted, by number. */
   List<? extends EventView> events();
@@ -35,8 +35,8 @@ public interface GeneratorContext {
   static GeneratorContext of(NaiveShard shard) {
     return new GeneratorContext() {
       @Override
-      public int behaviourVersion() {
-        return shard.behaviourVersion();
+      public int featureVersion() {
+        return shard.featureVersion();
       }
 
       @Override

@@ -71,7 +71,7 @@ final class OrderCommandGenerator {
     }
     List<OrderView> orders = context.orders(event.event());
     if (kind <= 40 || orders.isEmpty()) {
-      boolean purchases = VersionedFeature.PURCHASES.isEnabledAt(context.behaviourVersion());
+      boolean purchases = VersionedFeature.PURCHASES.isEnabledAt(context.featureVersion());
       return purchases && random.chance(40) ? startPurchase(event) : open(event, null);
     }
     List<OrderView> expiredOrders =
@@ -178,7 +178,7 @@ final class OrderCommandGenerator {
 
   /** Of the newest order; most are of one basket, so that tokens have several open. */
   private ShopNote shopNote() {
-    if (!VersionedFeature.SHOP_NOTES.isEnabledAt(context.behaviourVersion()) && orders % 23 != 0) {
+    if (!VersionedFeature.SHOP_NOTES.isEnabledAt(context.featureVersion()) && orders % 23 != 0) {
       return ShopNote.NONE;
     }
     return switch (orders % 9) {
@@ -194,9 +194,7 @@ final class OrderCommandGenerator {
     if (orders % 5 == 0) {
       return "x".repeat(2048 + orders % 2);
     }
-    return VersionedFeature.ORDER_SOURCES.isEnabledAt(context.behaviourVersion())
-        ? "ref=poster"
-        : "";
+    return VersionedFeature.ORDER_SOURCES.isEnabledAt(context.featureVersion()) ? "ref=poster" : "";
   }
 
   private List<OrderItem> items(EventView event, long token) {
@@ -246,8 +244,7 @@ final class OrderCommandGenerator {
                 : order.state() == OrderState.OPEN ? 12 : 3)) {
       return annotations.attemptOrLateConfirmation(event, order);
     }
-    if (VersionedFeature.ORDER_REISSUES.isEnabledAt(context.behaviourVersion())
-        && random.chance(4)) {
+    if (VersionedFeature.ORDER_REISSUES.isEnabledAt(context.featureVersion()) && random.chance(4)) {
       return annotations.advanceLink(event, order);
     }
     boolean isStable = order.state() == OrderState.CAPTURED || order.isFree();

@@ -171,7 +171,7 @@ final class ResaleCommandGenerator {
     List<Command> commands = new ArrayList<>(pay(event, lease.token()));
     HoldObjects hold = new HoldObjects(lease, selections, ChannelAccess.EVERY);
     boolean atomic =
-        VersionedFeature.PURCHASES.isEnabledAt(context.behaviourVersion()) && orders % 2 == 0;
+        VersionedFeature.PURCHASES.isEnabledAt(context.featureVersion()) && orders % 2 == 0;
     commands.addFirst(
         atomic ? new StartPurchase(hold, (OpenOrder) commands.removeFirst(), "") : hold);
     return commands;

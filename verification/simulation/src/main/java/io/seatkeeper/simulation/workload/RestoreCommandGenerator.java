@@ -68,7 +68,7 @@ public final class RestoreCommandGenerator {
   /** Some name seats, full or unknown channels, or references that the command does not book. */
   private List<RestoredAllocation> allocations(
       EventView event, List<OrderView> orders, List<RestoredBooking> bookings) {
-    if (!VersionedFeature.RESTORED_ALLOCATIONS.isEnabledAt(context.behaviourVersion())
+    if (!VersionedFeature.RESTORED_ALLOCATIONS.isEnabledAt(context.featureVersion())
         && !random.onceIn(20)) {
       return List.of();
     }

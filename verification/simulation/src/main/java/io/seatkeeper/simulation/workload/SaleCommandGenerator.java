@@ -54,14 +54,14 @@ final class SaleCommandGenerator {
     } else if (kind <= 89) {
       return release(event);
     } else if (kind <= 97) {
-      boolean known = VersionedFeature.STATUS_BATCHES.isEnabledAt(context.behaviourVersion());
+      boolean known = VersionedFeature.STATUS_BATCHES.isEnabledAt(context.featureVersion());
       // By the count, so that the dice fall as they did for worlds of older versions.
       return (known ? kind <= 92 : kind == 90 && orders % 9 == 0)
           ? changePlaces(event)
           : changeStatus(event);
     }
     TokenLease lease = random.chance(40) ? lease(event) : newLease(event);
-    return VersionedFeature.TOKEN_DEADLINES.isEnabledAt(context.behaviourVersion())
+    return VersionedFeature.TOKEN_DEADLINES.isEnabledAt(context.featureVersion())
             && random.chance(40)
         ? new Command.SetTokenDeadline(lease)
         : new EndToken(lease);
@@ -391,8 +391,7 @@ final class SaleCommandGenerator {
       channels.add(random.chance(3) ? "" : random.oneOf(CHANNELS));
     }
     boolean channelsOnly =
-        VersionedFeature.TOKEN_DEADLINES.isEnabledAt(context.behaviourVersion())
-            && random.chance(12);
+        VersionedFeature.TOKEN_DEADLINES.isEnabledAt(context.featureVersion()) && random.chance(12);
     return new ChannelAccess(random.chance(5), channels, Caller.ORGANISER, channelsOnly);
   }
 }

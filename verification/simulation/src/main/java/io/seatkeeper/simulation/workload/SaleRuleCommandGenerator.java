@@ -76,7 +76,7 @@ final class SaleRuleCommandGenerator {
     if (random.onceIn(30)) {
       types.add(new TicketType(random.oneOf("adult", "", "no key"), "Odd"));
     }
-    if (VersionedFeature.PRICE_TIERS.isEnabledAt(context.behaviourVersion())
+    if (VersionedFeature.PRICE_TIERS.isEnabledAt(context.featureVersion())
         ? random.chance(30)
         : random.onceIn(100)) {
       addTiers(types);

@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Command.ConfigureShard;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.NumberEvents;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
@@ -45,7 +45,7 @@ public final class WorkloadGenerator {
     this(new SeededRandom(seed), GeneratorContext.of(shard));
     boolean newest = random.chance(85);
     if (newest) {
-      waiting.add(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
+      waiting.add(new SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION));
     }
     if (random.chance(50)) {
       waiting.add(new ConfigureShard(random.between(5, 60), random.between(2000, 60_000)));
@@ -100,7 +100,7 @@ public final class WorkloadGenerator {
   /**
    * Returns the commands that must be applied before anything can be sold.
    *
-   * @param newest whether it begins with the newest behaviour version
+   * @param newest whether it begins with the newest feature version
    */
   public List<Command> setupCommands(boolean newest) {
     return eventCommandGenerator.setupCommands(newest);
@@ -132,7 +132,7 @@ public final class WorkloadGenerator {
     }
     if (resales != null
         && !opening
-        && context.behaviourVersion() >= VersionedFeature.RESALE.sinceVersion()
+        && context.featureVersion() >= VersionedFeature.RESALE.sinceVersion()
         && random.chance(50)) {
       waiting.addAll(resales.nextCommands());
       return keys.withNewKey(waiting.removeFirst());
@@ -163,7 +163,7 @@ public final class WorkloadGenerator {
     }
     if (kind <= 190 && keys.anySent()) {
       Request repeat = keys.repeatRequest();
-      // What was refused when it was first sent may be done now.
+      // What was rejected when it was first sent may be done now.
       boolean tooMuch =
           repeat.command() instanceof CreateEvent && !eventCommandGenerator.canAddEvent();
       return tooMuch ? Request.unkeyed(new Tick()) : repeat;
@@ -197,7 +197,7 @@ public final class WorkloadGenerator {
       return new Checkpoint(-random.between(0, 4), 0);
     }
     if (kind <= 9) {
-      return new SwitchBehaviour(random.between(0, SeatEngine.NEWEST_BEHAVIOUR));
+      return new SwitchFeatureVersion(random.between(0, SeatEngine.NEWEST_FEATURE_VERSION));
     }
     if (random.chance(20)) {
       return new NumberEvents(random.oneOf(1000, 1, 0), random.oneOf(9999, 1500, 1001, -1));

@@ -3,7 +3,7 @@ package io.seatkeeper.simulation.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.ConfigureShard;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
@@ -26,7 +26,7 @@ class IdempotencyInvariantTest {
   @CsvSource({"15, 1", "14, 0"})
   void shouldRequireTheOwnOutcomeAfterACopyOfNoGroupArrives(int version, int violations) {
     SeatEngine engine = new SeatEngine();
-    engine.apply(1, 0, 0, Request.unkeyed(new SwitchBehaviour(version)));
+    engine.apply(1, 0, 0, Request.unkeyed(new SwitchFeatureVersion(version)));
     Request request = new Request(new ConfigureShard(100, 10_000), KEY);
     invariant.recordResponse(request, engine.apply(2, 0, 0, request), "", engine.view(), faults);
 
@@ -42,7 +42,8 @@ class IdempotencyInvariantTest {
   @CsvSource({"frozen, 1", "active, 0"})
   void shouldExpectAnOutcomeThatExpiredAfterItsGroupWasFrozen(String group, int leaving) {
     SeatEngine engine = new SeatEngine();
-    engine.apply(1, 0, 0, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
+    engine.apply(
+        1, 0, 0, Request.unkeyed(new SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION)));
     Request request = new Request(new ConfigureShard(100, 10_000), KEY);
     invariant.recordResponse(request, engine.apply(2, 0, 0, request), group, engine.view(), faults);
     Request tick = Request.unkeyed(new Tick());

@@ -6,7 +6,7 @@ import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.ApplyResult;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.simulation.model.NaiveShard;
 import io.seatkeeper.simulation.workload.SimulationStep;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A refused request and a repeated one leave no trace: an engine that is given a tick instead of
+ * A rejected request and a repeated one leave no trace: an engine that is given a tick instead of
  * each ends at the same state hash after every step.
  */
 @Tag("integration")
@@ -25,7 +25,7 @@ class AllOrNothingTest {
   private static final int COMMANDS = 1500;
 
   @Test
-  void shouldChangeNothingWhenItRefusesOrRepeats() {
+  void shouldChangeNothingWhenItRejectsOrRepeats() {
     EnumSet<Rejection> met = EnumSet.noneOf(Rejection.class);
     int repeated = 0;
     for (long seed = 1; seed <= SEEDS; seed++) {
@@ -39,8 +39,8 @@ class AllOrNothingTest {
 
         ApplyResult answer = apply(asked, step, step.request());
         boolean traceless = answer.repeated();
-        if (answer.outcome() instanceof Refused refused && !answer.repeated()) {
-          met.add(refused.rejection());
+        if (answer.outcome() instanceof Rejected rejected && !answer.repeated()) {
+          met.add(rejected.rejection());
           traceless = true;
         }
         apply(ticked, step, traceless ? Request.unkeyed(new Tick()) : step.request());

@@ -55,7 +55,7 @@ final class GroupMove {
   boolean run(Request next) {
     done(from, new FreezeGroup(GROUP, epoch, to.name));
     assertThat(from.engine.view().group(GROUP).state()).isEqualTo(GroupState.FROZEN);
-    assertRefused(from, next);
+    assertRejected(from, next);
     if (dice.chance(15)) {
       return abandon();
     }
@@ -71,7 +71,7 @@ final class GroupMove {
     from.engine.verify();
     to.engine.verify();
     done(from, new ForgetGroup(GROUP, epoch));
-    assertRefused(from, next);
+    assertRejected(from, next);
     assertThat(from.engine.view().eventCount()).isZero();
     from.engine.verify();
     return true;
@@ -81,7 +81,7 @@ final class GroupMove {
     done(from, new UnfreezeGroup(GROUP, epoch));
     from.engine.verify();
     Outcome late = apply(from, new FreezeGroup(GROUP, epoch, to.name)).outcome();
-    assertThat(late).isInstanceOf(Outcome.Refused.class);
+    assertThat(late).isInstanceOf(Outcome.Rejected.class);
     return false;
   }
 
@@ -127,8 +127,8 @@ final class GroupMove {
     return pieces;
   }
 
-  /** While a group moves, whatever is asked of its events is refused, and nothing changes. */
-  private void assertRefused(MovingSide side, Request next) {
+  /** While a group moves, whatever is asked of its events is rejected, and nothing changes. */
+  private void assertRejected(MovingSide side, Request next) {
     Command command = next.command();
     boolean ofAnEvent =
         command instanceof EventCommand
@@ -139,7 +139,7 @@ final class GroupMove {
       long content = side.engine.view().contentHash();
       ApplyResult applied =
           side.apply(time.index(), time.worldMillis(), time.wallMillis(), Request.unkeyed(command));
-      assertThat(applied.outcome()).isInstanceOf(Outcome.Refused.class);
+      assertThat(applied.outcome()).isInstanceOf(Outcome.Rejected.class);
       assertThat(applied.changes()).isEmpty();
       assertThat(side.engine.view().contentHash()).isEqualTo(content);
     }

@@ -22,9 +22,9 @@ final class MoveDice {
     return between(0, 99) < percent;
   }
 
-  /** A number from {@code least} to {@code most}, both included. */
-  int between(int least, int most) {
+  /** A number from {@code min} to {@code max}, both included. */
+  int between(int min, int max) {
     thrown++;
-    return new SplittableRandom(seed * 1_000_003 + thrown).nextInt(least, most + 1);
+    return new SplittableRandom(seed * 1_000_003 + thrown).nextInt(min, max + 1);
   }
 }

@@ -4,13 +4,13 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Command.CreateEvent;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.Command.ExtendToken;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.command.Command.HoldObjects;
-import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.StartPurchase;
@@ -56,7 +56,8 @@ final class OneGroupWorld {
     // An archived group cannot move. The cluster simulation covers that.
     world.disableArchives();
     List<SimulationStep> steps = new ArrayList<>();
-    Request begin = Request.unkeyed(new SwitchBehaviour(VersionedFeature.MOVING.sinceVersion()));
+    Request begin =
+        Request.unkeyed(new SwitchFeatureVersion(VersionedFeature.MOVING.sinceVersion()));
     steps.add(new SimulationStep(0, 0, 0, begin));
     while (steps.size() < commands) {
       SimulationStep wished = world.nextStep();
@@ -97,8 +98,8 @@ final class OneGroupWorld {
       case HoldObjects hold when isUsed(hold.lease().token()) -> new Tick();
       case HoldBestAvailable best when isUsed(best.lease().token()) -> new Tick();
       case EndToken end when isUsed(end.lease().token()) -> new Tick();
-      // A paper's revision is its command's position, which is another one where a group moves.
-      case PaperCommand _ -> new Tick();
+      // A document's revision is its command's position, which is another one where a group moves.
+      case DocumentCommand _ -> new Tick();
       // A token that holds nothing does not move with the group.
       case Command.SetTokenDeadline _ -> new Tick();
       case Enter enter when isUsed(enter.lease().token()) -> new Tick();

@@ -17,7 +17,7 @@ import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
 import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
@@ -51,8 +51,8 @@ class SabotageTest {
                   long index, long logMillis, long wallMillis, Request request) {
                 ApplyResult answer = super.apply(index, logMillis, wallMillis, request);
                 boolean taken =
-                    answer.outcome() instanceof Refused refused
-                        && refused.rejection() == Rejection.OBJECT_NOT_FREE;
+                    answer.outcome() instanceof Rejected rejected
+                        && rejected.rejection() == Rejection.OBJECT_NOT_FREE;
                 if (taken
                     && request.command() instanceof BookObjects book
                     && startsWithSoldSeat(book, view())) {
@@ -134,7 +134,7 @@ class SabotageTest {
               public ApplyResult apply(
                   long index, long logMillis, long wallMillis, Request request) {
                 ApplyResult answer = super.apply(index, logMillis, wallMillis, request);
-                if (answer.outcome() instanceof Refused
+                if (answer.outcome() instanceof Rejected
                     && request.command() instanceof BookObjects book
                     && !book.selections().isEmpty()
                     && book.selections().getFirst().size() > 1) {

@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.OrderCommand.ConfirmExpiredOrder;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.simulation.model.NaiveEvent;
 import io.seatkeeper.simulation.model.NaiveShard;
@@ -38,8 +38,8 @@ class WorkloadGeneratorTest {
   private static final Set<Class<?>> ACCEPTED = new HashSet<>();
   private static final Map<Class<?>, Map<Rejection, Integer>> REFUSED = new HashMap<>();
   private static final Set<Venue> VENUES = new LinkedHashSet<>();
-  private static int mostObjects;
-  private static int mostEventsOfOneGroup;
+  private static int maxObjects;
+  private static int maxEventsOfOneGroup;
   private static int timesFallen;
   private static int lateBookings;
   private static int stepsWithArchivedOrders;
@@ -62,10 +62,10 @@ class WorkloadGeneratorTest {
   }
 
   private static void note(Class<?> command, Outcome outcome) {
-    if (outcome instanceof Refused refused) {
+    if (outcome instanceof Rejected rejected) {
       REFUSED
           .computeIfAbsent(command, _ -> new EnumMap<>(Rejection.class))
-          .merge(refused.rejection(), 1, Integer::sum);
+          .merge(rejected.rejection(), 1, Integer::sum);
     } else {
       ACCEPTED.add(command);
       if (command == ConfirmExpiredOrder.class
@@ -79,9 +79,9 @@ class WorkloadGeneratorTest {
   private static void look(NaiveShard shard) {
     List<NaiveEvent> events = shard.allEvents();
     int objects = events.stream().mapToInt(event -> event.objects().size()).sum();
-    mostObjects = Math.max(mostObjects, objects);
+    maxObjects = Math.max(maxObjects, objects);
     int ofOneGroup = (int) events.stream().filter(event -> event.group().equals("season")).count();
-    mostEventsOfOneGroup = Math.max(mostEventsOfOneGroup, ofOneGroup);
+    maxEventsOfOneGroup = Math.max(maxEventsOfOneGroup, ofOneGroup);
     stepsWithArchivedOrders += shard.archiveTotals().orders() > 0 ? 1 : 0;
     events.forEach(event -> VENUES.add(event.venue()));
   }
@@ -107,8 +107,8 @@ class WorkloadGeneratorTest {
   void shouldMeetEveryRejection() {
     EnumSet<Rejection> met = EnumSet.noneOf(Rejection.class);
     for (ApplyResult answer : ANSWERS) {
-      if (answer.outcome() instanceof Refused refused) {
-        met.add(refused.rejection());
+      if (answer.outcome() instanceof Rejected rejected) {
+        met.add(rejected.rejection());
       }
     }
 
@@ -163,10 +163,10 @@ class WorkloadGeneratorTest {
     StringBuilder text = new StringBuilder("commands that were never accepted:");
     for (Class<?> command : kinds(Command.class)) {
       if (!ACCEPTED.contains(command)) {
-        Map<Rejection, Integer> refusals = REFUSED.get(command);
+        Map<Rejection, Integer> rejections = REFUSED.get(command);
         text.append("\n  ")
             .append(command.getSimpleName())
-            .append(refusals == null ? ": no world sends it" : ": refused for " + refusals);
+            .append(rejections == null ? ": no world sends it" : ": refused for " + rejections);
       }
     }
     return text.append('\n').toString();
@@ -248,8 +248,8 @@ class WorkloadGeneratorTest {
 
   @Test
   void shouldStayWithinThreeHundredObjectsAndPutSeveralEventsInOneGroup() {
-    assertThat(mostObjects).isBetween(150, 300);
-    assertThat(mostEventsOfOneGroup).isGreaterThan(1);
+    assertThat(maxObjects).isBetween(150, 300);
+    assertThat(maxEventsOfOneGroup).isGreaterThan(1);
   }
 
   @Test

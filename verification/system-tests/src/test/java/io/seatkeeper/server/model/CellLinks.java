@@ -1,7 +1,7 @@
 package io.seatkeeper.server.model;
 
 import io.seatkeeper.replication.ClusterConfig;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.server.cellcalls.CellMove;
 import io.seatkeeper.server.cellcalls.CellMove.Phase;
 import io.seatkeeper.server.http.TestServer;
@@ -81,7 +81,7 @@ final class CellLinks implements AutoCloseable {
                   }
                 })) {
       source.moveToCellDirectly(group, Resharding.otherCell(run, event));
-    } catch (PeerRefusedException e) {
+    } catch (PeerRejectedException e) {
       Fault.require(
           "a cut is reported", String.valueOf(e.getMessage()).contains("cannot be reached"), e);
     } catch (InterruptedException e) {

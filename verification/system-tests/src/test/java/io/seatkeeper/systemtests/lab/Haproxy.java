@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public final class Haproxy implements AutoCloseable {
   private static final Path CONFIGURATION = Repository.path("deploy/haproxy/haproxy.cfg");
   private static final String HOST = "127.0.0.1";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final HttpClient client = HttpClient.newHttpClient();
   private final int port = FreePort.any();
@@ -86,7 +86,7 @@ public final class Haproxy implements AutoCloseable {
    * slow answer then takes it out.
    */
   public void awaitNodes() {
-    Until.holds("HAProxy has checked all nodes", PATIENCE, () -> listens() && hasCheckedAll());
+    Until.holds("HAProxy has checked all nodes", TIMEOUT, () -> listens() && hasCheckedAll());
   }
 
   private boolean hasCheckedAll() {

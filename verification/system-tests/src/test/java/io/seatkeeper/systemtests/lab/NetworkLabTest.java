@@ -32,7 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 @Timeout(180)
 class NetworkLabTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final Map<String, Process> probes = new LinkedHashMap<>();
 
@@ -220,7 +220,7 @@ class NetworkLabTest {
   }
 
   private static void until(String what, Condition condition) throws IOException {
-    long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
+    long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
     while (!condition.holds()) {
       assertThat(System.nanoTime()).as(what).isLessThan(deadlineNanos);
       LockSupport.parkNanos(5_000_000);

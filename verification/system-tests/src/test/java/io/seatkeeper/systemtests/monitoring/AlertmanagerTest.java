@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AlertmanagerTest {
   private static final URI PAGES = URI.create("http://127.0.0.1:9/pages");
   private static final URI TICKETS = URI.create("http://127.0.0.1:9/tickets");
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir private Path folder;
 
@@ -42,7 +42,7 @@ class AlertmanagerTest {
   }
 
   @Test
-  void shouldRefuseToSendNowhere() throws Exception {
+  void shouldRejectSendingNowhere() throws Exception {
     Tool.Result result = check(copy());
 
     assertThat(result.well()).isFalse();
@@ -90,7 +90,7 @@ class AlertmanagerTest {
                 .add(alert("SeatkeeperReplicaLagging", "ticket", "n3"))
                 .encode());
 
-        Until.holds("a page", PATIENCE, () -> pages.has("firing", "SeatkeeperNodeDown", "n2"));
+        Until.holds("a page", TIMEOUT, () -> pages.has("firing", "SeatkeeperNodeDown", "n2"));
         assertThat(isInhibited(alertmanager, "SeatkeeperReplicaLagging", "n2")).isTrue();
         assertThat(isInhibited(alertmanager, "SeatkeeperReplicaLagging", "n3")).isFalse();
         assertThat(pages.has("firing", "SeatkeeperReplicaLagging", "n3")).isFalse();

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /** A real Prometheus or Alertmanager, which only this machine reaches. */
 public final class WatchProgram implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final long END_SECONDS = 15;
 
   private final HttpClient client = HttpClient.newHttpClient();
@@ -53,7 +53,7 @@ public final class WatchProgram implements AutoCloseable {
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     WatchProgram started = new WatchProgram(process, log, URI.create("http://" + address));
     try {
-      Until.holds("it is ready", PATIENCE, started::isReady);
+      Until.holds("it is ready", TIMEOUT, started::isReady);
       return started;
     } catch (RuntimeException | Error e) {
       started.close();

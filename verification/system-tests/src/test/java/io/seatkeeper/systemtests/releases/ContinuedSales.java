@@ -181,7 +181,7 @@ final class ContinuedSales {
         .contains("CODE_USED_UP");
   }
 
-  /** A phone with the old scanner token scans the ticket that entered before the upgrade. */
+  /** A phone with the old scanner code scans the ticket that entered before the upgrade. */
   private void admitOldTicket() {
     JsonObject ticket =
         new IssuedDocuments(installation.reads).tickets(order("cardOrder").path()).getFirst();

@@ -142,12 +142,12 @@ final class OpenedInstallation implements AutoCloseable {
       for (Shard shard : server.node().router().shards()) {
         if (layout != Layout.STANDALONE) {
           try (ClusterSetup admin = new ClusterSetup(server.config().node())) {
-            admin.switchBehaviour(shard.name(), SeatEngine.NEWEST_BEHAVIOUR);
+            admin.switchFeatureVersion(shard.name(), SeatEngine.NEWEST_FEATURE_VERSION);
           }
         }
         Until.holds(
             shard.name() + " has the newest feature version",
-            () -> shard.read(ShardView::behaviourVersion) == SeatEngine.NEWEST_BEHAVIOUR);
+            () -> shard.read(ShardView::featureVersion) == SeatEngine.NEWEST_FEATURE_VERSION);
       }
     }
   }
@@ -159,7 +159,7 @@ final class OpenedInstallation implements AutoCloseable {
 
   /** Sells through the primary cell, with everything that the current build has. */
   Shop shop() {
-    return new Shop(api(servers.getFirst()), stripe, SeatEngine.NEWEST_BEHAVIOUR);
+    return new Shop(api(servers.getFirst()), stripe, SeatEngine.NEWEST_FEATURE_VERSION);
   }
 
   /** A new sender first leaves some time to its predecessor. */

@@ -26,12 +26,12 @@ record OrderChanges(Shop shop) {
             order.path("receipt/recipient"),
             "{'name':'Example GmbH','address':'Main Street 2\\n"
                 + "Riverton','vatNumber':'DE987654321'}");
-    String scannerToken = shop.issueScannerToken(event);
+    String scannerCode = shop.issueScannerCode(event);
     for (JsonObject ticket : shop.tickets(order)) {
       // The first seat and the first standing ticket enter, each at another phone.
       if (ticket.getString("ticket").matches("3-0|36-0")) {
         String phone = "%012d".formatted(ticket.getString("ticket").length());
-        Scanner.admit(api(), scannerToken, phone, ticket, now);
+        Scanner.admit(api(), scannerCode, phone, ticket, now);
       }
     }
     exchange(order, "A-5", "A-6");

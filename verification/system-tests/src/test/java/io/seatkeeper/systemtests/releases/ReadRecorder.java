@@ -66,7 +66,7 @@ final class ReadRecorder {
     }
   }
 
-  private void readPeopleAndDoor(String scannerToken) {
+  private void readPeopleAndDoor(String scannerCode) {
     get("/v1/charts/studio/drawing");
     get(
         "/v1/pictures/"
@@ -77,7 +77,7 @@ final class ReadRecorder {
       post("/v1/people/search", "{'text':'%s'}".formatted(Shop.mailOf(buyer)));
       post("/v1/people/copy", "{'mail':'%s'}".formatted(Shop.mailOf(buyer)));
     }
-    String scanner = "{'pass':'%s','event':'gala',".formatted(scannerToken);
+    String scanner = "{'pass':'%s','event':'gala',".formatted(scannerCode);
     post("/v1/door/places", scanner + "'chartVersion':0,'versions':[]}");
     post("/v1/door/scans", scanner + "'phone':'9f04c1d2a37b','from':0,'scans':[],'heard':[]}");
   }

@@ -45,7 +45,7 @@ final class Scanner {
   }
 
   /** Uploads a ticket's entry as a phone's first scan. */
-  static void admit(Api api, String pass, String phone, JsonObject ticket, Instant at) {
+  static void admit(Api api, String scannerCode, String phone, JsonObject ticket, Instant at) {
     int placeBytes = IDENTITY_BYTES - EVENT_BYTES;
     ByteBuffer scan = ByteBuffer.allocate(placeBytes + Integer.BYTES + 1);
     scan.put(bytes(ticket.getString("code")), EVENT_BYTES, placeBytes);
@@ -54,7 +54,7 @@ final class Scanner {
         .post(
             "/v1/door/scans",
             "{'pass':'%s','event':'%s','phone':'%s','from':0,'scans':['%s'],'heard':[]}",
-            pass,
+            scannerCode,
             ticket.getString("event"),
             phone,
             Base64.getUrlEncoder().encodeToString(scan.array()));

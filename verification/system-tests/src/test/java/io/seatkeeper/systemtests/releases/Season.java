@@ -168,7 +168,7 @@ final class Season {
 
   private void sellByCard() {
     held.put("cardOrder", changes.sellAndChange("Card", "gala", Instant.now()).json());
-    held.put("scannerToken", shop.issueScannerToken("gala"));
+    held.put("scannerToken", shop.issueScannerCode("gala"));
 
     api.put(GALA + "/codes/ONCE", "{'percent':10,'mostOrders':1}");
     api.put(GALA + "/code-lists/friends", "{'name':'Friends','codes':3,'terms':{'percent':20}}");

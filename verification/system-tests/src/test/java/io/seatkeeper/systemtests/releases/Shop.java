@@ -122,7 +122,7 @@ record Shop(Api api, FakeStripeServer stripe, int version) {
         secret);
   }
 
-  String issueScannerToken(String event) {
+  String issueScannerCode(String event) {
     return api.post("/v1/door-passes", "{'events':['%s'],'entrance':'North'}", event)
         .getString("pass");
   }

@@ -46,7 +46,7 @@ class IncrementalSourceSetTest {
   }
 
   @Test
-  void shouldRefuseUsersOfAnInheritedMethodThatIsGone() throws Exception {
+  void shouldRejectUsersOfAnInheritedMethodThatIsGone() throws Exception {
     write(lower, "Seat", "public class Seat { public int line() { return 1; } }");
 
     assertThatThrownBy(this::compile)
@@ -73,7 +73,7 @@ class IncrementalSourceSetTest {
   }
 
   @Test
-  void shouldRefuseUsersOfASourceThatIsGone() throws Exception {
+  void shouldRejectUsersOfASourceThatIsGone() throws Exception {
     Files.delete(source(lower, "Most"));
 
     assertThatThrownBy(this::compile)
@@ -95,7 +95,7 @@ class IncrementalSourceSetTest {
   }
 
   @Test
-  void shouldRefuseUsersOfANestedClassThatIsGone() throws Exception {
+  void shouldRejectUsersOfANestedClassThatIsGone() throws Exception {
     write(
         lower,
         "Seat",

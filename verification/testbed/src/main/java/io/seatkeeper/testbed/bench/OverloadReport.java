@@ -72,7 +72,7 @@ public record OverloadReport(int cores, Phase three, Phase ten) {
 
     private boolean isBackToNormal(OpenLoopStatistics.Second second) {
       double p99Millis = before.holds().p99Millis();
-      return second.refused() == 0
+      return second.rejected() == 0
           && second.holds() >= AS_MANY * before.holds().perSecond()
           && second.holdP99Millis() <= Math.max(2 * p99Millis, p99Millis + 20);
     }
@@ -89,7 +89,7 @@ public record OverloadReport(int cores, Phase three, Phase ten) {
 
     private String text() {
       OpenLoopStatistics.Buyers people = during.buyers();
-      OpenLoopStatistics.Rejections refusals = during.rejections();
+      OpenLoopStatistics.Rejections rejections = during.rejections();
       String text =
           String.format(
               Locale.ROOT,
@@ -120,11 +120,11 @@ public record OverloadReport(int cores, Phase three, Phase ten) {
               during.preparedHoldP99Millis(),
               during.bookings().perSecond(),
               during.bookings().p99Millis(),
-              refusals.perSecond(),
-              refusals.p99Millis(),
-              refusals.onceSentP99Millis(),
-              refusals.withoutRetryAfter(),
-              refusals.ofBookings(),
+              rejections.perSecond(),
+              rejections.p99Millis(),
+              rejections.onceSentP99Millis(),
+              rejections.withoutRetryAfter(),
+              rejections.ofBookings(),
               people.unanswered(),
               OpenLoopStatistics.RESPONSE_DEADLINE.toSeconds(),
               during.errors(),

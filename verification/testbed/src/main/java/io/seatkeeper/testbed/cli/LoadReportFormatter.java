@@ -110,7 +110,7 @@ public final class LoadReportFormatter {
         progress.held(),
         progress.free(),
         progress.holds(),
-        progress.refusals(),
+        progress.rejections(),
         progress.retries());
   }
 

@@ -61,7 +61,7 @@ final class TerminalDisplay {
             holdsPerSecond,
             progress.holdP50Millis(),
             progress.holdP99Millis(),
-            progress.refusals(),
+            progress.rejections(),
             progress.retries()));
     lines.addAll(extraLines);
     lines.add("  " + keys);

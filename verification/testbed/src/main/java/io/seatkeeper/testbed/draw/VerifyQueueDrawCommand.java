@@ -85,7 +85,7 @@ public final class VerifyQueueDrawCommand implements Callable<Integer> {
       paramLabel = "STEPS",
       description =
           "Minimum work required of a seed that has no beacon (default: ${DEFAULT-VALUE}).")
-  private long leastSteps = SeedFairnessCheck.MIN_STEPS;
+  private long minSteps = SeedFairnessCheck.MIN_STEPS;
 
   @Option(
       names = "--beacon-key",
@@ -149,7 +149,7 @@ public final class VerifyQueueDrawCommand implements Callable<Integer> {
                 parseHash("--slip", own.slip), own.batch, own.leaf, parseBytes("--path", own.path));
     QueueDrawVerifier check =
         new QueueDrawVerifier(
-            new SeedFairnessCheck(leastSteps, beaconKeys), savedHash, place, parseReceipt());
+            new SeedFairnessCheck(minSteps, beaconKeys), savedHash, place, parseReceipt());
     CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
     PrintWriter output = commandLine.getOut();
     PrintWriter talk = json ? commandLine.getErr() : output;

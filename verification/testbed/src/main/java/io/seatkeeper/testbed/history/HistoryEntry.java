@@ -13,7 +13,7 @@ import java.util.List;
  * @param requested what the request names
  * @param granted what the answer to a change gives
  * @param observed what the answer to a read shows
- * @param rejectedLabel the object that a refusal names; empty for none
+ * @param rejectedLabel the object that a rejection names; empty for none
  * @param sentToken the causal token that a read brought; empty for none
  * @param receivedToken the causal token that the answer gave; empty for none
  * @param remainingMillis how long what is held stays held, by the answer's word

@@ -2,10 +2,10 @@ package io.seatkeeper.testbed.load;
 
 /**
  * The policy for retrying a request with the same idempotency key: exponential backoff from {@code
- * firstMillis} to {@code longestMillis}, randomly shortened by up to half, until {@code
- * patienceMillis} have passed since the first attempt.
+ * firstMillis} to {@code maxMillis}, randomly shortened by up to half, until {@code timeoutMillis}
+ * have passed since the first attempt.
  */
-record BuyerRetryPolicy(long firstMillis, long longestMillis, long patienceMillis) {
+record BuyerRetryPolicy(long firstMillis, long maxMillis, long timeoutMillis) {
   /** Outlasts the restart of a node. */
   static final BuyerRetryPolicy PATIENT = new BuyerRetryPolicy(20, 1_000, 60_000);
 
@@ -14,7 +14,7 @@ record BuyerRetryPolicy(long firstMillis, long longestMillis, long patienceMilli
 
   /** Whether time is left for a retry. */
   boolean allowsRetry(long elapsedMillis) {
-    return elapsedMillis < patienceMillis;
+    return elapsedMillis < timeoutMillis;
   }
 
   /**
@@ -26,7 +26,7 @@ record BuyerRetryPolicy(long firstMillis, long longestMillis, long patienceMilli
    */
   long pauseMillis(int sends, long askedMillis, double random) {
     long backoff = firstMillis << Math.min(sends - 1, 20);
-    long ceiling = Math.min(longestMillis, Math.max(backoff, askedMillis));
+    long ceiling = Math.min(maxMillis, Math.max(backoff, askedMillis));
     return Math.round(ceiling * (0.5 + random / 2));
   }
 
@@ -36,7 +36,7 @@ record BuyerRetryPolicy(long firstMillis, long longestMillis, long patienceMilli
    * @param askedMillis the requested delay, above 0
    */
   long retryAfterPauseMillis(int sends, long askedMillis, double random) {
-    long backoff = Math.min(longestMillis, firstMillis << Math.min(sends - 1, 20));
+    long backoff = Math.min(maxMillis, firstMillis << Math.min(sends - 1, 20));
     long minMillis = Math.max(backoff, Math.min(MAX_RETRY_AFTER_MILLIS, askedMillis));
     return Math.round(minMillis * (1 + random / 2));
   }

@@ -12,7 +12,7 @@ import java.util.Map;
  * @param sold of them, booked at the end
  * @param doubleSold objects sold twice; must be 0
  * @param lostAcks acknowledged bookings absent at the end; must be 0
- * @param attempts hold requests, refused ones in, retries out
+ * @param attempts hold requests, rejected ones in, retries out
  * @param seconds from the start to the last sale
  * @param ok whether nothing was wrong
  * @param faults what was
@@ -40,13 +40,13 @@ public record LoadReport(
     long lostConnections,
     double holdWireP50Millis,
     double holdWireP99Millis,
-    Map<String, Long> refusals,
+    Map<String, Long> rejections,
     List<String> faults,
     LoadGeneratorUsage strain,
     long askedToWait,
     double longestPauseSeconds) {
   public LoadReport {
-    refusals = Map.copyOf(refusals);
+    rejections = Map.copyOf(rejections);
     faults = List.copyOf(faults);
   }
 
@@ -81,7 +81,7 @@ public record LoadReport(
         lostConnections,
         holdWireP50Millis,
         holdWireP99Millis,
-        refusals,
+        rejections,
         newFaults,
         strain,
         askedToWait,
@@ -99,7 +99,7 @@ public record LoadReport(
 
   private JsonObject toJsonObject() {
     JsonObject byCode = new JsonObject();
-    refusals.entrySet().stream()
+    rejections.entrySet().stream()
         .sorted(Map.Entry.comparingByKey())
         .forEach(entry -> byCode.put(entry.getKey(), entry.getValue()));
     return new JsonObject()

@@ -119,10 +119,10 @@ public record OnSaleOptions(
   }
 
   /** This run, with shared connections where there cannot be one for each buyer. */
-  OnSaleOptions withMaxConnections(int mostConnections) {
-    return connections != ONE_EACH || fans <= mostConnections
+  OnSaleOptions withMaxConnections(int maxConnections) {
+    return connections != ONE_EACH || fans <= maxConnections
         ? this
-        : copyWith(event, urls, fans, mostConnections, seed, history);
+        : copyWith(event, urls, fans, maxConnections, seed, history);
   }
 
   private OnSaleOptions copyWith(

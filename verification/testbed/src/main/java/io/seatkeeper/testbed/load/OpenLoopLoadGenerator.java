@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * node's responses, because real buyers do not stay away when a shop is slow.
  *
  * <p>Each starts a purchase, thinks briefly, pays with the test card and leaves. A rejected buyer
- * retries as the shop's page does, and gives up after {@value #MAX_REFUSALS} consecutive
+ * retries as the shop's page does, and gives up after {@value #MAX_REJECTIONS} consecutive
  * rejections.
  *
  * <p>A request occupies a connection until its response arrives. When all connections are busy,
@@ -31,18 +31,18 @@ import java.util.stream.Stream;
  * <p>Everything runs on the calling thread.
  */
 public final class OpenLoopLoadGenerator implements AutoCloseable {
-  static final int MAX_REFUSALS = 8;
+  static final int MAX_REJECTIONS = 8;
 
   /** Longer than an overload phase. */
   private static final long HOLD_MILLIS = 30_000;
 
-  private static final long LEAST_THINKING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long MIN_THINKING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long MAX_THINKING_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
   /** The page's backoff (patience.js). */
   private static final long FIRST_WAIT_MILLIS = 500;
 
-  private static final long LONGEST_WAIT_MILLIS = 30_000;
+  private static final long MAX_WAIT_MILLIS = 30_000;
 
   private static final long MAX_LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -218,12 +218,12 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     if (arrival.step != Arrival.Step.BOOKING && arrival.number < firstOfRun) {
       return;
     }
-    if (++arrival.rejections == MAX_REFUSALS) {
+    if (++arrival.rejections == MAX_REJECTIONS) {
       recorder.recordAbandonment();
       return;
     }
     long backoff = FIRST_WAIT_MILLIS << (arrival.rejections - 1);
-    long millis = Math.min(LONGEST_WAIT_MILLIS, Math.max(backoff, 1000L * askedSeconds));
+    long millis = Math.min(MAX_WAIT_MILLIS, Math.max(backoff, 1000L * askedSeconds));
     scheduleAfter(arrival, (long) (millis * 1e6 * (1 + 0.5 * random.nextDouble())));
   }
 
@@ -278,7 +278,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
             arrival.dueNanos = nowNanos;
             sendNextRequest(arrival);
           } else {
-            scheduleAfter(arrival, random.nextLong(LEAST_THINKING_NANOS, MAX_THINKING_NANOS));
+            scheduleAfter(arrival, random.nextLong(MIN_THINKING_NANOS, MAX_THINKING_NANOS));
           }
         }
         case BOOKING -> {

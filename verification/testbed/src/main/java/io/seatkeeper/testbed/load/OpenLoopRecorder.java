@@ -7,7 +7,7 @@ import org.HdrHistogram.Histogram;
 
 /** Records the statistics of one interval of a sale. */
 final class OpenLoopRecorder {
-  private static final long LONGEST_MICROS = TimeUnit.MINUTES.toMicros(2);
+  private static final long MAX_MICROS = TimeUnit.MINUTES.toMicros(2);
   private static final int SEATS = 2;
 
   private final double offeredPerSecond;
@@ -16,13 +16,13 @@ final class OpenLoopRecorder {
   private final Histogram holds = histogram();
   private final Histogram preparedHolds = histogram();
   private final Histogram bookings = histogram();
-  private final Histogram refusals = histogram();
-  private final Histogram sentRefusals = histogram();
+  private final Histogram rejections = histogram();
+  private final Histogram sentRejections = histogram();
   private final Histogram late = histogram();
   private final List<Histogram> holdsBySecond = new ArrayList<>();
-  private final long[] refusedBySecond;
-  private long refusedSilently;
-  private long bookingsRefused;
+  private final long[] rejectedBySecond;
+  private long rejectedSilently;
+  private long bookingsRejected;
   private long otherwise;
   private long came;
   private long gaveUp;
@@ -34,14 +34,14 @@ final class OpenLoopRecorder {
     this.offeredPerSecond = offeredPerSecond;
     this.seconds = seconds;
     this.startNanos = startNanos;
-    this.refusedBySecond = new long[seconds];
+    this.rejectedBySecond = new long[seconds];
     for (int second = 0; second < seconds; second++) {
-      holdsBySecond.add(new Histogram(LONGEST_MICROS, 2));
+      holdsBySecond.add(new Histogram(MAX_MICROS, 2));
     }
   }
 
   private static Histogram histogram() {
-    return new Histogram(LONGEST_MICROS, 3);
+    return new Histogram(MAX_MICROS, 3);
   }
 
   void recordArrival() {
@@ -80,11 +80,11 @@ final class OpenLoopRecorder {
 
   void recordRejection(
       boolean booking, boolean silently, long takenNanos, long sentNanos, long nowNanos) {
-    sentRefusals.recordValue(micros(nowNanos - sentNanos));
-    refusals.recordValue(micros(takenNanos));
-    refusedBySecond[secondIndex(nowNanos)]++;
-    refusedSilently += silently ? 1 : 0;
-    bookingsRefused += booking ? 1 : 0;
+    sentRejections.recordValue(micros(nowNanos - sentNanos));
+    rejections.recordValue(micros(takenNanos));
+    rejectedBySecond[secondIndex(nowNanos)]++;
+    rejectedSilently += silently ? 1 : 0;
+    bookingsRejected += booking ? 1 : 0;
   }
 
   void recordAbandonment() {
@@ -104,7 +104,7 @@ final class OpenLoopRecorder {
   }
 
   private static long micros(long nanos) {
-    return Math.clamp(nanos / 1000, 0, LONGEST_MICROS);
+    return Math.clamp(nanos / 1000, 0, MAX_MICROS);
   }
 
   /**
@@ -118,7 +118,7 @@ final class OpenLoopRecorder {
       Histogram histogram = holdsBySecond.get(second);
       double p99 = histogram.getTotalCount() == 0 ? Double.NaN : percentileMillis(histogram, 99);
       rows.add(
-          new OpenLoopStatistics.Second(histogram.getTotalCount(), refusedBySecond[second], p99));
+          new OpenLoopStatistics.Second(histogram.getTotalCount(), rejectedBySecond[second], p99));
     }
     return new OpenLoopStatistics(
         SEATS * bookings.getTotalCount() / takenSeconds,
@@ -134,11 +134,11 @@ final class OpenLoopRecorder {
         percentileMillis(preparedHolds, 99),
         summarise(bookings, takenSeconds),
         new OpenLoopStatistics.Rejections(
-            refusals.getTotalCount() / takenSeconds,
-            percentileMillis(refusals, 99),
-            percentileMillis(sentRefusals, 99),
-            refusedSilently,
-            bookingsRefused),
+            rejections.getTotalCount() / takenSeconds,
+            percentileMillis(rejections, 99),
+            percentileMillis(sentRejections, 99),
+            rejectedSilently,
+            bookingsRejected),
         otherwise,
         rows,
         new OpenLoopStatistics.Sender(

@@ -74,7 +74,7 @@ public record OpenLoopStatistics(
    *
    * @param holdP99Millis {@code NaN} when nobody was let in
    */
-  public record Second(long holds, long refused, double holdP99Millis) {}
+  public record Second(long holds, long rejected, double holdP99Millis) {}
 
   /**
    * The load generator's own state.

@@ -13,7 +13,7 @@ import java.util.List;
  * @param attempts hold requests so far
  * @param holds acknowledged holds so far
  * @param bookings acknowledged bookings so far
- * @param refusals requests refused so far
+ * @param rejections requests rejected so far
  * @param retries requests sent again so far
  * @param holdP50Millis median of acknowledged holds
  * @param holdP99Millis their 99th percentile
@@ -27,7 +27,7 @@ public record SaleProgress(
     long attempts,
     long holds,
     long bookings,
-    long refusals,
+    long rejections,
     long retries,
     double holdP50Millis,
     double holdP99Millis) {

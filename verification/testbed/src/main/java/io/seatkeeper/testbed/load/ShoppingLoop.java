@@ -319,8 +319,8 @@ final class ShoppingLoop implements Runnable {
     return snapshot.free() * 50 < snapshot.free() + snapshot.held() + snapshot.booked();
   }
 
-  private void think(long mostMillis) throws InterruptedException {
-    Thread.sleep(random.nextLong(mostMillis / 4, mostMillis + 1));
+  private void think(long maxMillis) throws InterruptedException {
+    Thread.sleep(random.nextLong(maxMillis / 4, maxMillis + 1));
   }
 
   private double randomAround(double middle, double reach) {

@@ -22,7 +22,7 @@ final class SimulatedBuyerPool implements AutoCloseable {
   /** Bounded by the ephemeral ports of one address. */
   private static final int MAX_TO_ONE_NODE = 20_000;
 
-  private static final long GOING_HOME_MILLIS = BuyerRetryPolicy.PATIENT.patienceMillis() + 30_000;
+  private static final long GOING_HOME_MILLIS = BuyerRetryPolicy.PATIENT.timeoutMillis() + 30_000;
 
   private final OnSaleOptions options;
   private final ClusterNodes nodes;

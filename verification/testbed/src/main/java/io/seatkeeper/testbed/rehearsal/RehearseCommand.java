@@ -67,7 +67,7 @@ public final class RehearseCommand implements Callable<Integer> {
       description =
           "Extends the sale by up to a minute until this many faults have been injected. Slow"
               + " machines need more time per fault.")
-  private int leastFaults;
+  private int minFaults;
 
   @Option(
       names = "--fans",
@@ -142,7 +142,7 @@ public final class RehearseCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     NumberBounds.check("--nodes", nodes, 3, 9);
     NumberBounds.check("--seconds", seconds, 10, 3_600);
-    NumberBounds.check("--least-faults", leastFaults, 0, 1_000);
+    NumberBounds.check("--least-faults", minFaults, 0, 1_000);
     NumberBounds.check("--fans", fans, 10, 1_000);
     Set<FaultKind> kinds = selectedFaultKinds();
     try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
@@ -232,7 +232,7 @@ public final class RehearseCommand implements Callable<Integer> {
     return Rehearsal.run(
         new Rehearsal.Options(
             seconds,
-            leastFaults,
+            minFaults,
             fans,
             new RehearsalReport.Environment(
                 nodes, actualSeed, Runtime.getRuntime().availableProcessors(), diskWritesPerSecond),

@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.rehearsal;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.server.cli.Configuration;
 import io.seatkeeper.server.cli.NodeReadiness;
@@ -76,7 +76,7 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
           && System.nanoTime() - startNanos < TimeUnit.MILLISECONDS.toNanos(LEAD_MILLIS)) {
         Thread.sleep(LOOK_MILLIS);
       }
-    } catch (PeerUnreachableException | PeerRefusedException _) {
+    } catch (PeerUnreachableException | PeerRejectedException _) {
       // Then somebody else leads: the report says who.
     }
   }
@@ -136,7 +136,7 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
       operator.move(group, newShard);
       shard = newShard;
       return newShard;
-    } catch (PeerUnreachableException | PeerRefusedException e) {
+    } catch (PeerUnreachableException | PeerRejectedException e) {
       throw new IOException(e.getMessage(), e);
     }
   }
@@ -214,7 +214,7 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   private List<PeerStatus> peerStatuses() {
     try {
       return operator.hellos();
-    } catch (PeerUnreachableException | PeerRefusedException _) {
+    } catch (PeerUnreachableException | PeerRejectedException _) {
       return List.of();
     }
   }

@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.rehearsal;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.server.cli.ClusterUpgradeTarget;
 import io.seatkeeper.server.cli.Configuration;
@@ -69,7 +69,7 @@ final class RehearsedUpgrade implements Rehearsal.OperatorAction {
     try {
       FeatureVersionCommand.switchToCommonVersion(operator, RehearsedUpgrade::printProgress);
       return "";
-    } catch (PeerUnreachableException | PeerRefusedException e) {
+    } catch (PeerUnreachableException | PeerRejectedException e) {
       return "The feature version was not switched. " + e.getMessage();
     }
   }

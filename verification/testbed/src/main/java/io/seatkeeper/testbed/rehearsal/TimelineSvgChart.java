@@ -23,7 +23,7 @@ final class TimelineSvgChart {
   private static final int LANE = 26;
   private static final int AXIS = 24;
   private static final int NUMBER = 20;
-  private static final double LEAST_MILLIS = 1;
+  private static final double MIN_MILLIS = 1;
   private static final double DECADE = 10;
   private static final int TICKS = 12;
   private static final int[] STEPS = {1, 2, 5, 10, 15, 30, 60, 120, 300, 600};
@@ -142,7 +142,7 @@ final class TimelineSvgChart {
         report.timeline().stream().mapToDouble(SaleTimeline.Second::maxMillis).max().orElse(DECADE);
     double top = Math.pow(DECADE, Math.max(1, Math.ceil(Math.log10(Math.max(1, maxMillis)))));
     drawHeading(LATENCY_TOP, "holds as buyers felt them: median and longest in each second");
-    for (double millis = LEAST_MILLIS; millis <= top; millis *= DECADE) {
+    for (double millis = MIN_MILLIS; millis <= top; millis *= DECADE) {
       double y = latencyY(millis, top);
       svg.append(
           String.format(
@@ -188,7 +188,7 @@ final class TimelineSvgChart {
   }
 
   private static double latencyY(double millis, double top) {
-    double share = Math.log10(Math.max(LEAST_MILLIS, millis)) / Math.log10(top);
+    double share = Math.log10(Math.max(MIN_MILLIS, millis)) / Math.log10(top);
     return LATENCY_TOP + PANEL * (1 - share);
   }
 

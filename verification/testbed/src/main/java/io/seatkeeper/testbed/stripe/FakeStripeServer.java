@@ -55,7 +55,7 @@ public final class FakeStripeServer implements AutoCloseable {
   private final Queue<FailureMode> queuedFailures = new ConcurrentLinkedQueue<>();
   private volatile Supplier<Optional<FailureMode>> failureSource = Optional::empty;
   private final FakeStripeBrowserApi api;
-  private final AtomicInteger refusals = new AtomicInteger();
+  private final AtomicInteger rejections = new AtomicInteger();
   private volatile FakeStripeRateLimit limit =
       new FakeStripeRateLimit(Integer.MAX_VALUE, System::nanoTime);
   private final List<String> calls = Collections.synchronizedList(new ArrayList<>());
@@ -286,7 +286,7 @@ public final class FakeStripeServer implements AutoCloseable {
 
   /** Returns the number of rate-limited calls. */
   public int rateLimitedCount() {
-    return refusals.get();
+    return rejections.get();
   }
 
   /** Returns an order's captured amount, less refunds. */
@@ -351,7 +351,7 @@ public final class FakeStripeServer implements AutoCloseable {
     }
     FailureMode mood = method.equals("POST") ? nextFailure() : null;
     if (mood == FailureMode.TOO_BUSY || !limit.permits(method + callKind(path))) {
-      refusals.incrementAndGet();
+      rejections.incrementAndGet();
       send(
           exchange,
           FakeStripeResponse.error(429, "invalid_request_error", "rate_limit", null),
@@ -389,7 +389,7 @@ public final class FakeStripeServer implements AutoCloseable {
         if (mood == FailureMode.BROKEN) {
           answer = FakeStripeResponse.error(500, "api_error", "broken", null);
         }
-        // What was refused before anything happened may be asked for again.
+        // What was rejected before anything happened may be asked for again.
         if (key != null && method.equals("POST") && answer.status() != 400) {
           storedResponses.put(key, new StoredResponse(question, answer));
         }

@@ -15,13 +15,13 @@ final class CheckInWaits {
   private static final int SCANS_AN_UPLOAD = 500;
 
   private final BlockingApiClient client;
-  private final String pass;
+  private final String scannerCode;
   private int scanned;
 
   CheckInWaits(BlockingApiClient client, Sale sale) throws IOException, InterruptedException {
     this.client = client;
     JsonObject request = JsonObject.of("events", JsonArray.of(Sale.EVENT), "entrance", "North");
-    this.pass = new JsonObject(client.post("/v1/door-passes", request)).getString("pass");
+    this.scannerCode = new JsonObject(client.post("/v1/door-passes", request)).getString("pass");
     while (scanned < 2 * sale.orders()) {
       scan(Math.min(SCANS_AN_UPLOAD, 2 * sale.orders() - scanned));
     }
@@ -41,7 +41,7 @@ final class CheckInWaits {
   }
 
   private JsonObject request() {
-    return JsonObject.of("pass", pass, "event", Sale.EVENT);
+    return JsonObject.of("pass", scannerCode, "event", Sale.EVENT);
   }
 
   /** What a phone that has the current list sends, to get only the parts that change. */

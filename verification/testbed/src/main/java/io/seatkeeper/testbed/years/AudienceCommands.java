@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.HoldObjects;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
@@ -15,7 +15,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
@@ -292,7 +292,8 @@ final class AudienceCommands {
               number / SHEETS_A_PHONE,
               number % SHEETS_A_PHONE);
       sheets.add(
-          new StorePaper(WORKSPACE, name, 0, Bytes.copyOf(new ScanChunk("Main", sheet).write())));
+          new StoreDocument(
+              WORKSPACE, name, 0, Bytes.copyOf(new ScanChunk("Main", sheet).write())));
       number++;
     }
   }
@@ -309,7 +310,7 @@ final class AudienceCommands {
   private static <T> void submit(List<T> batch, Function<T, CompletableFuture<Reply>> submission)
       throws IOException, InterruptedException, ExecutionException {
     for (CompletableFuture<Reply> reply : batch.stream().map(submission).toList()) {
-      if (reply.get().outcome() instanceof Refused rejection) {
+      if (reply.get().outcome() instanceof Rejected rejection) {
         throw new IOException("A command was rejected: " + rejection.explanation());
       }
     }

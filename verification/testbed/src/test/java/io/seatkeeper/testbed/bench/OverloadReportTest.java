@@ -47,9 +47,9 @@ class OverloadReportTest {
   @Test
   void shouldReportANodeThatDoesNothingAnyMoreAfterTheStorm() {
     Second nothing = new Second(0, 0, Double.NaN);
-    Second refuses = new Second(1_000, 10, 3);
+    Second rejects = new Second(1_000, 10, 3);
 
-    for (Second second : List.of(nothing, refuses)) {
+    for (Second second : List.of(nothing, rejects)) {
       OpenLoopStatistics after = calm(Collections.nCopies(10, second));
       OverloadReport report = report(storm(9_100, 900, QUICK), after);
 
@@ -104,19 +104,19 @@ class OverloadReportTest {
   }
 
   private static OpenLoopStatistics storm(
-      double seatsPerSecond, double holdP99, Rejections refusals) {
-    return storm(seatsPerSecond, holdP99, refusals, 15_000);
+      double seatsPerSecond, double holdP99, Rejections rejections) {
+    return storm(seatsPerSecond, holdP99, rejections, 15_000);
   }
 
   private static OpenLoopStatistics storm(
-      double seatsPerSecond, double holdP99, Rejections refusals, double due) {
-    return figures(seatsPerSecond, holdP99, refusals, List.of(), due);
+      double seatsPerSecond, double holdP99, Rejections rejections, double due) {
+    return figures(seatsPerSecond, holdP99, rejections, List.of(), due);
   }
 
   private static OpenLoopStatistics figures(
       double seatsPerSecond,
       double holdP99,
-      Rejections refusals,
+      Rejections rejections,
       List<Second> seconds,
       double due) {
     double people = seatsPerSecond / 2;
@@ -127,7 +127,7 @@ class OverloadReportTest {
         new Responses(people, 1, holdP99),
         holdP99,
         new Responses(people, 1, 5),
-        refusals,
+        rejections,
         0,
         seconds,
         new Sender(0.5, 1));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @Tag("integration")
 class LocalClusterTest {
-  private static final long PATIENCE_MILLIS = 20_000;
+  private static final long TIMEOUT_MILLIS = 20_000;
 
   @TempDir private Path folder;
   private final List<String> said = new ArrayList<>();
@@ -110,7 +110,7 @@ class LocalClusterTest {
       assertThat(pid).isPositive();
       assertThat(
               cluster.await(
-                  PATIENCE_MILLIS,
+                  TIMEOUT_MILLIS,
                   view ->
                       view.ready()
                           && view.member("n1")

@@ -30,7 +30,7 @@ class LocalMonitoringTest {
         .isThrownBy(() -> LocalMonitoring.Programs.of(Optional.empty(), Optional.empty()))
         .withMessageContaining("Debian package prometheus)")
         .withMessageContaining("Debian package prometheus-alertmanager)")
-        .satisfies(refusal -> assertThat(refusal.exitCode()).isEqualTo(ExitCode.USAGE));
+        .satisfies(rejection -> assertThat(rejection.exitCode()).isEqualTo(ExitCode.USAGE));
     assertThatExceptionOfType(CommandException.class)
         .isThrownBy(() -> LocalMonitoring.Programs.of(Optional.of(folder), Optional.empty()))
         .withMessageStartingWith("--monitoring needs Alertmanager (");

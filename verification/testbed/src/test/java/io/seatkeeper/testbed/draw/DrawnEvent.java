@@ -25,7 +25,7 @@ final class DrawnEvent implements AutoCloseable {
   static final int PEOPLE = 7;
 
   private static final Base64.Encoder TEXT = Base64.getUrlEncoder().withoutPadding();
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final TestServer server;
   private final List<Kept> people;
@@ -135,7 +135,7 @@ final class DrawnEvent implements AutoCloseable {
     String path = "/v1/events/" + EVENT + "/line/entries";
     Until.holds(
         "everybody is called",
-        PATIENCE,
+        TIMEOUT,
         () -> server.send("POST", path, server.publicKey(), body, Map.of()).status() == 201);
   }
 

@@ -78,7 +78,7 @@ final class BadHistories {
             "line 3 (fan 1 booked A-1 for order o1"));
   }
 
-  /** Reads and refusals tell of what is not so. */
+  /** Reads and rejections tell of what is not so. */
   private static Stream<Case> reads() {
     return Stream.of(
         new Case(
@@ -110,7 +110,7 @@ final class BadHistories {
             new HistoryBuilder()
                 .held(1, "t1", 10, 20, "A-1")
                 .released(1, "t1", 30, 40, "A-1")
-                .refused(2, "hold", "t2", "OBJECT_NOT_FREE", 50, 60, "A-1"),
+                .rejected(2, "hold", "t2", "OBJECT_NOT_FREE", 50, 60, "A-1"),
             "line 4 (fan 2 was refused, as OBJECT_NOT_FREE",
             "line 3 (fan 1 gave back A-1"));
   }
@@ -122,7 +122,7 @@ final class BadHistories {
             "a hold forgotten while it lasts",
             new HistoryBuilder()
                 .held(1, "t1", 10, 20, "A-1")
-                .refused(1, "book", "o1", "TOKEN_EXPIRED", 30, 40, "A-1")
+                .rejected(1, "book", "o1", "TOKEN_EXPIRED", 30, 40, "A-1")
                 .with("holdToken", "t1"),
             "Token t1:",
             "line 3",
@@ -154,7 +154,7 @@ final class BadHistories {
             new HistoryBuilder()
                 .area("GA", 5)
                 .held(1, "t1", 10, 20, quantity("GA", 3))
-                .refused(2, "hold", "t2", "AREA_FULL", 30, 40, quantity("GA", 2)),
+                .rejected(2, "hold", "t2", "AREA_FULL", 30, 40, quantity("GA", 2)),
             "line 3 (fan 2 was refused, as AREA_FULL"),
         new Case(
             "people lost in an area",

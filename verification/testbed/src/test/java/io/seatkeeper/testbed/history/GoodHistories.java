@@ -11,7 +11,7 @@ final class GoodHistories {
   private GoodHistories() {}
 
   static Stream<Case> all() {
-    return Stream.of(unknown(), refusalsAndReads(), others()).flatMap(each -> each);
+    return Stream.of(unknown(), rejectionsAndReads(), others()).flatMap(each -> each);
   }
 
   /** Times that overlap, answers that never came. */
@@ -46,7 +46,7 @@ final class GoodHistories {
                 .unknown(1, "hold", "t1", 0, 10, "A-1")
                 .held(2, "t2", 20, 30, "A-1")
                 .released(2, "t2", 40, 50, "A-1")
-                .refused(3, "hold", "t3", "OBJECT_NOT_FREE", 60, 70, "A-1")),
+                .rejected(3, "hold", "t3", "OBJECT_NOT_FREE", 60, 70, "A-1")),
         new Case(
             "an unanswered hold that never happened",
             new HistoryBuilder()
@@ -55,15 +55,15 @@ final class GoodHistories {
         new Case(
             "a refusal after a send that went lost, carried out all the same",
             new HistoryBuilder()
-                .refused(1, "hold", "t1", "OBJECT_NOT_FREE", 0, 10, "A-1")
+                .rejected(1, "hold", "t1", "OBJECT_NOT_FREE", 0, 10, "A-1")
                 .with("uncertain", true)
-                .refused(2, "hold", "t2", "OBJECT_NOT_FREE", 20, 30, "A-1")),
+                .rejected(2, "hold", "t2", "OBJECT_NOT_FREE", 20, 30, "A-1")),
         new Case(
             "a booking of standing room that was sent twice, refused, and is read as none",
             new HistoryBuilder()
                 .area("Floor", 10)
                 .heldFor(1, "t1", 0, 10, 20, quantity("Floor", 2))
-                .refused(1, "book", "o1", "TOKEN_EXPIRED", 20, 5_000, quantity("Floor", 2))
+                .rejected(1, "book", "o1", "TOKEN_EXPIRED", 20, 5_000, quantity("Floor", 2))
                 .with("holdToken", "t1")
                 .with("uncertain", true)
                 .looked(1, 5_010, 5_020, share("Floor", "o1", 0))
@@ -72,25 +72,25 @@ final class GoodHistories {
             "best places that nobody heard of",
             new HistoryBuilder()
                 .unknown(1, "best", "t1", 0, 10)
-                .refused(2, "hold", "t2", "OBJECT_NOT_FREE", 20, 30, "A-1")
+                .rejected(2, "hold", "t2", "OBJECT_NOT_FREE", 20, 30, "A-1")
                 .lookedLinearizable(3, 32, 34, seat("A-1", "held", ""))
                 .held(2, "t2", 40, 50, "A-1")));
   }
 
-  /** Refusals and reads that look wrong. */
-  private static Stream<Case> refusalsAndReads() {
+  /** Rejections and reads that look wrong. */
+  private static Stream<Case> rejectionsAndReads() {
     return Stream.of(
         new Case(
             "a refusal while somebody else let go",
             new HistoryBuilder()
                 .held(1, "t1", 0, 10, "A-1")
-                .refused(2, "hold", "t2", "OBJECT_NOT_FREE", 20, 100, "A-1")
+                .rejected(2, "hold", "t2", "OBJECT_NOT_FREE", 20, 100, "A-1")
                 .released(1, "t1", 30, 40, "A-1")),
         new Case(
             "a refusal of several, one of which was taken",
             new HistoryBuilder()
                 .held(1, "t1", 0, 10, "A-2")
-                .refused(2, "hold", "t2", "OBJECT_NOT_FREE", 20, 30, "A-1", "A-2")
+                .rejected(2, "hold", "t2", "OBJECT_NOT_FREE", 20, 30, "A-1", "A-2")
                 .with("about", "A-2")
                 .held(3, "t3", 40, 50, "A-1")),
         new Case(
@@ -115,7 +115,7 @@ final class GoodHistories {
                 .area("GA", 5)
                 .heldFor(1, "t1", 0, 100, 20, quantity("GA", 3))
                 .held(2, "t2", 0, 100, quantity("GA", 2))
-                .refused(3, "hold", "t3", "AREA_FULL", 0, 100, "GA")
+                .rejected(3, "hold", "t3", "AREA_FULL", 0, 100, "GA")
                 .held(3, "t3", 110, 120, quantity("GA", 3))
                 .booked(2, "t2", "o2", 130, 140, quantity("GA", 2))
                 .owners(150, 160, share("GA", "o2", 2), share("GA", "", 3).put("status", "held"))),
@@ -123,7 +123,7 @@ final class GoodHistories {
             "a house that was half sold before",
             new HistoryBuilder()
                 .before("A-1", "booked")
-                .refused(1, "hold", "t1", "OBJECT_NOT_FREE", 10, 20, "A-1")
+                .rejected(1, "hold", "t1", "OBJECT_NOT_FREE", 10, 20, "A-1")
                 .owners(30, 40, seat("A-1", "booked", "somebody"))),
         new Case(
             "a stranger's hold that lapsed",

@@ -101,7 +101,7 @@ final class HistoryBuilder {
     return this;
   }
 
-  HistoryBuilder refused(
+  HistoryBuilder rejected(
       int fan, String operation, String subject, String code, long start, long end, Object... of) {
     lines.add(
         line(fan, operation, start, end, "failed")

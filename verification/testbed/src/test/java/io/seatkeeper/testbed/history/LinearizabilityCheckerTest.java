@@ -72,7 +72,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void shouldRefuseAFileThatIsCutOffInALine() throws Exception {
+  void shouldRejectAFileThatIsCutOffInALine() throws Exception {
     String text = new HistoryBuilder().held(1, "t1", 10, 20, "A-1").text();
     Path file = Files.writeString(folder.resolve("cut"), text.substring(0, text.length() - 40));
 
@@ -82,7 +82,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void shouldRefuseAFileWithoutItsLastLine() throws Exception {
+  void shouldRejectAFileWithoutItsLastLine() throws Exception {
     String text = new HistoryBuilder().held(1, "t1", 10, 20, "A-1").text();
     Path file =
         Files.writeString(folder.resolve("cut"), text.substring(0, text.indexOf("{\"end\"")));
@@ -93,7 +93,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void shouldRefuseAnotherFormat() throws Exception {
+  void shouldRejectAnotherFormat() throws Exception {
     Path file = Files.writeString(folder.resolve("old"), "{\"history\":1}\n");
 
     assertThatExceptionOfType(HistoryException.class)

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compares the search with trying every order, on small histories drawn at random: most are what a
- * right house tells, with a lie here and there.
+ * right venue tells, with a lie here and there.
  *
  * <p>{@code -Dseatkeeper.histories=N} tries more of them, {@code -Dseatkeeper.seed=S} begins
  * elsewhere.
@@ -132,7 +132,7 @@ class SearchAgainstNaiveTest {
             held[fan] += quantity;
             told.heldFor(fan, token, start, end, random.nextInt(3) * 20L, place);
           } else {
-            told.refused(fan, "hold", token, "OBJECT_NOT_FREE", start, end, place);
+            told.rejected(fan, "hold", token, "OBJECT_NOT_FREE", start, end, place);
           }
         }
         case 3 -> {
@@ -146,7 +146,7 @@ class SearchAgainstNaiveTest {
             }
             told.booked(fan, token, order, start, end, place);
           } else {
-            told.refused(fan, "book", order, "NOT_HELD_BY_TOKEN", start, end, place)
+            told.rejected(fan, "book", order, "NOT_HELD_BY_TOKEN", start, end, place)
                 .with("holdToken", token);
           }
         }
@@ -155,7 +155,7 @@ class SearchAgainstNaiveTest {
             held[fan] -= quantity;
             told.released(fan, token, start, end, place);
           } else {
-            told.refused(fan, "release", token, "NOT_HELD_BY_TOKEN", start, end, place);
+            told.rejected(fan, "release", token, "NOT_HELD_BY_TOKEN", start, end, place);
           }
         }
         case 5 -> {

@@ -115,7 +115,7 @@ public final class FakeNode implements AutoCloseable {
         tenth = key != null && ++count % 10 == 0;
         boolean away = fault == Fault.OVERLOADED || fault == Fault.CROWDED;
         if ((tenth && away) || (key != null && fault == Fault.CLOSED)) {
-          given = refused(503, "OVERLOADED");
+          given = rejected(503, "OVERLOADED");
         } else if (key != null && requests.containsKey(key)) {
           given = requests.get(key);
         } else {
@@ -130,7 +130,7 @@ public final class FakeNode implements AutoCloseable {
         return;
       }
       if (tenth && fault == Fault.SLOW) {
-        given = refused(504, "UNKNOWN");
+        given = rejected(504, "UNKNOWN");
       }
       send(exchange, given);
     }
@@ -209,7 +209,7 @@ public final class FakeNode implements AutoCloseable {
       default ->
           path.startsWith(OBJECTS)
               ? new Given(200, object(path.substring(OBJECTS.length())))
-              : refused(404, "NOT_FOUND");
+              : rejected(404, "NOT_FOUND");
     };
   }
 
@@ -246,17 +246,17 @@ public final class FakeNode implements AutoCloseable {
   private Given hold(JsonObject body) {
     String token = body.getString("holdToken");
     if (!deadlines.containsKey(token)) {
-      return refused(410, "TOKEN_EXPIRED");
+      return rejected(410, "TOKEN_EXPIRED");
     }
     JsonObject best = body.getJsonObject("bestAvailable");
     List<ObjectQuantity> places =
         best == null ? ObjectQuantity.parse(objects(body)) : firstFree(best.getInteger("count"));
     if (places.isEmpty()) {
-      return refused(409, "NO_BEST_AVAILABLE");
+      return rejected(409, "NO_BEST_AVAILABLE");
     }
     for (ObjectQuantity place : places) {
       if (fault != Fault.SELLS_TWICE && taken(place.label()) + place.quantity() > room(place)) {
-        return refused(409, "OBJECT_NOT_FREE");
+        return rejected(409, "OBJECT_NOT_FREE");
       }
     }
     add(places, new Share(false, token, 0));
@@ -271,7 +271,7 @@ public final class FakeNode implements AutoCloseable {
     List<ObjectQuantity> places = ObjectQuantity.parse(objects(body));
     for (ObjectQuantity place : places) {
       if (!holds(token, place)) {
-        return refused(409, "NOT_HELD_BY_TOKEN");
+        return rejected(409, "NOT_HELD_BY_TOKEN");
       }
     }
     release(token, places);
@@ -289,7 +289,7 @@ public final class FakeNode implements AutoCloseable {
     List<ObjectQuantity> places = ObjectQuantity.parse(objects(body));
     for (ObjectQuantity place : places) {
       if (!holds(token, place)) {
-        return refused(409, "NOT_HELD_BY_TOKEN");
+        return rejected(409, "NOT_HELD_BY_TOKEN");
       }
     }
     release(token, places);
@@ -432,7 +432,7 @@ public final class FakeNode implements AutoCloseable {
     return share.booked() ? item.put("order", share.owner()) : item;
   }
 
-  private static Given refused(int status, String code) {
+  private static Given rejected(int status, String code) {
     return new Given(status, new JsonObject().put("code", code).encode());
   }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A house sells out on three nodes while it moves to and fro between two shards. */
+/** A venue sells out on three nodes while it moves to and fro between two shards. */
 @Isolated
 @Tag("slow")
 class MoveSaleTest {

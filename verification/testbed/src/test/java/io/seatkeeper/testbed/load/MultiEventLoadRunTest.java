@@ -91,7 +91,7 @@ class MultiEventLoadRunTest {
   }
 
   @Test
-  void shouldRefuseAnEventNamedTwice() {
+  void shouldRejectAnEventNamedTwice() {
     assertThatExceptionOfType(OnSaleException.class)
         .isThrownBy(() -> MultiEventLoadRun.open(options(null), List.of("matinee", "matinee")))
         .withMessageContaining("named twice");

@@ -213,7 +213,7 @@ class OnSaleLoadRunTest {
   }
 
   @Test
-  void shouldRefuseALiveKey() throws Exception {
+  void shouldRejectALiveKey() throws Exception {
     try (FakeNode node = new FakeNode(1, 0, FakeNode.Fault.NONE)) {
       OnSaleOptions options =
           new OnSaleOptions(node.url(), FakeNode.EVENT, "sk_live_x", 1, 1, 0, 1, 1, null);

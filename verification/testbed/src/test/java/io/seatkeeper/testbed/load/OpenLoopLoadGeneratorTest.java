@@ -95,7 +95,7 @@ class OpenLoopLoadGeneratorTest {
       assertThat(statistics.rejections().withoutRetryAfter())
           .isPositive()
           .isEqualTo(
-              statistics.seconds().stream().mapToLong(OpenLoopStatistics.Second::refused).sum());
+              statistics.seconds().stream().mapToLong(OpenLoopStatistics.Second::rejected).sum());
       assertThat(statistics.buyers().completed()).isPositive();
     }
   }

@@ -56,7 +56,7 @@ class SaleVerifierTest {
   }
 
   @Test
-  void shouldPassARefusedOrderAndAnUnknownOneThatHappened() {
+  void shouldPassARejectedOrderAndAnUnknownOneThatHappened() {
     order("run-3-o1", Verdict.FAILED, new ObjectQuantity("A-1", 1));
     order("run-4-o1", Verdict.UNKNOWN, new ObjectQuantity("A-2", 1));
     owned.set(1, new OwnerShare("A-2", true, "run-4-o1", "", 1));

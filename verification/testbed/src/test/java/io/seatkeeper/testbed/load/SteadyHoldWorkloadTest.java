@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(180)
 class SteadyHoldWorkloadTest {
-  private static final long PATIENCE_MILLIS = 20_000;
+  private static final long TIMEOUT_MILLIS = 20_000;
 
   @Test
   void shouldMeasureHowLongNobodyGotAHold() throws Exception {
@@ -19,7 +19,7 @@ class SteadyHoldWorkloadTest {
         FakeReplica door = new FakeReplica(node);
         SteadyHoldWorkload workload =
             SteadyHoldWorkload.start(options(List.of(door.url(), node.url()), 4))) {
-      workload.awaitEveryClient(PATIENCE_MILLIS);
+      workload.awaitEveryClient(TIMEOUT_MILLIS);
       workload.mark();
       long startNanos = System.nanoTime();
       // Nobody is answered while somebody else has the node.
@@ -36,13 +36,13 @@ class SteadyHoldWorkloadTest {
       }
       long freeNanos = System.nanoTime();
 
-      workload.awaitEveryClient(PATIENCE_MILLIS);
+      workload.awaitEveryClient(TIMEOUT_MILLIS);
 
       double elapsedMillis = (System.nanoTime() - startNanos) / 1e6;
       assertThat(workload.longestGapMillis()).isBetween(heldNanos / 1e6, elapsedMillis + 1_000);
 
       workload.mark();
-      workload.awaitEveryClient(PATIENCE_MILLIS);
+      workload.awaitEveryClient(TIMEOUT_MILLIS);
       double gapMillis = workload.longestGapMillis();
       assertThat(gapMillis).isLessThanOrEqualTo((System.nanoTime() - freeNanos) / 1e6);
     }
@@ -54,11 +54,11 @@ class SteadyHoldWorkloadTest {
         FakeReplica door = new FakeReplica(node);
         SteadyHoldWorkload workload =
             SteadyHoldWorkload.start(options(List.of(door.url(), node.url()), 4))) {
-      workload.awaitEveryClient(PATIENCE_MILLIS);
+      workload.awaitEveryClient(TIMEOUT_MILLIS);
 
       door.stop();
 
-      workload.awaitEveryClient(PATIENCE_MILLIS);
+      workload.awaitEveryClient(TIMEOUT_MILLIS);
       assertThat(door.requests()).isPositive();
     }
   }
@@ -70,7 +70,7 @@ class SteadyHoldWorkloadTest {
       Until.holds("the seats are sold between a release and the next hold", node::sellOut);
 
       assertThatExceptionOfType(OnSaleException.class)
-          .isThrownBy(() -> workload.awaitEveryClient(PATIENCE_MILLIS))
+          .isThrownBy(() -> workload.awaitEveryClient(TIMEOUT_MILLIS))
           .withMessageContaining("OBJECT_NOT_FREE");
     }
   }

@@ -36,14 +36,14 @@ class SaleTimelineTest {
   @Test
   void shouldCountRejectedRequestsAsDemandButNotAsAcknowledged() {
     SaleTimeline timeline =
-        new SaleTimeline(List.of(hold(0, 100), refused(1_000, 1_010), hold(4_000, 4_100)));
+        new SaleTimeline(List.of(hold(0, 100), rejected(1_000, 1_010), hold(4_000, 4_100)));
 
     assertThat(timeline.longestGap(0, 4_100)).isEqualTo(new Gap(1_000, 4_100));
   }
 
   @Test
   void shouldCountTheTimeUpToTheEndWhileSomebodyWaits() {
-    SaleTimeline timeline = new SaleTimeline(List.of(hold(0, 100), refused(200, 9_000)));
+    SaleTimeline timeline = new SaleTimeline(List.of(hold(0, 100), rejected(200, 9_000)));
 
     assertThat(timeline.longestGap(0, 8_000)).isEqualTo(new Gap(200, 8_000));
   }
@@ -117,7 +117,7 @@ class SaleTimelineTest {
     return new TimedRequest(startMillis * 1_000, endMillis * 1_000, true, true, 2);
   }
 
-  private static TimedRequest refused(long startMillis, long endMillis) {
+  private static TimedRequest rejected(long startMillis, long endMillis) {
     return new TimedRequest(startMillis * 1_000, endMillis * 1_000, false, false, 0);
   }
 }

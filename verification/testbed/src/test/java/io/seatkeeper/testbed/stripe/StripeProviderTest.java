@@ -268,7 +268,7 @@ class StripeProviderTest {
   }
 
   @Test
-  void shouldRefuseAtOnceOnceTheKeyWasRolled() throws InterruptedException {
+  void shouldRejectAtOnceOnceTheKeyWasRolled() throws InterruptedException {
     fakeStripeServer.rollSecretKey("sk_live_another");
 
     assertThatThrownBy(() -> pay(FakeStripeCard.GOOD))
@@ -291,7 +291,7 @@ class StripeProviderTest {
   }
 
   @Test
-  void shouldRefuseAnAmountThatTheAccountDoesNotTakeAndDeclineNoCard() {
+  void shouldRejectAnAmountThatTheAccountDoesNotTakeAndDeclineNoCard() {
     fakeStripeServer.setMinAmount(5000);
 
     assertThatThrownBy(() -> pay(FakeStripeCard.GOOD)).isInstanceOf(NotDoneException.class);

@@ -65,7 +65,7 @@ final class PretixReader {
               cursor.readArray(() -> categories.add(category()));
             }
             case "zones" -> cursor.readArray(this::zone);
-            // No field of pretix, but houses add it.
+            // No field of pretix, but venues add it.
             case "standing", "standing_areas" -> readStandingAreas(field);
             default -> recordIgnoredField(field);
           }
@@ -279,7 +279,7 @@ final class PretixReader {
               fields.number = cursor.text();
             }
             case "category" -> fields.category = cursor.text();
-            // No field of pretix, but houses add it.
+            // No field of pretix, but venues add it.
             case "wheelchair", "accessible" -> fields.accessible |= cursor.isTrue();
             case "position" -> fields.at = cursor.position();
             default -> recordIgnoredField(field);

@@ -18,7 +18,7 @@ import java.util.Set;
  */
 final class SeatListSectionAssigner {
   /** Sections called by a letter or two may be called A and a. */
-  private static final int LONGEST_LETTER = 2;
+  private static final int MAX_LETTER_LENGTH = 2;
 
   private final Set<String> sections = new LinkedHashSet<>();
   private final List<SheetRow> headings = new ArrayList<>();
@@ -73,7 +73,7 @@ final class SeatListSectionAssigner {
       if (!name.equals(written)) {
         written = name;
         spelled =
-            name.length() <= LONGEST_LETTER
+            name.length() <= MAX_LETTER_LENGTH
                 ? name
                 : spellings.computeIfAbsent(name.toLowerCase(Locale.ROOT), _ -> name);
       }

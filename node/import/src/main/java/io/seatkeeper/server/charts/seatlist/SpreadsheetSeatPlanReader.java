@@ -85,7 +85,7 @@ final class SpreadsheetSeatPlanReader {
     SpreadsheetSeatPlan plan = legend.plan();
     List<Place> places = plan.places();
     SeatListReader.checkPlaceLimit(places.size(), lines.getLast());
-    // A single heading tells nothing apart: it names the house.
+    // A single heading tells nothing apart: it names the venue.
     boolean isTitle = places.stream().map(Place::section).distinct().count() == 1;
     String heading = isTitle ? places.getFirst().section() : "";
     int stepX = minCellStep(places, true);

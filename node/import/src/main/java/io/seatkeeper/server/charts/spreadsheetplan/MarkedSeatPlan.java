@@ -52,7 +52,7 @@ public final class MarkedSeatPlan {
     }
     return repeats.entrySet().stream()
         .max(Map.Entry.comparingByValue())
-        .map(most -> new MarkedSeatPlan(most.getKey(), first))
+        .map(max -> new MarkedSeatPlan(max.getKey(), first))
         .filter(MarkedSeatPlan::isMostlyMarks)
         .orElse(null);
   }

@@ -41,7 +41,7 @@ class DrawingDecoderTest {
   }
 
   @Test
-  void shouldNameTheEncodingThatItRefuses() {
+  void shouldNameTheEncodingThatItRejects() {
     byte[] saved = DRAWING.getBytes(Charset.forName("windows-1252"));
 
     assertThat(faults(saved))
@@ -50,7 +50,7 @@ class DrawingDecoderTest {
   }
 
   @Test
-  void shouldRefuseHalfACharacter() {
+  void shouldRejectHalfACharacter() {
     byte[] saved = DRAWING.getBytes(Charset.forName("UTF-16LE"));
 
     assertThat(faults(Arrays.copyOf(saved, saved.length - 1)))

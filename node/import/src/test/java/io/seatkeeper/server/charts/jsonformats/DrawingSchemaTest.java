@@ -47,8 +47,8 @@ class DrawingSchemaTest {
   @Test
   void shouldDescribeWrittenVenuesWithOddNames() throws IOException {
     for (long seed : TestSeed.series(SEEDS).toArray()) {
-      if (DrawingImporter.read(IrregularChartGenerator.draw(seed)) instanceof Success house) {
-        assertThat(faults(written(house))).as("seed %d", seed).isEmpty();
+      if (DrawingImporter.read(IrregularChartGenerator.draw(seed)) instanceof Success imported) {
+        assertThat(faults(written(imported))).as("seed %d", seed).isEmpty();
       }
     }
   }
@@ -62,7 +62,7 @@ class DrawingSchemaTest {
         .contains("/floors/0/things/4/rows/0/seats/0");
   }
 
-  private static String written(Success house) {
-    return new String(NativeDrawingWriter.write(house.venue()), UTF_8);
+  private static String written(Success imported) {
+    return new String(NativeDrawingWriter.write(imported.venue()), UTF_8);
   }
 }

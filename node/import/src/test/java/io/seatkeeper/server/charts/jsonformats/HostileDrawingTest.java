@@ -106,22 +106,22 @@ class HostileDrawingTest {
       }
 
       @Override
-      public int read(byte[] bytes, int from, int most) {
-        Arrays.fill(bytes, from, from + most, (byte) ' ');
-        return most;
+      public int read(byte[] bytes, int from, int max) {
+        Arrays.fill(bytes, from, from + max, (byte) ' ');
+        return max;
       }
     };
   }
 
   @Test
-  void shouldRefuseDeepNesting() {
+  void shouldRejectDeepNesting() {
     byte[] deep = json("{'subChart':" + "[".repeat(1_000_000));
 
     assertThat(only(deep).code()).isEqualTo(ImportError.Code.BEYOND_LIMITS);
   }
 
   @Test
-  void shouldRefuseEndlessNumbersAndTexts() {
+  void shouldRejectEndlessNumbersAndTexts() {
     String drawing = "{'name':%s,'subChart':{}}";
 
     assertThat(only(json(drawing.formatted("1".repeat(100_000)))).code())
@@ -131,7 +131,7 @@ class HostileDrawingTest {
   }
 
   @Test
-  void shouldRefuseMoreObjectsThanTheLimit() {
+  void shouldRejectMoreObjectsThanTheLimit() {
     StringBuilder seats = new StringBuilder();
     for (int seat = 0; seat <= DrawingLimits.MAX_OBJECTS; seat++) {
       seats.append(seat == 0 ? "" : ",").append("{'label':").append(seat);
@@ -172,7 +172,7 @@ class HostileDrawingTest {
   }
 
   @Test
-  void shouldRefuseMoreElementsThanTheLimit() {
+  void shouldRejectMoreElementsThanTheLimit() {
     byte[] drawing = json(seatsio("'rows':[" + "{},".repeat(600_000) + "{}]"));
 
     assertThat(only(drawing).code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);

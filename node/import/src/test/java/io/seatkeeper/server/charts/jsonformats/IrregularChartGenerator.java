@@ -4,7 +4,7 @@ import io.seatkeeper.server.charts.drawing.Drawing.Position;
 import java.util.List;
 import java.util.Random;
 
-/** Draws a small house with odd names, marks and shapes in Seats.io's format, from a seed. */
+/** Draws a small venue with odd names, marks and shapes in Seats.io's format, from a seed. */
 final class IrregularChartGenerator {
   private static final List<String> BEGINNINGS =
       List.of(
@@ -122,16 +122,16 @@ final class IrregularChartGenerator {
                 }));
   }
 
-  private void repeat(int most, SeatsioDrawingWriter.Content content) {
-    for (int times = random.nextInt(most); times > 0; times--) {
+  private void repeat(int max, SeatsioDrawingWriter.Content content) {
+    for (int times = random.nextInt(max); times > 0; times--) {
       json.object(content);
     }
   }
 
-  private void row(int most) {
+  private void row(int max) {
     json.field("label", name());
     json.field("displayLabel", sometimes());
-    json.list("seats", () -> seats(random.nextInt(most)));
+    json.list("seats", () -> seats(random.nextInt(max)));
   }
 
   private void seats(int count) {
@@ -187,8 +187,8 @@ final class IrregularChartGenerator {
         });
   }
 
-  private Position at(int most) {
-    return new Position(random.nextInt(most * 10) / 10.0, random.nextInt(most * 10) / 10.0);
+  private Position at(int max) {
+    return new Position(random.nextInt(max * 10) / 10.0, random.nextInt(max * 10) / 10.0);
   }
 
   private String sometimes() {

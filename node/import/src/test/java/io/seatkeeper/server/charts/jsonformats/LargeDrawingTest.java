@@ -57,7 +57,7 @@ class LargeDrawingTest {
   }
 
   @Test
-  void shouldRefuseNamesThatAreAsLongAsTexts() {
+  void shouldRejectNamesThatAreAsLongAsTexts() {
     String seats = list(2_000, number -> "{'label':'" + number + "','x':" + number + ",'y':0}");
     List<ImportError> faults =
         faults(
@@ -153,11 +153,11 @@ class LargeDrawingTest {
     }
 
     @Override
-    public int read(byte[] bytes, int from, int most) {
-      for (int index = 0; index < most; index++) {
+    public int read(byte[] bytes, int from, int max) {
+      for (int index = 0; index < max; index++) {
         bytes[from + index] = (byte) read();
       }
-      return most;
+      return max;
     }
   }
 

@@ -37,8 +37,8 @@ class NativeDrawingWriterTest {
   void shouldKeepVenuesWithOddNames() {
     int sold = 0;
     for (long seed = 1; seed <= SEEDS; seed++) {
-      if (DrawingImporter.read(IrregularChartGenerator.draw(seed)) instanceof Success house) {
-        assertKept(house.venue(), "seed " + seed);
+      if (DrawingImporter.read(IrregularChartGenerator.draw(seed)) instanceof Success original) {
+        assertKept(original.venue(), "seed " + seed);
         sold++;
       }
     }

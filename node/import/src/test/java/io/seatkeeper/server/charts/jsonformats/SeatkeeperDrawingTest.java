@@ -254,7 +254,7 @@ class SeatkeeperDrawingTest {
   }
 
   @Test
-  void shouldRefuseANewerVersion() {
+  void shouldRejectANewerVersion() {
     assertThat(Drawings.faults(drawing().replace("'seatkeeperDrawing':1", "'seatkeeperDrawing':2")))
         .first()
         .extracting(ImportError::place, ImportError::code)
@@ -262,7 +262,7 @@ class SeatkeeperDrawingTest {
   }
 
   @Test
-  void shouldRefuseALongPlan() {
+  void shouldRejectALongPlan() {
     String plan = "'plan':{'notes':'" + "x".repeat(20_000) + "'},";
 
     assertFaults(

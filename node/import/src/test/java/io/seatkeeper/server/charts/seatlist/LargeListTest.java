@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Lists that are larger than any house, or look as if they were. */
+/** Lists that are larger than any venue, or look as if they were. */
 @Order(1)
 @Tag("integration")
 class LargeListTest {
@@ -33,7 +33,7 @@ class LargeListTest {
   void shouldNameTheLineThatGoesFarToTheRight() throws IOException {
     byte[] wide = seats(4_000, (sheet, line) -> sheet.value(line, LAST_COLUMN_OF_EXCEL, 1));
 
-    assertThat(refused(wide).message()).contains("Line 2 ", "column 16384");
+    assertThat(rejected(wide).message()).contains("Line 2 ", "column 16384");
   }
 
   @Test
@@ -45,7 +45,7 @@ class LargeListTest {
   }
 
   @Test
-  void shouldRefuseFormatsFarToTheRightInThousandsOfLines() throws IOException {
+  void shouldRejectFormatsFarToTheRightInThousandsOfLines() throws IOException {
     byte[] formatted =
         book(
             sheet -> {
@@ -55,14 +55,14 @@ class LargeListTest {
               }
             });
 
-    assertThat(refused(formatted).message()).contains("formatting far to the right");
+    assertThat(rejected(formatted).message()).contains("formatting far to the right");
   }
 
   @Test
   void shouldRejectMoreLinesThanAVenueHasPlaces() {
     byte[] endless = ("Seat\n" + "1\n".repeat(RowCollector.MAX_LINES + 1)).getBytes(UTF_8);
 
-    assertThat(refused(endless).message()).contains("250000 lines");
+    assertThat(rejected(endless).message()).contains("250000 lines");
   }
 
   @Test
@@ -72,7 +72,7 @@ class LargeListTest {
       ranges.append("R").append(line).append(",1-900\n");
     }
 
-    assertThat(refused(ranges.toString().getBytes(UTF_8)).message())
+    assertThat(rejected(ranges.toString().getBytes(UTF_8)).message())
         .contains("200000 places up to line 224");
   }
 
@@ -87,7 +87,7 @@ class LargeListTest {
       numbers.append('\n');
     }
 
-    assertThat(refused(numbers.toString().getBytes(UTF_8)).message())
+    assertThat(rejected(numbers.toString().getBytes(UTF_8)).message())
         .contains("too many different text values");
   }
 
@@ -102,7 +102,7 @@ class LargeListTest {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadAllocatedBytes();
 
-    ImportError error = refused(list);
+    ImportError error = rejected(list);
 
     assertThat(threads.getCurrentThreadAllocatedBytes() - before)
         .isLessThan(1_500L * DrawingLimits.MAX_OBJECTS);
@@ -113,14 +113,14 @@ class LargeListTest {
   void shouldRejectAnOversizedCell() {
     String endless = "Row,Seat\nA,1\nA," + "2".repeat(40_000) + "\n";
 
-    assertThat(refused(endless.getBytes(UTF_8)).message()).startsWith("Line 3 has a cell of more");
+    assertThat(rejected(endless.getBytes(UTF_8)).message()).startsWith("Line 3 has a cell of more");
   }
 
   @Test
   void shouldRejectOneEndlessLine() {
     byte[] drawn = "<path d='M1 1'/>".repeat(1_200_000).getBytes(UTF_8);
 
-    assertThat(refused(drawn).message()).startsWith("Line 1 has a cell of more");
+    assertThat(rejected(drawn).message()).startsWith("Line 1 has a cell of more");
   }
 
   @Test
@@ -160,7 +160,7 @@ class LargeListTest {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadAllocatedBytes();
 
-    ImportError error = refused(endless);
+    ImportError error = rejected(endless);
 
     assertThat(threads.getCurrentThreadAllocatedBytes() - before)
         .isLessThan(300L * RowCollector.MAX_LINES);
@@ -171,10 +171,10 @@ class LargeListTest {
   void shouldReadNoMoreThanItsLimit() {
     byte[] blanks = new byte[TableFile.MAX_BYTES + 1];
 
-    assertThat(refused(blanks).message()).contains("32 MiB");
+    assertThat(rejected(blanks).message()).contains("32 MiB");
   }
 
-  private static ImportError refused(byte[] list) {
+  private static ImportError rejected(byte[] list) {
     ImportResult result = read(list);
     assertThat(result).isInstanceOf(Failure.class);
     assertThat(((Failure) result).faults()).hasSize(1);

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Neighbours in the house are neighbours on the map, and no others. */
+/** Neighbours in the venue are neighbours on the map, and no others. */
 class ListNeighboursTest {
   /** A line for each seat of row A. */
   private static String row(String seats) {
@@ -103,7 +103,7 @@ class ListNeighboursTest {
   @Test
   void shouldAskWhenOddAndEvenNumbersMayBeSides() {
     SeatListImportQuestion question =
-        Lists.refused(row("1 3 5 2 4 6").getBytes(UTF_8), Lists.ASKING).question();
+        Lists.rejected(row("1 3 5 2 4 6").getBytes(UTF_8), Lists.ASKING).question();
 
     assertThat(question)
         .isNotNull()

@@ -43,7 +43,7 @@ public final class Lists {
     return (Success) result;
   }
 
-  public static Failure refused(byte[] list, SeatListImportOptions options) {
+  public static Failure rejected(byte[] list, SeatListImportOptions options) {
     ImportResult result = read(list, options);
     assertThat(result).isInstanceOf(Failure.class);
     return (Failure) result;

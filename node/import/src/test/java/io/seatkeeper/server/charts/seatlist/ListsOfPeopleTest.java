@@ -21,14 +21,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Seat lists as box offices, theatres and clubs write them, all of one small house. */
+/** Seat lists as box offices, theatres and clubs write them, all of one small venue. */
 class ListsOfPeopleTest {
   private static final Charset WINDOWS = Charset.forName("windows-1252");
   private static final SeatListImportOptions ASKING =
       new SeatListImportOptions("", "", List.of(), true);
   private static final String HOUSE = "Parkett-A 1 2 3, Parkett-B 1 2, Balkon-A 1 2";
 
-  /** What it is, the list, its encoding, and the house, the question's code or the message. */
+  /** What it is, the list, its encoding, and the venue, the question's code or the message. */
   static Stream<Arguments> lists() {
     return Stream.of(
         arguments(
@@ -262,8 +262,8 @@ class ListsOfPeopleTest {
 
   private static String outcome(ImportResult result) {
     return switch (result) {
-      case Failure refused when refused.question() != null -> "? " + refused.question().code();
-      case Failure refused -> "! " + refused.faults().getFirst().message();
+      case Failure rejected when rejected.question() != null -> "? " + rejected.question().code();
+      case Failure rejected -> "! " + rejected.faults().getFirst().message();
       case Success imported -> house(imported.venue());
     };
   }

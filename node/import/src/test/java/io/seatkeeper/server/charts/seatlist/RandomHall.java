@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** A hall made at random, and the ways in which people write it down. */
 final class RandomHall {
-  /** Houses leave out letters that look like digits. */
+  /** Venues leave out letters that look like digits. */
   private static final String LETTERS = "ABCDEFGHJKLMNPQ";
 
   private final List<Row> rows = new ArrayList<>();

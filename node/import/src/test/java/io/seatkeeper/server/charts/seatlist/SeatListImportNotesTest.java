@@ -25,7 +25,7 @@ class SeatListImportNotesTest {
   private static final String VENUES = "venue_id,Row,Seat\n7,A,1\n7,A,2\n8,A,1\n8,B,1\n";
 
   private static String fault(byte[] list) {
-    return Lists.refused(list, SeatListImportOptions.NONE).faults().getFirst().message();
+    return Lists.rejected(list, SeatListImportOptions.NONE).faults().getFirst().message();
   }
 
   @ParameterizedTest
@@ -48,7 +48,7 @@ class SeatListImportNotesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "A,1"})
-  void shouldRefuseAFileOfAFewBytes(String list) {
+  void shouldRejectAFileOfAFewBytes(String list) {
     assertThat(fault(list.getBytes(UTF_8))).contains("Write headers");
   }
 
@@ -149,9 +149,9 @@ class SeatListImportNotesTest {
 
   @Test
   void shouldAskWhichVenueIsMeant() {
-    Failure refused = Lists.refused(VENUES.getBytes(UTF_8), SeatListImportOptions.NONE);
+    Failure rejected = Lists.rejected(VENUES.getBytes(UTF_8), SeatListImportOptions.NONE);
 
-    assertThat(refused.question())
+    assertThat(rejected.question())
         .isNotNull()
         .extracting(SeatListImportQuestion::choices)
         .isEqualTo(List.of(new Choice("7", ""), new Choice("8", ""), new Choice("*", "")));

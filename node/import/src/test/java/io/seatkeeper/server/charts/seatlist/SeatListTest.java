@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Houses from the lists that people keep of their seats. */
+/** Venues from the lists that people keep of their seats. */
 class SeatListTest {
   private static final String CLEAN =
       """
@@ -74,7 +74,7 @@ class SeatListTest {
     }
   }
 
-  static Stream<byte[]> listsOfOneHouse() throws IOException {
+  static Stream<byte[]> listsOfOneVenue() throws IOException {
     String german =
         CLEAN
             .replace("Section,Row,Seat,Category", "Block;Reihe;Sitz-Nr.;Preiskategorie")
@@ -104,7 +104,7 @@ class SeatListTest {
   }
 
   @ParameterizedTest
-  @MethodSource("listsOfOneHouse")
+  @MethodSource("listsOfOneVenue")
   void shouldYieldTheSameVenueHoweverTheListIsSaved(byte[] list) {
     Venue venue = imported(list).venue();
 
@@ -137,9 +137,9 @@ class SeatListTest {
 
   @Test
   void shouldNameTheLineOfASeatThatIsThereTwice() {
-    Failure refused = (Failure) read((CLEAN + "Größe,A,2,Gold\n").getBytes(UTF_8));
+    Failure rejected = (Failure) read((CLEAN + "Größe,A,2,Gold\n").getBytes(UTF_8));
 
-    assertThat(refused.faults())
+    assertThat(rejected.faults())
         .singleElement()
         .satisfies(
             fault -> {
@@ -179,16 +179,16 @@ class SeatListTest {
 
   @Test
   void shouldNameTheLineWhoseQuotationMarkIsNotClosed() {
-    Failure refused = (Failure) read("Row,Seat\nA,1\n\"B,1\nC,1\nD,1\n".getBytes(UTF_8));
+    Failure rejected = (Failure) read("Row,Seat\nA,1\n\"B,1\nC,1\nD,1\n".getBytes(UTF_8));
 
-    assertThat(refused.faults().getFirst().place()).isEqualTo("line 3");
+    assertThat(rejected.faults().getFirst().place()).isEqualTo("line 3");
   }
 
   @Test
   void shouldAskForHeaders() {
-    Failure refused = (Failure) read("A,1\nA,2\n".getBytes(UTF_8));
+    Failure rejected = (Failure) read("A,1\nA,2\n".getBytes(UTF_8));
 
-    assertThat(refused.faults().getFirst().message())
+    assertThat(rejected.faults().getFirst().message())
         .contains("headers such as Section, Row and Seat");
   }
 
@@ -221,9 +221,9 @@ class SeatListTest {
     }
     byte[] list = bytes.toByteArray();
 
-    Failure refused = (Failure) read(list);
-    assertThat(refused.faults().getFirst().code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
-    assertThat(refused.question())
+    Failure rejected = (Failure) read(list);
+    assertThat(rejected.faults().getFirst().code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
+    assertThat(rejected.question())
         .isNotNull()
         .satisfies(
             question -> assertThat(question.code()).isEqualTo(SeatListImportQuestion.Code.SHEET))

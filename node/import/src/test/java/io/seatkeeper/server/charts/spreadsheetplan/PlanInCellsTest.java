@@ -65,7 +65,7 @@ class PlanInCellsTest {
   @Test
   void shouldAskWhichRoomIsMeant() {
     SeatListImportQuestion question =
-        Lists.refused(Lists.book(PLAN, PLAN), Lists.ASKING).question();
+        Lists.rejected(Lists.book(PLAN, PLAN), Lists.ASKING).question();
 
     assertThat(question)
         .isNotNull()
@@ -77,7 +77,7 @@ class PlanInCellsTest {
   void shouldNotGuessWhatMarksMean() {
     byte[] grid = "0,1,1,0,1,1,0\n".repeat(5).getBytes(UTF_8);
 
-    assertThat(Lists.refused(grid, Lists.ASKING).faults().getFirst().message())
+    assertThat(Lists.rejected(grid, Lists.ASKING).faults().getFirst().message())
         .contains("only 0 or 1");
   }
 

@@ -21,7 +21,7 @@ class PlanLabelsTest {
   }
 
   private static String firstError(String plan) {
-    return Lists.refused(plan.replace('/', '\n').getBytes(UTF_8), Lists.ASKING)
+    return Lists.rejected(plan.replace('/', '\n').getBytes(UTF_8), Lists.ASKING)
         .faults()
         .getFirst()
         .message();
@@ -206,7 +206,7 @@ class PlanLabelsTest {
     byte[] file = plan.replace('/', '\n').getBytes(UTF_8);
 
     SeatListImportQuestion question =
-        Objects.requireNonNull(Lists.refused(file, Lists.ASKING).question());
+        Objects.requireNonNull(Lists.rejected(file, Lists.ASKING).question());
 
     assertThat(question.code()).isEqualTo(SeatListImportQuestion.Code.ROW_TOTALS);
     assertThat(question.choices())

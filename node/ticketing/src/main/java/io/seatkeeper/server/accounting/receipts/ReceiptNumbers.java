@@ -2,7 +2,7 @@ package io.seatkeeper.server.accounting.receipts;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.DeleteEvent;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
@@ -119,7 +119,7 @@ public final class ReceiptNumbers implements CommandDispatcher.BeforeCommand {
 
   /** Assigns a short prefix before the setting is deleted with its event. */
   @Override
-  public @Nullable Refused intercept(Shard shard, Command command) throws InterruptedException {
+  public @Nullable Rejected intercept(Shard shard, Command command) throws InterruptedException {
     if (command instanceof DeleteEvent delete) {
       String key = archive.readUnpurged(shard, delete.event(), EventView::key);
       OrderView paidOrder =

@@ -8,9 +8,9 @@ import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetPrices;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Command.UpdateEvent;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.EventView;
@@ -100,7 +100,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
   }
 
   @Override
-  public @Nullable Refused intercept(Shard shard, Command command) throws InterruptedException {
+  public @Nullable Rejected intercept(Shard shard, Command command) throws InterruptedException {
     return switch (command) {
       case UpdateEvent update -> freezeEventWording(shard, update.event(), command);
       case SetPrices prices -> freezeEventWording(shard, prices.event(), command);
@@ -108,7 +108,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
       case ChangeChart chart -> freezeEventWording(shard, chart.event(), command);
       case DeleteEvent delete -> freezeEventWording(shard, delete.event(), command);
       case BringEventBack undeletion -> freezeEventWording(shard, undeletion.event(), command);
-      case StorePaper write when EventDetailsStore.KIND.matches(write.name()) -> {
+      case StoreDocument write when EventDetailsStore.KIND.matches(write.name()) -> {
         String key = EventDetailsStore.KIND.stripPrefix(write.name());
         Shard home = shardRouter.shardWithEvent(key);
         if (home == null) {
@@ -119,7 +119,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
             home.read(view -> WorkspaceScope.of(write.workspace()).eventNumber(view, key)),
             command);
       }
-      case StorePaper write when SellerRequests.SELLER.matches(write.name()) -> {
+      case StoreDocument write when SellerRequests.SELLER.matches(write.name()) -> {
         freezeSeller(write.workspace());
         yield null;
       }
@@ -128,7 +128,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
   }
 
   /** Stores nothing for a rejected command, which must change no state. */
-  private @Nullable Refused freezeEventWording(Shard shard, int number, Command command)
+  private @Nullable Rejected freezeEventWording(Shard shard, int number, Command command)
       throws InterruptedException {
     long lastIssued = TaxStore.lastIssuedMillis(shard, number);
     WordingSnapshot event =
@@ -136,7 +136,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
     if (event == null || lastIssued <= history(event.workspace, number).untilWallMillis()) {
       return null;
     }
-    Refused rejection = shard.findRejection(command);
+    Rejected rejection = shard.findRejection(command);
     if (rejection == null) {
       ShardReads.catchUp(List.of(shardRouter.catalogue()), CATCH_UP_TIMEOUT);
       appendVersion(
@@ -193,7 +193,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
   /** Older nodes would issue the receipt. */
   private boolean canDefer() {
     return VersionedFeature.SAFE_CHANGES.isEnabledAt(
-        shardRouter.catalogue().read(ShardView::behaviourVersion));
+        shardRouter.catalogue().read(ShardView::featureVersion));
   }
 
   private boolean couldOmitSeller(EventMetadata event) {

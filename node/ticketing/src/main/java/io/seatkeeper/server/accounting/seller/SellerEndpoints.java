@@ -6,7 +6,7 @@ import static io.seatkeeper.server.pipeline.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
-import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.server.accounting.seller.SellerRequests.Seller;
 import io.seatkeeper.server.pipeline.ApiResponse;
 import io.seatkeeper.server.pipeline.Exchange;
@@ -59,7 +59,7 @@ public final class SellerEndpoints {
     validateUrl("/imprint", seller.imprint());
     return CommandDispatcher.withCausalToken(
         ApiResponse.json(200, seller),
-        store.store(exchange.credential().workspace(), NAME, PaperCommand.ANY_REVISION, seller));
+        store.store(exchange.credential().workspace(), NAME, DocumentCommand.ANY_REVISION, seller));
   }
 
   private static void validateUrl(String place, @Nullable String address) {

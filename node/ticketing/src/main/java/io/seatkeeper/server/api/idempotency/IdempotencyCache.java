@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.idempotency;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.RemovePaper;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.RemoveDocument;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
@@ -175,7 +175,7 @@ public final class IdempotencyCache {
             return;
           }
           exchange.offload(
-              // A body that cannot be digested is for the endpoint to refuse.
+              // A body that cannot be digested is for the endpoint to reject.
               () ->
                   exchange.body().isReadable(route.maxBodyBytes())
                       ? lookUp(exchange, caller, route)
@@ -290,7 +290,8 @@ public final class IdempotencyCache {
       dispatcher.submit(
           slot.shard,
           Request.unkeyed(
-              new StorePaper(slot.workspace, slot.name, PaperCommand.ANY_REVISION, sealedBytes)));
+              new StoreDocument(
+                  slot.workspace, slot.name, DocumentCommand.ANY_REVISION, sealedBytes)));
     } catch (ProblemException | ShardException e) {
       LOG.warn("The response of {} was not cached: {}", route.template(), e.getMessage());
     }
@@ -299,8 +300,7 @@ public final class IdempotencyCache {
 
   /** An earlier release would replay an order without its metadata. */
   private ApiResponse withoutPersonalData(Route route, ApiResponse response) {
-    return VersionedFeature.RETENTION_REVIEW.isEnabledAt(
-            catalogue.read(ShardView::behaviourVersion))
+    return VersionedFeature.RETENTION_REVIEW.isEnabledAt(catalogue.read(ShardView::featureVersion))
         ? personalFields.remove(route, response)
         : response;
   }
@@ -330,7 +330,7 @@ public final class IdempotencyCache {
       batch.stream()
           .map(
               document ->
-                  new RemovePaper(document.workspace(), document.name(), document.revision()))
+                  new RemoveDocument(document.workspace(), document.name(), document.revision()))
           .map(remove -> shard.submit(Request.unkeyed(remove)).handle((_, _) -> true))
           .toList()
           .forEach(CompletableFuture::join);

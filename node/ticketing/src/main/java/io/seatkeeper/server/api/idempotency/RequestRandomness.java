@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.idempotency;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.StoredDocument;
@@ -50,7 +50,8 @@ public record RequestRandomness(Shard catalogue, CommandDispatcher dispatcher, K
     byte[] seed = SealingKeys.randomBytes(SEED_BYTES);
     try {
       Bytes sealedSeed = Bytes.copyOf(keyring.seal(seed));
-      dispatcher.submit(catalogue, Request.unkeyed(new StorePaper(workspace, name, 0, sealedSeed)));
+      dispatcher.submit(
+          catalogue, Request.unkeyed(new StoreDocument(workspace, name, 0, sealedSeed)));
       return seed;
     } catch (ProblemException e) {
       if (e.problem().status() >= 500 && !e.problem().is(Rejection.TOO_MUCH_STATE)) {

@@ -76,7 +76,7 @@ public final class OpenApiDocument {
     }
   }
 
-  /** Every reason for a refusal: the edge's, then the engine's with their numbers. */
+  /** Every reason for a rejection: the edge's, then the engine's with their numbers. */
   private static JsonArray problems() {
     JsonArray problems = new JsonArray();
     for (ProblemCode code : ProblemCode.values()) {

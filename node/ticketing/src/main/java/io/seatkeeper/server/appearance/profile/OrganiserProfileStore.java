@@ -7,7 +7,7 @@ import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.replication.ArchiveDamagedException;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.appearance.theme.Palette;
@@ -122,7 +122,7 @@ public final class OrganiserProfileStore {
 
   public Reply setAppearance(String workspace, Appearance appearance) throws InterruptedException {
     checkAppearance(workspace, appearance);
-    Reply reply = appearances.store(workspace, NAME, PaperCommand.ANY_REVISION, appearance);
+    Reply reply = appearances.store(workspace, NAME, DocumentCommand.ANY_REVISION, appearance);
     listeners.forEach(Runnable::run);
     return reply;
   }
@@ -151,7 +151,7 @@ public final class OrganiserProfileStore {
     Profile profile = exchange.body(Profile.class);
     checkCountry(profile.country(), "/country");
     checkImage(workspace, profile.logo(), "/logo");
-    Reply reply = documents.store(workspace, NAME, PaperCommand.ANY_REVISION, profile);
+    Reply reply = documents.store(workspace, NAME, DocumentCommand.ANY_REVISION, profile);
     listeners.forEach(Runnable::run);
     return CommandDispatcher.withCausalToken(ApiResponse.json(200, profile), reply);
   }

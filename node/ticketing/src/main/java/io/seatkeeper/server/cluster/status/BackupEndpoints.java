@@ -10,7 +10,7 @@ import io.seatkeeper.replication.backup.ContinuousBackup;
 import io.seatkeeper.replication.cluster.ClusterBackup;
 import io.seatkeeper.replication.cluster.Replica;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.server.cluster.status.BackupResponses.BackupState;
@@ -88,7 +88,7 @@ public final class BackupEndpoints {
     List<Replica> replicas = node.logs();
     try {
       return stateResponse(ClusterBackup.takeSnapshots(replicas));
-    } catch (PeerRefusedException e) {
+    } catch (PeerRejectedException e) {
       throw Problem.of(ProblemCode.CLUSTER_REFUSED, String.valueOf(e.getMessage())).toException();
     }
   }

@@ -10,7 +10,7 @@ import io.seatkeeper.replication.cluster.ClusterAdminClient;
 import io.seatkeeper.replication.cluster.ClusterAdminClient.KnownNode;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.cluster.PeerStatus;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.cellcalls.Cells;
@@ -117,7 +117,7 @@ public final class ClusterEndpoints implements AutoCloseable {
       case ProviderLimitExchange.SUBJECT -> providerLimits.localReport();
       case ClusterState.SUBJECT -> state.localReport();
       case ClusterCommandRates.SUBJECT -> clusterCommandRates.localReport(amount);
-      default -> throw new PeerRefusedException("This build does not report on " + subject + ".");
+      default -> throw new PeerRejectedException("This build does not report on " + subject + ".");
     };
   }
 
@@ -229,7 +229,7 @@ public final class ClusterEndpoints implements AutoCloseable {
   static void runAdminCall(Runnable call) {
     try {
       call.run();
-    } catch (PeerRefusedException e) {
+    } catch (PeerRejectedException e) {
       throw Problem.of(ProblemCode.CLUSTER_REFUSED, String.valueOf(e.getMessage())).toException();
     } catch (PeerUnreachableException e) {
       throw Problem.of(

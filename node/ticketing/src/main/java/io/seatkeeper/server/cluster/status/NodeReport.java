@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * fewer fields, so every field is optional.
  *
  * @param version the build's
- * @param behaviour the newest behaviour the build knows
+ * @param behaviour the newest feature version the build knows
  * @param upMillis how long the process has run
  * @param reason why it is not ready
  */
@@ -34,7 +34,7 @@ public record NodeReport(
    * The status of a shard's replica on the node.
    *
    * @param leader the leader's id as the node knows it; empty for none
-   * @param behaviour the log's active behaviour version
+   * @param behaviour the log's active feature version
    * @param fenced the keys of the first few fenced events
    */
   @Json

@@ -39,7 +39,7 @@ public record NodeReporter(
     Readiness readiness = Readiness.of(node, drains);
     return new NodeReport(
         NodeBuildInfo.current().version(),
-        SeatEngine.NEWEST_BEHAVIOUR,
+        SeatEngine.NEWEST_FEATURE_VERSION,
         ManagementFactory.getRuntimeMXBean().getUptime(),
         readiness.ready(),
         drains,
@@ -80,7 +80,7 @@ public record NodeReporter(
 
   private static FencedEvents findFencedEvents(StateMachineProgressView log) {
     if (!(log instanceof ShardView view)) {
-      return new FencedEvents(log.behaviourVersion(), 0, List.of());
+      return new FencedEvents(log.featureVersion(), 0, List.of());
     }
     int count = 0;
     List<String> first = new ArrayList<>();
@@ -92,6 +92,6 @@ public record NodeReporter(
         }
       }
     }
-    return new FencedEvents(view.behaviourVersion(), count, first);
+    return new FencedEvents(view.featureVersion(), count, first);
   }
 }

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.events.deletion;
 
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.RemovePaper;
-import io.seatkeeper.core.command.Command.RenamePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.RemoveDocument;
+import io.seatkeeper.core.command.Command.RenameDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
@@ -132,14 +132,16 @@ public final class DeletedEventDocuments {
   }
 
   private void move(StoredDocument document, String name) throws InterruptedException {
-    submit(new RenamePaper(document.workspace(), document.name(), PaperCommand.ANY_REVISION, name));
+    submit(
+        new RenameDocument(
+            document.workspace(), document.name(), DocumentCommand.ANY_REVISION, name));
   }
 
   private void remove(StoredDocument document) throws InterruptedException {
-    submit(new RemovePaper(document.workspace(), document.name(), PaperCommand.ANY_REVISION));
+    submit(new RemoveDocument(document.workspace(), document.name(), DocumentCommand.ANY_REVISION));
   }
 
-  private void submit(PaperCommand command) throws InterruptedException {
+  private void submit(DocumentCommand command) throws InterruptedException {
     try {
       dispatcher.submit(catalogue, Request.unkeyed(command));
     } catch (ProblemException e) {

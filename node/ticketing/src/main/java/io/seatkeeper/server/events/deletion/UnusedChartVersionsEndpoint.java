@@ -8,7 +8,7 @@ import static io.seatkeeper.server.state.commands.CommandDispatcher.allowRejecti
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Command.RemoveChartVersion;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.EventView;
@@ -143,7 +143,7 @@ public final class UnusedChartVersionsEndpoint {
   /** A version may have come into use, or have been removed by another request. */
   private void remove(Shard shard, RemoveChartVersion command) throws InterruptedException {
     if (allowRejection(() -> dispatcher.submit(shard, Request.unkeyed(command))).outcome()
-            instanceof Refused outcome
+            instanceof Rejected outcome
         && outcome.rejection() != Rejection.CHART_VERSION_IN_USE
         && outcome.rejection() != Rejection.CHART_UNKNOWN) {
       throw Problem.of(outcome).toException();

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.events.details;
 
-import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.server.datakinds.DocumentKind;
 import io.seatkeeper.server.datakinds.DocumentKind.Archiving;
 import io.seatkeeper.server.datakinds.DocumentKind.OnRestore;
@@ -57,7 +57,7 @@ public final class EventDetailsStore {
     documents.store(
         workspace,
         newKey,
-        PaperCommand.ANY_REVISION,
+        DocumentCommand.ANY_REVISION,
         ShowTimeParser.of(show).shiftToStart(show, starts));
   }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides whether an event is shown with its last day as well as its first. */
 public final class EventSpan {
   /** A night that ends after midnight is still one day's event. */
-  private static final Duration LONGEST_NIGHT = Duration.ofHours(12);
+  private static final Duration MAX_NIGHT = Duration.ofHours(12);
 
   private EventSpan() {}
 
@@ -17,7 +17,7 @@ public final class EventSpan {
       @Nullable Instant starts, @Nullable Instant ends, ZoneId zone) {
     return starts != null
         && ends != null
-        && ends.isAfter(starts.plus(LONGEST_NIGHT))
+        && ends.isAfter(starts.plus(MAX_NIGHT))
         && !LocalDate.ofInstant(ends, zone).equals(LocalDate.ofInstant(starts, zone));
   }
 }

@@ -8,8 +8,8 @@ import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Command.CreateEvent;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.UpdateEvent;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Request;
@@ -242,7 +242,7 @@ public final class EventEndpoints {
       throws InterruptedException {
     if (settings != null && settings.mailOptional() != null) {
       AskedOfBuyers asks = new AskedOfBuyers(settings.mailOptional());
-      requiredDetails.store(workspace, key, PaperCommand.ANY_REVISION, asks);
+      requiredDetails.store(workspace, key, DocumentCommand.ANY_REVISION, asks);
     }
   }
 

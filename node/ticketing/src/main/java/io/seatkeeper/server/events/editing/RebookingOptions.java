@@ -27,7 +27,7 @@ import io.seatkeeper.server.pipeline.Exchange;
 import io.seatkeeper.server.pipeline.Route;
 import io.seatkeeper.server.state.events.EventDirectory;
 import io.seatkeeper.server.state.events.EventMetadata;
-import io.seatkeeper.server.tickets.checkin.ScannerTokenExpiry;
+import io.seatkeeper.server.tickets.checkin.ScannerCodeExpiry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -131,7 +131,7 @@ public final class RebookingOptions {
 
   private @Nullable String ineligibilityReason(
       EventMetadata event, OrderView order, Candidate other, Show show) {
-    Instant checkInEnd = ScannerTokenExpiry.checkInEnd(ShowTimeParser.of(show));
+    Instant checkInEnd = ScannerCodeExpiry.checkInEnd(ShowTimeParser.of(show));
     if (checkInEnd != null && checkInEnd.isBefore(time.instant())) {
       return "over";
     }

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.events.pictures;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ArchivedDocuments;
 import io.seatkeeper.core.state.ShardView;
@@ -132,10 +132,10 @@ public final class PictureStore {
       dispatcher.submit(
           catalogue,
           Request.unkeyed(
-              new StorePaper(
+              new StoreDocument(
                   workspace,
                   KIND.prefix() + picture,
-                  StorePaper.ANY_REVISION,
+                  StoreDocument.ANY_REVISION,
                   Bytes.copyOf(bytes))));
     }
     return picture;

@@ -6,8 +6,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.RemovePaper;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.RemoveDocument;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
@@ -128,8 +128,8 @@ final class UnusedPictureTask {
 
   private void remove(String workspace, List<StoredDocument> unused) throws InterruptedException {
     for (StoredDocument picture : unused) {
-      // Refused if it was uploaded again meanwhile.
-      submit(new RemovePaper(workspace, picture.name(), picture.revision()));
+      // Rejected if it was uploaded again meanwhile.
+      submit(new RemoveDocument(workspace, picture.name(), picture.revision()));
     }
     // An event may have been saved with one of them since the search.
     Set<String> usedNow =
@@ -140,7 +140,7 @@ final class UnusedPictureTask {
                 .collect(Collectors.toSet()));
     for (StoredDocument picture : unused) {
       if (usedNow.contains(PictureStore.KIND.stripPrefix(picture.name()))) {
-        submit(new StorePaper(workspace, picture.name(), 0, picture.bytes()));
+        submit(new StoreDocument(workspace, picture.name(), 0, picture.bytes()));
       }
     }
   }

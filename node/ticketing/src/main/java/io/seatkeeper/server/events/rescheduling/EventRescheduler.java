@@ -1,6 +1,6 @@
 package io.seatkeeper.server.events.rescheduling;
 
-import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.time.TimeSource;
@@ -116,7 +116,7 @@ public final class EventRescheduler {
     if (!origins.isEmpty() && followUps.get(workspace, key).revision() == 0) {
       Baseline baseline = new Baseline(null, origins, List.of(), List.of());
       followUps.store(
-          workspace, key, PaperCommand.ANY_REVISION, PendingFollowUp.keeping(show, baseline));
+          workspace, key, DocumentCommand.ANY_REVISION, PendingFollowUp.keeping(show, baseline));
     }
   }
 

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.events.seatingcharts;
 
-import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.charts.details.ChartDetails;
 import io.seatkeeper.server.datakinds.DocumentKind;
@@ -60,7 +60,7 @@ public final class ChartDetailsStore {
             || Json.type(ChartDetails.class).toJsonBytes(details).length > MAX_BYTES;
     ChartDetails next = (keeps ? before : details).withId(isNew ? nextId(chart) : before.id());
     if (!next.equals(before)) {
-      documents.store(workspace, chart, PaperCommand.ANY_REVISION, next);
+      documents.store(workspace, chart, DocumentCommand.ANY_REVISION, next);
     }
   }
 

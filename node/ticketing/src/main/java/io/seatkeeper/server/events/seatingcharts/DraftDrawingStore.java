@@ -1,12 +1,12 @@
 package io.seatkeeper.server.events.seatingcharts;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.RemovePaper;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.RemoveDocument;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.Limits;
-import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.core.outcome.Outcome.DocumentStored;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.StoredDocument;
@@ -126,8 +126,8 @@ public final class DraftDrawingStore {
       throws InterruptedException {
     Bytes bytes = Bytes.copyOf(gzipBytes);
     try {
-      Reply reply = submit(new StorePaper(workspace, KIND.prefix() + chart, revision, bytes));
-      return ((PaperStored) reply.outcome()).revision();
+      Reply reply = submit(new StoreDocument(workspace, KIND.prefix() + chart, revision, bytes));
+      return ((DocumentStored) reply.outcome()).revision();
     } catch (ProblemException e) {
       StoredDocument current = find(workspace, chart);
       if (e.problem().is(Rejection.PAPER_CHANGED)
@@ -141,13 +141,13 @@ public final class DraftDrawingStore {
 
   void delete(String workspace, String chart, long revision) throws InterruptedException {
     try {
-      submit(new RemovePaper(workspace, KIND.prefix() + chart, revision));
+      submit(new RemoveDocument(workspace, KIND.prefix() + chart, revision));
     } catch (ProblemException e) {
       throw e.problem().is(Rejection.PAPER_CHANGED) ? revisionConflict() : e;
     }
   }
 
-  private Reply submit(PaperCommand command) throws InterruptedException {
+  private Reply submit(DocumentCommand command) throws InterruptedException {
     return dispatcher.submit(catalogue, Request.unkeyed(command));
   }
 

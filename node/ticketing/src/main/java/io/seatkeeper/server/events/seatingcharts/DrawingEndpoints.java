@@ -8,7 +8,7 @@ import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.NODE;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
-import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.StoredDocument;
@@ -183,7 +183,7 @@ public final class DrawingEndpoints {
   private static long expectedRevision(Exchange exchange) {
     String ifMatch = exchange.header(HttpHeaders.IF_MATCH);
     if (ANY.equals(ifMatch)) {
-      return PaperCommand.ANY_REVISION;
+      return DocumentCommand.ANY_REVISION;
     }
     Matcher matcher = REVISION.matcher(ifMatch == null ? "" : ifMatch);
     if (!matcher.matches()) {

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.events.seatingcharts;
 
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.charts.drawing.ImportError;
@@ -44,7 +44,7 @@ final class HeapGuard implements CommandDispatcher.BeforeCommand {
   }
 
   @Override
-  public @Nullable Refused intercept(Shard shard, Command command) {
+  public @Nullable Rejected intercept(Shard shard, Command command) {
     if (command instanceof Command.CreateEvent) {
       requireHeadroom();
     }

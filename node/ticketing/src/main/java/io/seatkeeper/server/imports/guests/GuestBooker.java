@@ -15,7 +15,7 @@ import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
@@ -142,7 +142,7 @@ final class GuestBooker {
    */
   @Nullable Problem book(EventMetadata metadata, PartyOrder partyOrder, Options options)
       throws InterruptedException {
-    Refused rejection =
+    Rejected rejection =
         partyOrder.state() == null
             ? holdAndOpenOrder(metadata, partyOrder, Math.min(HOLD_MILLIS, options.maxHoldMillis))
             : null;
@@ -169,7 +169,7 @@ final class GuestBooker {
     }
   }
 
-  private @Nullable Refused holdAndOpenOrder(
+  private @Nullable Rejected holdAndOpenOrder(
       EventMetadata metadata, PartyOrder partyOrder, long holdMillis) throws InterruptedException {
     GuestParty party = partyOrder.party();
     long token = random.nextLong() | 1;
@@ -199,12 +199,12 @@ final class GuestBooker {
     return trySubmit(metadata, at -> new StartPurchase(hold.apply(at), openOrder.apply(at), ""));
   }
 
-  private @Nullable Refused trySubmit(
+  private @Nullable Rejected trySubmit(
       EventMetadata metadata, Function<EventMetadata, ? extends Command> command)
       throws InterruptedException {
     Reply reply =
         allowRejection(() -> dispatcher.submit(metadata, at -> Request.unkeyed(command.apply(at))));
-    return reply.outcome() instanceof Refused rejection ? rejection : null;
+    return reply.outcome() instanceof Rejected rejection ? rejection : null;
   }
 
   private void storeBuyer(EventMetadata metadata, PartyOrder partyOrder, Options options)

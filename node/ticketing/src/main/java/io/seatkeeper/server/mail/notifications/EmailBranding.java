@@ -16,14 +16,14 @@ import io.seatkeeper.server.translations.EmailTexts;
 public record EmailBranding(OrganiserProfileStore profiles, SellerEndpoints sellers) {
   void apply(EmailBody body, String workspace, EmailTexts texts) {
     Seller seller = sellers.sellerOf(workspace);
-    Letterhead house = profiles.letterhead(workspace);
+    Letterhead letterhead = profiles.letterhead(workspace);
     ThumbnailCache thumbnails = profiles.thumbnails();
     thumbnails
         .find(profiles.appearance(workspace).headerImage(), Thumbnail.Size.BANNER)
         .ifPresent(body::setBanner);
     body.attachPoster(thumbnails::poster);
-    body.withLetterhead(house)
-        .footer(house.name().equals(seller.name()) ? null : seller.name())
+    body.withLetterhead(letterhead)
+        .footer(letterhead.name().equals(seller.name()) ? null : seller.name())
         .footer(seller.contact())
         .footerLink(texts.legalPage("terms"), seller.terms())
         .footerLink(texts.legalPage("privacy"), seller.privacy())

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.mail.notifications;
 
-import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
@@ -132,7 +132,7 @@ public final class EventReminders {
   }
 
   void setLeadHours(EventMetadata metadata, Reminder reminder) throws InterruptedException {
-    overrides.store(metadata.workspace(), metadata.key(), PaperCommand.ANY_REVISION, reminder);
+    overrides.store(metadata.workspace(), metadata.key(), DocumentCommand.ANY_REVISION, reminder);
   }
 
   void removeOverride(EventMetadata metadata) throws InterruptedException {

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.mail.outbox;
 
 import io.seatkeeper.replication.coordination.WorkerPool;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.mail.smtp.EmailMessage;
@@ -76,7 +76,7 @@ public final class MailConnection {
       }
       recordUse();
       return attempt;
-    } catch (PeerRefusedException _) {
+    } catch (PeerRejectedException _) {
       return null;
     } catch (PeerUnreachableException _) {
       // As after a change of leader, that node may still be sending this email.
@@ -114,7 +114,7 @@ public final class MailConnection {
       } else if (previous == null && next != null) {
         client.disconnect(number);
       }
-    } catch (PeerRefusedException | PeerUnreachableException e) {
+    } catch (PeerRejectedException | PeerUnreachableException e) {
       LOG.debug("A node did not close its connection to the mail server, which will time out", e);
     }
   }

@@ -3,7 +3,7 @@ package io.seatkeeper.server.mail.outbox;
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.replication.coordination.WorkerPool;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.server.json.Json;
@@ -67,14 +67,14 @@ public final class MailWorker implements PeerService.BlockingHandler {
     PeerReader request = new PeerReader(message);
     int connection = (int) request.number();
     SmtpClient client =
-        server.get().orElseThrow(() -> new PeerRefusedException("The node has no mail server."));
+        server.get().orElseThrow(() -> new PeerRejectedException("The node has no mail server."));
     if (!request.hasMore()) {
       client.disconnect(connection);
       return NOT_SENT;
     }
     Job job = JOB.fromJson(request.bytes());
     if (!job.account.equals(client.accountIdentity())) {
-      throw new PeerRefusedException("The node has different mail settings.");
+      throw new PeerRejectedException("The node has different mail settings.");
     }
     EmailMessage email = compose(job.mail);
     return email == null || !email.to().equals(job.to)
@@ -88,7 +88,8 @@ public final class MailWorker implements PeerService.BlockingHandler {
       return budget.charge(() -> composer.apply(mail));
     } catch (RuntimeException e) {
       // Without its message, which may contain an address.
-      throw new PeerRefusedException("The email was not composed: " + e.getClass().getSimpleName());
+      throw new PeerRejectedException(
+          "The email was not composed: " + e.getClass().getSimpleName());
     }
   }
 }

@@ -4,7 +4,7 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.replication.ShardException;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
@@ -107,11 +107,11 @@ public final class CellMover {
             .findFirst()
             .orElseThrow(
                 () ->
-                    new PeerRefusedException(
+                    new PeerRejectedException(
                         "There is no cell " + cellName + ". See 'admin cells'."));
     ShardPlacementView placement = log.placement(group);
     if (placement == null && cells.directory().isPrimary()) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "There is no group "
               + group
               + ". A group is the part of an event's key before the dot; see 'admin groups'.");
@@ -127,7 +127,7 @@ public final class CellMover {
       }
       return "";
     } catch (ProblemException | ShardException e) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "Group "
               + group
               + (cells.moves().phaseOf(group) == Phase.COMMITTING

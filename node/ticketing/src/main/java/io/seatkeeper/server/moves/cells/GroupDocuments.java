@@ -1,9 +1,9 @@
 package io.seatkeeper.server.moves.cells;
 
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.StorePaper;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.StoreDocument;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.cellcalls.CellMove;
@@ -58,7 +58,7 @@ record GroupDocuments(DataKinds kinds, CellMoves moves) implements CommandDispat
   }
 
   @Override
-  public @Nullable Refused intercept(Shard shard, Command command) {
+  public @Nullable Rejected intercept(Shard shard, Command command) {
     verify(command);
     return null;
   }
@@ -66,7 +66,7 @@ record GroupDocuments(DataKinds kinds, CellMoves moves) implements CommandDispat
   @Override
   public void verify(Command command) {
     CellMove move =
-        command instanceof PaperCommand write && !moves.all().isEmpty()
+        command instanceof DocumentCommand write && !moves.all().isEmpty()
             ? kinds.kindOf(write.name()).map(kind -> moveOf(kind.owner(), write)).orElse(null)
             : null;
     if (move != null && !move.phase().isWritable()) {
@@ -74,7 +74,7 @@ record GroupDocuments(DataKinds kinds, CellMoves moves) implements CommandDispat
     }
   }
 
-  private @Nullable CellMove moveOf(DocumentOwner owner, PaperCommand write) {
+  private @Nullable CellMove moveOf(DocumentOwner owner, DocumentCommand write) {
     String first = DocumentOwner.firstPartOf(write.name());
     return switch (owner) {
       case DocumentOwner.EventKey _ -> moves.find(first);
@@ -85,7 +85,7 @@ record GroupDocuments(DataKinds kinds, CellMoves moves) implements CommandDispat
               .orElse(null);
       // Removing these only frees space.
       case DocumentOwner.Group group ->
-          write instanceof StorePaper store
+          write instanceof StoreDocument store
               ? Optional.ofNullable(
                       group
                           .groupOf()

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.moves.cells;
 
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.RemovePaper;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.RemoveDocument;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Shard;
@@ -50,10 +50,10 @@ record GroupEraser(
         for (StoredDocument document : left) {
           log.send(
               log.catalogue(),
-              new StorePaper(
+              new StoreDocument(
                   document.workspace(),
                   document.name(),
-                  PaperCommand.ANY_REVISION,
+                  DocumentCommand.ANY_REVISION,
                   document.bytes()));
         }
         log.send(shard, new Command.ForgetGroup(group, move.epoch()));
@@ -100,7 +100,8 @@ record GroupEraser(
           groupDocuments.stream()
               .map(
                   document ->
-                      new RemovePaper(document.workspace(), document.name(), document.revision()))
+                      new RemoveDocument(
+                          document.workspace(), document.name(), document.revision()))
               .toList());
     }
   }

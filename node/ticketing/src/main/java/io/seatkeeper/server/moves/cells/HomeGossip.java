@@ -2,8 +2,8 @@ package io.seatkeeper.server.moves.cells;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.StorePaper;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.command.Command.StoreDocument;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
@@ -130,8 +130,8 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
 
   /** A restored cell asks before its promotion, so that it never sells a group that has left. */
   @Override
-  public @Nullable Refused intercept(Shard shard, Command command) throws InterruptedException {
-    if (command instanceof StorePaper store
+  public @Nullable Rejected intercept(Shard shard, Command command) throws InterruptedException {
+    if (command instanceof StoreDocument store
         && RestoreRecord.KIND.matches(store.name())
         && !cells.directory().isEmpty()) {
       askOthers();

@@ -2,8 +2,8 @@ package io.seatkeeper.server.moves.cells;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.RemoveDocument;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
@@ -139,7 +139,7 @@ final class MoveDestination {
       provision(shard, chart);
     }
     // Built before the record advances, so that they fail if a later write overtakes them.
-    List<PaperCommand> writes = request.documents().stream().map(this::toCommand).toList();
+    List<DocumentCommand> writes = request.documents().stream().map(this::toCommand).toList();
     CellMove next = move.withBatch(request.number()).withEvents(request.events());
     String cursor = request.feedCursor();
     log.advance(
@@ -187,14 +187,14 @@ final class MoveDestination {
     provisioner.copyChart(shard, chart);
   }
 
-  private PaperCommand toCommand(Item item) {
+  private DocumentCommand toCommand(Item item) {
     StoredDocument document =
         log.catalogue().read(view -> view.document(item.workspace(), item.name()));
     long revision = document == null ? 0 : document.revision();
     Bytes content = item.bytes();
     return content.length() == 0
-        ? new RemovePaper(item.workspace(), item.name(), revision)
-        : new Command.CopyPaper(
+        ? new RemoveDocument(item.workspace(), item.name(), revision)
+        : new Command.CopyDocument(
             item.workspace(), item.name(), revision, content, item.wallMillis());
   }
 

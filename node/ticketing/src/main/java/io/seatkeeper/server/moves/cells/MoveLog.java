@@ -3,7 +3,7 @@ package io.seatkeeper.server.moves.cells;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.Limits;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
@@ -59,7 +59,7 @@ record MoveLog(ShardRouter shards, CellMoves moves) implements IdempotentCommand
   /** The feature version of the log that is furthest behind. */
   int version() {
     return shards.shards().stream()
-        .mapToInt(shard -> shard.read(ShardView::behaviourVersion))
+        .mapToInt(shard -> shard.read(ShardView::featureVersion))
         .min()
         .orElseThrow();
   }
@@ -129,7 +129,7 @@ record MoveLog(ShardRouter shards, CellMoves moves) implements IdempotentCommand
       Reply reply = future.get();
       shard.await(reply.token(), CATCH_UP).get();
       // A document that is already gone needs no removal.
-      if (reply.outcome() instanceof Refused outcome
+      if (reply.outcome() instanceof Rejected outcome
           && outcome.rejection() != Rejection.PAPER_UNKNOWN) {
         throw Problem.of(outcome).toException();
       }

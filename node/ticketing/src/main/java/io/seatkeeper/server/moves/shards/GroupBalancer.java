@@ -4,7 +4,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.coordination.AddedShards;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.state.ClusterDocuments;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.TimeSource;
@@ -158,7 +158,7 @@ public final class GroupBalancer {
     long abortCount = mover.abortedMoves();
     try {
       mover.move(group, to.name());
-    } catch (PeerRefusedException e) {
+    } catch (PeerRejectedException e) {
       LOG.info("Could not rebalance group {}: {}", group, e.getMessage());
       if (mover.abortedMoves() > abortCount) {
         skipped.add(group);

@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.Command.BeginMove;
 import io.seatkeeper.core.command.Command.ForgetGroup;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.MoveBegun;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.PlacementGroupView;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
@@ -16,7 +16,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.coordination.AddedShards;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
@@ -100,7 +100,7 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
           return;
         }
         String reason = rejections.remove(group);
-        throw new PeerRefusedException(
+        throw new PeerRejectedException(
             "Group "
                 + group
                 + " was not moved: "
@@ -108,7 +108,7 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
       }
       time.sleep(Duration.ofMillis(POLL_MILLIS));
     }
-    throw new PeerRefusedException(
+    throw new PeerRejectedException(
         "The move of group "
             + group
             + " is taking a long time and is still running. See admin groups.");
@@ -116,15 +116,15 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
 
   private long beginMove(String group, String toShard) throws InterruptedException {
     if (shards.catalogue().read(AddedShards::readFrom).awaitsActivation(toShard)) {
-      throw new PeerRefusedException(toShard + " does not accept events yet. See admin shards.");
+      throw new PeerRejectedException(toShard + " does not accept events yet. See admin shards.");
     }
     Shard to = shards.named(toShard);
     if (to == null || !shards.eventShards().contains(to)) {
-      throw new PeerRefusedException("There is no shard " + toShard + ". See admin shards.");
+      throw new PeerRejectedException("There is no shard " + toShard + ". See admin shards.");
     }
     ShardPlacementView placement = placement(group);
     if (Cell.ofPlacement(placement).isPresent()) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "Group "
               + group
               + " is in another cell. Use the configuration of one of its nodes, or --to-cell.");
@@ -134,7 +134,7 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
     if ((latest != null && !latest.phase().isSettled())
         || (shards.cells().isDivided()
             && shards.cells().own().incarnation() != to.status().incarnation())) {
-      throw new PeerRefusedException(
+      throw new PeerRejectedException(
           "The group is moving between cells, or this cell was restored and is not attached.");
     }
     rejections.remove(group);
@@ -142,7 +142,7 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
       Reply reply = submit(shards.catalogue(), new BeginMove(group, toShard));
       return ((MoveBegun) reply.outcome()).epoch();
     } catch (ShardMoveRejectedException | ShardException e) {
-      throw new PeerRefusedException(String.valueOf(e.getMessage()));
+      throw new PeerRejectedException(String.valueOf(e.getMessage()));
     }
   }
 
@@ -238,7 +238,7 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
     }
     try {
       Reply reply = shard.submit(Request.unkeyed(command)).get();
-      if (reply.outcome() instanceof Refused rejection) {
+      if (reply.outcome() instanceof Rejected rejection) {
         throw new ShardMoveRejectedException(rejection);
       }
       shard.await(reply.token(), CATCH_UP).get();

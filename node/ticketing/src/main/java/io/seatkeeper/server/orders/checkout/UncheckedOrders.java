@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.UpdateEvent;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
@@ -54,7 +54,7 @@ record UncheckedOrders(
   }
 
   @Override
-  public @Nullable Refused intercept(Shard shard, Command command) {
+  public @Nullable Rejected intercept(Shard shard, Command command) {
     return null;
   }
 

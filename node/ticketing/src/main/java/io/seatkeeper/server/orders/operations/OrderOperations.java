@@ -17,7 +17,7 @@ import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Reply;
@@ -409,7 +409,7 @@ public final class OrderOperations {
     Reply reply =
         orderService.submit(
             order.event(), reference, key, target -> step.toCommand(target.number(), reference));
-    if (reply.outcome() instanceof Refused rejection) {
+    if (reply.outcome() instanceof Rejected rejection) {
       throw Problem.of(rejection).toException();
     }
     return reply;

@@ -10,7 +10,7 @@ import java.util.function.IntSupplier;
  * because a fixed one would cap the rate of calls that take a while.
  */
 public final class PaymentSlots {
-  private final int least;
+  private final int min;
   private final int seconds;
   private final IntSupplier paymentsPerSecond;
   private final Permits permits = new Permits();
@@ -35,11 +35,11 @@ public final class PaymentSlots {
   }
 
   /**
-   * @param least the number of slots at a low rate limit, or without one
+   * @param min the number of slots at a low rate limit, or without one
    * @param seconds how long each piece of work may take without lowering the rate
    */
-  public PaymentSlots(int least, int seconds, IntSupplier paymentsPerSecond) {
-    this.least = least;
+  public PaymentSlots(int min, int seconds, IntSupplier paymentsPerSecond) {
+    this.min = min;
     this.seconds = seconds;
     this.paymentsPerSecond = paymentsPerSecond;
   }
@@ -75,7 +75,7 @@ public final class PaymentSlots {
 
   /** The owner may connect a provider, or change its limit, at any time. */
   private void resize() {
-    int size = Math.max(least, seconds * paymentsPerSecond.getAsInt());
+    int size = Math.max(min, seconds * paymentsPerSecond.getAsInt());
     if (size != capacity) {
       synchronized (this) {
         permits.change(size - capacity);

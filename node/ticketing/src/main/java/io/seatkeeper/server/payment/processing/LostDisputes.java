@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.order.OrderLedger.Refund;
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.payment.Dispute;
@@ -56,7 +56,7 @@ public final class LostDisputes {
       if (step == null) {
         return;
       }
-      if (orders.submit(name, step) instanceof Refused outcome
+      if (orders.submit(name, step) instanceof Rejected outcome
           && outcome.rejection() != Rejection.ORDER_CORRECTED) {
         LOG.warn(
             "Could not record on order {} that dispute {} was lost: {}",

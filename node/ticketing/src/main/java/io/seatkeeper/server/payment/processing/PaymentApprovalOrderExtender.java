@@ -3,7 +3,7 @@ package io.seatkeeper.server.payment.processing;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.Standing;
 import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
@@ -42,7 +42,7 @@ final class PaymentApprovalOrderExtender {
     try {
       Outcome outcome =
           orders.submit(name, (event, reference) -> new ProlongOrder(event, reference, payBy));
-      if (outcome instanceof Refused rejection) {
+      if (outcome instanceof Rejected rejection) {
         LOG.debug("Could not extend order {}: {}", name, rejection);
       }
     } catch (ProblemException e) {

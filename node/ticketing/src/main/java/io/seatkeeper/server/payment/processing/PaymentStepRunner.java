@@ -10,7 +10,7 @@ import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.OrderName;
@@ -95,7 +95,7 @@ final class PaymentStepRunner {
       Outcome outcome = log.submit(name, logStep);
       OrderContext latest = orders.find(name);
       boolean still = latest != null && latest.order().state() == context.order().state();
-      if (latest == null || (still && outcome instanceof Refused)) {
+      if (latest == null || (still && outcome instanceof Rejected)) {
         LOG.warn("The payment of {} has stalled at {}: {}", name, step, outcome);
         return standing;
       }
@@ -116,7 +116,7 @@ final class PaymentStepRunner {
             name,
             (event, order) ->
                 new RecordPaymentAttempt(event, order, attempt.payment(), attempt.method()));
-    if (outcome instanceof Refused rejection) {
+    if (outcome instanceof Rejected rejection) {
       throw Problem.of(rejection).toException();
     }
     return Objects.requireNonNullElse(orders.find(name), context);
@@ -127,7 +127,7 @@ final class PaymentStepRunner {
     int codeLimit = orders.promoCodeLimit(name);
     if (orders.allowsLateBooking(name)
         && log.submit(name, (event, order) -> new ConfirmExpiredOrder(event, order, codeLimit))
-            instanceof Refused rejection) {
+            instanceof Rejected rejection) {
       LOG.info("{} was paid after its expiry, and cannot have its places: {}", name, rejection);
     }
     return Objects.requireNonNullElse(orders.findLatest(name), context);

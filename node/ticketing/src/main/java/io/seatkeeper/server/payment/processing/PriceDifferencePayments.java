@@ -3,7 +3,7 @@ package io.seatkeeper.server.payment.processing;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.payment.Card;
 import io.seatkeeper.server.payment.Charge;
@@ -155,7 +155,7 @@ final class PriceDifferencePayments {
     if (key != null) {
       // A concurrent retry may have used the key for another payment. No money stays unrecorded.
       recordPayment(name, payment, amount, null);
-    } else if (outcome instanceof Refused) {
+    } else if (outcome instanceof Rejected) {
       LOG.error("Payment {} of {} was captured but cannot be recorded: {}", payment, name, outcome);
     }
   }

@@ -3,7 +3,7 @@ package io.seatkeeper.server.payment.processing;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.MadeRefund;
@@ -62,7 +62,7 @@ final class RefundCheck {
     for (MadeRefund refund : refunds) {
       OrderContext now = orders.find(name);
       Step step = now == null ? null : stepFor(now.order(), payment, refund);
-      if (step != null && orders.submit(name, step) instanceof Refused rejection) {
+      if (step != null && orders.submit(name, step) instanceof Rejected rejection) {
         throw Problem.of(rejection).toException();
       }
     }

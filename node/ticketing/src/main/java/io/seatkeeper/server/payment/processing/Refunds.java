@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.TimeSource;
@@ -280,7 +280,7 @@ final class Refunds {
 
   private void recordRefund(OrderName name, PaymentOrderAccess.Step step)
       throws InterruptedException {
-    if (log.submit(name, step) instanceof Refused rejection) {
+    if (log.submit(name, step) instanceof Rejected rejection) {
       throw Problem.of(rejection).toException();
     }
   }

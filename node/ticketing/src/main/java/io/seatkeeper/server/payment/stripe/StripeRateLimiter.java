@@ -103,8 +103,8 @@ final class StripeRateLimiter {
   }
 
   /** The interval between calls at this node's share, or at a larger one. */
-  synchronized long intervalNanos(double leastShare) {
-    return (long) (SECOND_NANOS / (maxPerSecond * throttle * Math.max(share, leastShare)));
+  synchronized long intervalNanos(double minShare) {
+    return (long) (SECOND_NANOS / (maxPerSecond * throttle * Math.max(share, minShare)));
   }
 
   synchronized void setShare(double other) {

@@ -149,7 +149,7 @@ public final class StripeStatement {
     return attempts;
   }
 
-  /** A refused payment has no method any more. */
+  /** A rejected payment has no method any more. */
   private static boolean isLiveAttempt(PaymentIntent intent) {
     return !methodOf(intent).isEmpty() && !intent.getStatus().equals("canceled");
   }

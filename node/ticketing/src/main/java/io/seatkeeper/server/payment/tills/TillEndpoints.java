@@ -165,7 +165,7 @@ public final class TillEndpoints {
     if (order.state() == OrderState.OPEN && order.isFree()) {
       operations.confirm(loadedOrder, "", key);
     } else if (order.state() == OrderState.OPEN) {
-      // Unlike a shop, a clerk can still decline the money: an order that has ended is refused.
+      // Unlike a shop, a clerk can still decline the money: an order that has ended is rejected.
       operations.confirm(loadedOrder, newPayment.reference(), null);
       LoadedOrder confirmedOrder = orderService.find(loadedOrder.event(), order.reference());
       operations.capture(confirmedOrder, newPayment.reference(), 0, key);

@@ -2,8 +2,8 @@ package io.seatkeeper.server.personaldata.store;
 
 import io.avaje.json.JsonException;
 import io.avaje.jsonb.JsonType;
-import io.seatkeeper.core.outcome.Outcome.PaperStored;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.DocumentStored;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.personaldata.AddressField;
@@ -323,13 +323,13 @@ public final class PersonalDataStore {
     awaitOpen();
     try {
       Reply reply = log.submitChanges(changes).get();
-      if (reply.outcome() instanceof Refused rejection) {
+      if (reply.outcome() instanceof Rejected rejection) {
         throw rejection.subject().equals(GroupFences.KIND.name())
             ? CellMoves.unsettled()
             : Problem.of(rejection).toException();
       }
       log.await(reply, CATCH_UP).get();
-      return ((PaperStored) reply.outcome()).revision();
+      return ((DocumentStored) reply.outcome()).revision();
     } catch (ExecutionException e) {
       throw Problems.of(e).toException();
     }

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.restore.offline;
 
 import io.seatkeeper.core.command.Command.StartReceiptSeries;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.state.InvariantBrokenException;
 import io.seatkeeper.core.state.ShardView;
@@ -167,7 +167,7 @@ public final class ClusterRestore {
     // Random, so that two restores of one backup get different series.
     int series = 1 + (int) (identity.incarnation() % SERIES);
     for (String log : cluster.contents.logs().keySet()) {
-      cluster.apply(log, new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
+      cluster.apply(log, new SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION));
       cluster.apply(log, new StartReceiptSeries(series));
     }
     erasures.repeat(cluster);

@@ -3,7 +3,7 @@ package io.seatkeeper.server.restore.offline;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.command.Command.StopSale;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
@@ -157,7 +157,7 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
             LaterEventChanges.KIND.prefix() + event.key(),
             LaterEventChanges.class,
             changes));
-    if (cluster.tryApply(start.log(), new StopSale(event.event())) instanceof Refused rejection) {
+    if (cluster.tryApply(start.log(), new StopSale(event.event())) instanceof Rejected rejection) {
       cluster.losses.add(
           "The sale of %s could not be stopped: %s"
               .formatted(event.key(), Problem.of(rejection).detail()));

@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
 import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.restore.offline.BackupEvents.LocatedEvent;
 import java.io.IOException;
@@ -60,7 +60,7 @@ record LaterAttempts(OfflineCluster cluster, BackupEvents later, LaterEvents eve
                 event, after.reference(), attempt.payment(), attempt.method())
             : restoreAsEnded(event, after);
     return (known && home.event().archived())
-        || !(cluster.tryApply(home.log(), command) instanceof Refused);
+        || !(cluster.tryApply(home.log(), command) instanceof Rejected);
   }
 
   /** Its hold token is gone, so it cannot stay open. */

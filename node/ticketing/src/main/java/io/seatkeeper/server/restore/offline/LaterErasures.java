@@ -1,7 +1,7 @@
 package io.seatkeeper.server.restore.offline;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
@@ -72,7 +72,8 @@ public final class LaterErasures {
     }
     // Otherwise the first entry after the start would expire old buyers without a review.
     cluster.apply(
-        NodeIdentity.PEOPLE, new SwitchBehaviour(VersionedFeature.RETENTION_REVIEW.sinceVersion()));
+        NodeIdentity.PEOPLE,
+        new SwitchFeatureVersion(VersionedFeature.RETENTION_REVIEW.sinceVersion()));
     int erasedCount = 0;
     // A group's home comes first, because only its backup has the invoices.
     for (boolean copies : List.of(false, true)) {
@@ -169,7 +170,7 @@ public final class LaterErasures {
   }
 
   private static void store(OfflineCluster cluster, PersonalDataChange change) throws IOException {
-    if (cluster.tryApply(NodeIdentity.PEOPLE, change.toCommand()) instanceof Refused) {
+    if (cluster.tryApply(NodeIdentity.PEOPLE, change.toCommand()) instanceof Rejected) {
       cluster.notices.add(
           "Personal data is at its limit, so invoices of erased buyers may lack their recipients.");
     }

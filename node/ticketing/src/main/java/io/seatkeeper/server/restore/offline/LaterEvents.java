@@ -13,7 +13,7 @@ import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderCorrectionHistory.Adjustment;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.TicketHistory;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.ArchivedDocuments;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.EventView;
@@ -132,7 +132,7 @@ final class LaterEvents {
             event.chartVersion(),
             event.settings(),
             event.sale().isUnannounced());
-    if (!ensureChart(log, chart) || cluster.tryApply(log, create) instanceof Refused) {
+    if (!ensureChart(log, chart) || cluster.tryApply(log, create) instanceof Rejected) {
       return 0;
     }
     int number = Objects.requireNonNull(cluster.shard(log).eventByKey(event.key())).event();

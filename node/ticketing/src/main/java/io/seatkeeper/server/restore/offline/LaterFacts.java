@@ -1,7 +1,7 @@
 package io.seatkeeper.server.restore.offline;
 
 import io.seatkeeper.core.command.ArchiveCommand;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
@@ -85,7 +85,7 @@ record LaterFacts(
     LaterReceipts receipts = new LaterReceipts(cluster.catalogue(), later);
     for (Map.Entry<Integer, Long> last : lastIssued.entrySet()) {
       EventView event = laterEvents.get(last.getKey()).event();
-      for (StorePaper document :
+      for (StoreDocument document :
           receipts.eventDocuments(event, events.restoredNumber(event.event()), last.getValue())) {
         cluster.storeDocument(document);
       }

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.restore.offline;
 
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
@@ -36,9 +36,9 @@ public record LaterReceipts(ShardView restored, ShardView later) {
    * @param number its number in the restored cluster
    * @param lastIssuedMillis no receipt of the event is later
    */
-  public List<StorePaper> eventDocuments(EventView event, int number, long lastIssuedMillis) {
+  public List<StoreDocument> eventDocuments(EventView event, int number, long lastIssuedMillis) {
     String workspace = event.workspace();
-    List<StorePaper> documents = new ArrayList<>();
+    List<StoreDocument> documents = new ArrayList<>();
     Show show =
         DocumentStore.read(
             later, workspace, EventDetailsStore.KIND.prefix() + event.key(), Show.class);
@@ -89,7 +89,7 @@ public record LaterReceipts(ShardView restored, ShardView later) {
   }
 
   /** The document for the seller of a workspace's receipts up to a time. */
-  public StorePaper sellerDocument(String workspace, long lastIssuedMillis) {
+  public StoreDocument sellerDocument(String workspace, long lastIssuedMillis) {
     Seller seller = DocumentStore.read(later, workspace, SellerEndpoints.DOCUMENT, Seller.class);
     ReceiptSeller wording =
         ReceiptWordingArchive.sellerWording(Objects.requireNonNullElse(seller, Seller.NONE));
@@ -98,7 +98,7 @@ public record LaterReceipts(ShardView restored, ShardView later) {
         workspace, name, name, new WordingVersion(lastIssuedMillis, null, wording));
   }
 
-  private StorePaper wordingDocument(
+  private StoreDocument wordingDocument(
       String workspace, String from, String to, WordingVersion last) {
     String prefix = ReceiptWordingArchive.KIND.prefix();
     WordingHistory history =

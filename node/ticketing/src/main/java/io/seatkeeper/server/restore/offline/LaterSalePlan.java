@@ -1,7 +1,7 @@
 package io.seatkeeper.server.restore.offline;
 
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.command.Command.ReleaseObjects;
 import io.seatkeeper.core.command.Command.RestoreBookings;
 import io.seatkeeper.core.command.Command.RestoredBooking;
@@ -10,7 +10,7 @@ import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.core.state.OrderView;
@@ -143,7 +143,7 @@ final class LaterSalePlan {
     for (Map.Entry<String, List<LaterSale>> document : documents.entrySet()) {
       cluster.storeDocument(
           LaterSales.storeCommand(
-              workspace, document.getKey(), PaperCommand.ANY_REVISION, document.getValue()));
+              workspace, document.getKey(), DocumentCommand.ANY_REVISION, document.getValue()));
     }
   }
 
@@ -254,7 +254,7 @@ final class LaterSalePlan {
   private void applyCommands(LocatedEvent home, List<? extends Command> commands)
       throws IOException {
     for (Command command : commands) {
-      if (cluster.tryApply(home.log(), command) instanceof Refused rejection) {
+      if (cluster.tryApply(home.log(), command) instanceof Rejected rejection) {
         cluster.losses.add(
             "Seats of %s could not be withheld: %s"
                 .formatted(home.event().key(), Problem.of(rejection).detail()));

@@ -1,11 +1,11 @@
 package io.seatkeeper.server.restore.offline;
 
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.backup.BackupContents;
@@ -59,15 +59,15 @@ final class OfflineCluster {
    * @throws IOException if it is rejected
    */
   void apply(String log, Command command) throws IOException {
-    if (tryApply(log, command) instanceof Refused rejection) {
+    if (tryApply(log, command) instanceof Rejected rejection) {
       throw new IOException(
           command.getClass().getSimpleName() + " was refused: " + Problem.of(rejection).detail());
     }
   }
 
   /** Stores or removes a document. A rejection by a full catalogue is a loss. */
-  void storeDocument(PaperCommand command) throws IOException {
-    if (tryApply(DataDirectory.MAIN, command) instanceof Refused rejection) {
+  void storeDocument(DocumentCommand command) throws IOException {
+    if (tryApply(DataDirectory.MAIN, command) instanceof Rejected rejection) {
       losses.add(
           "The document %s could not be stored: %s"
               .formatted(command.name(), Problem.of(rejection).detail()));
@@ -79,7 +79,8 @@ final class OfflineCluster {
     StoredDocument current = catalogue().document(document.workspace(), name);
     if (current == null || !current.bytes().equals(document.bytes())) {
       storeDocument(
-          new StorePaper(document.workspace(), name, PaperCommand.ANY_REVISION, document.bytes()));
+          new StoreDocument(
+              document.workspace(), name, DocumentCommand.ANY_REVISION, document.bytes()));
     }
   }
 }

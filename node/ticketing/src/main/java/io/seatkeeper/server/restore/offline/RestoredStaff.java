@@ -1,7 +1,7 @@
 package io.seatkeeper.server.restore.offline;
 
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.RemoveDocument;
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
@@ -41,7 +41,7 @@ public final class RestoredStaff {
   private final Consumer<String> notices;
 
   /** The changes to the personal data log and to the catalogue. */
-  public record Changes(List<PersonalDataChange> personalData, List<PaperCommand> documents) {}
+  public record Changes(List<PersonalDataChange> personalData, List<DocumentCommand> documents) {}
 
   /**
    * Compares two states of the catalogue.
@@ -108,11 +108,12 @@ public final class RestoredStaff {
         grantCommands(workspace, grants));
   }
 
-  private List<PaperCommand> grantCommands(String leading, List<Grant> grants) {
-    List<PaperCommand> commands = new ArrayList<>();
+  private List<DocumentCommand> grantCommands(String leading, List<Grant> grants) {
+    List<DocumentCommand> commands = new ArrayList<>();
     for (WorkspaceView workspaceView : restored.workspaces()) {
       if (restored.document(workspaceView.workspace(), GRANTS) != null) {
-        commands.add(new RemovePaper(workspaceView.workspace(), GRANTS, PaperCommand.ANY_REVISION));
+        commands.add(
+            new RemoveDocument(workspaceView.workspace(), GRANTS, DocumentCommand.ANY_REVISION));
       }
     }
     if (!grants.isEmpty()) {

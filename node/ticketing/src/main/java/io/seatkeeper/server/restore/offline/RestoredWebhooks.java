@@ -1,6 +1,6 @@
 package io.seatkeeper.server.restore.offline;
 
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.server.state.documents.DocumentStore;
@@ -19,8 +19,8 @@ import java.util.function.Consumer;
  */
 public record RestoredWebhooks(ShardView restored, ShardView later) {
   /** Gives each webhook its latest secret, and pauses those that were deleted later. */
-  public List<StorePaper> documentUpdates(String workspace, Consumer<String> notices) {
-    List<StorePaper> updates = new ArrayList<>();
+  public List<StoreDocument> documentUpdates(String workspace, Consumer<String> notices) {
+    List<StoreDocument> updates = new ArrayList<>();
     for (StoredDocument document : restored.documents(workspace, WebhookStore.WEBHOOKS.prefix())) {
       String name = document.name();
       Hook hook = Objects.requireNonNull(DocumentStore.read(restored, workspace, name, Hook.class));

@@ -2,13 +2,13 @@ package io.seatkeeper.server.restore.offline;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.AddKey;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.RemoveDocument;
 import io.seatkeeper.core.command.Command.RevokeKey;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
 import io.seatkeeper.core.command.OrderCommand.OrderLink;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
@@ -76,7 +76,7 @@ record Revocations(OfflineCluster cluster, ShardView later) {
                             end.event().event(),
                             after.reference(),
                             repetition(before.link(), after.link())))
-                    instanceof Refused)) {
+                    instanceof Rejected)) {
           cluster.losses.add(
               "The order %s was reissued after the restore point, but its earlier link works again."
                   .formatted(after.reference()));
@@ -121,7 +121,8 @@ record Revocations(OfflineCluster cluster, ShardView later) {
           RevokedSessions.of(cluster.catalogue().document(name, RevokedSessions.DOCUMENT))
               .withAllBefore(nowMillis);
       cluster.storeDocument(
-          new StorePaper(name, RevokedSessions.DOCUMENT, PaperCommand.ANY_REVISION, revocations));
+          new StoreDocument(
+              name, RevokedSessions.DOCUMENT, DocumentCommand.ANY_REVISION, revocations));
     }
   }
 
@@ -142,7 +143,7 @@ record Revocations(OfflineCluster cluster, ShardView later) {
     for (PersonalDataChange change : changes.personalData()) {
       cluster.apply(NodeIdentity.PEOPLE, change.toCommand());
     }
-    for (PaperCommand document : changes.documents()) {
+    for (DocumentCommand document : changes.documents()) {
       cluster.storeDocument(document);
     }
   }
@@ -154,7 +155,7 @@ record Revocations(OfflineCluster cluster, ShardView later) {
             .noneMatch(WorkspaceKey::isOwnerKey);
     for (WorkspaceKey key : revokedKeys) {
       RevokeKey revoke = new RevokeKey(restoredWorkspace.workspace(), key.name());
-      if (cluster.tryApply(DataDirectory.MAIN, revoke) instanceof Refused) {
+      if (cluster.tryApply(DataDirectory.MAIN, revoke) instanceof Rejected) {
         // A workspace must have an owner's key, so it gets one that nobody has.
         String hash = WorkspaceKeys.storedHash("sk_" + UUID.randomUUID(), true);
         String name = "unusable-" + hash.substring(hash.length() - 8);
@@ -186,13 +187,14 @@ record Revocations(OfflineCluster cluster, ShardView later) {
     for (Map.Entry<String, String> entry :
         RestoredConnections.withdrawnSecrets(cluster.catalogue(), later, workspace, sealingKeys)
             .entrySet()) {
-      cluster.storeDocument(new RemovePaper(workspace, entry.getKey(), PaperCommand.ANY_REVISION));
+      cluster.storeDocument(
+          new RemoveDocument(workspace, entry.getKey(), DocumentCommand.ANY_REVISION));
       cluster.notices.add(
           ("The secret for the %s was removed or replaced after the restore point. Set up the %1$s"
                   + " in the box office again.")
               .formatted(entry.getValue()));
     }
-    for (StorePaper update :
+    for (StoreDocument update :
         new RestoredWebhooks(cluster.catalogue(), later)
             .documentUpdates(workspace, cluster.notices::add)) {
       cluster.storeDocument(update);

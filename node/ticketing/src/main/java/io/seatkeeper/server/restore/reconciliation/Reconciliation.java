@@ -6,7 +6,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.RestoreBookings;
 import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
@@ -211,7 +211,7 @@ public final class Reconciliation {
   }
 
   private void submitOrSplit(List<LaterSale> batch) throws InterruptedException {
-    Refused rejection = submitBatch(batch);
+    Rejected rejection = submitBatch(batch);
     if (rejection != null && batch.size() > 1) {
       submitOrSplit(batch.subList(0, batch.size() / 2));
       submitOrSplit(batch.subList(batch.size() / 2, batch.size()));
@@ -229,7 +229,7 @@ public final class Reconciliation {
   private void submitSwaps(List<LaterSale> left, boolean byArea) throws InterruptedException {
     for (List<LaterSale> swaps :
         LinkedSales.partition(findSeatSwaps(left), sale -> links(sale, byArea))) {
-      Refused outcome = swaps.size() > 1 ? submitBatch(swaps) : null;
+      Rejected outcome = swaps.size() > 1 ? submitBatch(swaps) : null;
       if (outcome == null) {
         continue;
       }
@@ -254,7 +254,7 @@ public final class Reconciliation {
     return links;
   }
 
-  private String describe(LaterSale sale, Refused outcome) {
+  private String describe(LaterSale sale, Rejected outcome) {
     return switch (outcome.rejection()) {
       case ORDER_CORRECTED -> "The order has been changed since the restore.";
       case RETURN_PENDING ->
@@ -287,13 +287,13 @@ public final class Reconciliation {
   }
 
   /** Null if it succeeded. The seats are unblocked last, so they are never on sale in between. */
-  private @Nullable Refused submitBatch(List<LaterSale> batch) throws InterruptedException {
+  private @Nullable Rejected submitBatch(List<LaterSale> batch) throws InterruptedException {
     int series = batch.getFirst().series();
     if (batch.stream().anyMatch(sale -> sale.series() != series)) {
       // An audit record names the restore whose history belongs to it.
-      return new Refused(Rejection.MALFORMED_COMMAND, "sales of different restores");
+      return new Rejected(Rejection.MALFORMED_COMMAND, "sales of different restores");
     }
-    Refused rejection = apply ? shard.read(view -> checkResales(view, batch)) : null;
+    Rejected rejection = apply ? shard.read(view -> checkResales(view, batch)) : null;
     rejection =
         rejection == null
             ? submit(series, shard.read(view -> planner.plan(view, batch)))
@@ -308,24 +308,24 @@ public final class Reconciliation {
     return rejection;
   }
 
-  private @Nullable Refused checkResales(ShardView view, List<LaterSale> batch) {
+  private @Nullable Rejected checkResales(ShardView view, List<LaterSale> batch) {
     return resales
         .findMissingSale(view, batch)
-        .map(order -> new Refused(Rejection.RETURN_PENDING, order))
+        .map(order -> new Rejected(Rejection.RETURN_PENDING, order))
         .or(
             () ->
                 resales
                     .findTooSmallArea(view, batch, undecided)
-                    .map(area -> new Refused(Rejection.AREA_FULL, area)))
+                    .map(area -> new Rejected(Rejection.AREA_FULL, area)))
         .orElse(null);
   }
 
-  private @Nullable Refused submit(int series, List<? extends Command> commands)
+  private @Nullable Rejected submit(int series, List<? extends Command> commands)
       throws InterruptedException {
     for (Command command : commands) {
       Request request = Request.unkeyed(command).withCaller(LaterSale.BY_RESTORE + series);
       if (allowRejection(() -> dispatcher.submit(shard, request)).outcome()
-          instanceof Refused rejection) {
+          instanceof Rejected rejection) {
         return rejection;
       }
     }

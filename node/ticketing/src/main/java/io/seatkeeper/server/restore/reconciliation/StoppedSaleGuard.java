@@ -3,7 +3,7 @@ package io.seatkeeper.server.restore.reconciliation;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.StopSale;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.problem.Problem;
@@ -24,7 +24,7 @@ public record StoppedSaleGuard(DocumentStore<LaterEventChanges> undecided)
   private record EventName(String workspace, String key) {}
 
   @Override
-  public @Nullable Refused intercept(Shard shard, Command command) {
+  public @Nullable Rejected intercept(Shard shard, Command command) {
     switch (command) {
       case SetSaleState change -> requireDecided(shard, change.event());
       case StopSale stop -> requireDecided(shard, stop.event());

@@ -2,9 +2,9 @@ package io.seatkeeper.server.restore.records;
 
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.RemovePaper;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.RemoveDocument;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.state.OrderView;
@@ -94,12 +94,12 @@ public final class LaterSales implements MoveParticipant {
   }
 
   /** The command that replaces a document's content. */
-  public static PaperCommand storeCommand(
+  public static DocumentCommand storeCommand(
       String workspace, String document, long revision, List<LaterSale> sales) {
     if (sales.isEmpty()) {
-      return new RemovePaper(workspace, document, revision);
+      return new RemoveDocument(workspace, document, revision);
     }
-    return new StorePaper(
+    return new StoreDocument(
         workspace,
         document,
         revision,

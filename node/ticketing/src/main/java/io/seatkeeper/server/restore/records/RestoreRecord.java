@@ -1,8 +1,8 @@
 package io.seatkeeper.server.restore.records;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.server.datakinds.DocumentKind;
 import io.seatkeeper.server.datakinds.DocumentKind.Archiving;
 import io.seatkeeper.server.datakinds.DocumentKind.OnRestore;
@@ -48,9 +48,9 @@ public record RestoreRecord(
     return new RestoreRecord(series, restorePointMillis, backupEndMillis, restoredMillis, false);
   }
 
-  public StorePaper storeCommand(String workspace) {
+  public StoreDocument storeCommand(String workspace) {
     byte[] json = Json.type(RestoreRecord.class).toJsonBytes(this);
-    return new StorePaper(
-        workspace, KIND.prefix() + series, PaperCommand.ANY_REVISION, Bytes.copyOf(json));
+    return new StoreDocument(
+        workspace, KIND.prefix() + series, DocumentCommand.ANY_REVISION, Bytes.copyOf(json));
   }
 }

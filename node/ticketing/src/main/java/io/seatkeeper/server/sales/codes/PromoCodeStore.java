@@ -1,7 +1,7 @@
 package io.seatkeeper.server.sales.codes;
 
 import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
-import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.datakinds.DocumentKind;
@@ -89,7 +89,7 @@ public final class PromoCodeStore {
   public Reply storeImported(EventMetadata event, KeptList list, ImportedCodes codes)
       throws InterruptedException {
     return importedLists.store(
-        event.workspace(), listDocumentName(event, list), PaperCommand.ANY_REVISION, codes);
+        event.workspace(), listDocumentName(event, list), DocumentCommand.ANY_REVISION, codes);
   }
 
   private static String listDocumentName(EventMetadata event, KeptList list) {

@@ -78,8 +78,7 @@ public final class SaleClosingTask {
   }
 
   private static Command closingCommand(EventVisit visit) {
-    return VersionedFeature.SAFE_CHANGES.isEnabledAt(
-            visit.shard().read(ShardView::behaviourVersion))
+    return VersionedFeature.SAFE_CHANGES.isEnabledAt(visit.shard().read(ShardView::featureVersion))
         ? new SetSaleEnded(visit.number(), true)
         : new SetSaleState(visit.number(), SaleState.CLOSED);
   }

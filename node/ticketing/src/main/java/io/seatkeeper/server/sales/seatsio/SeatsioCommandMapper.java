@@ -185,7 +185,7 @@ final class SeatsioCommandMapper {
       throw Problem.of(Rejection.CHANNEL_NOT_ALLOWED, target.label()).toException();
     }
     if (left > 0) {
-      // The engine refuses this, unless it remembers the request.
+      // The engine rejects this, unless it remembers the request.
       owners.merge(order, left, Integer::sum);
     }
     return owners;

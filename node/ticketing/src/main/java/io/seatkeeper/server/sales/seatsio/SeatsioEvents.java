@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.chart.Category;
-import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
@@ -231,7 +231,7 @@ public final class SeatsioEvents {
   }
 
   void storeAttributes(String workspace, String inner, Outer outer) throws InterruptedException {
-    documents.store(workspace, inner, PaperCommand.ANY_REVISION, outer);
+    documents.store(workspace, inner, DocumentCommand.ANY_REVISION, outer);
   }
 
   static <T> T readState(EventMetadata metadata, BiFunction<ShardView, EventView, T> reader) {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.replication.coordination.WorkerPool;
 import io.seatkeeper.replication.peer.PeerReader;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.storage.NodeIdentity;
@@ -163,7 +163,7 @@ final class RegistrationLinkSender implements AutoCloseable {
     try {
       return Result.valueOf(
           new String(coordinator.call(request.bytes(secret).text(url).toBytes()), UTF_8));
-    } catch (PeerRefusedException _) {
+    } catch (PeerRejectedException _) {
       return sendLocally(link, to, secret, url);
     } catch (PeerUnreachableException _) {
       return Result.FAILED;
@@ -180,7 +180,7 @@ final class RegistrationLinkSender implements AutoCloseable {
           .name()
           .getBytes(UTF_8);
     } catch (ProblemException e) {
-      throw new PeerRefusedException(e.problem().detail());
+      throw new PeerRejectedException(e.problem().detail());
     }
   }
 

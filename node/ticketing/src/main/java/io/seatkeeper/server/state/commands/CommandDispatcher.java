@@ -3,7 +3,7 @@ package io.seatkeeper.server.state.commands;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.CancellationCheck;
@@ -50,14 +50,14 @@ public final class CommandDispatcher {
   private final TimeSource time;
   private final EventDirectory events;
   private final CommandMetrics metrics;
-  private final CommandVersionGuard commandVersionGuard = new CommandVersionGuard();
+  private final FeatureVersionGuard featureVersionGuard = new FeatureVersionGuard();
   private final List<BeforeCommand> listeners = new CopyOnWriteArrayList<>();
 
   /** Runs before a command is sent by a caller that waits. */
   @FunctionalInterface
   public interface BeforeCommand {
     /** Returns null to allow the command, or its rejection. */
-    @Nullable Refused intercept(Shard shard, Command command) throws InterruptedException;
+    @Nullable Rejected intercept(Shard shard, Command command) throws InterruptedException;
 
     /** Runs once this node has applied the command, and may fail the request. */
     default void verify(Command command) throws InterruptedException {}
@@ -114,7 +114,7 @@ public final class CommandDispatcher {
     Shard shard = submission.targets().getFirst().shard();
     String key = CurrentApiKey.nameOf(submission.exchange().credentialOrNull());
     Request request = submission.toRequest().apply(shard).withCaller(key);
-    commandVersionGuard.requireSupport(shard, request.command());
+    featureVersionGuard.requireSupport(shard, request.command());
     noteShard(submission.exchange(), shard);
     long sentNanos = time.nanos();
     var _ =
@@ -161,7 +161,7 @@ public final class CommandDispatcher {
   }
 
   private static boolean isMoving(Reply reply) {
-    return reply.outcome() instanceof Refused outcome && isMoving(outcome.rejection().number());
+    return reply.outcome() instanceof Rejected outcome && isMoving(outcome.rejection().number());
   }
 
   private static boolean isMoving(@Nullable Integer rejection) {
@@ -253,7 +253,7 @@ public final class CommandDispatcher {
       Shard shard, List<EventMetadata> targets, Request request, CancellationCheck check)
       throws InterruptedException {
     Reply reply = submitForReply(shard, request, check);
-    if (reply.outcome() instanceof Refused rejection) {
+    if (reply.outcome() instanceof Rejected rejection) {
       throw new RejectedException(handleRejection(rejection, targets), shard, reply);
     }
     awaitLocalApply(shard, reply);
@@ -290,9 +290,9 @@ public final class CommandDispatcher {
       throws InterruptedException {
     Request request =
         original.by().isEmpty() ? original.withCaller(CurrentApiKey.name()) : original;
-    commandVersionGuard.requireSupport(shard, request.command());
+    featureVersionGuard.requireSupport(shard, request.command());
     for (BeforeCommand listener : listeners) {
-      Refused rejection;
+      Rejected rejection;
       try {
         rejection = listener.intercept(shard, request.command());
       } catch (RejectedException ofListener) {
@@ -351,7 +351,7 @@ public final class CommandDispatcher {
       Function<Reply, ApiResponse> toResponse) {
     if (reply == null) {
       exchange.reject(failure == null ? new IllegalStateException("no reply") : failure);
-    } else if (reply.outcome() instanceof Refused rejection) {
+    } else if (reply.outcome() instanceof Rejected rejection) {
       exchange.reject(handleRejection(rejection, targets));
     } else {
       try {
@@ -362,7 +362,7 @@ public final class CommandDispatcher {
     }
   }
 
-  private Problem handleRejection(Refused outcome, List<EventMetadata> targets) {
+  private Problem handleRejection(Rejected outcome, List<EventMetadata> targets) {
     if (isMoving(outcome.rejection().number())) {
       targets.forEach(events::evict);
     }

@@ -3,7 +3,7 @@ package io.seatkeeper.server.state.commands;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
@@ -25,7 +25,7 @@ record CommandMetrics(MetricRegistry metricRegistry, TimeSource time) {
 
   void countSaleAttempt(EventMetadata event, @Nullable Reply reply) {
     metricRegistry.recordAttempt(
-        event.number(), reply == null || reply.outcome() instanceof Refused);
+        event.number(), reply == null || reply.outcome() instanceof Rejected);
   }
 
   void recordOutcome(

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.state.commands;
 
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 
 /** Thrown when a shard rejects a step of a move. */
@@ -9,7 +9,7 @@ public final class ShardMoveRejectedException extends RuntimeException {
 
   private final Rejection rejection;
 
-  public ShardMoveRejectedException(Refused outcome) {
+  public ShardMoveRejectedException(Rejected outcome) {
     super(outcome.rejection().explain(outcome.subject()));
     this.rejection = outcome.rejection();
   }

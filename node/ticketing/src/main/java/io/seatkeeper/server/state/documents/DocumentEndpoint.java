@@ -3,7 +3,7 @@ package io.seatkeeper.server.state.documents;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 
-import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.pipeline.ApiResponse;
@@ -84,7 +84,7 @@ public final class DocumentEndpoint<T extends Record> {
     EventMetadata metadata = events.find(exchange);
     T record = check.validate(metadata, body);
     Reply reply =
-        documents.store(metadata.workspace(), metadata.key(), PaperCommand.ANY_REVISION, record);
+        documents.store(metadata.workspace(), metadata.key(), DocumentCommand.ANY_REVISION, record);
     Versioned<T> document =
         Versioned.of(metadata, DocumentStore.revisionOf(reply), time.millis(), record);
     return CommandDispatcher.withCausalToken(view.render(exchange, metadata, document), reply);

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.state.documents;
 
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.engine.Limits;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
@@ -14,7 +14,7 @@ import io.seatkeeper.server.state.commands.CommandDispatcher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Divides the document store, so that what can wait is refused first. Pictures and drawings leave
+ * Divides the document store, so that what can wait is rejected first. Pictures and drawings leave
  * room for check-in and tills; those leave room for deleting events, which frees space.
  */
 public record DocumentQuota(DataKinds kinds) implements CommandDispatcher.BeforeCommand {
@@ -23,18 +23,18 @@ public record DocumentQuota(DataKinds kinds) implements CommandDispatcher.Before
   private static final int RESERVED_DOCUMENTS = 10_000;
 
   @Override
-  public @Nullable Refused intercept(Shard shard, Command command) {
-    if (!(command instanceof StorePaper store)) {
+  public @Nullable Rejected intercept(Shard shard, Command command) {
+    if (!(command instanceof StoreDocument store)) {
       return null;
     }
     QuotaClass quota = kinds.quotaOf(store.name());
     boolean bulky = quota == QuotaClass.BULKY;
     return quota == QuotaClass.ESSENTIAL || shard.read(view -> fits(view, store, bulky))
         ? null
-        : new Refused(Rejection.TOO_MUCH_STATE, bulky ? "pictures and drawings" : "documents");
+        : new Rejected(Rejection.TOO_MUCH_STATE, bulky ? "pictures and drawings" : "documents");
   }
 
-  private static boolean fits(ShardView view, StorePaper store, boolean bulky) {
+  private static boolean fits(ShardView view, StoreDocument store, boolean bulky) {
     ShardView.Usage usage = view.indexes().usage();
     StoredDocument before = view.document(store.workspace(), store.name());
     int growth = store.bytes().length() - (before == null ? 0 : before.bytes().length());

@@ -3,13 +3,13 @@ package io.seatkeeper.server.state.documents;
 import io.avaje.json.JsonException;
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.RemovePaper;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.RemoveDocument;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.log.ChangeJournal.Changes;
 import io.seatkeeper.core.log.ChangeJournal.Cursor;
-import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.core.outcome.Outcome.DocumentStored;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.ShardView.DocumentKey;
@@ -153,10 +153,10 @@ public final class DocumentStore<T> {
   }
 
   /** Returns the command that stores a record unconditionally. */
-  public static <T extends Record> StorePaper replaceCommand(
+  public static <T extends Record> StoreDocument replaceCommand(
       String workspace, String name, Class<T> type, T record) {
     Bytes bytes = Bytes.copyOf(Json.type(type).toJsonBytes(record));
-    return new StorePaper(workspace, name, PaperCommand.ANY_REVISION, bytes);
+    return new StoreDocument(workspace, name, DocumentCommand.ANY_REVISION, bytes);
   }
 
   private static String cacheKey(StoredDocument document) {
@@ -218,7 +218,7 @@ public final class DocumentStore<T> {
   /**
    * Stores a record.
    *
-   * @param revision the expected revision, or {@link PaperCommand#ANY_REVISION}
+   * @param revision the expected revision, or {@link DocumentCommand#ANY_REVISION}
    * @throws io.seatkeeper.server.problem.ProblemException if the write is rejected
    */
   public Reply store(String workspace, String name, long revision, T record)
@@ -227,7 +227,7 @@ public final class DocumentStore<T> {
     Reply reply =
         dispatcher.submit(
             catalogue,
-            Request.unkeyed(new StorePaper(workspace, kind.prefix() + name, revision, bytes)));
+            Request.unkeyed(new StoreDocument(workspace, kind.prefix() + name, revision, bytes)));
     writeCount.incrementAndGet();
     return reply;
   }
@@ -281,13 +281,13 @@ public final class DocumentStore<T> {
   }
 
   public static long revisionOf(Reply reply) {
-    return ((PaperStored) reply.outcome()).revision();
+    return ((DocumentStored) reply.outcome()).revision();
   }
 
   /** Removes a record, if there is one. */
   public void delete(String workspace, String name) throws InterruptedException {
     if (get(workspace, name).revision != 0) {
-      delete(workspace, name, PaperCommand.ANY_REVISION);
+      delete(workspace, name, DocumentCommand.ANY_REVISION);
     }
   }
 
@@ -299,7 +299,7 @@ public final class DocumentStore<T> {
   public void delete(String workspace, String name, long revision) throws InterruptedException {
     cache.remove(workspace + "/" + kind.prefix() + name);
     dispatcher.submit(
-        catalogue, Request.unkeyed(new RemovePaper(workspace, kind.prefix() + name, revision)));
+        catalogue, Request.unkeyed(new RemoveDocument(workspace, kind.prefix() + name, revision)));
   }
 
   public DocumentKind<T> kind() {
@@ -310,7 +310,7 @@ public final class DocumentStore<T> {
   public void copy(String workspace, String from, String to) throws InterruptedException {
     Versioned<T> current = get(workspace, from);
     if (current.revision != 0) {
-      store(workspace, to, PaperCommand.ANY_REVISION, current.record);
+      store(workspace, to, DocumentCommand.ANY_REVISION, current.record);
     }
   }
 

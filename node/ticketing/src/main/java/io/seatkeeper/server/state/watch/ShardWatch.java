@@ -54,7 +54,7 @@ final class ShardWatch<S> implements ChangeListener {
   private @Nullable Cursor documentCursor;
   private @Nullable Cursor orderCursor;
   private @Nullable Cursor recordCursor;
-  private int behaviourVersion;
+  private int featureVersion;
   private int archivedEvents;
   private long nowMillis;
 
@@ -185,9 +185,9 @@ final class ShardWatch<S> implements ChangeListener {
   private boolean advance(ShardView view) {
     // Tasks go by this node's clock or by the log's, and either may be ahead.
     long now = Math.max(time.millis(), view.wallMillis());
-    boolean valid = !replaced && now >= nowMillis && view.behaviourVersion() == behaviourVersion;
+    boolean valid = !replaced && now >= nowMillis && view.featureVersion() == featureVersion;
     nowMillis = now;
-    behaviourVersion = view.behaviourVersion();
+    featureVersion = view.featureVersion();
     if (archivedEvents != view.archiveTotals().events()) {
       archivedEvents = view.archiveTotals().events();
       Set<Integer> archivedNumbers = new HashSet<>(followed.keySet());

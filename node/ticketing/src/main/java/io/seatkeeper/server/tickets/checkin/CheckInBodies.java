@@ -3,7 +3,7 @@ package io.seatkeeper.server.tickets.checkin;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.api.bodies.ApiTimes;
 import io.seatkeeper.server.api.bodies.CommonRequests;
-import io.seatkeeper.server.auth.ScannerTokenSigner;
+import io.seatkeeper.server.auth.ScannerCodeSigner;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
@@ -21,14 +21,14 @@ public final class CheckInBodies {
   private CheckInBodies() {}
 
   /**
-   * The generation of an event's valid scanner tokens.
+   * The generation of an event's valid scanner codes.
    *
    * @param series 0 until the first revocation
    */
   @Json
   record DoorSeries(int series) {}
 
-  /** A request for a scanner token. */
+  /** A request for a scanner code. */
   @Json
   @ApiDoc
   public record NewDoorPass(
@@ -46,7 +46,7 @@ public final class CheckInBodies {
           @FieldLimits(min = 1, max = ApiTimes.MAX_TIME)
           @Nullable String until) {}
 
-  /** An issued scanner token. */
+  /** An issued scanner code. */
   @Json
   @ResponseSchema
   record MadeDoorPass(
@@ -64,10 +64,10 @@ public final class CheckInBodies {
   @ApiDoc
   public record OpenDoor(
       @ApiDoc("The scanner token, from the link shown in the box office.")
-          @FieldLimits(min = 1, max = ScannerTokenSigner.MAX_CHARACTERS)
+          @FieldLimits(min = 1, max = ScannerCodeSigner.MAX_CHARACTERS)
           String pass) {}
 
-  /** The entrance and events of a scanner token. */
+  /** The entrance and events of a scanner code. */
   @Json
   @ResponseSchema
   record OpenedDoor(
@@ -81,7 +81,7 @@ public final class CheckInBodies {
           List<String> endedTicketKeys,
       List<DoorEvent> events) {}
 
-  /** An event that a scanner token covers. */
+  /** An event that a scanner code covers. */
   @Json
   @ResponseSchema
   record DoorEvent(
@@ -94,7 +94,7 @@ public final class CheckInBodies {
   @Json
   @ApiDoc
   public record AskPlaces(
-      @ApiDoc("The scanner token.") @FieldLimits(min = 1, max = ScannerTokenSigner.MAX_CHARACTERS)
+      @ApiDoc("The scanner token.") @FieldLimits(min = 1, max = ScannerCodeSigner.MAX_CHARACTERS)
           String pass,
       @ApiDoc("The event's key.") @FieldLimits(min = 1, max = CommonRequests.MAX_KEY) String event,
       @ApiDoc("The chart version that the scanner has; defaults to 0, meaning none.")
@@ -228,7 +228,7 @@ public final class CheckInBodies {
   @Json
   @ApiDoc
   public record SendScans(
-      @ApiDoc("The scanner token.") @FieldLimits(min = 1, max = ScannerTokenSigner.MAX_CHARACTERS)
+      @ApiDoc("The scanner token.") @FieldLimits(min = 1, max = ScannerCodeSigner.MAX_CHARACTERS)
           String pass,
       @ApiDoc("The event's key.") @FieldLimits(min = 1, max = CommonRequests.MAX_KEY) String event,
       @ApiDoc("The scanner's own random id: 12 characters of 0-9 and a-f.")

@@ -12,8 +12,8 @@ import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.bodies.CompressedResponse;
-import io.seatkeeper.server.auth.ScannerToken;
-import io.seatkeeper.server.auth.ScannerTokenSigner;
+import io.seatkeeper.server.auth.ScannerCode;
+import io.seatkeeper.server.auth.ScannerCodeSigner;
 import io.seatkeeper.server.charts.drawing.SeatLabelRowSplitter;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.pipeline.ApiResponse;
@@ -104,7 +104,7 @@ public final class CheckInEndpoints {
             .routedTo(
                 CellRouting.homeOf(
                     exchange ->
-                        ScannerTokenSigner.parseUnverified(exchange.body(OpenDoor.class).pass())
+                        ScannerCodeSigner.parseUnverified(exchange.body(OpenDoor.class).pass())
                             .events()
                             .stream()
                             .limit(1)
@@ -137,18 +137,18 @@ public final class CheckInEndpoints {
     NewDoorPass body = exchange.body(NewDoorPass.class);
     List<Instant> ends = scannerEvents.checkInEnds(exchange.credential(), body.events());
     Instant until =
-        ScannerTokenExpiry.compute(body.until(), ends, time.instant())
+        ScannerCodeExpiry.compute(body.until(), ends, time.instant())
             .truncatedTo(ChronoUnit.SECONDS);
-    ScannerToken token =
+    ScannerCode scannerCode =
         keys.issueToken(exchange.credential(), body.events(), body.entrance().strip(), until);
     // The URL fragment stays in the browser, so no server logs it.
-    String link = "/door#" + token.text();
+    String link = "/door#" + scannerCode.text();
     TicketQrCode code = TicketQrCode.of(exchange.origin() + link);
     MadeDoorPass response =
         new MadeDoorPass(
-            token.text(),
-            token.entrance(),
-            token.until().toString(),
+            scannerCode.text(),
+            scannerCode.entrance(),
+            scannerCode.until().toString(),
             link,
             exchange.origin() + link,
             code.svgPath(),
@@ -163,24 +163,24 @@ public final class CheckInEndpoints {
   }
 
   private ApiResponse startCheckIn(Exchange exchange) throws InterruptedException {
-    ScannerToken token = keys.verifyToken(exchange.body(OpenDoor.class).pass());
-    List<DoorEvent> doorEvents = scannerEvents.list(token);
-    List<TicketBodies.VerificationKey> ticketKeys = keys.ticketKeys(token.workspace());
+    ScannerCode scannerCode = keys.verifyCode(exchange.body(OpenDoor.class).pass());
+    List<DoorEvent> doorEvents = scannerEvents.list(scannerCode);
+    List<TicketBodies.VerificationKey> ticketKeys = keys.ticketKeys(scannerCode.workspace());
     OpenedDoor door =
         new OpenedDoor(
-            token.entrance(),
-            token.until().toString(),
+            scannerCode.entrance(),
+            scannerCode.until().toString(),
             time.millis(),
             ticketKeys.getFirst().publicKey(),
             ticketKeys,
-            keys.endedTicketKeys(token.workspace()),
+            keys.endedTicketKeys(scannerCode.workspace()),
             doorEvents);
     return ApiResponse.json(200, door);
   }
 
   private ApiResponse readCheckInList(Exchange exchange) throws InterruptedException {
     AskPlaces body = exchange.body(AskPlaces.class);
-    EventMetadata metadata = findAuthorisedEvent(keys.verifyToken(body.pass()), body.event());
+    EventMetadata metadata = findAuthorisedEvent(keys.verifyCode(body.pass()), body.event());
     CheckInList list = cache.get(metadata);
     boolean hasChart =
         body.chartVersion() != null && body.chartVersion() == metadata.chartVersion();
@@ -223,8 +223,8 @@ public final class CheckInEndpoints {
 
   private ApiResponse syncScans(Exchange exchange) throws InterruptedException {
     SendScans body = exchange.body(SendScans.class);
-    ScannerToken token = keys.verifyToken(body.pass(), UPLOAD_GRACE);
-    EventMetadata metadata = findAuthorisedEvent(token, body.event());
+    ScannerCode scannerCode = keys.verifyCode(body.pass(), UPLOAD_GRACE);
+    EventMetadata metadata = findAuthorisedEvent(scannerCode, body.event());
     if (!PHONE.matcher(body.phone()).matches()) {
       throw Problems.invalidValue("/phone", "The phone id must be 12 characters of 0-9 and a-f.");
     }
@@ -244,7 +244,7 @@ public final class CheckInEndpoints {
             metadata.workspace(),
             metadata.key(),
             body.phone(),
-            token.entrance(),
+            scannerCode.entrance(),
             body.from(),
             scans);
     List<OtherScans> others = scansOfOtherScanners(metadata, body);
@@ -315,10 +315,10 @@ public final class CheckInEndpoints {
     return Instant.ofEpochSecond(seconds).toString();
   }
 
-  private EventMetadata findAuthorisedEvent(ScannerToken token, String key) {
-    if (!token.events().contains(key)) {
+  private EventMetadata findAuthorisedEvent(ScannerCode scannerCode, String key) {
+    if (!scannerCode.events().contains(key)) {
       throw Problems.eventUnknown(key).toException();
     }
-    return events.find(WorkspaceScope.of(token.workspace()), key);
+    return events.find(WorkspaceScope.of(scannerCode.workspace()), key);
   }
 }

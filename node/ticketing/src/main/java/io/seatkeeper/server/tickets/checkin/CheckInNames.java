@@ -33,7 +33,7 @@ public final class CheckInNames {
   Names buyerNames(EventMetadata metadata, Set<String> orders) {
     ShowTimeParser show =
         ShowTimeParser.of(eventDetails.get(metadata.workspace(), metadata.key()).record());
-    Instant until = ScannerTokenExpiry.checkInEnd(show);
+    Instant until = ScannerCodeExpiry.checkInEnd(show);
     Instant begins = show.starts() == null ? show.ends() : show.starts();
     if (until == null
         || begins == null

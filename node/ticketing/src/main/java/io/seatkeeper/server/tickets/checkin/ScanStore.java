@@ -2,7 +2,7 @@ package io.seatkeeper.server.tickets.checkin;
 
 import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.StoredDocument;
@@ -146,7 +146,7 @@ public final class ScanStore implements MoveParticipant {
     }
   }
 
-  /** Otherwise the holder of a scanner token could exhaust the quota of all documents. */
+  /** Otherwise the holder of a scanner code could exhaust the quota of all documents. */
   private void requireCapacity(String workspace, String event) {
     String prefix = documentPrefix(event);
     if (catalogue.read(view -> view.documents(workspace, prefix)).size() >= MAX_CHUNKS) {
@@ -163,7 +163,8 @@ public final class ScanStore implements MoveParticipant {
     try {
       dispatcher.submit(
           catalogue,
-          Request.unkeyed(new StorePaper(workspace, name, revision, Bytes.copyOf(chunk.write()))));
+          Request.unkeyed(
+              new StoreDocument(workspace, name, revision, Bytes.copyOf(chunk.write()))));
     } catch (ProblemException e) {
       // The scanner has also uploaded to another node; the caller reads the document again.
       if (!e.problem().is(Rejection.PAPER_CHANGED)) {

@@ -3,7 +3,7 @@ package io.seatkeeper.server.tickets.checkin;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.auth.Credential;
-import io.seatkeeper.server.auth.ScannerToken;
+import io.seatkeeper.server.auth.ScannerCode;
 import io.seatkeeper.server.cellcalls.CellCall;
 import io.seatkeeper.server.events.details.EventDetailsStore;
 import io.seatkeeper.server.events.details.ShowTimeParser;
@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a scanner token's events, which may be in several cells. */
+/** Describes a scanner code's events, which may be in several cells. */
 public final class ScannerEvents {
   private final HomeCalls calls;
   private final EventDirectory events;
@@ -56,10 +56,10 @@ public final class ScannerEvents {
     return ends;
   }
 
-  List<DoorEvent> list(ScannerToken token) throws InterruptedException {
+  List<DoorEvent> list(ScannerCode scannerCode) throws InterruptedException {
     List<DoorEvent> doorEvents = new ArrayList<>();
-    for (String key : token.events()) {
-      Description description = describeAtHome(new Query(token.workspace(), null, key));
+    for (String key : scannerCode.events()) {
+      Description description = describeAtHome(new Query(scannerCode.workspace(), null, key));
       doorEvents.add(
           new DoorEvent(key, description.name, TicketCode.eventNumber(key), description.startsAt));
     }
@@ -79,7 +79,7 @@ public final class ScannerEvents {
                 : new WorkspaceScope.OfKey(query.workspace, mode),
             query.event);
     var details = eventDetails.get(event.workspace(), event.key()).record();
-    Instant end = ScannerTokenExpiry.checkInEnd(ShowTimeParser.of(details));
+    Instant end = ScannerCodeExpiry.checkInEnd(ShowTimeParser.of(details));
     return new Description(
         event.readOr("", (_, view) -> view.name()),
         details.startsAt(),

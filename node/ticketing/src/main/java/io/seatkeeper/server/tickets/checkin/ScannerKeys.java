@@ -1,7 +1,7 @@
 package io.seatkeeper.server.tickets.checkin;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
@@ -9,9 +9,9 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.auth.Credential;
-import io.seatkeeper.server.auth.ScannerToken;
-import io.seatkeeper.server.auth.ScannerToken.EventAccess;
-import io.seatkeeper.server.auth.ScannerTokenSigner;
+import io.seatkeeper.server.auth.ScannerCode;
+import io.seatkeeper.server.auth.ScannerCode.EventAccess;
+import io.seatkeeper.server.auth.ScannerCodeSigner;
 import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.datakinds.DocumentKind;
 import io.seatkeeper.server.datakinds.DocumentKind.Archiving;
@@ -36,7 +36,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Issues each workspace's scanner tokens, and revokes them along with their API key or for a whole
+ * Issues each workspace's scanner codes, and revokes them along with their API key or for a whole
  * event.
  */
 public final class ScannerKeys {
@@ -113,12 +113,15 @@ public final class ScannerKeys {
     long count =
         tokens == null
             ? 0
-            : tokens.tokens.stream().filter(token -> token.wallMillis > pointMillis).count();
+            : tokens.tokens.stream()
+                .filter(scannerCode -> scannerCode.wallMillis > pointMillis)
+                .count();
     return count >= (cells.isDivided() ? 1 : ScannerRevocations.MAX_ENTRIES);
   }
 
   /** The command that ends all tokens of an event that a catalogue accepts. */
-  public static StorePaper revocationCommand(ShardView catalogue, String workspace, String event) {
+  public static StoreDocument revocationCommand(
+      ShardView catalogue, String workspace, String event) {
     String name = SERIES.prefix() + event;
     DoorSeries current =
         Objects.requireNonNullElse(
@@ -128,23 +131,22 @@ public final class ScannerKeys {
   }
 
   /** Issues a token that is revoked together with the requesting key. */
-  ScannerToken issueToken(
-      Credential credential, List<String> events, String entrance, Instant until)
+  ScannerCode issueToken(Credential credential, List<String> events, String entrance, Instant until)
       throws InterruptedException {
     String workspace = credential.workspace();
-    ScannerTokenSigner signer = tokenSigner(workspace);
+    ScannerCodeSigner signer = tokenSigner(workspace);
     long maker =
         revocableKeyHashes(workspace).contains(credential.keyHash())
             ? signer.issuerFingerprint(credential.keyHash())
             : 0;
     List<EventAccess> doors = revocations.currentAccesses(workspace, events);
-    ScannerToken token = signer.issue(maker, doors, entrance, until);
+    ScannerCode scannerCode = signer.issue(maker, doors, entrance, until);
     // The same request gives the same token, which must not revive an abandoned one.
-    while (revocations.isAbandoned(token)) {
-      token = signer.issue(maker, doors, entrance, token.until().plusSeconds(1));
+    while (revocations.isAbandoned(scannerCode)) {
+      scannerCode = signer.issue(maker, doors, entrance, scannerCode.until().plusSeconds(1));
     }
-    revocations.recordIssue(token);
-    return token;
+    revocations.recordIssue(scannerCode);
+    return scannerCode;
   }
 
   /** The hashes of the API keys and staff accounts that can be revoked. */
@@ -166,27 +168,27 @@ public final class ScannerKeys {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if it is invalid, expired or revoked
    */
-  ScannerToken verifyToken(String text) throws InterruptedException {
-    return verifyToken(text, Duration.ZERO);
+  ScannerCode verifyCode(String text) throws InterruptedException {
+    return verifyCode(text, Duration.ZERO);
   }
 
   /**
    * Verifies a token with a grace period after its expiry, so that a scanner that was offline can
    * still upload its scans.
    */
-  ScannerToken verifyToken(String text, Duration afterEnd) throws InterruptedException {
-    ScannerToken token = ScannerTokenSigner.parseUnverified(text);
-    String workspace = token.workspace();
-    ScannerTokenSigner signer = tokenSigner(workspace);
-    signer.verify(token, time.instant().minus(afterEnd));
+  ScannerCode verifyCode(String text, Duration afterEnd) throws InterruptedException {
+    ScannerCode scannerCode = ScannerCodeSigner.parseUnverified(text);
+    String workspace = scannerCode.workspace();
+    ScannerCodeSigner signer = tokenSigner(workspace);
+    signer.verify(scannerCode, time.instant().minus(afterEnd));
     boolean revoked =
-        token.issuer() != 0
+        scannerCode.issuer() != 0
             && revocableKeyHashes(workspace).stream()
-                .noneMatch(hash -> signer.issuerFingerprint(hash) == token.issuer());
-    if (revoked || revocations.isRevoked(token)) {
-      throw ScannerTokenSigner.expiredToken();
+                .noneMatch(hash -> signer.issuerFingerprint(hash) == scannerCode.issuer());
+    if (revoked || revocations.isRevoked(scannerCode)) {
+      throw ScannerCodeSigner.expiredToken();
     }
-    return token;
+    return scannerCode;
   }
 
   List<TicketBodies.VerificationKey> ticketKeys(String workspace) {
@@ -197,11 +199,11 @@ public final class ScannerKeys {
     return ticketKeys.ended(workspace);
   }
 
-  private ScannerTokenSigner tokenSigner(String workspace) {
+  private ScannerCodeSigner tokenSigner(String workspace) {
     SigningKeys keys = keyring.find(workspace);
     if (keys == null) {
-      throw ScannerTokenSigner.invalidToken();
+      throw ScannerCodeSigner.invalidToken();
     }
-    return new ScannerTokenSigner(workspace, keys);
+    return new ScannerCodeSigner(workspace, keys);
   }
 }

@@ -1,12 +1,12 @@
 package io.seatkeeper.server.tickets.checkin;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.auth.RevokedSessions;
-import io.seatkeeper.server.auth.ScannerToken;
-import io.seatkeeper.server.auth.ScannerToken.EventAccess;
+import io.seatkeeper.server.auth.ScannerCode;
+import io.seatkeeper.server.auth.ScannerCode.EventAccess;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.cellcalls.CellCall;
 import io.seatkeeper.server.cellcalls.CellCall.Empty;
@@ -36,7 +36,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a scanner token was revoked for one of its events, or by a restore. Each event's
+ * Decides whether a scanner code was revoked for one of its events, or by a restore. Each event's
  * cell has the answer. While that cell is unreachable, the last revocation that it reported
  * applies.
  */
@@ -114,16 +114,16 @@ public final class ScannerRevocations {
         .toList();
   }
 
-  boolean isAbandoned(ScannerToken token) throws InterruptedException {
+  boolean isAbandoned(ScannerCode token) throws InterruptedException {
     return runAtHomes(status, queryFor(token), false).stream().anyMatch(Status::abandoned);
   }
 
   /** Records when a token was issued, so that the restore of any of its cells can revoke it. */
-  void recordIssue(ScannerToken token) throws InterruptedException {
+  void recordIssue(ScannerCode token) throws InterruptedException {
     runAtHomes(register, queryFor(token), false);
   }
 
-  boolean isRevoked(ScannerToken token) throws InterruptedException {
+  boolean isRevoked(ScannerCode token) throws InterruptedException {
     List<Status> parts = runAtHomes(status, queryFor(token), true);
     Map<String, Integer> current = new HashMap<>();
     parts.forEach(part -> current.putAll(part.series));
@@ -148,7 +148,7 @@ public final class ScannerRevocations {
   void revokeAll(EventMetadata event) throws InterruptedException {
     String workspace = event.workspace();
     int next = series.get(workspace, event.key()).record().series() + 1;
-    series.store(workspace, event.key(), PaperCommand.ANY_REVISION, new DoorSeries(next));
+    series.store(workspace, event.key(), DocumentCommand.ANY_REVISION, new DoorSeries(next));
     CellDirectory directory = calls.cells().directory();
     if (directory.isDivided()) {
       var _ = report.onReachable(directory.active(), new Revocation(workspace, event.key(), next));
@@ -235,12 +235,12 @@ public final class ScannerRevocations {
     return Stream.concat(Stream.of(latest), rest.stream()).limit(MAX_ENTRIES).toList();
   }
 
-  private static Query queryFor(ScannerToken token) {
+  private static Query queryFor(ScannerCode token) {
     return new Query(token.workspace(), token.events(), hashOf(token));
   }
 
   /** Hashes the decoded bytes, because Base64 has several spellings for them. */
-  private static String hashOf(ScannerToken token) {
+  private static String hashOf(ScannerCode token) {
     return WorkspaceKeys.hash(HexFormat.of().formatHex(Base64.getUrlDecoder().decode(token.text())))
         .substring(0, 16);
   }

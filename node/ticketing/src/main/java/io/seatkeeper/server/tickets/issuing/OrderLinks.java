@@ -3,7 +3,7 @@ package io.seatkeeper.server.tickets.issuing;
 import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
 import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.order.TicketHistory;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -37,7 +37,7 @@ public final class OrderLinks {
   /** False until the cluster has switched to a feature version with reissues. */
   public static boolean canChange(LoadedOrder order) {
     return VersionedFeature.ORDER_REISSUES.isEnabledAt(
-        order.event().shard().read(ShardView::behaviourVersion));
+        order.event().shard().read(ShardView::featureVersion));
   }
 
   /**
@@ -94,7 +94,7 @@ public final class OrderLinks {
             reference,
             null,
             event -> new AdvanceOrderLink(event.number(), reference, link));
-    if (reply.outcome() instanceof Refused rejection) {
+    if (reply.outcome() instanceof Rejected rejection) {
       throw Problem.of(rejection).toException();
     }
   }

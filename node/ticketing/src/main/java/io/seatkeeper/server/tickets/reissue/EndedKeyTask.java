@@ -18,7 +18,7 @@ import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.scheduling.PeriodicTask;
-import io.seatkeeper.server.tickets.checkin.ScannerTokenExpiry;
+import io.seatkeeper.server.tickets.checkin.ScannerCodeExpiry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -91,12 +91,12 @@ public final class EndedKeyTask {
 
   /** Another cell may have switched its feature version first. */
   private static boolean canReissue(Shard shard) {
-    return VersionedFeature.ORDER_REISSUES.isEnabledAt(shard.read(ShardView::behaviourVersion));
+    return VersionedFeature.ORDER_REISSUES.isEnabledAt(shard.read(ShardView::featureVersion));
   }
 
   private boolean isOver(EventView event) {
     Instant end =
-        ScannerTokenExpiry.checkInEnd(
+        ScannerCodeExpiry.checkInEnd(
             ShowTimeParser.of(eventDetails.get(event.workspace(), event.key()).record()));
     return end != null && end.isBefore(time.instant());
   }

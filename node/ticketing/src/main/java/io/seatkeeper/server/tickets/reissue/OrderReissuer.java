@@ -11,7 +11,7 @@ import io.seatkeeper.server.personaldata.store.Buyer;
 import io.seatkeeper.server.personaldata.store.BuyerMail;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore.StoredBuyer;
-import io.seatkeeper.server.state.commands.CommandVersionGuard;
+import io.seatkeeper.server.state.commands.FeatureVersionGuard;
 import io.seatkeeper.server.state.events.EventMetadata;
 import io.seatkeeper.server.tickets.issuing.OrderLinks;
 import java.util.List;
@@ -64,7 +64,7 @@ public final class OrderReissuer {
    * @throws ProblemException before feature version 31
    */
   void reissue(LoadedOrder loadedOrder) throws InterruptedException {
-    CommandVersionGuard.requireFeature(
+    FeatureVersionGuard.requireFeature(
         loadedOrder.event().shard(), VersionedFeature.ORDER_REISSUES);
     OrderView view = loadedOrder.order();
     personalData.catchUp(view.workspace());

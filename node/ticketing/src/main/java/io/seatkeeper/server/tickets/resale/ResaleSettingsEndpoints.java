@@ -4,7 +4,7 @@ import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
 
 import io.seatkeeper.core.chart.Category;
-import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.SaleState;
@@ -78,7 +78,9 @@ final class ResaleSettingsEndpoints {
     ResaleSettings settings = exchange.body(ResaleSettings.class);
     EventMetadata event = events.find(exchange);
     Reply reply =
-        policy.store().store(event.workspace(), event.key(), PaperCommand.ANY_REVISION, settings);
+        policy
+            .store()
+            .store(event.workspace(), event.key(), DocumentCommand.ANY_REVISION, settings);
     service.applySettings(event);
     return CommandDispatcher.withCausalToken(ApiResponse.json(200, settings), reply);
   }

@@ -224,7 +224,7 @@ public final class DocumentChangeSource implements ChangeSource {
           Instant.ofEpochMilli(entry.wallMillis).toString(),
           new ChangeData(entry.event, null, null, null, null, null, null, null, null));
     }
-    // By its content: a sheet of an earlier behaviour version brings its older scans again.
+    // By its content: a sheet of an earlier feature version brings its older scans again.
     String content =
         String.join(
             "/",

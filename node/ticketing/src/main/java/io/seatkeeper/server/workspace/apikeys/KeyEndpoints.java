@@ -11,7 +11,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.AddKey;
 import io.seatkeeper.core.command.Command.RevokeKey;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
@@ -192,13 +192,13 @@ public final class KeyEndpoints {
   private void recordRevocation(WorkspaceView workspace, WorkspaceKey key)
       throws InterruptedException {
     Bytes name = Bytes.copyOf(key.name().getBytes(UTF_8));
-    StorePaper document =
-        new StorePaper(
-            workspace.workspace(), REVOKED.prefix() + key.hash(), StorePaper.ANY_REVISION, name);
+    StoreDocument document =
+        new StoreDocument(
+            workspace.workspace(), REVOKED.prefix() + key.hash(), StoreDocument.ANY_REVISION, name);
     try {
       submitAndRefresh(Request.unkeyed(document));
     } catch (ProblemException e) {
-      // Old behaviour versions have no documents. The key must be revoked regardless.
+      // Old feature versions have no documents. The key must be revoked regardless.
       LOG.warn("Could not record the revocation of key {}; revoking it anyway", key.name(), e);
     }
   }

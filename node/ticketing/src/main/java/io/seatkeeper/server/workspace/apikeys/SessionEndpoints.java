@@ -11,7 +11,7 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.StoredDocument;
@@ -216,7 +216,8 @@ public final class SessionEndpoints {
           catalogue.read(view -> view.document(workspace, RevokedSessions.DOCUMENT));
       Bytes content = RevokedSessions.of(document).withSession(session, time.millis());
       long revision = document == null ? 0 : document.revision();
-      StorePaper store = new StorePaper(workspace, RevokedSessions.DOCUMENT, revision, content);
+      StoreDocument store =
+          new StoreDocument(workspace, RevokedSessions.DOCUMENT, revision, content);
       try {
         dispatcher.submit(catalogue, Request.unkeyed(store));
         done = true;

@@ -6,8 +6,8 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.state.ChartView;
@@ -212,7 +212,7 @@ public final class GoLiveEndpoint {
   }
 
   private Progress storeProgress(String test, Progress now) throws InterruptedException {
-    progress.store(test, NAME, PaperCommand.ANY_REVISION, now);
+    progress.store(test, NAME, DocumentCommand.ANY_REVISION, now);
     return now;
   }
 

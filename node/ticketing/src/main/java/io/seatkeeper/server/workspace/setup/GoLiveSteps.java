@@ -1,8 +1,8 @@
 package io.seatkeeper.server.workspace.setup;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Shard;
@@ -174,8 +174,8 @@ final class GoLiveSteps {
     dispatcher.submit(
         catalogue,
         Request.unkeyed(
-            new StorePaper(
-                liveWorkspace, document.name(), PaperCommand.ANY_REVISION, document.bytes())));
+            new StoreDocument(
+                liveWorkspace, document.name(), DocumentCommand.ANY_REVISION, document.bytes())));
     return true;
   }
 

@@ -7,8 +7,8 @@ import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.CLUSTER;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.auth.Credential;
@@ -221,7 +221,8 @@ final class IntegrationSettingsEndpoints {
       Exchange exchange, DocumentStore<T> documents, String name, T record)
       throws InterruptedException {
     Reply reply =
-        documents.store(exchange.credential().workspace(), name, PaperCommand.ANY_REVISION, record);
+        documents.store(
+            exchange.credential().workspace(), name, DocumentCommand.ANY_REVISION, record);
     store.refresh();
     return CommandDispatcher.withCausalToken(settingsResponse(exchange), reply);
   }

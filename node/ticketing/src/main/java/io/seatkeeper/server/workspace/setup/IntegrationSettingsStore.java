@@ -1,7 +1,7 @@
 package io.seatkeeper.server.workspace.setup;
 
+import io.seatkeeper.core.command.Command.DocumentCommand;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
@@ -315,7 +315,7 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
     certificate.store(
         ApiKeyCache.primaryWorkspace(workspaces()).workspace(),
         CERTIFICATE,
-        PaperCommand.ANY_REVISION,
+        DocumentCommand.ANY_REVISION,
         record.mapKeys(keyring::seal));
   }
 

@@ -3,7 +3,7 @@ package io.seatkeeper.server.workspace.signingkeys;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.replication.coordination.WorkerPool;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.server.cellcalls.CellCall;
 import io.seatkeeper.server.cellcalls.CellCall.Empty;
@@ -53,7 +53,7 @@ final class SealingKeyExchange {
       if (keyring.lacksSealingKey()) {
         try {
           keyring.add(SealingKeys.parse(new String(node.call(new byte[0]), UTF_8)));
-        } catch (PeerRefusedException | PeerUnreachableException e) {
+        } catch (PeerRejectedException | PeerUnreachableException e) {
           LOG.debug("A node did not send its sealing keys", e);
         }
       }

@@ -10,7 +10,7 @@ import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.state.homes.WorkspacePropagation;
 import java.time.Duration;
 
-/** Wires the rotation and upkeep of signing keys. Its tasks also run in a quarantine. */
+/** Wires the rotation and maintenance of signing keys. Its tasks also run in a quarantine. */
 public final class SigningKeysFeature extends ApiFeature {
   private static final long EVERY_MILLIS = 500;
   private static final Duration STARTUP_POLL = Duration.ofMillis(100);
@@ -18,7 +18,7 @@ public final class SigningKeysFeature extends ApiFeature {
 
   private final Keyring keyring;
   private final SealingKeyExchange exchange;
-  private final KeyUpkeep upkeep;
+  private final KeyMaintenance maintenance;
   private final TimeSource time;
 
   public SigningKeysFeature(
@@ -29,8 +29,8 @@ public final class SigningKeysFeature extends ApiFeature {
     KeyRotation rotation =
         new KeyRotation(
             keyring, context.catalogue(), context.dispatcher(), propagation, context.cells(), time);
-    upkeep =
-        new KeyUpkeep(
+    maintenance =
+        new KeyMaintenance(
             keyring,
             keys,
             rotation,
@@ -44,7 +44,8 @@ public final class SigningKeysFeature extends ApiFeature {
     schedule(
         scheduler ->
             PeriodicTask.every(scheduler, EVERY_MILLIS, "sealing-keys", exchange::fetchMissing));
-    schedule(scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "signing-keys", upkeep::run));
+    schedule(
+        scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "signing-keys", maintenance::run));
   }
 
   /** Gives a starting node some time to get its keys, so that its first requests do not fail. */
@@ -54,7 +55,7 @@ public final class SigningKeysFeature extends ApiFeature {
       while (true) {
         keyring.refresh();
         PeriodicTask.runLoggingFailure("sealing-keys", exchange::fetchMissing);
-        PeriodicTask.runLoggingFailure("signing-keys", upkeep::run);
+        PeriodicTask.runLoggingFailure("signing-keys", maintenance::run);
         if (time.nanos() - beganNanos > STARTUP_WAIT.toNanos()
             || keyring.stored().workspaces().stream()
                 .allMatch(workspace -> keyring.of(workspace.view().workspace()).canSign())) {

@@ -72,7 +72,7 @@ class ReceiptAgreementTest {
     return free.remove(random.nextInt(free.size()));
   }
 
-  /** Any change that the box office can make; what is refused does no harm. */
+  /** Any change that the box office can make; what is rejected does no harm. */
   private Response change(TestShop shop, Opened order) {
     List<Object> seats = TestShop.labels(shop.getAsShop(order));
     String seat = String.valueOf(seats.get(random.nextInt(seats.size())));

@@ -285,7 +285,7 @@ class ReceiptTest {
   }
 
   @Test
-  void shouldRefuseRatesThatNameNoTax() {
+  void shouldRejectRatesThatNameNoTax() {
     TestShop shop = TestShop.open(server, "refused");
     for (String rate :
         List.of("{\"percent\":\"7 %\"}", "{\"percent\":\"100\"}", "{\"percent\":\"0\"}")) {

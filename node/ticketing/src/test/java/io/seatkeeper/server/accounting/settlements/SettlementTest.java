@@ -167,10 +167,10 @@ class SettlementTest {
 
   @Test
   void shouldRejectAnInvalidDate() {
-    Response refused = server.get("/v1/settlement?from=2027-02-30&until=2027-03-01");
+    Response rejected = server.get("/v1/settlement?from=2027-02-30&until=2027-03-01");
 
-    assertThat(refused.code()).isEqualTo("QUERY_INVALID");
-    assertThat(refused.body()).contains("from");
+    assertThat(rejected.code()).isEqualTo("QUERY_INVALID");
+    assertThat(rejected.body()).contains("from");
   }
 
   @Test

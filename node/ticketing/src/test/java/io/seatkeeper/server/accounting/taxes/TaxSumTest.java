@@ -80,8 +80,8 @@ class TaxSumTest {
           .allSatisfy(
               sum -> {
                 double exact = sum.gross() * 100_000.0 / (100_000 + sum.rate().thousandths());
-                double most = included ? 0.5001 : 0.5001 * 9 * 12;
-                assertThat(Math.abs(sum.net() - exact)).isLessThan(most);
+                double max = included ? 0.5001 : 0.5001 * 9 * 12;
+                assertThat(Math.abs(sum.net() - exact)).isLessThan(max);
               });
     }
   }

@@ -57,7 +57,7 @@ class IdempotencyCacheTest {
   }
 
   @Test
-  void shouldNotRememberARefusal() {
+  void shouldNotRememberARejection() {
     String path = "/v1/events/later/sale/state";
     String paused = "{\"state\":\"paused\"}";
     assertThat(server.send("PUT", path, server.secretKey(), paused, once).status()).isEqualTo(404);

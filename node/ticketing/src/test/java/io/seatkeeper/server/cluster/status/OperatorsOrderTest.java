@@ -3,7 +3,7 @@ package io.seatkeeper.server.cluster.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.concurrent.TimeoutException;
@@ -19,18 +19,18 @@ class OperatorsOrderTest {
 
     assertThatExceptionOfType(ProblemException.class)
         .isThrownBy(() -> ClusterEndpoints.runAdminCall(order))
-        .satisfies(refusal -> assertThat(refusal.problem().status()).isEqualTo(504));
+        .satisfies(rejection -> assertThat(rejection.problem().status()).isEqualTo(504));
   }
 
   @Test
   void shouldReportThatAnOrderWasRejected() {
     Runnable order =
         () -> {
-          throw new PeerRefusedException("n2 is behind.");
+          throw new PeerRejectedException("n2 is behind.");
         };
 
     assertThatExceptionOfType(ProblemException.class)
         .isThrownBy(() -> ClusterEndpoints.runAdminCall(order))
-        .satisfies(refusal -> assertThat(refusal.problem().status()).isEqualTo(409));
+        .satisfies(rejection -> assertThat(rejection.problem().status()).isEqualTo(409));
   }
 }

@@ -47,7 +47,7 @@ class BroughtBackTest {
   }
 
   @Test
-  void shouldKeepSellingAfterARefusedDeletion() {
+  void shouldKeepSellingAfterARejectedDeletion() {
     TestShop shop = TestShop.open(server, "refused");
     shop.buy("Stalls-A-1");
 
@@ -92,19 +92,19 @@ class BroughtBackTest {
   }
 
   @Test
-  void shouldRefuseADeletionInMidSale() {
+  void shouldRejectADeletionInMidSale() {
     TestShop shop = TestShop.open(server, "selling");
     shop.buy("Stalls-A-1");
 
-    Response refused = server.delete(shop.path("?over=true"));
+    Response rejected = server.delete(shop.path("?over=true"));
 
-    assertThat(refused.code()).isEqualTo("EVENT_SELLS");
-    assertThat(refused.status()).isEqualTo(409);
+    assertThat(rejected.code()).isEqualTo("EVENT_SELLS");
+    assertThat(rejected.status()).isEqualTo(409);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {-1, 24})
-  void shouldRefuseToDeleteAPaidShowThatHasNotEnded(int startsInHours) {
+  void shouldRejectDeletingAPaidShowThatHasNotEnded(int startsInHours) {
     TestShop shop = TestShop.open(server, "in" + startsInHours);
     shop.buy("Stalls-A-1");
     show(shop, Instant.now().plus(Duration.ofHours(startsInHours)));

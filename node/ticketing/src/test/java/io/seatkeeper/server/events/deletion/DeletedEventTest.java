@@ -21,10 +21,10 @@ class DeletedEventTest {
     TestShop shop = TestShop.open(server, "cancelled");
     Opened order = shop.buy("Stalls-A-1");
 
-    Response refused = server.delete(shop.path(""));
+    Response rejected = server.delete(shop.path(""));
     Response unclear = server.delete(shop.path("?over=perhaps"));
 
-    assertThat(refused.code()).isEqualTo("ORDERS_PAID");
+    assertThat(rejected.code()).isEqualTo("ORDERS_PAID");
     assertThat(unclear.code()).isEqualTo("QUERY_INVALID");
     assertThat(shop.state(order)).isEqualTo("captured");
     shop.delete();

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CreationTest {
   private static final int SEATS = 200;
 
-  /** A house small enough for one piece. */
+  /** A venue small enough for one piece. */
   private static final String SMALL = drawing(2);
 
   /** One that takes two: seats that stand anywhere do not compress. */

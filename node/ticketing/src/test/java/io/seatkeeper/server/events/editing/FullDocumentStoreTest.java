@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.server.http.TestArchives;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The order in which a filling document store refuses things, and the ways out of it. */
+/** The order in which a filling document store rejects things, and the ways out of it. */
 @Tag("slow")
 class FullDocumentStoreTest {
   @Started("startAdjustable")
@@ -53,7 +53,7 @@ class FullDocumentStoreTest {
       Bytes filler = Bytes.copyOf(new byte[(int) Math.min(left, 1_000_000)]);
       server
           .shard()
-          .submit(Request.unkeyed(new StorePaper("main", "filler/" + fillers++, 0, filler)))
+          .submit(Request.unkeyed(new StoreDocument("main", "filler/" + fillers++, 0, filler)))
           .join();
     }
   }
@@ -83,7 +83,7 @@ class FullDocumentStoreTest {
   }
 
   @Test
-  void shouldRefusePicturesFirstAndStayRecoverableWhenFull() throws IOException {
+  void shouldRejectPicturesFirstAndStayRecoverableWhenFull() throws IOException {
     AtomicInteger calls = new AtomicInteger();
     HttpServer receiver =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -88,7 +88,7 @@ class ManyEventsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"tomorrow", "9999999999999999999/a", "5/"})
-  void shouldRefuseACursorThatItDidNotMake(String cursor) {
+  void shouldRejectACursorThatItDidNotMake(String cursor) {
     assertThat(server.get("/v1/past-events?after=" + cursor).code()).isEqualTo("QUERY_INVALID");
   }
 

@@ -74,7 +74,7 @@ class UnusedChartVersionsTest {
   }
 
   @Test
-  void shouldRefuseAnUnknownChart() {
+  void shouldRejectAnUnknownChart() {
     assertThat(server.delete(UNUSED).code()).isEqualTo("CHART_UNKNOWN");
   }
 }

@@ -145,7 +145,7 @@ class FiguresTest {
     assertThat(figures().json()).containsEntry("onSale", 0L);
   }
 
-  /** Somebody bought, and since then everybody who asks is refused. */
+  /** Somebody bought, and since then everybody who asks is rejected. */
   @Test
   void shouldReportAStalledSale() {
     String booking = "{\"objects\":[\"Stalls-A-1\"]}";
@@ -198,9 +198,9 @@ class FiguresTest {
   @Test
   void shouldNeedTheSecretKey() {
     for (String path : List.of("/v1/events/show/figures", "/v1/events/show/plan")) {
-      Response refused = server.send("GET", path, server.publicKey(), null, Map.of());
+      Response rejected = server.send("GET", path, server.publicKey(), null, Map.of());
 
-      assertThat(refused.code()).isEqualTo(ProblemCode.SECRET_KEY_NEEDED.name());
+      assertThat(rejected.code()).isEqualTo(ProblemCode.SECRET_KEY_NEEDED.name());
     }
   }
 

@@ -4,8 +4,8 @@ import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.DocumentCommand;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
@@ -142,11 +142,11 @@ abstract class ReschedulingFixture {
                 "notifiesBuyers",
                 false)
             .mergeIn(fields);
-    StorePaper store =
-        new StorePaper(
+    StoreDocument store =
+        new StoreDocument(
             server.shard().read(view -> view.workspaces().getFirst().workspace()),
             PendingFollowUp.KIND.prefix() + shop.event(),
-            PaperCommand.ANY_REVISION,
+            DocumentCommand.ANY_REVISION,
             Bytes.copyOf(document.encode().getBytes(UTF_8)));
     var _ = server.shard().submit(Request.unkeyed(store));
     await("it is stored", () -> hasFollowUp(shop, document.encode()));

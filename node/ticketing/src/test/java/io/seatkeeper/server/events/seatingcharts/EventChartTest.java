@@ -89,11 +89,11 @@ class EventChartTest {
     hold(server, "shrunk", server.token(), "R2-4");
     draw(server, "shrunk", 2, 2);
 
-    Response refused = change(server, "shrunk", 2);
+    Response rejected = change(server, "shrunk", 2);
 
-    assertThat(refused.status()).isEqualTo(409);
-    assertThat(refused.code()).isEqualTo("PLACES_IN_USE");
-    assertThat(refused.list("objects")).containsExactly("R2-3", "R2-4");
+    assertThat(rejected.status()).isEqualTo(409);
+    assertThat(rejected.code()).isEqualTo("PLACES_IN_USE");
+    assertThat(rejected.list("objects")).containsExactly("R2-3", "R2-4");
   }
 
   /** Draws one row of two seats, whose name and distance from the stage are given. */

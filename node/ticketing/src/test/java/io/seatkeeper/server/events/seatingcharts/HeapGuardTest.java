@@ -64,7 +64,7 @@ class HeapGuardTest {
   }
 
   @Test
-  void shouldClearTheHeapBeforeItRefuses() {
+  void shouldClearTheHeapBeforeItRejects() {
     heap.used = 250 * MIB;
     heap.lastNeeded = 250 * MIB;
     heap.needed = 60 * MIB;
@@ -85,7 +85,7 @@ class HeapGuardTest {
   }
 
   @Test
-  void shouldRefuseTheSmallestImportWhenNearlyFull() {
+  void shouldRejectTheSmallestImportWhenNearlyFull() {
     fillTo(230 * MIB);
 
     assertThatThrownBy(() -> guard.requireFreeBytes(1))

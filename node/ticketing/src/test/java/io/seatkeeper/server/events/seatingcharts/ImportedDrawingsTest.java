@@ -199,18 +199,18 @@ class ImportedDrawingsTest {
     byte[] bomb = packed(blanks);
     assertThat(bomb.length).isLessThan(1 << 20);
 
-    Response refused = post("bomb", bomb, TestServer.freshKey());
+    Response rejected = post("bomb", bomb, TestServer.freshKey());
 
-    assertThat(refused.status()).isEqualTo(413);
-    assertThat(refused.json("detail").toString()).contains("256 MiB");
+    assertThat(rejected.status()).isEqualTo(413);
+    assertThat(rejected.json("detail").toString()).contains("256 MiB");
   }
 
   @Test
   void shouldReportThatAChartIsNotCompressed() {
-    Response refused = post("plain", PLAN.getBytes(UTF_8), TestServer.freshKey());
+    Response rejected = post("plain", PLAN.getBytes(UTF_8), TestServer.freshKey());
 
-    assertThat(refused.status()).isEqualTo(400);
-    assertThat(refused.json("detail").toString()).contains("gzip");
+    assertThat(rejected.status()).isEqualTo(400);
+    assertThat(rejected.json("detail").toString()).contains("gzip");
   }
 
   private static Response post(String chart, byte[] packed, Map<String, String> key) {

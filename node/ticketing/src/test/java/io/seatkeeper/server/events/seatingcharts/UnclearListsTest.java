@@ -29,11 +29,11 @@ class UnclearListsTest {
 
   @Test
   void shouldAcceptAListAgainWithTheAnswerToItsQuestion() {
-    Response refused = send("/v1/charts/plain", WITHOUT_HEADERS, "plain-1");
+    Response rejected = send("/v1/charts/plain", WITHOUT_HEADERS, "plain-1");
     Response taken = send("/v1/charts/plain?columns=section,row,seat", WITHOUT_HEADERS, "plain-1");
 
-    assertThat(refused.status()).isEqualTo(422);
-    assertThat(refused.body())
+    assertThat(rejected.status()).isEqualTo(422);
+    assertThat(rejected.body())
         .contains(
             "\"code\":\"MISSING_FIELD\"",
             "\"code\":\"NO_HEADERS\",\"option\":\"columns\",\"proposal\":\"section,row,seat\"",
@@ -123,10 +123,10 @@ class UnclearListsTest {
         "ask=perhaps"
       })
   void shouldListTheValidAnswers(String query) {
-    Response refused = send("/v1/charts/wrong?" + query, RANG, "wrong");
+    Response rejected = send("/v1/charts/wrong?" + query, RANG, "wrong");
 
-    assertThat(refused.status()).isEqualTo(400);
-    assertThat(refused.body())
+    assertThat(rejected.status()).isEqualTo(400);
+    assertThat(rejected.body())
         .contains("QUERY_INVALID", "\"field\":\"" + query.split("=", 2)[0] + "\"");
   }
 }

@@ -50,9 +50,9 @@ final class BroughtLists {
   }
 
   /** Each as in {@code line 2: Write…}. */
-  static List<String> faults(Response refusal) {
-    assertThat(refusal.code()).isEqualTo("LIST_FAULTY");
-    return refusal.list("faults").stream()
+  static List<String> faults(Response rejection) {
+    assertThat(rejection.code()).isEqualTo("LIST_FAULTY");
+    return rejection.list("faults").stream()
         .map(fault -> (Map<?, ?>) fault)
         .map(fault -> fault.get("place") + ": " + fault.get("message"))
         .toList();

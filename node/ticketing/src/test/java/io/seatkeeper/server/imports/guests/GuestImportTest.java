@@ -192,9 +192,9 @@ class GuestImportTest {
 
   @Test
   void shouldRejectFarMoreSeatsThanTheVenueHas() {
-    Response refused = upload("", "Name,Row,Seat" + "|A,A,1-999".repeat(5000));
+    Response rejected = upload("", "Name,Row,Seat" + "|A,A,1-999".repeat(5000));
 
-    assertThat(refused.status()).isEqualTo(413);
+    assertThat(rejected.status()).isEqualTo(413);
     succeeded(upload("", "Name,Row,Seat|A guest,A,1"));
   }
 }

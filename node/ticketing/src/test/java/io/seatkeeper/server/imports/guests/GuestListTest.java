@@ -232,9 +232,9 @@ class GuestListTest {
   void shouldBookNothingOfAListWithAFault(String line, String fault) {
     shop.holdToken("Stalls-B-1");
 
-    Response refused = bring("", "Name,Mail,Seat,Quantity|A guest,,Stalls-A-1,|" + line);
+    Response rejected = bring("", "Name,Mail,Seat,Quantity|A guest,,Stalls-A-1,|" + line);
 
-    assertThat(faults(refused)).singleElement().asString().startsWith("line 3: " + fault);
+    assertThat(faults(rejected)).singleElement().asString().startsWith("line 3: " + fault);
     assertThat(shop.status("Stalls-A-1")).isEqualTo("free");
   }
 

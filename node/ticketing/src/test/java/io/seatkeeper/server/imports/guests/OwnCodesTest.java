@@ -52,7 +52,7 @@ class OwnCodesTest {
     return BroughtLists.send(shop, "PUT", LIST + "/codes", list);
   }
 
-  /** Why a code is refused; "valid" when it is not. */
+  /** Why a code is rejected; "valid" when it is not. */
   private String tried(String code) {
     Response prices = server.post(shop.path("/prices"), "{\"code\":\"" + code + "\"}");
     return prices.status() == 200 ? "valid" : prices.code();
@@ -234,10 +234,10 @@ class OwnCodesTest {
                     view ->
                         view.workspaces().stream()
                             .flatMap(each -> view.documents(each.workspace(), "codes/").stream())
-                            .map(paper -> new String(paper.bytes().toArray(), UTF_8))
+                            .map(document -> new String(document.bytes().toArray(), UTF_8))
                             .toList()))
-        .anyMatch(paper -> paper.contains("M-1001"))
-        .noneMatch(paper -> paper.contains("Some"));
+        .anyMatch(document -> document.contains("M-1001"))
+        .noneMatch(document -> document.contains("Some"));
   }
 
   @Test
@@ -306,7 +306,7 @@ class OwnCodesTest {
   }
 
   @Test
-  void shouldRefuseASingleCodeThatAMemberHas() {
+  void shouldRejectASingleCodeThatAMemberHas() {
     succeeded(bring("Code|M-1001"));
 
     assertThat(put("/codes/m1001", "{'percent':5}").body())

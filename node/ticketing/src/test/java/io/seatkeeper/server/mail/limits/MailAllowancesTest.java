@@ -27,7 +27,7 @@ class MailAllowancesTest {
   }
 
   @Test
-  void shouldNotChargeTheEventForARefusedNetwork() {
+  void shouldNotChargeTheEventForARejectedNetwork() {
     allowances.tryAcquire(SCHOOL, "bob", false, 0);
 
     assertThat(allowances.tryAcquire(List.of(EVENT), "cleo", false, 0)).isZero();

@@ -111,7 +111,7 @@ class UnsentMailTest {
   }
 
   @Test
-  void shouldShowAnAddressThatIsRefusedAndWriteToTheCorrectedOne() throws IOException {
+  void shouldShowAnAddressThatIsRejectedAndWriteToTheCorrectedOne() throws IOException {
     try (TestMailServer smtp = TestMailServer.open();
         FaultyMailProxy hindered = new FaultyMailProxy(smtp);
         TestServer server = TestServer.start(config(hindered.port()))) {
@@ -134,14 +134,14 @@ class UnsentMailTest {
     try (TestMailServer smtp = TestMailServer.open();
         FaultyMailProxy hindered = new FaultyMailProxy(smtp);
         TestServer server = TestServer.start(config(hindered.port()))) {
-      hindered.refuseLetters(MAIL, words);
+      hindered.rejectLetters(MAIL, words);
       TestShop shop = TestShop.open(server, "quota");
       Opened order = bought(shop, "Stalls-A-1", MAIL);
       Until.holds("the office knows why it waits", () -> mails(shop, order).contains(words));
       assertThat(mails(shop, order)).contains("state=waiting");
       Until.holds("it is counted", () -> isPutOff(server));
 
-      hindered.refuseLetters("nobody", "");
+      hindered.rejectLetters("nobody", "");
 
       server.advanceUntil("it is there", Duration.ofSeconds(1), () -> smtp.emails().size() == 1);
       Until.holds("the office knows", () -> mails(shop, order).contains("state=sent"));
@@ -153,13 +153,13 @@ class UnsentMailTest {
     try (TestMailServer smtp = TestMailServer.open();
         FaultyMailProxy hindered = new FaultyMailProxy(smtp);
         TestServer server = TestServer.start(config(hindered.port()))) {
-      hindered.refuseLetters(MAIL, "454 Throttling failure: Daily message quota exceeded");
+      hindered.rejectLetters(MAIL, "454 Throttling failure: Daily message quota exceeded");
       bought(TestShop.open(server, "throttled"), "Stalls-A-1", MAIL);
       Until.holds(
           "it is reported",
           () -> server.get("/metrics").body().contains("\nseatkeeper_mail_throttled 1"));
 
-      hindered.refuseLetters("nobody", "");
+      hindered.rejectLetters("nobody", "");
 
       server.advanceUntil("it is there", Duration.ofSeconds(1), () -> smtp.emails().size() == 1);
       Until.holds(

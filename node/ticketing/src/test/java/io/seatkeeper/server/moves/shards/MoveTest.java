@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
-import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerRejectedException;
 import io.seatkeeper.server.http.MovingNode;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
@@ -161,7 +161,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldRefuseABackupMeanwhile() throws IOException {
+  void shouldRejectABackupMeanwhile() throws IOException {
     server.createEvent("copied");
     node.holdAfter(PlacementGroupMoveStep.FROZEN);
     CompletableFuture<Void> moving =
@@ -171,7 +171,7 @@ class MoveTest {
 
     try (ClusterSetup operator = node.operator()) {
       assertThatThrownBy(() -> operator.backup(backup))
-          .isInstanceOf(PeerRefusedException.class)
+          .isInstanceOf(PeerRejectedException.class)
           .hasMessageContaining("Group copied is moving")
           .hasMessageContaining("try again when the move is complete");
 
@@ -183,7 +183,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldUndoAMoveThatTheDestinationRefuses() throws InterruptedException {
+  void shouldUndoAMoveThatTheDestinationRejects() throws InterruptedException {
     server.createEvent("circus");
     book("circus", "Stalls-A-4", "circus-1");
     String home = node.placement("circus").shard();
@@ -197,7 +197,7 @@ class MoveTest {
       node.loseAfter(step);
 
       assertThatThrownBy(() -> node.move("circus", away))
-          .isInstanceOf(PeerRefusedException.class)
+          .isInstanceOf(PeerRejectedException.class)
           .hasMessageContaining("was not moved");
 
       node.remember(away, ENOUGH);
@@ -210,7 +210,7 @@ class MoveTest {
     node.move("circus", away);
     Until.holds("the source forgets", () -> node.having("circus").equals(List.of(away)));
     node.remember(home, 1);
-    assertThatThrownBy(() -> node.move("circus", home)).isInstanceOf(PeerRefusedException.class);
+    assertThatThrownBy(() -> node.move("circus", home)).isInstanceOf(PeerRejectedException.class);
     node.remember(home, ENOUGH);
     assertThat(node.selling("circus")).containsExactly(away);
     node.move("circus", home);
@@ -236,12 +236,12 @@ class MoveTest {
             "booked",
             "event-moved_here");
 
-    assertThat(trail("limit=1000")).isEqualTo(expected);
-    assertThat(trail("limit=2")).isEqualTo(expected);
-    assertThat(trail("limit=2&direction=newest")).isEqualTo(expected.reversed());
+    assertThat(auditLog("limit=1000")).isEqualTo(expected);
+    assertThat(auditLog("limit=2")).isEqualTo(expected);
+    assertThat(auditLog("limit=2&direction=newest")).isEqualTo(expected.reversed());
   }
 
-  private static List<String> trail(String query) {
+  private static List<String> auditLog(String query) {
     List<String> seen = new ArrayList<>();
     long lastVersion = 0;
     String after = "";
@@ -306,7 +306,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldRefuseAMoveToNowhere() {
+  void shouldRejectAMoveToNowhere() {
     server.createEvent("nowhere");
 
     assertThatThrownBy(() -> node.move("nowhere", "s9")).hasMessageContaining("no shard s9");

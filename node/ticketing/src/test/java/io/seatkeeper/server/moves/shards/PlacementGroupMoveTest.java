@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.FinishMove;
 import io.seatkeeper.core.command.Command.FreezeGroup;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.GroupFrozen;
-import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.PlacementGroupView;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -108,8 +108,8 @@ final class PlacementGroupMoveTest {
   /** The catalogue agrees: it is not what is looked at here. */
   private static Reply ask(Shard shard, Command command) throws InterruptedException {
     Reply reply = shard.submit(Request.unkeyed(command)).join();
-    if (reply.outcome() instanceof Refused refused && !(command instanceof FinishMove)) {
-      throw new ShardMoveRejectedException(refused);
+    if (reply.outcome() instanceof Rejected rejected && !(command instanceof FinishMove)) {
+      throw new ShardMoveRejectedException(rejected);
     }
     return reply;
   }
@@ -133,7 +133,7 @@ final class PlacementGroupMoveTest {
             });
     for (Shard shard : node.shards()) {
       shard
-          .submit(Request.unkeyed(new SwitchBehaviour(VersionedFeature.MOVING.sinceVersion())))
+          .submit(Request.unkeyed(new SwitchFeatureVersion(VersionedFeature.MOVING.sinceVersion())))
           .join();
     }
     return node;

@@ -94,7 +94,7 @@ class BasketTest {
   }
 
   @Test
-  void shouldRefuseToConfirmWhenOneOrderHasEnded() {
+  void shouldRejectConfirmingWhenOneOrderHasEnded() {
     Response basket = succeeded(open(""));
     endLastOrder(basket);
 
@@ -114,7 +114,7 @@ class BasketTest {
   }
 
   @Test
-  void shouldOpenNothingWhenOneShowRefuses() {
+  void shouldOpenNothingWhenOneShowRejects() {
     String items =
         ",\"items\":[{\"event\":\"a\",\"label\":\"Stalls-A-1\"},{\"event\":\"c\",\"label\":\"Stalls-A-2\"}]";
 

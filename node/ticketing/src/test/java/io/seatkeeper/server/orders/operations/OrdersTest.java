@@ -112,13 +112,13 @@ class OrdersTest {
     TestShop shop = TestShop.open(server, "given-up");
     Opened order = shop.order("Stalls-A-1");
 
-    Response refused =
+    Response rejected =
         server.post(
             shop.path("/orders/" + order.order() + "/cancellation"), "{}", server.publicKey());
     Response cancelled = shop.buyerStep(order, "cancellation");
     Response again = shop.buyerStep(order, "cancellation");
 
-    assertThat(refused.code()).isEqualTo("ORDER_KEY_NEEDED");
+    assertThat(rejected.code()).isEqualTo("ORDER_KEY_NEEDED");
     assertThat(cancelled.json("state")).isEqualTo("cancelled");
     assertThat(again.json("state")).isEqualTo("cancelled");
     assertThat(shop.status("Stalls-A-1")).isEqualTo("free");
@@ -147,9 +147,9 @@ class OrdersTest {
     Opened order = shop.order("Stalls-A-1");
     succeeded(shop.step(order, "confirmation", "{\"payment\":\"own-1\"}"));
 
-    Response refused = shop.buyerStep(order, "cancellation");
+    Response rejected = shop.buyerStep(order, "cancellation");
 
-    assertThat(refused.code()).isEqualTo("ORDER_STEP_NOT_POSSIBLE");
+    assertThat(rejected.code()).isEqualTo("ORDER_STEP_NOT_POSSIBLE");
     assertThat(shop.orderOf("Stalls-A-1")).isEqualTo(order.order());
   }
 
@@ -320,10 +320,10 @@ class OrdersTest {
         """
             .formatted(shop.holdToken("Stalls-A-1"));
 
-    Response refused = server.post(shop.path("/orders"), body, server.publicKey());
+    Response rejected = server.post(shop.path("/orders"), body, server.publicKey());
 
-    assertThat(refused.code()).isEqualTo("OBJECT_UNKNOWN");
-    assertThat(refused.list("objects")).containsExactly("Stalls-Z-1");
+    assertThat(rejected.code()).isEqualTo("OBJECT_UNKNOWN");
+    assertThat(rejected.list("objects")).containsExactly("Stalls-Z-1");
   }
 
   @Test

@@ -268,8 +268,8 @@ class OrderListsTest {
             shop.path("/orders.csv"),
             shop.path("/orders.xlsx"),
             "/v1/refunds-due")) {
-      Response refused = server.send("GET", path, server.publicKey(), null, Map.of());
-      assertThat(refused.code()).as(path).isEqualTo("SECRET_KEY_NEEDED");
+      Response rejected = server.send("GET", path, server.publicKey(), null, Map.of());
+      assertThat(rejected.code()).as(path).isEqualTo("SECRET_KEY_NEEDED");
     }
   }
 

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.core.outcome.Outcome.DocumentStored;
 import io.seatkeeper.server.http.TestArchives;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
@@ -86,9 +86,9 @@ class PastDisputeTest {
         """
             .formatted(order.order(), payment, state);
     String workspace = server.shard().read(view -> view.workspaces().getFirst().workspace());
-    StorePaper store =
-        new StorePaper(workspace, "dispute/dp_1", 0, Bytes.copyOf(kept.getBytes(UTF_8)));
+    StoreDocument store =
+        new StoreDocument(workspace, "dispute/dp_1", 0, Bytes.copyOf(kept.getBytes(UTF_8)));
     assertThat(server.shard().submit(Request.unkeyed(store)).join().outcome())
-        .isInstanceOf(PaperStored.class);
+        .isInstanceOf(DocumentStored.class);
   }
 }

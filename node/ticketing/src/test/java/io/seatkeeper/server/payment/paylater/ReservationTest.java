@@ -221,8 +221,8 @@ class ReservationTest {
     Opened order = shop.order("Stalls-A-1", "Stalls-A-2");
     succeeded(step(shop, order, "confirmation", "{'payment':'card'}"));
 
-    Response refused = step(shop, order, "corrections", "{'returned':[{'label':'Stalls-A-2'}]}");
+    Response rejected = step(shop, order, "corrections", "{'returned':[{'label':'Stalls-A-2'}]}");
 
-    assertThat(refused.code()).isEqualTo("ORDER_STEP_NOT_POSSIBLE");
+    assertThat(rejected.code()).isEqualTo("ORDER_STEP_NOT_POSSIBLE");
   }
 }

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 
 /** Money that a bank has taken back for good is nobody's to return. */
 class LostDisputesTest {
-  private final PaymentOrderFixture house = new PaymentOrderFixture();
-  private final LostDisputes disputes = new LostDisputes(house);
+  private final PaymentOrderFixture fixture = new PaymentOrderFixture();
+  private final LostDisputes disputes = new LostDisputes(fixture);
 
   private OrderName paid(int... events) {
-    OrderName order = house.open(1, events);
-    house.submit(order, (event, name) -> new ConfirmOrder(event, name, "paid"));
-    house.submit(order, (event, name) -> new RecordPayment(event, name, "paid"));
+    OrderName order = fixture.open(1, events);
+    fixture.submit(order, (event, name) -> new ConfirmOrder(event, name, "paid"));
+    fixture.submit(order, (event, name) -> new RecordPayment(event, name, "paid"));
     return order;
   }
 
@@ -28,7 +28,7 @@ class LostDisputesTest {
   }
 
   private void assertReturned(OrderName name, OrderState state, long amount) {
-    OrderView order = house.order(name);
+    OrderView order = fixture.order(name);
     assertThat(order.state()).isEqualTo(state);
     assertThat(order.refundDue()).isZero();
     assertThat(LostDisputes.chargedBackAmount(order)).isEqualTo(amount);
@@ -36,20 +36,20 @@ class LostDisputesTest {
 
   @Test
   void shouldOweNothingWhenTheOrderIsCancelledLater() throws InterruptedException {
-    OrderName order = paid(house.firstEvent());
+    OrderName order = paid(fixture.firstEvent());
 
     disputes.recordLoss(order, lost("paid", 5000));
     disputes.recordLoss(order, lost("paid", 5000));
     assertReturned(order, OrderState.CAPTURED, 5000);
-    house.submit(order, CancelOrder::new);
+    fixture.submit(order, CancelOrder::new);
 
     assertReturned(order, OrderState.REFUNDED, 5000);
   }
 
   @Test
   void shouldSettleTheRefundThatWasDueWhenTheBankDecided() throws InterruptedException {
-    OrderName order = paid(house.firstEvent());
-    house.submit(order, CancelOrder::new);
+    OrderName order = paid(fixture.firstEvent());
+    fixture.submit(order, CancelOrder::new);
 
     disputes.recordLoss(order, lost("paid", 5000));
 
@@ -58,32 +58,32 @@ class LostDisputesTest {
 
   @Test
   void shouldOweTheRestWhereTheBankTookAPart() throws InterruptedException {
-    OrderName order = paid(house.firstEvent());
+    OrderName order = paid(fixture.firstEvent());
 
     disputes.recordLoss(order, lost("paid", 2000));
-    house.submit(order, CancelOrder::new);
+    fixture.submit(order, CancelOrder::new);
 
-    assertThat(house.order(order).refundDue()).isEqualTo(3000);
+    assertThat(fixture.order(order).refundDue()).isEqualTo(3000);
   }
 
   @Test
   void shouldRecordTheLossInAllEventsOfAnOrder() throws InterruptedException {
-    OrderName order = paid(house.firstEvent(), house.createEvent("show.second"));
+    OrderName order = paid(fixture.firstEvent(), fixture.createEvent("show.second"));
 
     disputes.recordLoss(order, lost("paid", 10_000));
 
-    assertThat(house.order(order).total()).isZero();
+    assertThat(fixture.order(order).total()).isZero();
     assertReturned(order, OrderState.CAPTURED, 10_000);
   }
 
   @Test
   void shouldReturnASecondPaymentOnly() throws InterruptedException {
-    OrderName order = paid(house.firstEvent());
-    house.submit(order, (event, name) -> new RecordPayment(event, name, "again", true));
+    OrderName order = paid(fixture.firstEvent());
+    fixture.submit(order, (event, name) -> new RecordPayment(event, name, "again", true));
 
     disputes.recordLoss(order, lost("again", 5000));
 
-    assertThat(house.order(order).total()).isEqualTo(5000);
+    assertThat(fixture.order(order).total()).isEqualTo(5000);
     assertReturned(order, OrderState.CAPTURED, 5000);
   }
 }

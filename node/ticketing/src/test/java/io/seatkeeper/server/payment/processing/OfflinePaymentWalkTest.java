@@ -55,11 +55,11 @@ class OfflinePaymentWalkTest {
   private static final long TIME_TO_PAY = 7 * 24 * 3_600_000L;
   private static final Card CARD = new Card("4242424242424242");
 
-  private final PaymentOrderFixture house = new PaymentOrderFixture();
+  private final PaymentOrderFixture fixture = new PaymentOrderFixture();
   private final ErraticProvider provider = new ErraticProvider();
   private final PaymentProcessor payments =
       new PaymentProcessor(
-          house,
+          fixture,
           new PaymentSettings(
               new Providers(provider, null), 1, Duration.ofSeconds(10), Duration.ofSeconds(1)),
           TimeSource.SYSTEM);
@@ -78,18 +78,18 @@ class OfflinePaymentWalkTest {
         random = new SplittableRandom(SEED * 1_000_003 + walk);
         provider.begin(random.split());
         told.clear();
-        OrderName order = house.open(walk);
-        int bookedBefore = house.booked();
+        OrderName order = fixture.open(walk);
+        int bookedBefore = fixture.booked();
         for (int step = 0; step < 2 + random.nextInt(6); step++) {
           walk(order);
         }
         provider.calmDown();
-        house.pass(TIME_TO_PAY + 1);
+        fixture.pass(TIME_TO_PAY + 1);
 
         String name = "walk %d of -Dseatkeeper.seed=%d".formatted(walk, SEED);
         Until.holds(name + " comes to rest", () -> isAtRest(order));
-        assertRight(name, house.order(order), house.booked() - bookedBefore);
-        ends.merge(house.order(order).state(), 1, Integer::sum);
+        assertRight(name, fixture.order(order), fixture.booked() - bookedBefore);
+        ends.merge(fixture.order(order).state(), 1, Integer::sum);
       }
     }
     assertThat(ends.keySet()).containsAll(ENDS);
@@ -97,7 +97,10 @@ class OfflinePaymentWalkTest {
 
   private UnpaidOrderExpiry ender() {
     return new UnpaidOrderExpiry(
-        new ShardRouter(List.of(house.shard())), house, Duration.ofMillis(1), TimeSource.SYSTEM);
+        new ShardRouter(List.of(fixture.shard())),
+        fixture,
+        Duration.ofMillis(1),
+        TimeSource.SYSTEM);
   }
 
   private void walk(OrderName order) throws InterruptedException {
@@ -105,8 +108,8 @@ class OfflinePaymentWalkTest {
       case 0, 1, 2 -> choose(order, random.nextBoolean() ? Way.TRANSFER : Way.COUNTER);
       case 3 -> sell(order);
       case 4, 5 -> moneyComes(order);
-      case 6 -> house.submit(order, CancelOrder::new);
-      case 7 -> house.pass(TIME_TO_PAY + 1);
+      case 6 -> fixture.submit(order, CancelOrder::new);
+      case 7 -> fixture.pass(TIME_TO_PAY + 1);
       case 8 -> payments.reconcile(order);
       case 9 -> giveBack(order);
       default -> payByCard(order);
@@ -114,33 +117,33 @@ class OfflinePaymentWalkTest {
   }
 
   private void choose(OrderName order, Way way) throws InterruptedException {
-    long until = house.order(order).openedWallMillis() + TIME_TO_PAY;
+    long until = fixture.order(order).openedWallMillis() + TIME_TO_PAY;
     String payment = OfflinePayment.dueBy(way, until, order.reference()).reference();
-    house.submit(order, (event, name) -> new ConfirmOrder(event, name, payment));
+    fixture.submit(order, (event, name) -> new ConfirmOrder(event, name, payment));
     payments.reconcileWithProvider(order);
   }
 
   /** Sells at a till, whose node may die before the log has heard of the money. */
   private void sell(OrderName order) {
     String payment = new OfflinePayment(Way.CASH, "0k3x9a2b", order.reference()).reference();
-    house.submit(order, (event, name) -> new ConfirmOrder(event, name, payment));
-    if (house.order(order).payment().equals(payment)) {
+    fixture.submit(order, (event, name) -> new ConfirmOrder(event, name, payment));
+    if (fixture.order(order).payment().equals(payment)) {
       told.add(payment);
       if (random.nextBoolean()) {
-        house.submit(order, (event, name) -> new RecordPayment(event, name, payment));
+        fixture.submit(order, (event, name) -> new RecordPayment(event, name, payment));
       }
     }
   }
 
   /** A clerk has seen the money on the account, and may press the button twice. */
   private void moneyComes(OrderName order) {
-    OfflinePayment payment = OfflinePayment.of(house.order(order));
+    OfflinePayment payment = OfflinePayment.of(fixture.order(order));
     if (payment == null || !payment.method().isDeferred()) {
       return;
     }
     for (int press = 0; press < 1 + random.nextInt(2); press++) {
       Outcome outcome =
-          house.submit(
+          fixture.submit(
               order, (event, name) -> new RecordPayment(event, name, payment.reference(), true));
       assertThat(outcome).isInstanceOf(PaymentRecorded.class);
     }
@@ -148,8 +151,8 @@ class OfflinePaymentWalkTest {
   }
 
   private void giveBack(OrderName order) {
-    if (OfflinePayment.of(house.order(order)) != null) {
-      house.submit(order, (event, name) -> new RecordRefund(event, name, "cash/0k3x9a2b/1"));
+    if (OfflinePayment.of(fixture.order(order)) != null) {
+      fixture.submit(order, (event, name) -> new RecordRefund(event, name, "cash/0k3x9a2b/1"));
     }
   }
 
@@ -168,13 +171,13 @@ class OfflinePaymentWalkTest {
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
-    OrderView now = house.order(order);
+    OrderView now = fixture.order(order);
     boolean ended = now.state() != OrderState.OPEN && now.state() != OrderState.CONFIRMED;
     boolean late = told.contains(now.payment()) && now.state() == OrderState.CANCELLED;
     return ended && !late && (OfflinePayment.of(now) == null || !hasCardMoney(order));
   }
 
-  /** Whether the card's provider still has money of an order that the house was paid for. */
+  /** Whether the card's provider still has money of an order that the venue was paid for. */
   private boolean hasCardMoney(OrderName order) {
     return switch (provider.standing(order)) {
       case Standing.Authorised _, Standing.Taken _, Standing.AwaitsBuyer _, Standing.Pending _ ->

@@ -18,7 +18,7 @@ import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Command.SetPrices;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
@@ -53,7 +53,7 @@ final class PaymentOrderFixture implements PaymentOrderAccess {
   static final long PAY_MILLIS = 30_000;
 
   /** After that an order has ended, also one that got more time. */
-  static final long LONGEST_MILLIS = PAY_MILLIS + PaymentApprovalOrderExtender.MAX_MILLIS + 1;
+  static final long MAX_MILLIS = PAY_MILLIS + PaymentApprovalOrderExtender.MAX_MILLIS + 1;
 
   private static final String WORKSPACE = "acme";
 
@@ -71,13 +71,13 @@ final class PaymentOrderFixture implements PaymentOrderAccess {
   PaymentOrderFixture() {
     String hash = "0".repeat(64);
     done(new CreateWorkspace(WORKSPACE, Mode.TEST, hash, hash, Bytes.copyOf(new byte[] {1})));
-    done(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
-    VenueBuilder house = new VenueBuilder("House");
-    int category = house.category(new Category("1", "Floor", "", false));
-    int section = house.section(new Section("", "", ""));
-    house.object(
+    done(new SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION));
+    VenueBuilder venueBuilder = new VenueBuilder("House");
+    int category = venueBuilder.category(new Category("1", "Floor", "", false));
+    int section = venueBuilder.section(new Section("", "", ""));
+    venueBuilder.object(
         new VenueObject("Floor", ObjectKind.AREA, category, section, 0, 0, 0, false, 1_000_000));
-    Bytes venue = Bytes.copyOf(VenueCodec.encode(house.build()));
+    Bytes venue = Bytes.copyOf(VenueCodec.encode(venueBuilder.build()));
     done(new StoreChartChunk(WORKSPACE, "hall", 7, 0, 1, venue));
     event = createEvent("show");
   }
@@ -108,7 +108,7 @@ final class PaymentOrderFixture implements PaymentOrderAccess {
     return event;
   }
 
-  /** The house as a shard that this node leads. */
+  /** The venue as a shard that this node leads. */
   Shard shard() {
     return (Shard)
         Proxy.newProxyInstance(

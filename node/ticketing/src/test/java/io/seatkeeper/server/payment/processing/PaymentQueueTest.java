@@ -31,13 +31,13 @@ import org.junit.jupiter.api.Test;
 class PaymentQueueTest {
   private static final Card CARD = new Card("a card");
 
-  private final PaymentOrderFixture house = new PaymentOrderFixture();
+  private final PaymentOrderFixture fixture = new PaymentOrderFixture();
   @AutoClose private PaymentProcessor payments = paying(Duration.ofSeconds(100));
 
   private PaymentProcessor paying(Duration pace) {
     Providers providers = new Providers(new SlowProvider(pace), null);
     return new PaymentProcessor(
-        house,
+        fixture,
         PaymentSettings.with(providers),
         TimeSource.SYSTEM,
         new PaymentClock(TimeSource.SYSTEM, 100));
@@ -106,14 +106,14 @@ class PaymentQueueTest {
   }
 
   private OrderState state(OrderName order) {
-    return house.order(order).state();
+    return fixture.order(order).state();
   }
 
   @Test
   void shouldLetBuyersPayOneAfterAnother() {
-    OrderName first = house.open(1);
-    OrderName second = house.open(2);
-    OrderName third = house.open(3);
+    OrderName first = fixture.open(1);
+    OrderName second = fixture.open(2);
+    OrderName third = fixture.open(3);
     payments.pay(first, CARD).join();
 
     var _ = payments.pay(second, CARD);
@@ -129,13 +129,13 @@ class PaymentQueueTest {
 
   @Test
   void shouldGiveAnOrderMoreTimeWhileItWaits() {
-    payments.pay(house.open(1), CARD).join();
-    OrderName waiting = house.open(2);
+    payments.pay(fixture.open(1), CARD).join();
+    OrderName waiting = fixture.open(2);
 
     CompletableFuture<Standing> flight = payments.pay(waiting, CARD);
 
-    Until.holds("it has more time", () -> house.order(waiting).annotations().prolonged());
-    house.pass(PaymentOrderFixture.PAY_MILLIS + 1);
+    Until.holds("it has more time", () -> fixture.order(waiting).annotations().prolonged());
+    fixture.pass(PaymentOrderFixture.PAY_MILLIS + 1);
     flight.join();
     assertThat(state(waiting)).isEqualTo(OrderState.CAPTURED);
   }
@@ -143,8 +143,8 @@ class PaymentQueueTest {
   @Test
   void shouldRejectAtOnceWhenAnOrderWouldExpireBeforeItsTurn() {
     payments = paying(Duration.ofHours(1));
-    payments.pay(house.open(1), CARD).join();
-    OrderName late = house.open(2);
+    payments.pay(fixture.open(1), CARD).join();
+    OrderName late = fixture.open(2);
 
     assertThatThrownBy(() -> payments.pay(late, CARD)).hasMessageContaining("before its turn");
 
@@ -156,10 +156,10 @@ class PaymentQueueTest {
 
   @Test
   void shouldNotWaitForAnOrderThatWasPaidElsewhere() {
-    payments.pay(house.open(1), CARD).join();
-    OrderName elsewhere = house.open(2);
+    payments.pay(fixture.open(1), CARD).join();
+    OrderName elsewhere = fixture.open(2);
     CompletableFuture<Standing> over = payments.pay(elsewhere, CARD);
-    house.submit(elsewhere, (event, order) -> new ConfirmOrder(event, order, "another node's"));
+    fixture.submit(elsewhere, (event, order) -> new ConfirmOrder(event, order, "another node's"));
 
     assertThat(over.join()).isEqualTo(new Standing.Unknown());
     assertThat(state(elsewhere)).isEqualTo(OrderState.CONFIRMED);
@@ -168,8 +168,8 @@ class PaymentQueueTest {
   @Test
   void shouldContinueAnApprovedPaymentWithoutQueueing() {
     payments = paying(Duration.ofMinutes(5));
-    payments.pay(house.open(1), CARD).join();
-    OrderName approved = house.open(2);
+    payments.pay(fixture.open(1), CARD).join();
+    OrderName approved = fixture.open(2);
 
     payments.pay(approved, CARD, List.of(), "yes", null).join();
 

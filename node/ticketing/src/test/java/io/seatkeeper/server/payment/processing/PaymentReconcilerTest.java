@@ -36,21 +36,21 @@ import org.junit.jupiter.api.Test;
 class PaymentReconcilerTest {
   private static final Standing UNKNOWN = new Unknown();
 
-  private final PaymentOrderFixture house = new PaymentOrderFixture();
+  private final PaymentOrderFixture fixture = new PaymentOrderFixture();
   private final ScriptedProvider provider = new ScriptedProvider(_ -> UNKNOWN);
   private final AdjustableTime time = new AdjustableTime();
 
   @AutoClose
   private final PaymentProcessor payments =
       new PaymentProcessor(
-          house,
+          fixture,
           new PaymentSettings(
               new Providers(provider, null), 1, Duration.ofMinutes(1), Duration.ofSeconds(1)),
           TimeSource.SYSTEM);
 
   /** The schedule of a node that has just become the leader. */
   private ReconciliationSchedule refreshedSchedule() {
-    var schedule = new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), time);
+    var schedule = new ReconciliationSchedule(fixture.shard(), Duration.ofSeconds(5), time);
     schedule.refresh();
     return schedule;
   }
@@ -58,20 +58,20 @@ class PaymentReconcilerTest {
   private PaymentReconciler settler(Duration settleAfter) {
     PaymentReconciler paymentReconciler =
         new PaymentReconciler(
-            new ShardRouter(List.of(house.shard())), payments, settleAfter, TimeSource.SYSTEM);
+            new ShardRouter(List.of(fixture.shard())), payments, settleAfter, TimeSource.SYSTEM);
     paymentReconciler.start(new Scheduler(TimeSource.SYSTEM));
     return paymentReconciler;
   }
 
   private OrderName confirmed(long number) {
-    OrderName order = house.open(number);
-    house.submit(order, (event, name) -> new ConfirmOrder(event, name, "paid-" + number));
+    OrderName order = fixture.open(number);
+    fixture.submit(order, (event, name) -> new ConfirmOrder(event, name, "paid-" + number));
     return order;
   }
 
   private OrderName expired(int... events) {
-    OrderName order = house.open(1, events);
-    house.pass(PaymentOrderFixture.PAY_MILLIS + 1);
+    OrderName order = fixture.open(1, events);
+    fixture.pass(PaymentOrderFixture.PAY_MILLIS + 1);
     return order;
   }
 
@@ -93,7 +93,8 @@ class PaymentReconcilerTest {
     try (PaymentReconciler _ = settler(Duration.ofMillis(10))) {
       Until.holds(
           "the others are captured",
-          () -> others.stream().allMatch(each -> house.order(each).state() == OrderState.CAPTURED));
+          () ->
+              others.stream().allMatch(each -> fixture.order(each).state() == OrderState.CAPTURED));
     } finally {
       thinking.complete(UNKNOWN);
     }
@@ -101,14 +102,14 @@ class PaymentReconcilerTest {
 
   @Test
   void shouldNotCountChecksWithoutAResponse() {
-    OrderName order = expired(house.firstEvent());
+    OrderName order = expired(fixture.firstEvent());
     provider.answer(_ -> silence());
 
     try (PaymentReconciler _ = settler(Duration.ofMillis(1))) {
       Until.holds("it is asked again and again", () -> provider.asked().size() > 15);
       provider.answer(_ -> new Taken("late"));
 
-      Until.holds("it is known", () -> house.order(order).state() == OrderState.REFUND_DUE);
+      Until.holds("it is known", () -> fixture.order(order).state() == OrderState.REFUND_DUE);
     }
   }
 
@@ -116,8 +117,8 @@ class PaymentReconcilerTest {
   void shouldNotPutAPaymentOffWhenGroupsMoveIn() {
     confirmed(1);
     ReconciliationSchedule schedule =
-        new ReconciliationSchedule(house.shard(), Duration.ofMillis(300), TimeSource.SYSTEM);
-    EventChanged moved = new EventChanged(house.firstEvent(), 1, EventFact.MOVED_HERE, "show");
+        new ReconciliationSchedule(fixture.shard(), Duration.ofMillis(300), TimeSource.SYSTEM);
+    EventChanged moved = new EventChanged(fixture.firstEvent(), 1, EventFact.MOVED_HERE, "show");
 
     Until.holds(
         "it is due",
@@ -130,12 +131,12 @@ class PaymentReconcilerTest {
 
   @Test
   void shouldReconcileAnOrderWhoseFirstEventIsPurged() {
-    int second = house.createEvent("show.second");
-    OrderName order = expired(house.firstEvent(), second);
+    int second = fixture.createEvent("show.second");
+    OrderName order = expired(fixture.firstEvent(), second);
 
     try (PaymentReconciler _ = settler(Duration.ofMillis(10))) {
       Until.holds("it is asked about", () -> isAskedAbout(order));
-      house.forgetFirstEvent();
+      fixture.forgetFirstEvent();
 
       OrderName left = new OrderName("show.second", order.reference());
       Until.holds("it is asked about by what is left", () -> isAskedAbout(left));
@@ -145,8 +146,8 @@ class PaymentReconcilerTest {
   @Test
   void shouldResumeTheAttemptOfAnOrderThatWasPaidAnotherWay() {
     OrderName order = confirmed(1);
-    house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "other", "ideal"));
-    house.submit(order, (event, name) -> new RecordPayment(event, name, "paid-1"));
+    fixture.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "other", "ideal"));
+    fixture.submit(order, (event, name) -> new RecordPayment(event, name, "paid-1"));
     provider.answer(_ -> new Taken("other"));
 
     try (PaymentReconciler _ = settler(Duration.ofMillis(1))) {
@@ -169,8 +170,8 @@ class PaymentReconcilerTest {
         Objects.requireNonNull(schedule.pollDue(Urgency.CONFIRMED)),
         PaymentProcessor.ReconcileResult.NO_PAYMENT);
 
-    house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "other", "ideal"));
-    house.submit(order, (event, name) -> new RecordPayment(event, name, "paid-1"));
+    fixture.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "other", "ideal"));
+    fixture.submit(order, (event, name) -> new RecordPayment(event, name, "paid-1"));
     schedule.refresh();
     time.advance(Duration.ofSeconds(5));
 
@@ -180,8 +181,8 @@ class PaymentReconcilerTest {
 
   @Test
   void shouldKeepAnOrderForAsLongAsItIsOnHold() throws InterruptedException {
-    OrderName order = expired(house.firstEvent());
-    house.setOnHold(true);
+    OrderName order = expired(fixture.firstEvent());
+    fixture.setOnHold(true);
     ReconciliationSchedule schedule = refreshedSchedule();
 
     for (int hour = 0; hour < 200; hour++) {
@@ -198,8 +199,9 @@ class PaymentReconcilerTest {
     OrderName order = confirmed(1);
     ReconciliationSchedule schedule = refreshedSchedule();
 
-    house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "paid-1", "ideal"));
-    house.submit(order, (event, name) -> new RecordPayment(event, name, "paid-1"));
+    fixture.submit(
+        order, (event, name) -> new RecordPaymentAttempt(event, name, "paid-1", "ideal"));
+    fixture.submit(order, (event, name) -> new RecordPayment(event, name, "paid-1"));
     schedule.refresh();
 
     assertThat(schedule.pendingCount()).isZero();
@@ -207,26 +209,26 @@ class PaymentReconcilerTest {
 
   @Test
   void shouldCheckAnExtendedOrderJustBeforeItExpiresAfterALeaderChange() {
-    OrderName order = house.openFor(30_000, 1, house.firstEvent());
-    long payBy = house.order(order).payByLogMillis() + 10_000;
-    house.submit(order, (event, name) -> new ProlongOrder(event, name, payBy));
+    OrderName order = fixture.openFor(30_000, 1, fixture.firstEvent());
+    long payBy = fixture.order(order).payByLogMillis() + 10_000;
+    fixture.submit(order, (event, name) -> new ProlongOrder(event, name, payBy));
 
     assertCheckedWithin35Seconds();
   }
 
   @Test
   void shouldCheckAnAttemptJustBeforeItsOrderExpires() {
-    OrderName order = house.openFor(40_000, 1, house.firstEvent());
-    house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
+    OrderName order = fixture.openFor(40_000, 1, fixture.firstEvent());
+    fixture.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
 
     assertCheckedWithin35Seconds();
   }
 
   @Test
   void shouldMakeOneFinalCheckAfterALeaderChangeWhileOthersAreOverdue() {
-    OrderName order = house.openFor(40_000, 1, house.firstEvent());
-    house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
-    house.openFor(40_000, 2, house.firstEvent());
+    OrderName order = fixture.openFor(40_000, 1, fixture.firstEvent());
+    fixture.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
+    fixture.openFor(40_000, 2, fixture.firstEvent());
     ReconciliationSchedule schedule = refreshedSchedule();
     assertThat(schedule.pollDue(Urgency.EXPIRING)).isNull();
 
@@ -240,8 +242,8 @@ class PaymentReconcilerTest {
   @Test
   void shouldMakeAFinalCheckOfAnAttemptThatBeganUnderThisLeader() {
     ReconciliationSchedule schedule = refreshedSchedule();
-    OrderName order = house.openFor(200_000, 1, house.firstEvent());
-    house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
+    OrderName order = fixture.openFor(200_000, 1, fixture.firstEvent());
+    fixture.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
     schedule.refresh();
 
     time.advance(Duration.ofSeconds(195));
@@ -251,11 +253,11 @@ class PaymentReconcilerTest {
 
   @Test
   void shouldMoveTheFinalCheckWhenAnOrderIsExtended() {
-    OrderName order = house.openFor(40_000, 1, house.firstEvent());
-    house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
+    OrderName order = fixture.openFor(40_000, 1, fixture.firstEvent());
+    fixture.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
     ReconciliationSchedule schedule = refreshedSchedule();
-    long payBy = house.order(order).payByLogMillis() + 50_000;
-    house.submit(order, (event, name) -> new ProlongOrder(event, name, payBy));
+    long payBy = fixture.order(order).payByLogMillis() + 50_000;
+    fixture.submit(order, (event, name) -> new ProlongOrder(event, name, payBy));
     schedule.refresh();
 
     time.advance(Duration.ofSeconds(40));
@@ -268,7 +270,7 @@ class PaymentReconcilerTest {
   private void assertCheckedWithin35Seconds() {
     ReconciliationSchedule schedule = refreshedSchedule();
     time.advance(Duration.ofSeconds(15));
-    house.pass(15_000);
+    fixture.pass(15_000);
     schedule.reschedule(
         Objects.requireNonNull(schedule.pollDue(Urgency.OPEN)),
         PaymentProcessor.ReconcileResult.RECONCILED);
@@ -285,19 +287,19 @@ class PaymentReconcilerTest {
 
   @Test
   void shouldCheckAgainWhenTheCheckAfterANotificationFails() {
-    OrderName order = expired(house.firstEvent());
+    OrderName order = expired(fixture.firstEvent());
     provider.answer(_ -> silence());
 
     provider.tell(order);
     Until.holds("it is asked about", () -> isAskedAbout(order));
     provider.answer(_ -> new Taken("late"));
 
-    Until.holds("it is known", () -> house.order(order).state() == OrderState.REFUND_DUE);
+    Until.holds("it is known", () -> fixture.order(order).state() == OrderState.REFUND_DUE);
   }
 
   @Test
   void shouldCheckAgainWhenANotificationArrivesDuringACheck() {
-    OrderName order = expired(house.firstEvent());
+    OrderName order = expired(fixture.firstEvent());
     CompletableFuture<Standing> thinking = new CompletableFuture<>();
     provider.answer(_ -> thinking.join());
 
@@ -307,6 +309,6 @@ class PaymentReconcilerTest {
     provider.tell(order);
     thinking.complete(new Pending());
 
-    Until.holds("it is known", () -> house.order(order).state() == OrderState.REFUND_DUE);
+    Until.holds("it is known", () -> fixture.order(order).state() == OrderState.REFUND_DUE);
   }
 }

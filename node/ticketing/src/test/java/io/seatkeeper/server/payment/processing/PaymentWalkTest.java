@@ -43,7 +43,7 @@ class PaymentWalkTest {
   private static final int WALKS = 3_000;
   private static final Card CARD = new Card("4242424242424242");
 
-  private final PaymentOrderFixture house = new PaymentOrderFixture();
+  private final PaymentOrderFixture fixture = new PaymentOrderFixture();
   private final ErraticProvider provider = new ErraticProvider();
   private SplittableRandom random = new SplittableRandom(SEED);
   private boolean erratic;
@@ -54,18 +54,18 @@ class PaymentWalkTest {
       new PaymentOrderAccess() {
         @Override
         public OrderContext find(OrderName order) {
-          return house.find(order);
+          return fixture.find(order);
         }
 
         @Override
         public OrderContext findLatest(OrderName order) {
-          return house.findLatest(order);
+          return fixture.findLatest(order);
         }
 
         @Override
         public Outcome submit(OrderName order, Step step) {
           meanwhile(order);
-          Outcome outcome = house.submit(order, step);
+          Outcome outcome = fixture.submit(order, step);
           if (erratic && random.nextInt(8) == 0) {
             throw new UnansweredException("The node has died.");
           }
@@ -86,8 +86,8 @@ class PaymentWalkTest {
     for (int walk = 1; walk <= WALKS; walk++) {
       random = new SplittableRandom(SEED * 1_000_003 + walk);
       provider.begin(random.split());
-      OrderName order = house.open(walk);
-      int bookedBefore = house.booked();
+      OrderName order = fixture.open(walk);
+      int bookedBefore = fixture.booked();
 
       erratic = true;
       for (int step = 0; step < 1 + random.nextInt(8); step++) {
@@ -95,12 +95,12 @@ class PaymentWalkTest {
       }
       erratic = false;
       provider.calmDown();
-      house.pass(PaymentOrderFixture.LONGEST_MILLIS);
+      fixture.pass(PaymentOrderFixture.MAX_MILLIS);
       payments.reconcile(order);
 
-      String fault = fault(order, house.booked() - bookedBefore);
+      String fault = fault(order, fixture.booked() - bookedBefore);
       assertThat(fault).as("walk %d of -Dseatkeeper.seed=%d", walk, SEED).isEmpty();
-      ends.merge(house.order(order).state(), 1, Integer::sum);
+      ends.merge(fixture.order(order).state(), 1, Integer::sum);
       assertReturned(order);
     }
 
@@ -136,40 +136,40 @@ class PaymentWalkTest {
       return;
     }
     switch (random.nextInt(30)) {
-      case 0 -> house.submit(order, CancelOrder::new);
-      case 1 -> house.submit(order, FailOrder::new);
-      case 2 -> house.submit(order, (event, name) -> new ConfirmOrder(event, name, "own"));
-      case 3 -> house.pass(PaymentOrderFixture.PAY_MILLIS + 1);
+      case 0 -> fixture.submit(order, CancelOrder::new);
+      case 1 -> fixture.submit(order, FailOrder::new);
+      case 2 -> fixture.submit(order, (event, name) -> new ConfirmOrder(event, name, "own"));
+      case 3 -> fixture.pass(PaymentOrderFixture.PAY_MILLIS + 1);
       case 4 -> provider.stir(order);
-      case 5 -> house.submit(order, VoidOrder::new);
-      case 6 -> house.submit(order, (event, name) -> new RecordPayment(event, name, "own"));
+      case 5 -> fixture.submit(order, VoidOrder::new);
+      case 6 -> fixture.submit(order, (event, name) -> new RecordPayment(event, name, "own"));
       default -> {}
     }
   }
 
   /** Money that is due is returned by who has it: the provider its own, the shop the rest. */
   private void assertReturned(OrderName name) throws InterruptedException {
-    if (house.order(name).state() != OrderState.REFUND_DUE) {
+    if (fixture.order(name).state() != OrderState.REFUND_DUE) {
       return;
     }
-    if (house.order(name).payment().equals("own")) {
+    if (fixture.order(name).payment().equals("own")) {
       assertThatExceptionOfType(ProblemException.class)
           .isThrownBy(() -> payments.refund(name))
-          .matches(refused -> refused.problem().code().equals("PAYMENT_ELSEWHERE"));
-      assertThat(house.order(name).state()).isEqualTo(OrderState.REFUND_DUE);
+          .matches(rejected -> rejected.problem().code().equals("PAYMENT_ELSEWHERE"));
+      assertThat(fixture.order(name).state()).isEqualTo(OrderState.REFUND_DUE);
       elsewhere++;
     } else {
       payments.refund(name);
-      assertThat(house.order(name).state()).isEqualTo(OrderState.REFUNDED);
+      assertThat(fixture.order(name).state()).isEqualTo(OrderState.REFUNDED);
       assertThat(provider.standing(name)).isInstanceOf(Returned.class);
     }
   }
 
   /** What is wrong with how an order and its payment stand at rest; empty for nothing. */
   private String fault(OrderName name, int booked) {
-    OrderState state = house.order(name).state();
+    OrderState state = fixture.order(name).state();
     Standing standing = provider.standing(name);
-    boolean own = house.order(name).payment().equals("own");
+    boolean own = fixture.order(name).payment().equals("own");
     boolean right =
         switch (standing) {
           case Pending _, Authorised _, AwaitsBuyer _ -> false;

@@ -30,13 +30,13 @@ class PriceDifferencePaymentsTest {
   private static final long PAID = 5000;
   private static final long DIFFERENCE = 3000;
 
-  private final PaymentOrderFixture house = new PaymentOrderFixture();
+  private final PaymentOrderFixture fixture = new PaymentOrderFixture();
   private final TestProvider provider = new TestProvider();
 
   @AutoClose
   private final PaymentProcessor payments =
       new PaymentProcessor(
-          house, PaymentSettings.with(new Providers(provider, null)), TimeSource.SYSTEM);
+          fixture, PaymentSettings.with(new Providers(provider, null)), TimeSource.SYSTEM);
 
   private static Card card(TestCard card) {
     return new Card(card.number());
@@ -44,10 +44,10 @@ class PriceDifferencePaymentsTest {
 
   /** An order that was paid, and got a dearer place then. */
   private OrderName moved() {
-    OrderName order = house.open(1);
+    OrderName order = fixture.open(1);
     payments.pay(order, card(TestCard.SUCCEEDS)).join();
-    OrderItem place = new OrderItem(house.firstEvent(), 0, 1, "adult");
-    house.submit(
+    OrderItem place = new OrderItem(fixture.firstEvent(), 0, 1, "adult");
+    fixture.submit(
         order,
         (event, name) ->
             new CorrectOrder(
@@ -58,7 +58,7 @@ class PriceDifferencePaymentsTest {
                 List.of(new NewPlace(place, PAID + DIFFERENCE)),
                 0,
                 0));
-    assertThat(house.order(order).owed()).isEqualTo(DIFFERENCE);
+    assertThat(fixture.order(order).owed()).isEqualTo(DIFFERENCE);
     return order;
   }
 
@@ -69,7 +69,7 @@ class PriceDifferencePaymentsTest {
     assertThat(payments.pay(order, card(TestCard.SUCCEEDS)).join()).isInstanceOf(Taken.class);
     payments.pay(order, card(TestCard.SUCCEEDS)).join();
 
-    OrderView after = house.order(order);
+    OrderView after = fixture.order(order);
     assertThat(after.owed()).isZero();
     assertThat(after.totalPaid()).isEqualTo(PAID + DIFFERENCE);
   }
@@ -81,41 +81,42 @@ class PriceDifferencePaymentsTest {
     assertThat(payments.pay(order, card(TestCard.DECLINED)).join()).isInstanceOf(Declined.class);
     payments.pay(order, card(TestCard.SUCCEEDS)).join();
 
-    assertThat(house.order(order).owed()).isZero();
+    assertThat(fixture.order(order).owed()).isZero();
   }
 
   @Test
   void shouldVoidThePaymentOfADifferencePaidAtTheCounterMeanwhile() throws InterruptedException {
     OrderName order = moved();
-    String difference = PriceDifferencePaymentAttempt.of(house.order(order), 0).encode();
+    String difference = PriceDifferencePaymentAttempt.of(fixture.order(order), 0).encode();
     OrderName named = new OrderName(order.event(), order.reference(), difference);
     Charge charge =
         new Charge(
             named,
-            house.find(order).mode(),
-            house.order(order).idempotencyId() + ":" + difference,
+            fixture.find(order).mode(),
+            fixture.order(order).idempotencyId() + ":" + difference,
             "EUR",
             DIFFERENCE,
             "",
             0);
     assertThat(provider.authorise(charge, card(TestCard.SUCCEEDS))).isInstanceOf(Authorised.class);
-    house.submit(order, (event, name) -> new RecordPayment(event, name, "cash", true, DIFFERENCE));
+    fixture.submit(
+        order, (event, name) -> new RecordPayment(event, name, "cash", true, DIFFERENCE));
 
     payments.reconcile(named);
 
     assertThat(provider.find(charge)).isInstanceOf(GivenUp.class);
-    assertThat(house.order(order).totalPaid()).isEqualTo(PAID + DIFFERENCE);
+    assertThat(fixture.order(order).totalPaid()).isEqualTo(PAID + DIFFERENCE);
   }
 
   @Test
   void shouldReturnBothPaymentsOfACancelledOrder() throws InterruptedException {
     OrderName order = moved();
     payments.pay(order, card(TestCard.SUCCEEDS)).join();
-    house.submit(order, CancelOrder::new);
+    fixture.submit(order, CancelOrder::new);
 
     payments.refund(order);
 
-    OrderView after = house.order(order);
+    OrderView after = fixture.order(order);
     assertThat(after.state()).isEqualTo(OrderState.REFUNDED);
     assertThat(after.refunds().stream().mapToLong(refund -> refund.amount()))
         .containsExactly(PAID, DIFFERENCE);

@@ -11,19 +11,19 @@ import org.junit.jupiter.api.Test;
 class ProviderPollTriggerTest {
   @Test
   void shouldBeBusyWhileOrdersThatCostMoneyChange() {
-    PaymentOrderFixture house = new PaymentOrderFixture();
+    PaymentOrderFixture fixture = new PaymentOrderFixture();
     AtomicLong nanos = new AtomicLong();
     try (ProviderPollTrigger trigger =
         new ProviderPollTrigger(
-            () -> house.shard().status().leader(),
-            new ShardRouter(List.of(house.shard())),
+            () -> fixture.shard().status().leader(),
+            new ShardRouter(List.of(fixture.shard())),
             nanos::get)) {
       assertThat(trigger.isBusy()).isTrue();
 
       nanos.addAndGet(ProviderPollTrigger.BUSY_WINDOW.toNanos());
       assertThat(trigger.isBusy()).isFalse();
 
-      house.open(1);
+      fixture.open(1);
       assertThat(trigger.isBusy()).isTrue();
       assertThat(trigger.isOnDuty()).isTrue();
     }

@@ -27,22 +27,22 @@ import org.junit.jupiter.api.Test;
 
 /** Money that is returned once, however long the provider takes and whoever else returns it. */
 class RefundTest {
-  private final PaymentOrderFixture house = new PaymentOrderFixture();
+  private final PaymentOrderFixture fixture = new PaymentOrderFixture();
   private final ScriptedProvider provider = new ScriptedProvider(_ -> new Taken("paid"));
   private final PaymentSettings settings = PaymentSettings.with(new Providers(provider, null));
 
   private OrderName refundDue() {
-    OrderName order = house.open(1);
-    house.submit(order, (event, name) -> new ConfirmOrder(event, name, "paid"));
-    house.submit(order, (event, name) -> new RecordPayment(event, name, "paid"));
-    house.submit(order, CancelOrder::new);
+    OrderName order = fixture.open(1);
+    fixture.submit(order, (event, name) -> new ConfirmOrder(event, name, "paid"));
+    fixture.submit(order, (event, name) -> new RecordPayment(event, name, "paid"));
+    fixture.submit(order, CancelOrder::new);
     return order;
   }
 
   @Test
   void shouldReportARefundInProgressWhileTheProviderProcessesIt() throws InterruptedException {
     OrderName order = refundDue();
-    try (PaymentProcessor payments = new PaymentProcessor(house, settings, TimeSource.SYSTEM)) {
+    try (PaymentProcessor payments = new PaymentProcessor(fixture, settings, TimeSource.SYSTEM)) {
       assertUnderWay(payments, order);
       provider.answer(_ -> new Pending());
       assertUnderWay(payments, order);
@@ -50,7 +50,7 @@ class RefundTest {
       provider.answer(_ -> new Returned("paid", "back"));
       payments.refund(order);
 
-      assertThat(house.order(order).state()).isEqualTo(OrderState.REFUNDED);
+      assertThat(fixture.order(order).state()).isEqualTo(OrderState.REFUNDED);
     }
   }
 
@@ -58,38 +58,38 @@ class RefundTest {
   void shouldFindARefundWhoseResponseWasLost() throws InterruptedException {
     OrderName order = refundDue();
     provider.hasMade(new MadeRefund("back", 5000, MadeRefund.State.RETURNED));
-    try (PaymentProcessor payments = new PaymentProcessor(house, settings, TimeSource.SYSTEM)) {
+    try (PaymentProcessor payments = new PaymentProcessor(fixture, settings, TimeSource.SYSTEM)) {
       payments.reconcile(order);
     }
 
-    assertThat(house.order(order).state()).isEqualTo(OrderState.REFUNDED);
-    assertThat(house.order(order).refund()).isEqualTo("back");
+    assertThat(fixture.order(order).state()).isEqualTo(OrderState.REFUNDED);
+    assertThat(fixture.order(order).refund()).isEqualTo("back");
   }
 
   private static void assertUnderWay(PaymentProcessor payments, OrderName order) {
     assertThatExceptionOfType(ProblemException.class)
         .isThrownBy(() -> payments.refund(order))
-        .matches(refused -> refused.problem().code().equals("REFUND_UNDER_WAY"));
+        .matches(rejected -> rejected.problem().code().equals("REFUND_UNDER_WAY"));
   }
 
   @Test
   void shouldReturnTheDifferenceOfAChangedOrder() throws InterruptedException {
     TestProvider test = new TestProvider();
-    OrderName order = house.open(1);
+    OrderName order = fixture.open(1);
     try (PaymentProcessor payments =
         new PaymentProcessor(
-            house, PaymentSettings.with(new Providers(test, null)), TimeSource.SYSTEM)) {
+            fixture, PaymentSettings.with(new Providers(test, null)), TimeSource.SYSTEM)) {
       payments.pay(order, new Card(TestProvider.TestCard.SUCCEEDS.number())).join();
       for (int corrections = 0; corrections < 2; corrections++) {
         int before = corrections;
-        house.submit(
+        fixture.submit(
             order,
             (event, name) -> new CorrectOrder(event, name, before, List.of(), List.of(), 0, 1000));
         payments.refund(order);
       }
     }
 
-    OrderView after = house.order(order);
+    OrderView after = fixture.order(order);
     assertThat(after.refundDue()).isZero();
     assertThat(after.state()).isEqualTo(OrderState.CAPTURED);
     assertThat(after.refunds()).hasSize(2).allMatch(refund -> refund.amount() == 1000);
@@ -98,7 +98,7 @@ class RefundTest {
   @Test
   void shouldNotRepeatARefundThatThisNodeHasNotSeen() throws InterruptedException {
     OrderName order = refundDue();
-    PaymentOrderAccess.OrderContext before = house.find(order);
+    PaymentOrderAccess.OrderContext before = fixture.find(order);
     PaymentOrderAccess lagging =
         new PaymentOrderAccess() {
           @Override
@@ -108,21 +108,21 @@ class RefundTest {
 
           @Override
           public OrderContext findLatest(OrderName name) {
-            return house.findLatest(name);
+            return fixture.findLatest(name);
           }
 
           @Override
           public Outcome submit(OrderName name, Step step) {
-            return house.submit(name, step);
+            return fixture.submit(name, step);
           }
         };
-    house.submit(order, (event, name) -> new RecordRefund(event, name, "own-back"));
+    fixture.submit(order, (event, name) -> new RecordRefund(event, name, "own-back"));
 
     try (PaymentProcessor payments = new PaymentProcessor(lagging, settings, TimeSource.SYSTEM)) {
       payments.refund(order);
     }
 
     assertThat(provider.asked()).isEmpty();
-    assertThat(house.order(order).refund()).isEqualTo("own-back");
+    assertThat(fixture.order(order).refund()).isEqualTo("own-back");
   }
 }

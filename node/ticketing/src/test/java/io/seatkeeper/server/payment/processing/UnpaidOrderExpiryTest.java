@@ -21,23 +21,26 @@ import org.junit.jupiter.api.Test;
 class UnpaidOrderExpiryTest {
   private static final long HOUR = 3_600_000;
 
-  private final PaymentOrderFixture house = new PaymentOrderFixture();
+  private final PaymentOrderFixture fixture = new PaymentOrderFixture();
 
   @AutoClose
   private final UnpaidOrderExpiry expiry =
       new UnpaidOrderExpiry(
-          new ShardRouter(List.of(house.shard())), house, Duration.ofMillis(1), TimeSource.SYSTEM);
+          new ShardRouter(List.of(fixture.shard())),
+          fixture,
+          Duration.ofMillis(1),
+          TimeSource.SYSTEM);
 
   private OrderName awaited(long number, long millis) {
-    OrderName order = house.open(number);
-    long until = house.order(order).openedWallMillis() + millis;
+    OrderName order = fixture.open(number);
+    long until = fixture.order(order).openedWallMillis() + millis;
     String payment = OfflinePayment.dueBy(Way.TRANSFER, until, order.reference()).reference();
-    house.submit(order, (event, name) -> new ConfirmOrder(event, name, payment));
+    fixture.submit(order, (event, name) -> new ConfirmOrder(event, name, payment));
     return order;
   }
 
   private OrderState state(OrderName order) {
-    return house.order(order).state();
+    return fixture.order(order).state();
   }
 
   @Test
@@ -46,24 +49,24 @@ class UnpaidOrderExpiryTest {
     expiry.start(new Scheduler(TimeSource.SYSTEM));
     OrderName after = awaited(2, 2 * HOUR);
 
-    house.pass(HOUR);
+    fixture.pass(HOUR);
     Until.holds("the first has ended", () -> state(before) == OrderState.VOIDED);
     assertThat(state(after)).isEqualTo(OrderState.CONFIRMED);
 
-    house.pass(HOUR);
+    fixture.pass(HOUR);
     Until.holds("the second has ended", () -> state(after) == OrderState.VOIDED);
-    assertThat(house.booked()).isZero();
+    assertThat(fixture.booked()).isZero();
   }
 
   @Test
   void shouldKeepPaidOrders() {
     OrderName paid = awaited(1, HOUR);
     OrderName unpaid = awaited(2, HOUR);
-    String payment = house.order(paid).payment();
-    house.submit(paid, (event, name) -> new RecordPayment(event, name, payment));
+    String payment = fixture.order(paid).payment();
+    fixture.submit(paid, (event, name) -> new RecordPayment(event, name, payment));
     expiry.start(new Scheduler(TimeSource.SYSTEM));
 
-    house.pass(HOUR);
+    fixture.pass(HOUR);
     Until.holds("the other has ended", () -> state(unpaid) == OrderState.VOIDED);
 
     assertThat(state(paid)).isEqualTo(OrderState.CAPTURED);
@@ -75,7 +78,7 @@ class UnpaidOrderExpiryTest {
     OrderName order = awaited(1, HOUR);
     expiry.start(new Scheduler(TimeSource.SYSTEM));
 
-    Until.holds("the log is asked for the time", () -> house.ticks() > 3);
+    Until.holds("the log is asked for the time", () -> fixture.ticks() > 3);
 
     assertThat(state(order)).isEqualTo(OrderState.CONFIRMED);
   }
@@ -83,12 +86,13 @@ class UnpaidOrderExpiryTest {
   /** Shops name their own payments as they like. */
   @Test
   void shouldLeaveThePaymentsOfShopsAlone() {
-    OrderName own = house.open(1);
-    house.submit(own, (event, name) -> new ConfirmOrder(event, name, "transfer/1700000000/other"));
+    OrderName own = fixture.open(1);
+    fixture.submit(
+        own, (event, name) -> new ConfirmOrder(event, name, "transfer/1700000000/other"));
     OrderName order = awaited(2, HOUR);
     expiry.start(new Scheduler(TimeSource.SYSTEM));
 
-    house.pass(HOUR);
+    fixture.pass(HOUR);
     Until.holds("the time is over", () -> state(order) == OrderState.VOIDED);
 
     assertThat(state(own)).isEqualTo(OrderState.CONFIRMED);

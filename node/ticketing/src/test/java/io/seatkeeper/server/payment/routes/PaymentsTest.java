@@ -218,11 +218,11 @@ class PaymentsTest {
           "the payment is there",
           () -> busy.get("/metrics").body().contains("payments_under_way 1"));
 
-      Response refused = shop.pay(order, TestCard.SUCCEEDS);
+      Response rejected = shop.pay(order, TestCard.SUCCEEDS);
 
-      assertThat(refused.status()).isEqualTo(503);
-      assertThat(refused.code()).isEqualTo("OVERLOADED");
-      assertThat(refused.header("Retry-After")).isEqualTo("2");
+      assertThat(rejected.status()).isEqualTo(503);
+      assertThat(rejected.code()).isEqualTo("OVERLOADED");
+      assertThat(rejected.header("Retry-After")).isEqualTo("2");
       assertThat(shop.state(order)).isEqualTo("open");
       assertThat(first.join().status()).isEqualTo(202);
     }
@@ -254,9 +254,9 @@ class PaymentsTest {
     succeeded(shop.step(order, "payments", "{\"payment\":\"own-1\"}"));
     succeeded(shop.step(order, "cancellation", "{}"));
 
-    Response refused = shop.step(order, "refund", "{}");
+    Response rejected = shop.step(order, "refund", "{}");
 
-    assertThat(refused.code()).isEqualTo("PAYMENT_ELSEWHERE");
+    assertThat(rejected.code()).isEqualTo("PAYMENT_ELSEWHERE");
     assertThat(shop.state(order)).isEqualTo("refund-due");
   }
 
@@ -267,10 +267,10 @@ class PaymentsTest {
       TestShop shop = TestShop.open(live, "live");
       Opened order = shop.order("Stalls-A-1");
 
-      Response refused = shop.pay(order, TestCard.SUCCEEDS);
+      Response rejected = shop.pay(order, TestCard.SUCCEEDS);
 
-      assertThat(refused.status()).isEqualTo(409);
-      assertThat(refused.code()).isEqualTo("NO_PAYMENT_PROVIDER");
+      assertThat(rejected.status()).isEqualTo(409);
+      assertThat(rejected.code()).isEqualTo("NO_PAYMENT_PROVIDER");
       assertThat(shop.state(order)).isEqualTo("open");
     }
   }
@@ -295,9 +295,9 @@ class PaymentsTest {
               token,
               succeeded(live.post(shop.path("/orders"), "{\"holdToken\":\"" + token + "\"}")));
 
-      Response refused = shop.buyerStep(order, "payment");
+      Response rejected = shop.buyerStep(order, "payment");
 
-      assertThat(refused.code()).isEqualTo("TEST_MODE_ONLY");
+      assertThat(rejected.code()).isEqualTo("TEST_MODE_ONLY");
       assertThat(shop.state(order)).isEqualTo("open");
       assertThat(shop.step(order, "payment", "{}").json("state")).isEqualTo("confirmed");
     }
@@ -335,11 +335,11 @@ class PaymentsTest {
         """
             .formatted(token);
 
-    Response refused = server.post(shop.path("/bookings"), body, server.publicKey());
+    Response rejected = server.post(shop.path("/bookings"), body, server.publicKey());
     Response booked = server.post(shop.path("/bookings"), body);
 
-    assertThat(refused.status()).isEqualTo(403);
-    assertThat(refused.code()).isEqualTo("ORDER_NEEDED");
+    assertThat(rejected.status()).isEqualTo(403);
+    assertThat(rejected.code()).isEqualTo("ORDER_NEEDED");
     assertThat(booked.status()).isEqualTo(201);
   }
 
@@ -353,10 +353,10 @@ class PaymentsTest {
     Response booked =
         server.post(shop.path("/bookings"), body.formatted("Stalls-A-1"), server.publicKey());
     succeeded(server.put(shop.path("/prices"), TestShop.PRICES));
-    Response refused =
+    Response rejected =
         server.post(shop.path("/bookings"), body.formatted("Stalls-A-2"), server.publicKey());
 
     assertThat(booked.status()).isEqualTo(201);
-    assertThat(refused.code()).isEqualTo("ORDER_NEEDED");
+    assertThat(rejected.code()).isEqualTo("ORDER_NEEDED");
   }
 }

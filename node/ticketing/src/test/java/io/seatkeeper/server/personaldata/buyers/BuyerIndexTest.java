@@ -45,7 +45,7 @@ class BuyerIndexTest {
   @BeforeEach
   void start() {
     ServerConfig config = TestServer.config(directory);
-    server = TestServer.start(config.withNode(config.node().withForgetMillis(1000)));
+    server = TestServer.start(config.withNode(config.node().withErasureMillis(1000)));
   }
 
   private static PersonalDataChange store(int number, String name) {

@@ -62,9 +62,9 @@ class BackupDamageTest {
   /**
    * The result of a restore.
    *
-   * @param content a hash of each log's state and of each audit file; empty if it was refused
+   * @param content a hash of each log's state and of each audit file; empty if it was rejected
    * @param times the wall time of each restored log
-   * @param condition null if it was refused
+   * @param condition null if it was rejected
    */
   private record Restored(
       Map<String, Long> content, Map<String, Long> times, @Nullable BackupCondition condition) {
@@ -181,7 +181,7 @@ class BackupDamageTest {
   }
 
   @Test
-  void shouldRefuseABackupThatLacksThePersonalDataLog(@TempDir Path folder) throws Exception {
+  void shouldRejectABackupThatLacksThePersonalDataLog(@TempDir Path folder) throws Exception {
     DurableFiles.copyTree(SAMPLES.get(1).folder, folder);
     DurableFiles.deleteTree(
         Objects.requireNonNull(files(folder, ".*/people/state-.*").getFirst().getParent()));

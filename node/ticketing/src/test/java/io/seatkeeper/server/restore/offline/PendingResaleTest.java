@@ -116,7 +116,7 @@ class PendingResaleTest {
   }
 
   @Test
-  void shouldRefuseAReturnUntilTheOrdersLaterSaleIsDecided() throws Exception {
+  void shouldRejectAReturnUntilTheOrdersLaterSaleIsDecided() throws Exception {
     promoteWithSellerPending();
 
     assertThat(resale.offerReturn(seller).code()).isEqualTo("RESALE_NOT_OFFERED");
@@ -125,7 +125,7 @@ class PendingResaleTest {
   }
 
   @Test
-  void shouldRefuseAWithdrawalUntilTheOrdersLaterSaleIsDecided() throws Exception {
+  void shouldRejectAWithdrawalUntilTheOrdersLaterSaleIsDecided() throws Exception {
     succeeded(resale.offerReturn(seller));
     promoteWithSellerPending();
     String offer = resale.ticket(seller) + "/return?key=" + seller.key();
@@ -136,7 +136,7 @@ class PendingResaleTest {
   }
 
   @Test
-  void shouldRefuseATransferUntilTheOrdersLaterSaleIsDecided() throws Exception {
+  void shouldRejectATransferUntilTheOrdersLaterSaleIsDecided() throws Exception {
     succeeded(resale.transfer(seller, "friend@example.org"));
     Link invitation =
         resale.transferIn(scene.awaitMails("friend", 1).getFirst().text("text/plain"));

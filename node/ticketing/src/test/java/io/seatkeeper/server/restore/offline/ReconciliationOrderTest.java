@@ -106,7 +106,7 @@ class ReconciliationOrderTest {
                     .toList());
   }
 
-  /** Most steps do not fit the order that they pick, and are refused. */
+  /** Most steps do not fit the order that they pick, and are rejected. */
   private void play(int steps) {
     for (int step = 0; step < steps; step++) {
       if (orders.isEmpty() || random.nextInt(4) == 0) {

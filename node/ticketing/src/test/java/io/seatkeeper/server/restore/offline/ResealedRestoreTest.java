@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
@@ -30,7 +30,7 @@ class ResealedRestoreTest {
       String workspace = catalogue.read(ShardView::workspaces).getFirst().workspace();
       Bytes plain = Bytes.copyOf(CARDS.getBytes(UTF_8));
       catalogue
-          .submit(Request.unkeyed(new StorePaper(workspace, "connection/cards", 0, plain)))
+          .submit(Request.unkeyed(new StoreDocument(workspace, "connection/cards", 0, plain)))
           .join();
       fixture.markRestorePoint();
       Until.holds(

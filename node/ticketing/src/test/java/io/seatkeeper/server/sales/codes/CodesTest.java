@@ -82,7 +82,7 @@ class CodesTest {
     Response everybody = server.send("GET", shop.path("/prices"), null, null, Map.of());
     Response organiser = server.get(shop.path("/prices"));
     Response member = prices(shop, "club-26");
-    Response refused =
+    Response rejected =
         server.post(
             shop.path("/orders"),
             """
@@ -95,7 +95,7 @@ class CodesTest {
     assertThat(everybody.body()).doesNotContain("member", "4999").contains("\"takesCodes\":true");
     assertThat(organiser.body()).contains("\"name\":\"Members\",\"needsCode\":true");
     assertThat(member.body()).contains("\"opens\":[\"member\"]", "4999");
-    assertThat(refused.code()).isEqualTo("TICKET_TYPE_NEEDS_CODE");
+    assertThat(rejected.code()).isEqualTo("TICKET_TYPE_NEEDS_CODE");
     assertThat(ordered.number("total")).isEqualTo(4999 + 150 + 100);
     assertThat(ordered.json("code")).isEqualTo("Club 26");
   }
@@ -232,7 +232,7 @@ class CodesTest {
   }
 
   @Test
-  void shouldRefuseMoreTicketsThanACodeIsFor() {
+  void shouldRejectMoreTicketsThanACodeIsFor() {
     TestShop shop = shop("two");
     succeeded(put(shop, "/codes/PAIR", "{\"percent\":10,\"mostTickets\":2}"));
     String token = shop.holdToken("Stalls-A-1", "Stalls-A-2", "Stalls-A-3");
@@ -308,10 +308,10 @@ class CodesTest {
   void shouldRejectInvalidCodes(String terms, String code, String pointer) {
     TestShop shop = shop("senseless-" + Integer.toUnsignedString(terms.hashCode()));
 
-    Response refused = put(shop, "/codes/SENSE", terms);
+    Response rejected = put(shop, "/codes/SENSE", terms);
 
-    assertThat(refused.code()).isEqualTo(code);
-    assertThat(refused.json("pointer")).isEqualTo(pointer);
+    assertThat(rejected.code()).isEqualTo(code);
+    assertThat(rejected.json("pointer")).isEqualTo(pointer);
     assertThat(server.get(shop.path("/codes")).list("items")).isEmpty();
   }
 

@@ -91,13 +91,13 @@ class PricesTest {
   }
 
   @Test
-  void shouldRefusePricesThatFitNoTicket() {
+  void shouldRejectPricesThatFitNoTicket() {
     server.createEvent("unfit");
 
-    Response refused = put("unfit", prices("EUR", "child", 1));
+    Response rejected = put("unfit", prices("EUR", "child", 1));
 
-    assertThat(refused.status()).isEqualTo(400);
-    assertThat(refused.code()).isEqualTo("PRICES_NOT_POSSIBLE");
+    assertThat(rejected.status()).isEqualTo(400);
+    assertThat(rejected.code()).isEqualTo("PRICES_NOT_POSSIBLE");
   }
 
   @Test
@@ -105,10 +105,10 @@ class PricesTest {
     server.createEvent("mine");
     String body = prices("EUR", "adult", 1);
 
-    Response refused =
+    Response rejected =
         server.send("PUT", "/v1/events/mine/prices", server.publicKey(), body, Map.of());
 
-    assertThat(refused.code()).isEqualTo("SECRET_KEY_NEEDED");
+    assertThat(rejected.code()).isEqualTo("SECRET_KEY_NEEDED");
   }
 
   private static Response put(String event, String body) {

@@ -184,11 +184,11 @@ class SaleScheduleTest {
             + "\"from\":\"2026-12-01T10:00:00Z\",\"until\":\"2026-12-02T10:00:00Z\"}]}"
       })
   void shouldReportAnInvalidSchedule(String body) {
-    Response refused = schedule("house-is-there", body);
+    Response rejected = schedule("house-is-there", body);
 
-    assertThat(refused.status()).isEqualTo(400);
-    assertThat(refused.code()).isEqualTo("VALUE_INVALID");
-    assertThat((String) refused.json("pointer")).isNotEmpty();
+    assertThat(rejected.status()).isEqualTo(400);
+    assertThat(rejected.code()).isEqualTo("VALUE_INVALID");
+    assertThat((String) rejected.json("pointer")).isNotEmpty();
   }
 
   @Test

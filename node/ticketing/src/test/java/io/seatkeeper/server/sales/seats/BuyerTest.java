@@ -122,15 +122,15 @@ class BuyerTest {
   void shouldRequireNoCodeFromTheOrganiser() {
     server.createEvent("organised");
 
-    Response refused =
+    Response rejected =
         hold(
             "organised",
             server.token(),
             "\"objects\":[\"Stalls-A-1\"],\"presaleCode\":\"SESAME\"",
             server.secretKey());
 
-    assertThat(refused.code()).isEqualTo("VALUE_INVALID");
-    assertThat(refused.json("pointer")).isEqualTo("/presaleCode");
+    assertThat(rejected.code()).isEqualTo("VALUE_INVALID");
+    assertThat(rejected.json("pointer")).isEqualTo("/presaleCode");
   }
 
   @Test

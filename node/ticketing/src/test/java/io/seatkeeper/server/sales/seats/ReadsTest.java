@@ -174,7 +174,7 @@ class ReadsTest {
   }
 
   @Test
-  void shouldRefuseCausalTokensOfOtherHistories() {
+  void shouldRejectCausalTokensOfOtherHistories() {
     String own = booked.header("Seatkeeper-Token");
     String other = "1" + own.substring(own.indexOf('.'));
 

@@ -36,25 +36,25 @@ class RetryTest {
   }
 
   @Test
-  void shouldRefuseAnotherBodyUnderTheSameKey() {
+  void shouldRejectAnotherBodyUnderTheSameKey() {
     server.createEvent("other");
     book("other", server.secretKey(), "other-1", "{\"objects\":[\"Stalls-A-1\"]}");
 
-    Response refused =
+    Response rejected =
         book("other", server.secretKey(), "other-1", "{\"objects\":[\"Stalls-A-2\"]}");
 
-    assertThat(refused.status()).isEqualTo(409);
-    assertThat(refused.code()).isEqualTo("REQUEST_KEY_REUSED");
+    assertThat(rejected.status()).isEqualTo(409);
+    assertThat(rejected.code()).isEqualTo("REQUEST_KEY_REUSED");
     assertThat(server.get("/v1/events/other/objects/Stalls-A-2").json())
         .containsEntry("status", "free");
   }
 
   @Test
-  void shouldRefuseAnotherRequestUnderTheSameKey() {
+  void shouldRejectAnotherRequestUnderTheSameKey() {
     server.createEvent("path");
     book("path", server.secretKey(), "path-1", "{\"objects\":[\"Stalls-A-1\"]}");
 
-    Response refused =
+    Response rejected =
         server.send(
             "POST",
             "/v1/events/path/releases",
@@ -62,7 +62,7 @@ class RetryTest {
             "{\"objects\":[\"Stalls-A-1\"]}",
             key("path-1"));
 
-    assertThat(refused.code()).isEqualTo("REQUEST_KEY_REUSED");
+    assertThat(rejected.code()).isEqualTo("REQUEST_KEY_REUSED");
   }
 
   @Test
@@ -87,9 +87,9 @@ class RetryTest {
     String body = "{\"objects\":[\"Stalls-A-1\"]}";
     book("week.monday", server.secretKey(), "weekly", body);
 
-    Response refused = book("week.tuesday", server.secretKey(), "weekly", body);
+    Response rejected = book("week.tuesday", server.secretKey(), "weekly", body);
 
-    assertThat(refused.code()).isEqualTo("REQUEST_KEY_REUSED");
+    assertThat(rejected.code()).isEqualTo("REQUEST_KEY_REUSED");
   }
 
   @Test
@@ -111,11 +111,11 @@ class RetryTest {
     String body = "{\"order\":\"late\",\"objects\":[\"Stalls-A-1\"]}";
     server.post("/v1/events/anew/bookings", "{\"order\":\"early\",\"objects\":[\"Stalls-A-1\"]}");
 
-    Response refused = book("anew", server.secretKey(), "anew-1", body);
+    Response rejected = book("anew", server.secretKey(), "anew-1", body);
     server.post("/v1/events/anew/releases", "{\"objects\":[\"Stalls-A-1\"]}");
     Response taken = book("anew", server.secretKey(), "anew-1", body);
 
-    assertThat(refused.code()).isEqualTo("OBJECT_NOT_FREE");
+    assertThat(rejected.code()).isEqualTo("OBJECT_NOT_FREE");
     assertThat(taken.status()).isEqualTo(201);
   }
 

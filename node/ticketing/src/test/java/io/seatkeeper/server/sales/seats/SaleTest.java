@@ -32,12 +32,12 @@ class SaleTest {
   void shouldReportWhereAChartIsFaulty() {
     String twins = TestVenue.DRAWING.replace("\"label\":\"A\"", "\"label\":\"B\"");
 
-    Response refused = server.post("/v1/charts/twins", twins);
+    Response rejected = server.post("/v1/charts/twins", twins);
 
-    assertThat(refused.status()).isEqualTo(422);
-    assertThat(refused.code()).isEqualTo("CHART_FAULTY");
-    assertThat(refused.list("faults")).isNotEmpty();
-    assertThat(refused.body()).contains("\"place\":").contains("\"message\":");
+    assertThat(rejected.status()).isEqualTo(422);
+    assertThat(rejected.code()).isEqualTo("CHART_FAULTY");
+    assertThat(rejected.list("faults")).isNotEmpty();
+    assertThat(rejected.body()).contains("\"place\":").contains("\"message\":");
     assertThat(server.get("/v1/charts/twins").code()).isEqualTo("CHART_UNKNOWN");
   }
 

@@ -153,8 +153,8 @@ class TypedRequestsTest {
     String reference = (String) order(held, "show", null).json("order");
     String typed = reference.replace('-', '\u2013').toLowerCase(Locale.ROOT);
 
-    assertThat(trail(reference)).isNotEmpty().isEqualTo(trail(typed));
-    assertThat(trail(reference.replace("-", ""))).isEqualTo(trail(reference));
+    assertThat(auditLog(reference)).isNotEmpty().isEqualTo(auditLog(typed));
+    assertThat(auditLog(reference.replace("-", ""))).isEqualTo(auditLog(reference));
   }
 
   @Test
@@ -162,10 +162,10 @@ class TypedRequestsTest {
     server.post(
         "/v1/events/show/bookings", "{\"order\":\"web00042\",\"objects\":[\"Stalls-B-1\"]}");
 
-    assertThat(trail("web00042")).hasSize(1);
+    assertThat(auditLog("web00042")).hasSize(1);
   }
 
-  private static List<Object> trail(String order) {
+  private static List<Object> auditLog(String order) {
     return server.get("/v1/events/show/audit?order=" + encoded(order)).list("items");
   }
 

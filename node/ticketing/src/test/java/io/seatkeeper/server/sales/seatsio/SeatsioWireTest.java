@@ -99,9 +99,9 @@ class SeatsioWireTest {
 
   @Test
   void shouldRejectAPublicKey() {
-    Response refused = ask("POST", BOOK, THREE, "Authorization", basic(server.publicKey()));
+    Response rejected = ask("POST", BOOK, THREE, "Authorization", basic(server.publicKey()));
 
-    assertThat(refused.status()).isEqualTo(403);
+    assertThat(rejected.status()).isEqualTo(403);
     assertThat(booked()).isZero();
   }
 
@@ -110,10 +110,10 @@ class SeatsioWireTest {
     TestShop show = TestShop.open(server, "shop");
     show.order("Stalls-B-1");
 
-    Response refused =
+    Response rejected =
         ask("POST", "/events/shop/actions/release", "{\"objects\":[\"Stalls-B-1\"]}");
 
-    assertThat(refused.status()).isEqualTo(400);
+    assertThat(rejected.status()).isEqualTo(400);
     assertThat(show.status("Stalls-B-1")).isEqualTo("held");
   }
 
@@ -134,11 +134,11 @@ class SeatsioWireTest {
         "{\"status\":\"booked\",\"bestAvailable\":{\"number\":0}}"
       })
   void shouldRejectAnInvalidBodyInTheSeatsioErrorFormat(String body) {
-    Response refused = ask("POST", BOOK, body);
+    Response rejected = ask("POST", BOOK, body);
 
-    assertThat(refused.status()).as(refused.body()).isEqualTo(400);
-    assertThat(refused.json()).containsKeys("messages", "requestId");
-    assertThat(refused.list("errors")).hasSize(1);
+    assertThat(rejected.status()).as(rejected.body()).isEqualTo(400);
+    assertThat(rejected.json()).containsKeys("messages", "requestId");
+    assertThat(rejected.list("errors")).hasSize(1);
     assertThat(booked()).isZero();
   }
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  */
 class LineEveningTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @Started("startAdjustable")
   private static TestServer server;
@@ -184,7 +184,7 @@ class LineEveningTest {
       line.await("state", "open");
       Kept kept = line.join();
       line.turn("on-sale");
-      Until.holds("the beacon is asked again", PATIENCE, () -> beacon.asked() > 1);
+      Until.holds("the beacon is asked again", TIMEOUT, () -> beacon.asked() > 1);
       assertThat(line.tryEntry(kept).code()).isEqualTo("NOT_YOUR_TURN");
 
       succeeded(line.put("/waiting-room", "{'on':true,'puzzleBits':0,'drawBeforeMillis':100}"));
@@ -199,9 +199,9 @@ class LineEveningTest {
   void shouldRejectABeaconWithAnInvalidKey() {
     TestLine line = TestLine.draft(server, "keyless", "");
 
-    Response refused =
+    Response rejected =
         line.put("/waiting-room", "{'on':true,'beacon':{'publicKey':'" + "ab".repeat(96) + "'}}");
 
-    assertThat(refused.json("pointer")).isEqualTo("/beacon/publicKey");
+    assertThat(rejected.json("pointer")).isEqualTo("/beacon/publicKey");
   }
 }

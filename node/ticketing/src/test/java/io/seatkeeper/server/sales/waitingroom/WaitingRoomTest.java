@@ -77,7 +77,7 @@ class WaitingRoomTest {
         Map.of("Idempotency-Key", "hold-" + PEOPLE.incrementAndGet()));
   }
 
-  /** The first answer that is no refusal. */
+  /** The first answer that is no rejection. */
   private static Response once(Supplier<Response> asked) {
     List<Response> answers = new ArrayList<>();
     server.advanceUntil(

@@ -244,13 +244,13 @@ class ReadModelTest {
     succeeded(server.put(shop.path("/show"), "{\"listed\":true,\"subtitle\":\"Tonight\"}"));
     Opened order = sell(shop, "Stalls-A-1", "ada");
 
-    Response refused = server.get("/v1/orders");
+    Response rejected = server.get("/v1/orders");
     String page = server.send("GET", "/", null, null, Map.of()).body();
     Files.delete(server.readModel());
     server.advance(Duration.ofSeconds(31));
 
-    assertThat(refused.status()).isEqualTo(503);
-    assertThat(refused.body()).contains("search index");
+    assertThat(rejected.status()).isEqualTo(503);
+    assertThat(rejected.body()).contains("search index");
     assertThat(page).contains("Tonight");
     assertThat(Pages.values(server, "/v1/orders?limit=5", "order")).containsExactly(order.order());
   }

@@ -38,15 +38,15 @@ class DoorNamesTest {
             shop.path("/show"), "{\"startsAt\":\"" + server.time().instant().plus(from) + "\"}"));
   }
 
-  private static String pass(String event) {
+  private static String scannerCode(String event) {
     String until = server.time().instant().plus(Duration.ofDays(20)).toString();
     String body =
         "{\"events\":[\"%s\"],\"entrance\":\"North\",\"until\":\"%s\"}".formatted(event, until);
     return (String) succeeded(server.post("/v1/door-passes", body)).json("pass");
   }
 
-  private static Response places(String pass, String event) {
-    String body = "{\"pass\":\"%s\",\"event\":\"%s\"}".formatted(pass, event);
+  private static Response places(String scannerCode, String event) {
+    String body = "{\"pass\":\"%s\",\"event\":\"%s\"}".formatted(scannerCode, event);
     return succeeded(server.send("POST", "/v1/door/places", null, body, Map.of()));
   }
 
@@ -62,7 +62,7 @@ class DoorNamesTest {
   void shouldNameTheBuyersOfTheNight() {
     show("tonight", SOON, "Jürg Müller");
 
-    Response places = places(pass("tonight"), "tonight");
+    Response places = places(scannerCode("tonight"), "tonight");
 
     assertThat(names(places)).containsExactly("Jürg Müller", "Jürg Müller");
     assertThat(Instant.parse(String.valueOf(places.json("namesUntil"))))
@@ -73,7 +73,7 @@ class DoorNamesTest {
   void shouldNameNobodyWhileTheShowIsFar() {
     show("next-week", Duration.ofDays(7), "Ada");
 
-    Response places = places(pass("next-week"), "next-week");
+    Response places = places(scannerCode("next-week"), "next-week");
 
     assertThat(places.number("people")).isEqualTo(2);
     assertThat(names(places)).isEmpty();
@@ -83,24 +83,24 @@ class DoorNamesTest {
   @Test
   void shouldNameNobodyAfterTheNight() {
     TestShop shop = show("over", SOON, "Ada");
-    String pass = pass("over");
-    assertThat(names(places(pass, "over"))).isNotEmpty();
+    String scannerCode = scannerCode("over");
+    assertThat(names(places(scannerCode, "over"))).isNotEmpty();
 
     begin(shop, Duration.ofHours(-11));
 
     server.advance(Duration.ofSeconds(2));
-    Until.holds("the names are gone", () -> names(places(pass, "over")).isEmpty());
+    Until.holds("the names are gone", () -> names(places(scannerCode, "over")).isEmpty());
   }
 
   @Test
   void shouldRemoveTheNameOfAnErasedBuyer() {
     show("forgotten", SOON, "Ada");
-    String pass = pass("forgotten");
-    assertThat(names(places(pass, "forgotten"))).isNotEmpty();
+    String scannerCode = scannerCode("forgotten");
+    assertThat(names(places(scannerCode, "forgotten"))).isNotEmpty();
 
     succeeded(server.post("/v1/people/removal", "{\"mail\":\"forgotten@example.org\"}"));
 
     server.advance(Duration.ofSeconds(2));
-    Until.holds("the name is gone", () -> names(places(pass, "forgotten")).isEmpty());
+    Until.holds("the name is gone", () -> names(places(scannerCode, "forgotten")).isEmpty());
   }
 }

@@ -28,25 +28,26 @@ class DoorTest {
   @Started("startAdjustable")
   private static TestServer server;
 
-  private static String pass(String event, String entrance) {
+  private static String scannerCode(String event, String entrance) {
     String body = "{\"events\":[\"%s\"],\"entrance\":\"%s\"}".formatted(event, entrance);
     return (String) succeeded(server.post("/v1/door-passes", body)).json("pass");
   }
 
-  private static Response ask(String path, String pass, String more) {
-    String body = "{\"pass\":\"" + pass + "\"" + more + "}";
+  private static Response ask(String path, String scannerCode, String more) {
+    String body = "{\"pass\":\"" + scannerCode + "\"" + more + "}";
     return server.send("POST", "/v1/door" + path, null, body, Map.of());
   }
 
-  private static Response places(String pass, String event) {
-    return succeeded(ask("/places", pass, ",\"event\":\"" + event + "\""));
+  private static Response places(String scannerCode, String event) {
+    return succeeded(ask("/places", scannerCode, ",\"event\":\"" + event + "\""));
   }
 
-  private static Response scans(String pass, String event, String phone, int from, Scan... scans) {
+  private static Response scans(
+      String scannerCode, String event, String phone, int from, Scan... scans) {
     List<String> texts = Stream.of(scans).map(scan -> '"' + scan.toBase64() + '"').toList();
     return ask(
         "/scans",
-        pass,
+        scannerCode,
         ",\"event\":\"%s\",\"phone\":\"%s\",\"from\":%d,\"scans\":[%s],\"heard\":[]"
             .formatted(event, phone, from, String.join(",", texts)));
   }
@@ -74,7 +75,7 @@ class DoorTest {
         shop.path("/bookings"),
         "{\"order\":\"own-1\",\"objects\":[\"Stalls-B-3\",{\"label\":\"Floor\",\"quantity\":3}]}");
 
-    Response places = places(pass("listed", "North"), "listed");
+    Response places = places(scannerCode("listed", "North"), "listed");
 
     long own = TicketCode.orderNumber("own-1");
     long order = TicketCode.orderNumber(paid.order());
@@ -94,14 +95,14 @@ class DoorTest {
                     server.post(
                         "/v1/door-passes", "{\"events\":[\"other\",\"lost\"],\"entrance\":\"N\"}"))
                 .json("pass");
-    String other = pass("other", "North");
+    String other = scannerCode("other", "North");
 
     Response ended = server.delete("/v1/events/lost/door-passes");
 
     assertThat(ended.status()).isEqualTo(204);
     assertThat(ask("", both, "").code()).isEqualTo("DOOR_PASS_OVER");
     assertThat(ask("", other, "").status()).isEqualTo(200);
-    assertThat(ask("", pass("lost", "North"), "").status()).isEqualTo(200);
+    assertThat(ask("", scannerCode("lost", "North"), "").status()).isEqualTo(200);
   }
 
   @Test
@@ -115,7 +116,7 @@ class DoorTest {
     String made =
         (String)
             succeeded(server.send("POST", "/v1/door-passes", key, wish, Map.of())).json("pass");
-    String kept = pass("guarded", "North");
+    String kept = scannerCode("guarded", "North");
     assertThat(ask("", made, "").status()).isEqualTo(200);
 
     server.delete("/v1/keys/tonight");
@@ -128,19 +129,20 @@ class DoorTest {
   void shouldSendOnlyChanges() {
     TestShop shop = TestShop.open(server, "changing");
     Opened order = shop.buy("Stalls-A-1");
-    String pass = pass("changing", "North");
+    String scannerCode = scannerCode("changing", "North");
     List<String> versions =
-        places(pass, "changing").list("parts").stream()
+        places(scannerCode, "changing").list("parts").stream()
             .map(part -> '"' + (String) ((Map<?, ?>) part).get("version") + '"')
             .toList();
     String known = ",\"event\":\"changing\",\"chartVersion\":1,\"versions\":" + versions;
 
-    Response same = succeeded(ask("/places", pass, known));
+    Response same = succeeded(ask("/places", scannerCode, known));
     succeeded(server.post(shop.path("/orders/" + order.order() + "/cancellation"), "{}"));
     server.advance(Duration.ofSeconds(2));
     Until.holds(
-        "the list is read again", () -> !ask("/places", pass, known).list("parts").isEmpty());
-    Response changed = ask("/places", pass, known);
+        "the list is read again",
+        () -> !ask("/places", scannerCode, known).list("parts").isEmpty());
+    Response changed = ask("/places", scannerCode, known);
 
     assertThat(same.list("parts")).isEmpty();
     assertThat(same.json()).doesNotContainKey("house");
@@ -151,8 +153,8 @@ class DoorTest {
   @Test
   void shouldKeepEachScanOnce() {
     server.createEvent("scanned");
-    String north = pass("scanned", "North");
-    String south = pass("scanned", "South");
+    String north = scannerCode("scanned", "North");
+    String south = scannerCode("scanned", "South");
 
     Response first = scans(north, "scanned", PHONE, 0, scan(1, 100), scan(2, 101));
     Response again = scans(north, "scanned", PHONE, 0, scan(1, 100), scan(2, 101), scan(3, 102));
@@ -184,7 +186,7 @@ class DoorTest {
   @Test
   void shouldPurgeTheScansOfADeletedEvent() {
     server.createEvent("passing");
-    succeeded(scans(pass("passing", "North"), "passing", PHONE, 0, scan(1, 100)));
+    succeeded(scans(scannerCode("passing", "North"), "passing", PHONE, 0, scan(1, 100)));
 
     succeeded(server.delete("/v1/events/passing"));
     server.createEvent("passing");
@@ -199,12 +201,13 @@ class DoorTest {
   void shouldLimitAScannerCodeToItsOwnEventsCheckIn() {
     server.createEvent("mine");
     server.createEvent("theirs");
-    String pass = pass("mine", "North");
+    String scannerCode = scannerCode("mine", "North");
 
-    assertThat(ask("/places", pass, ",\"event\":\"theirs\"").code()).isEqualTo("EVENT_UNKNOWN");
-    assertThat(scans(pass, "theirs", PHONE, 0).code()).isEqualTo("EVENT_UNKNOWN");
-    assertThat(ask("", pass + "A", "").code()).isEqualTo("DOOR_PASS_INVALID");
-    assertThat(server.send("GET", "/v1/events/mine/door", pass, null, Map.of()).status())
+    assertThat(ask("/places", scannerCode, ",\"event\":\"theirs\"").code())
+        .isEqualTo("EVENT_UNKNOWN");
+    assertThat(scans(scannerCode, "theirs", PHONE, 0).code()).isEqualTo("EVENT_UNKNOWN");
+    assertThat(ask("", scannerCode + "A", "").code()).isEqualTo("DOOR_PASS_INVALID");
+    assertThat(server.send("GET", "/v1/events/mine/door", scannerCode, null, Map.of()).status())
         .isEqualTo(401);
   }
 

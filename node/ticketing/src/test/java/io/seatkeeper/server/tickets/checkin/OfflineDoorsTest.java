@@ -29,8 +29,8 @@ class OfflineDoorsTest {
       List<OfflinePhone> phones = new ArrayList<>();
       for (int door = 0; door < DOORS; door++) {
         String body = "{\"events\":[\"show\"],\"entrance\":\"Door " + door + "\"}";
-        String pass = (String) succeeded(server.post("/v1/door-passes", body)).json("pass");
-        OfflinePhone phone = new OfflinePhone(server.port(), pass, "show", door + 1);
+        String scannerCode = (String) succeeded(server.post("/v1/door-passes", body)).json("pass");
+        OfflinePhone phone = new OfflinePhone(server.port(), scannerCode, "show", door + 1);
         int first = SCANS * door / DOORS;
         phone.scan(first, SCANS * (door + 1) / DOORS - first);
         phones.add(phone);
@@ -48,8 +48,8 @@ class OfflineDoorsTest {
         }
       }
       assertThat(server.get("/v1/events/show/door").number("inside")).isEqualTo(SCANS);
-      List<StoredDocument> papers = server.shard().read(view -> view.documents("main", "scan/"));
-      assertThat(papers.stream().mapToLong(paper -> paper.bytes().length()).sum())
+      List<StoredDocument> documents = server.shard().read(view -> view.documents("main", "scan/"));
+      assertThat(documents.stream().mapToLong(document -> document.bytes().length()).sum())
           .as("bytes that each snapshot has of them")
           .isLessThan(16L * SCANS);
     }

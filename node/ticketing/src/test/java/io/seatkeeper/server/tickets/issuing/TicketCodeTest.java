@@ -44,7 +44,7 @@ class TicketCodeTest {
   }
 
   @Test
-  void shouldRefuseACodeWithAnyDigitChanged() {
+  void shouldRejectACodeWithAnyDigitChanged() {
     String digits = CODE.signed(KEY);
 
     assertThat(IntStream.range(0, digits.length()))
@@ -57,7 +57,7 @@ class TicketCodeTest {
   }
 
   @Test
-  void shouldRefuseCodesOfAnotherWorkspace() {
+  void shouldRejectCodesOfAnotherWorkspace() {
     String digits = CODE.signed(key("another secret"));
 
     assertThat(TicketCode.isCode(digits)).isTrue();
@@ -88,7 +88,7 @@ class TicketCodeTest {
   }
 
   @Test
-  void shouldRefuseValuesThatDoNotFit() {
+  void shouldRejectValuesThatDoNotFit() {
     assertThatThrownBy(() -> new TicketCode(0, 1 << 24, 0, 0, 0, 0))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new TicketCode(0, -1, 0, 0, 0, 0))

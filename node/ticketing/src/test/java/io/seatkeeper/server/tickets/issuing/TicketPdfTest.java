@@ -159,11 +159,11 @@ class TicketPdfTest {
     logo.setRGB(0, 0, 40, 20, red, 0, 40);
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     ImageIO.write(logo, format, file);
-    Letterhead house =
+    Letterhead letterhead =
         new Letterhead("Theatre", "red." + format, Bytes.copyOf(file.toByteArray()), "");
 
     for (int document = 0; document < 2; document++) {
-      assertThat(printFour(house).pages())
+      assertThat(printFour(letterhead).pages())
           .hasSize(2)
           .extracting(sheet -> new Color(sheet.getRGB(70, 46)))
           .allMatch(pixel -> pixel.getRed() > 200 && pixel.getGreen() < 50);
@@ -172,20 +172,20 @@ class TicketPdfTest {
 
   @Test
   void shouldPrintWithoutALogoThatIsBroken() throws IOException {
-    Letterhead house =
+    Letterhead letterhead =
         new Letterhead("Playhouse", "broken.png", Bytes.copyOf(new byte[] {1, 2, 3}), "");
 
-    ParsedPdf pdf = printFour(house);
+    ParsedPdf pdf = printFour(letterhead);
 
     assertThat(pdf.text()).contains("Playhouse");
     assertThat(pdf.codes()).hasSize(4);
   }
 
-  private static ParsedPdf printFour(Letterhead house) throws IOException {
+  private static ParsedPdf printFour(Letterhead letterhead) throws IOException {
     List<Ticket> tickets =
         IntStream.range(0, 4).mapToObj(object -> ticket(object, "Hamlet", "", "C", "1")).toList();
     return ParsedPdf.of(
-        new TicketPdf(new TicketTexts(new PageTexts(), "en"), house, _ -> Optional.empty())
+        new TicketPdf(new TicketTexts(new PageTexts(), "en"), letterhead, _ -> Optional.empty())
             .print(tickets, ""));
   }
 

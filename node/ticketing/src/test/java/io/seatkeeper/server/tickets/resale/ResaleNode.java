@@ -3,7 +3,7 @@ package io.seatkeeper.server.tickets.resale;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestResale;
@@ -141,7 +141,7 @@ public record ResaleNode(TestServer server, TestMailServer post) implements Auto
         .shard()
         .submit(
             Request.unkeyed(
-                new StorePaper(
+                new StoreDocument(
                     workspace,
                     "dispute/dp_" + event,
                     0,

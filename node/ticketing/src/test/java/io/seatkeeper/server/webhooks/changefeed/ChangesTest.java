@@ -268,7 +268,7 @@ class ChangesTest {
   }
 
   @Test
-  void shouldRefuseACursorOfAnotherHistory() {
+  void shouldRejectACursorOfAnotherHistory() {
     assertThat(server.get("/v1/changes?after=abc.1.1.1").code()).isEqualTo("CURSOR_FOREIGN");
     assertThat(server.get("/v1/changes?after=17").code()).isEqualTo("QUERY_INVALID");
     assertThat(server.get("/v1/changes?types=orders").body()).contains("order.paid");

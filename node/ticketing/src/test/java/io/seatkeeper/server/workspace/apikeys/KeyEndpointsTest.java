@@ -88,7 +88,7 @@ class KeyEndpointsTest {
   }
 
   @Test
-  void shouldRefuseARevokedKey() {
+  void shouldRejectARevokedKey() {
     String leaked = add("leaked");
     assertThat(report(leaked).status()).isEqualTo(200);
 
@@ -158,10 +158,10 @@ class KeyEndpointsTest {
 
   @Test
   void shouldRejectAnUnknownKindOfKey() {
-    Response refused = server.post(KEYS, "{\"name\":\"odd\",\"kind\":\"both\"}");
+    Response rejected = server.post(KEYS, "{\"name\":\"odd\",\"kind\":\"both\"}");
 
-    assertThat(refused.code()).isEqualTo("VALUE_INVALID");
-    assertThat(refused.json("pointer")).isEqualTo("/kind");
+    assertThat(rejected.code()).isEqualTo("VALUE_INVALID");
+    assertThat(rejected.json("pointer")).isEqualTo("/kind");
   }
 
   @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Secret keys that are for something, and refused elsewhere. */
+/** Secret keys that are for something, and rejected elsewhere. */
 class KeyRolesTest {
   private static final String PRICES =
       "{\"currency\":\"\",\"feePerTicket\":0,\"feePerOrder\":0,"

@@ -77,9 +77,9 @@ class SessionEndpointsTest {
     return "http://localhost:" + server.port();
   }
 
-  private static void assertRefused(Response refused, ProblemCode code) {
-    assertThat(refused.code()).as(refused.body()).isEqualTo(code.name());
-    assertThat(refused.status()).isEqualTo(code.status());
+  private static void assertRejected(Response rejected, ProblemCode code) {
+    assertThat(rejected.code()).as(rejected.body()).isEqualTo(code.name());
+    assertThat(rejected.status()).isEqualTo(code.status());
   }
 
   @Test
@@ -123,32 +123,32 @@ class SessionEndpointsTest {
         .containsEntry("workspace", "main")
         .containsEntry("csrf", browser.csrf);
     assertThat(server.get(SESSION).json()).containsEntry("csrf", "");
-    assertRefused(server.send("GET", SESSION, null, null, Map.of()), ProblemCode.KEY_MISSING);
+    assertRejected(server.send("GET", SESSION, null, null, Map.of()), ProblemCode.KEY_MISSING);
   }
 
   @Test
-  void shouldRefuseAChangeWithoutItsToken() {
+  void shouldRejectAChangeWithoutItsToken() {
     Browser browser = Browser.loggedInAt(server);
     Browser another = Browser.loggedInAt(server);
 
-    assertRefused(browser.book(), ProblemCode.CSRF_TOKEN_WRONG);
-    assertRefused(browser.book("Seatkeeper-Csrf", "ä"), ProblemCode.CSRF_TOKEN_WRONG);
-    assertRefused(browser.book("Seatkeeper-Csrf", another.csrf), ProblemCode.CSRF_TOKEN_WRONG);
-    assertRefused(
+    assertRejected(browser.book(), ProblemCode.CSRF_TOKEN_WRONG);
+    assertRejected(browser.book("Seatkeeper-Csrf", "ä"), ProblemCode.CSRF_TOKEN_WRONG);
+    assertRejected(browser.book("Seatkeeper-Csrf", another.csrf), ProblemCode.CSRF_TOKEN_WRONG);
+    assertRejected(
         server.send("DELETE", SESSION, null, null, browser.headers()),
         ProblemCode.CSRF_TOKEN_WRONG);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"https://evil.example", "null", "http://localhost:1", "localhost"})
-  void shouldRefuseAnotherOriginsPage(String origin) {
+  void shouldRejectAnotherOriginsPage(String origin) {
     Browser browser = Browser.loggedInAt(server);
 
-    assertRefused(
+    assertRejected(
         browser.book("Seatkeeper-Csrf", browser.csrf, "Origin", origin),
         ProblemCode.ORIGIN_FOREIGN);
-    assertRefused(browser.read(REPORT, "Origin", origin), ProblemCode.ORIGIN_FOREIGN);
-    assertRefused(
+    assertRejected(browser.read(REPORT, "Origin", origin), ProblemCode.ORIGIN_FOREIGN);
+    assertRejected(
         logIn(server, server.secretKey(), Map.of("Origin", origin)), ProblemCode.ORIGIN_FOREIGN);
   }
 
@@ -157,10 +157,10 @@ class SessionEndpointsTest {
   void shouldRejectARequestThatTheBrowserMarksAsCrossSite(String site) {
     Browser browser = Browser.loggedInAt(server);
 
-    assertRefused(
+    assertRejected(
         browser.book("Seatkeeper-Csrf", browser.csrf, "Sec-Fetch-Site", site),
         ProblemCode.ORIGIN_FOREIGN);
-    assertRefused(browser.read(REPORT, "Sec-Fetch-Site", site), ProblemCode.ORIGIN_FOREIGN);
+    assertRejected(browser.read(REPORT, "Sec-Fetch-Site", site), ProblemCode.ORIGIN_FOREIGN);
   }
 
   @Test
@@ -178,7 +178,7 @@ class SessionEndpointsTest {
   void shouldRejectAnInvalidSession() {
     Map<String, String> forged = Map.of("Cookie", "seatkeeper-session=" + "A".repeat(119));
 
-    assertRefused(server.send("GET", REPORT, null, null, forged), ProblemCode.SESSION_UNKNOWN);
+    assertRejected(server.send("GET", REPORT, null, null, forged), ProblemCode.SESSION_UNKNOWN);
     assertThat(server.send("GET", "/v1/events/show/objects/T1", null, null, forged).status())
         .isEqualTo(200);
   }
@@ -187,9 +187,9 @@ class SessionEndpointsTest {
   void shouldPreferAKeyToTheCookie() {
     Browser browser = Browser.loggedInAt(server);
 
-    Response refused = server.send("GET", REPORT, server.publicKey(), null, browser.headers());
+    Response rejected = server.send("GET", REPORT, server.publicKey(), null, browser.headers());
 
-    assertRefused(refused, ProblemCode.SECRET_KEY_NEEDED);
+    assertRejected(rejected, ProblemCode.SECRET_KEY_NEEDED);
   }
 
   @Test
@@ -220,14 +220,14 @@ class SessionEndpointsTest {
 
     server.send("DELETE", SESSION, null, null, browser.headers("Seatkeeper-Csrf", browser.csrf));
 
-    assertRefused(
+    assertRejected(
         server.send("GET", SESSION, null, null, browser.headers()), ProblemCode.SESSION_UNKNOWN);
     assertThat(server.send("GET", SESSION, null, null, other.headers()).status()).isEqualTo(200);
   }
 
   @Test
   void shouldRejectAPublicKey() {
-    assertRefused(logIn(server, server.publicKey(), Map.of()), ProblemCode.SECRET_KEY_NEEDED);
+    assertRejected(logIn(server, server.publicKey(), Map.of()), ProblemCode.SECRET_KEY_NEEDED);
   }
 
   @Test
@@ -238,9 +238,9 @@ class SessionEndpointsTest {
             TestServer.config(directory.resolve("live")).withWorkspace("main", Mode.LIVE))) {
       live.createEvent("show");
 
-      Response refused = live.send("GET", REPORT, null, null, browser.headers());
+      Response rejected = live.send("GET", REPORT, null, null, browser.headers());
 
-      assertRefused(refused, ProblemCode.SESSION_UNKNOWN);
+      assertRejected(rejected, ProblemCode.SESSION_UNKNOWN);
     }
   }
 
@@ -248,13 +248,13 @@ class SessionEndpointsTest {
   void shouldRateLimitWrongKeysPerAddress() {
     try (TestServer node = TestServer.start(directory.resolve("tried"))) {
       for (int attempt = 0; attempt < FailedAttemptLimiter.MAX_FAILURES; attempt++) {
-        assertRefused(logIn(node, "sk_test_" + "x".repeat(32), Map.of()), ProblemCode.KEY_UNKNOWN);
+        assertRejected(logIn(node, "sk_test_" + "x".repeat(32), Map.of()), ProblemCode.KEY_UNKNOWN);
       }
 
-      Response refused = logIn(node, node.secretKey(), Map.of());
+      Response rejected = logIn(node, node.secretKey(), Map.of());
 
-      assertRefused(refused, ProblemCode.TOO_MANY_REQUESTS);
-      assertThat(Integer.parseInt(refused.header("retry-after"))).isBetween(1, 60);
+      assertRejected(rejected, ProblemCode.TOO_MANY_REQUESTS);
+      assertThat(Integer.parseInt(rejected.header("retry-after"))).isBetween(1, 60);
     }
   }
 

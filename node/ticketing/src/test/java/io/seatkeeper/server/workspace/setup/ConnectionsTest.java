@@ -178,7 +178,7 @@ class ConnectionsTest {
   }
 
   @Test
-  void shouldRefuseARateLimitOfZero() {
+  void shouldRejectARateLimitOfZero() {
     assertThat(connectStripe("pk_test_1", ",'rateLimit':0").json("pointer"))
         .isEqualTo("/rateLimit");
   }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From the trial to the real sale, on two shards: everything moves over but the sales. */
+/** From test mode to the real sale, on two shards: everything moves over but the sales. */
 @Tag("integration")
 class RealWorkspaceTest {
   private static final String PATH = "/v1/real-workspace";

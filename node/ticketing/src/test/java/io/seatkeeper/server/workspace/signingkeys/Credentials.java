@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 record Credentials(
     String holdToken,
     Map<String, String> session,
-    String scannerToken,
+    String scannerCode,
     Opened order,
     String ticket) {
   static final List<String> ALL =
@@ -35,12 +35,12 @@ record Credentials(
         TestStaff.session(
             node.post(
                 "/admin/session", JsonObject.of("secretKey", node.secretKey()).encode(), null)),
-        scannerToken(node),
+        scannerCode(node),
         order,
         ticketOf(gala, order));
   }
 
-  static String scannerToken(TestServer node) {
+  static String scannerCode(TestServer node) {
     return (String)
         succeeded(node.post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"Main\"}"))
             .json("pass");
@@ -65,7 +65,7 @@ record Credentials(
                 .code()
                 .equals("HOLD_TOKEN_INVALID"),
             node.send("GET", "/v1/keys", null, null, session).status() == 200,
-            node.post("/v1/door", JsonObject.of("pass", scannerToken).encode(), null).status()
+            node.post("/v1/door", JsonObject.of("pass", scannerCode).encode(), null).status()
                 == 200,
             opens(gala, order.order(), order.key()),
             scans(node, ticket));
@@ -81,7 +81,7 @@ record Credentials(
   /** Whether one of the keys that a scanner gets verifies a code. */
   static boolean scans(TestServer node, String code) {
     Response door =
-        succeeded(node.post("/v1/door", JsonObject.of("pass", scannerToken(node)).encode(), null));
+        succeeded(node.post("/v1/door", JsonObject.of("pass", scannerCode(node)).encode(), null));
     return new JsonObject(door.body())
         .getJsonArray("ticketKeys").stream()
             .map(key -> publicKey(((JsonObject) key).getString("publicKey")))

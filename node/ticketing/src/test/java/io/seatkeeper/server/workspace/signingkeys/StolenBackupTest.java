@@ -14,8 +14,8 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.auth.BuyerSignatures;
 import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.OrderKeys;
-import io.seatkeeper.server.auth.ScannerToken;
-import io.seatkeeper.server.auth.ScannerTokenSigner;
+import io.seatkeeper.server.auth.ScannerCode;
+import io.seatkeeper.server.auth.ScannerCodeSigner;
 import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.http.SavedKeys;
@@ -229,10 +229,10 @@ class StolenBackupTest {
         new Credentials(
             new HoldTokenSigner(name, keys).reissue(7, tomorrow, 60_000, "").text(),
             Map.of(),
-            new ScannerTokenSigner(name, keys)
+            new ScannerCodeSigner(name, keys)
                 .issue(
                     0,
-                    List.of(new ScannerToken.EventAccess("gala", 0)),
+                    List.of(new ScannerCode.EventAccess("gala", 0)),
                     "Main",
                     Instant.ofEpochMilli(tomorrow))
                 .text(),

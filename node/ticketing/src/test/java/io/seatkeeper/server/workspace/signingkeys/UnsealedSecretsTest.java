@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
@@ -47,7 +47,7 @@ class UnsealedSecretsTest {
               node.shard()
                   .submit(
                       Request.unkeyed(
-                          new StorePaper(
+                          new StoreDocument(
                               workspace.workspace(), name, 0, Bytes.copyOf(json.getBytes(UTF_8)))))
                   .join());
 

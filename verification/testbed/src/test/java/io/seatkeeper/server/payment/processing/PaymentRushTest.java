@@ -53,11 +53,11 @@ class PaymentRushTest {
   private static final int TOTAL = 5000;
   private static final int WARM = 60;
   private static final long PAY_MILLIS = 600_000;
-  private static final long PATIENCE_MILLIS = 5_000;
+  private static final long TIMEOUT_MILLIS = 5_000;
   private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final StripeKeys KEYS = new StripeKeys("sk_test_a", "pk_test_b");
 
-  private final PaymentOrderFixture house = new PaymentOrderFixture();
+  private final PaymentOrderFixture fixture = new PaymentOrderFixture();
   private final List<PaymentProcessor> nodes = new ArrayList<>();
   private final AtomicInteger told = new AtomicInteger();
   private FakeStripeServer fakeStripeServer;
@@ -79,7 +79,7 @@ class PaymentRushTest {
           new Providers(
               new StripeProvider(settings, new Scheduler(TimeSource.SYSTEM), CLOCK), null);
       nodes.add(
-          new PaymentProcessor(house, PaymentSettings.with(providers), TimeSource.SYSTEM, CLOCK));
+          new PaymentProcessor(fixture, PaymentSettings.with(providers), TimeSource.SYSTEM, CLOCK));
     }
     warmUp();
     time = Thread.ofPlatform().daemon().start(this::passTime);
@@ -96,7 +96,7 @@ class PaymentRushTest {
   /** The first payments of a process take long: time runs too fast for them. */
   private void warmUp() {
     for (int payment = 0; payment < WARM; payment++) {
-      OrderName order = house.openFor(PAY_MILLIS, 1_000_000 + payment, house.firstEvent());
+      OrderName order = fixture.openFor(PAY_MILLIS, 1_000_000 + payment, fixture.firstEvent());
       nodes
           .get(payment % NODES)
           .pay(order, new Card(fakeStripeServer.token(FakeStripeCard.GOOD)))
@@ -110,7 +110,7 @@ class PaymentRushTest {
       while (true) {
         CLOCK.pause(TimeUnit.MILLISECONDS.toNanos(200));
         long now = millis();
-        house.pass(now - last);
+        fixture.pass(now - last);
         last = now;
       }
     } catch (InterruptedException _) {
@@ -131,8 +131,8 @@ class PaymentRushTest {
     assertThat(taken).hasSize(all.size() + WARM).doesNotContainValue(0L);
     assertThat(taken.values()).allMatch(amount -> amount == TOTAL);
     long longest = all.stream().mapToLong(Bought::waitedMillis).max().orElseThrow();
-    long least = TimeUnit.SECONDS.toMillis(all.size() / CALLS_PER_SECOND - SECONDS);
-    assertThat(longest).as("there was a line").isGreaterThan(least / 2);
+    long min = TimeUnit.SECONDS.toMillis(all.size() / CALLS_PER_SECOND - SECONDS);
+    assertThat(longest).as("there was a line").isGreaterThan(min / 2);
   }
 
   private List<Bought> rush() throws Exception {
@@ -166,23 +166,23 @@ class PaymentRushTest {
   private Bought buy(int number, long atMillis) throws Exception {
     SplittableRandom random = new SplittableRandom(number);
     CLOCK.pause(TimeUnit.MILLISECONDS.toNanos(atMillis - millis()));
-    OrderName order = house.openFor(PAY_MILLIS, number + 1, house.firstEvent());
+    OrderName order = fixture.openFor(PAY_MILLIS, number + 1, fixture.firstEvent());
     Card card = new Card(fakeStripeServer.token(FakeStripeCard.GOOD));
     long startMillis = millis();
-    OrderState state = house.order(order).state();
+    OrderState state = fixture.order(order).state();
     while (state == OrderState.OPEN) {
       PaymentProcessor node = nodes.get(random.nextInt(nodes.size()));
       try {
         Future<Standing> flight = node.pay(order, card);
         if (!node.isQueued(order)) {
-          flight.get(CLOCK.realNanos(PATIENCE_MILLIS * 1_000_000), TimeUnit.NANOSECONDS);
+          flight.get(CLOCK.realNanos(TIMEOUT_MILLIS * 1_000_000), TimeUnit.NANOSECONDS);
         }
       } catch (TimeoutException | ExecutionException _) {
         // The page asks again, too.
       } catch (ProblemException _) {
         told.incrementAndGet();
       }
-      state = house.order(order).state();
+      state = fixture.order(order).state();
       PaymentQueuePosition line = node.queuePosition(order);
       long pauseMillis = line == null ? 1_000 : Math.clamp(line.waitMillis() / 3, 1_000, 10_000);
       CLOCK.pause(state == OrderState.OPEN ? TimeUnit.MILLISECONDS.toNanos(pauseMillis) : 0);
@@ -192,7 +192,7 @@ class PaymentRushTest {
       // The money is taken by who has begun with that, or by the settler.
       CLOCK.pause(SETTLE_NANOS);
       nodes.getFirst().reconcile(order);
-      state = house.order(order).state();
+      state = fixture.order(order).state();
     }
     return new Bought(order, state, waitedMillis);
   }

@@ -46,7 +46,7 @@ class StripeEventsTest {
       new StripeKeys("sk_test_a", "pk_test_b", List.of("whsec_other", SECRET));
   private static final Duration NEVER = Duration.ofDays(1);
 
-  private final PaymentOrderFixture house = new PaymentOrderFixture();
+  private final PaymentOrderFixture fixture = new PaymentOrderFixture();
   private final Map<String, Dispute> disputes = new ConcurrentHashMap<>();
   private FakeStripeServer fakeStripeServer;
   private Node node;
@@ -79,10 +79,10 @@ class StripeEventsTest {
                   .withEventPollInterval(eventsEvery),
               new Scheduler(TimeSource.SYSTEM));
       provider = Objects.requireNonNull(settings.providers().test());
-      payments = new PaymentProcessor(house, settings, TimeSource.SYSTEM);
+      payments = new PaymentProcessor(fixture, settings, TimeSource.SYSTEM);
       handler =
           new ProviderEventHandler(
-              house,
+              fixture,
               settings,
               payments::reconcileLater,
               (order, dispute) -> disputes.put(order.reference(), dispute),
@@ -108,23 +108,23 @@ class StripeEventsTest {
 
   private OrderView paid(OrderName order, FakeStripeCard card) {
     node.pay(order, card);
-    assertThat(house.order(order).state()).isEqualTo(OrderState.CAPTURED);
-    return house.order(order);
+    assertThat(fixture.order(order).state()).isEqualTo(OrderState.CAPTURED);
+    return fixture.order(order);
   }
 
   private void refund(OrderName order) throws InterruptedException {
-    house.submit(order, CancelOrder::new);
+    fixture.submit(order, CancelOrder::new);
     node.payments.refund(order);
-    assertThat(house.order(order).state()).isEqualTo(OrderState.REFUNDED);
+    assertThat(fixture.order(order).state()).isEqualTo(OrderState.REFUNDED);
   }
 
   private OrderState state(OrderName order) {
-    return house.order(order).state();
+    return fixture.order(order).state();
   }
 
   @Test
   void shouldBookAPaymentApprovedAfterTheBuyerLeftThePage() {
-    OrderName order = house.open(1);
+    OrderName order = fixture.open(1);
     AwaitsBuyer asked = (AwaitsBuyer) node.pay(order, FakeStripeCard.APPROVED);
 
     fakeStripeServer.approve(asked.secret(), true);
@@ -140,7 +140,7 @@ class StripeEventsTest {
 
   @Test
   void shouldCompleteARedirectWithOneRead() {
-    OrderName order = house.open(1);
+    OrderName order = fixture.open(1);
 
     fakeStripeServer.approve(redirect(order).secret(), true);
 
@@ -152,7 +152,7 @@ class StripeEventsTest {
 
   @Test
   void shouldNotTrustASignedSuccessWithoutARead() {
-    OrderName order = house.open(1);
+    OrderName order = fixture.open(1);
     String payment = redirect(order).secret().split("_secret", -1)[0];
     byte[] event =
         """
@@ -172,7 +172,7 @@ class StripeEventsTest {
 
   @Test
   void shouldFreePlacesWhoseReservationEndedElsewhere() throws InterruptedException {
-    OrderName order = house.open(1);
+    OrderName order = fixture.open(1);
     AwaitsBuyer asked = (AwaitsBuyer) node.pay(order, FakeStripeCard.APPROVED);
 
     fakeStripeServer.cancel(order.reference());
@@ -184,42 +184,43 @@ class StripeEventsTest {
   @Test
   void shouldNotCallStripeWhenEventsOnlyRepeatTheOrderState() throws InterruptedException {
     fakeStripeServer.setDeliveryMode(Delivery.TWICE);
-    paid(house.open(1), FakeStripeCard.GOOD);
+    paid(fixture.open(1), FakeStripeCard.GOOD);
     fakeStripeServer.setDeliveryMode(Delivery.HELD);
-    paid(house.open(2), FakeStripeCard.GOOD);
+    paid(fixture.open(2), FakeStripeCard.GOOD);
     node.close();
     node = new Node(NEVER);
     List<String> before = fakeStripeServer.calls();
     // Reversed, and to a node that did not take part.
     fakeStripeServer.setDeliveryMode(Delivery.ONCE);
 
-    OrderName last = house.open(3);
+    OrderName last = fixture.open(3);
     AwaitsBuyer asked = (AwaitsBuyer) node.pay(last, FakeStripeCard.APPROVED);
     fakeStripeServer.approve(asked.secret(), true);
     Until.holds("later events were followed up", () -> state(last) == OrderState.CAPTURED);
 
-    String paid = "/v1/payment_intents/" + house.order(new OrderName("show", "order-2")).payment();
+    String paid =
+        "/v1/payment_intents/" + fixture.order(new OrderName("show", "order-2")).payment();
     assertThat(fakeStripeServer.calls().subList(before.size(), fakeStripeServer.calls().size()))
         .noneMatch(call -> call.endsWith(paid));
   }
 
   @Test
   void shouldOweAFailedRefundAgain() throws InterruptedException {
-    OrderName order = house.open(1);
+    OrderName order = fixture.open(1);
     paid(order, FakeStripeCard.GOOD);
     refund(order);
-    String first = house.order(order).refund();
+    String first = fixture.order(order).refund();
 
     fakeStripeServer.failRefunds(order.reference());
 
     Until.holds("the money is due", () -> state(order) == OrderState.REFUND_DUE);
-    assertThat(house.order(order).annotations().failedRefunds()).containsExactly(first);
-    assertThat(house.order(order).refundDue()).isEqualTo(5000);
+    assertThat(fixture.order(order).annotations().failedRefunds()).containsExactly(first);
+    assertThat(fixture.order(order).refundDue()).isEqualTo(5000);
   }
 
   @Test
   void shouldRetryARefundOnRequest() throws InterruptedException {
-    OrderName order = house.open(1);
+    OrderName order = fixture.open(1);
     paid(order, FakeStripeCard.GOOD);
     refund(order);
     fakeStripeServer.failRefunds(order.reference());
@@ -233,12 +234,12 @@ class StripeEventsTest {
 
   @Test
   void shouldPollForChangesThatNoWebhookDelivered() throws InterruptedException {
-    OrderName order = house.open(1);
+    OrderName order = fixture.open(1);
     paid(order, FakeStripeCard.GOOD);
     refund(order);
     fakeStripeServer.setDeliveryMode(Delivery.NEVER);
     fakeStripeServer.failRefunds(order.reference());
-    OrderName approved = house.open(2);
+    OrderName approved = fixture.open(2);
     AwaitsBuyer asked = (AwaitsBuyer) node.pay(approved, FakeStripeCard.APPROVED);
     fakeStripeServer.approve(asked.secret(), true);
 
@@ -251,9 +252,9 @@ class StripeEventsTest {
 
   @Test
   void shouldNoteARefundThatWasUnderWay() throws InterruptedException {
-    OrderName order = house.open(1);
+    OrderName order = fixture.open(1);
     paid(order, FakeStripeCard.REFUNDED_LATER);
-    house.submit(order, CancelOrder::new);
+    fixture.submit(order, CancelOrder::new);
     try {
       node.payments.refund(order);
     } catch (ProblemException e) {
@@ -267,10 +268,10 @@ class StripeEventsTest {
 
   @Test
   void shouldRefundOnlyTheRestAfterAPartialRefund() throws InterruptedException {
-    OrderName order = house.open(1);
+    OrderName order = fixture.open(1);
     paid(order, FakeStripeCard.GOOD);
     fakeStripeServer.refund(order.reference(), 1500);
-    house.submit(order, CancelOrder::new);
+    fixture.submit(order, CancelOrder::new);
 
     node.payments.refund(order);
 
@@ -280,7 +281,7 @@ class StripeEventsTest {
 
   @Test
   void shouldReportADisputeAndKeepThePlaces() {
-    OrderName order = house.open(1);
+    OrderName order = fixture.open(1);
     paid(order, FakeStripeCard.DISPUTED);
 
     Until.holds("the organiser is told", () -> disputes.containsKey(order.reference()));
@@ -300,9 +301,9 @@ class StripeEventsTest {
 
   @Test
   void shouldExplainWhyADisputedPaymentCannotBeRefunded() {
-    OrderName order = house.open(1);
+    OrderName order = fixture.open(1);
     paid(order, FakeStripeCard.DISPUTED);
-    house.submit(order, CancelOrder::new);
+    fixture.submit(order, CancelOrder::new);
 
     assertThatThrownBy(() -> node.payments.refund(order))
         .isInstanceOf(ProblemException.class)
@@ -321,22 +322,22 @@ class StripeEventsTest {
 
   @Test
   void shouldGiveMoreTimeOnceForAnApproval() {
-    OrderName order = house.open(1);
-    long before = house.order(order).payByLogMillis();
+    OrderName order = fixture.open(1);
+    long before = fixture.order(order).payByLogMillis();
 
     node.pay(order, FakeStripeCard.APPROVED);
-    long after = house.order(order).payByLogMillis();
+    long after = fixture.order(order).payByLogMillis();
     node.pay(order, FakeStripeCard.GOOD);
 
     assertThat(after)
         .isEqualTo(
             before - PaymentOrderFixture.PAY_MILLIS + PaymentApprovalOrderExtender.MAX_MILLIS);
-    assertThat(house.order(order).payByLogMillis()).isEqualTo(after);
+    assertThat(fixture.order(order).payByLogMillis()).isEqualTo(after);
   }
 
   @Test
   void shouldNotifyBuyersWhenTheKeyWasRolledAndKeepTheirPlaces() {
-    OrderName order = house.open(1);
+    OrderName order = fixture.open(1);
     fakeStripeServer.rollSecretKey("sk_test_another");
 
     assertThat(node.payments.pay(order, new Card(fakeStripeServer.token(FakeStripeCard.GOOD))))
@@ -354,8 +355,8 @@ class StripeEventsTest {
 
   @Test
   void shouldBeginNoPaymentInTheLastSeconds() {
-    OrderName order = house.open(1);
-    house.pass(PaymentOrderFixture.PAY_MILLIS - 5_000);
+    OrderName order = fixture.open(1);
+    fixture.pass(PaymentOrderFixture.PAY_MILLIS - 5_000);
 
     assertThat(node.payments.pay(order, new Card(fakeStripeServer.token(FakeStripeCard.GOOD))))
         .failsWithin(Duration.ofSeconds(60))
@@ -369,10 +370,10 @@ class StripeEventsTest {
   @Test
   void shouldRecordOverlappingPartialRefundsWithoutAWebhook() {
     fakeStripeServer.setDeliveryMode(Delivery.NEVER);
-    OrderName order = house.open(1);
+    OrderName order = fixture.open(1);
     paid(order, FakeStripeCard.REFUNDED_LATER);
     for (int before : List.of(0, 1)) {
-      house.submit(
+      fixture.submit(
           order,
           (event, name) -> new CorrectOrder(event, name, before, List.of(), List.of(), 0, 1000));
       assertThatThrownBy(() -> node.payments.refund(order))
@@ -383,15 +384,15 @@ class StripeEventsTest {
     fakeStripeServer.settleRefunds(order.reference());
 
     try (Node _ = new Node(NEVER)) {
-      Until.holds("both are recorded", () -> house.order(order).refunded() == 2000);
+      Until.holds("both are recorded", () -> fixture.order(order).refunded() == 2000);
     }
   }
 
   @Test
   void shouldReportThatStripeRejectsARefund() {
-    OrderName order = house.open(1);
-    house.submit(order, CancelOrder::new);
-    house.submit(order, (event, name) -> new RecordPayment(event, name, "pi_ofAnotherAccount"));
+    OrderName order = fixture.open(1);
+    fixture.submit(order, CancelOrder::new);
+    fixture.submit(order, (event, name) -> new RecordPayment(event, name, "pi_ofAnotherAccount"));
 
     assertThatThrownBy(() -> node.payments.refund(order))
         .hasMessageContaining("rejected the refund (resource_missing");

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Purchases on a real engine, paid by way of Stripe's stand-in, while nodes die between any two
- * steps, answers are lost, buyers approve or refuse, and orders end: all money ends in seats, or is
+ * steps, answers are lost, buyers approve or reject, and orders end: all money ends in seats, or is
  * returned or due. Refunds come back, payments are ended in Stripe's Dashboard, and events come
  * twice, reversed or never.
  *
@@ -54,7 +54,7 @@ class StripeWalkTest {
   private static final String SECRET = "whsec_standin";
   private static final StripeKeys KEYS = new StripeKeys("sk_test_a", "pk_test_b", List.of(SECRET));
 
-  private final PaymentOrderFixture house = new PaymentOrderFixture();
+  private final PaymentOrderFixture fixture = new PaymentOrderFixture();
   private SplittableRandom random = new SplittableRandom(SEED);
   private final List<OrderName> returned = new ArrayList<>();
   private FakeStripeServer fakeStripeServer;
@@ -86,10 +86,10 @@ class StripeWalkTest {
             .withEventPollInterval(Duration.ofMillis(50));
     PaymentSettings payments = StripeProvider.settings(settings, new Scheduler(TimeSource.SYSTEM));
     provider = Objects.requireNonNull(payments.providers().test());
-    node = new PaymentProcessor(house, payments, TimeSource.SYSTEM);
+    node = new PaymentProcessor(fixture, payments, TimeSource.SYSTEM);
     handler =
         new ProviderEventHandler(
-            house, payments, node::reconcileLater, (_, _) -> {}, TimeSource.SYSTEM);
+            fixture, payments, node::reconcileLater, (_, _) -> {}, TimeSource.SYSTEM);
   }
 
   private void end() {
@@ -102,23 +102,23 @@ class StripeWalkTest {
     Map<OrderState, Integer> ends = new EnumMap<>(OrderState.class);
     for (int walk = 1; walk <= WALKS; walk++) {
       random = new SplittableRandom(SEED * 1_000_003 + walk);
-      OrderName order = house.open(walk);
-      int bookedBefore = house.booked();
+      OrderName order = fixture.open(walk);
+      int bookedBefore = fixture.booked();
       approval = "";
       for (int step = 0; step < 1 + random.nextInt(8); step++) {
         walk(order);
       }
       fakeStripeServer.clearFailures();
-      house.pass(PaymentOrderFixture.LONGEST_MILLIS);
+      fixture.pass(PaymentOrderFixture.MAX_MILLIS);
 
       String name = "purchase %d of -Dseatkeeper.seed=%d".formatted(walk, SEED);
       Until.holds(name + " comes to rest", () -> isAtRest(order));
-      OrderState state = house.order(order).state();
-      assertThat(house.booked() - bookedBefore).as(name).isEqualTo(state.isBooked() ? 1 : 0);
+      OrderState state = fixture.order(order).state();
+      assertThat(fixture.booked() - bookedBefore).as(name).isEqualTo(state.isBooked() ? 1 : 0);
       if (state == OrderState.CAPTURED && random.nextInt(3) == 0) {
-        house.submit(order, CancelOrder::new);
+        fixture.submit(order, CancelOrder::new);
       }
-      if (house.order(order).state() == OrderState.REFUND_DUE) {
+      if (fixture.order(order).state() == OrderState.REFUND_DUE) {
         Until.holds(name + " is returned", () -> isReturned(order));
         returned.add(order);
       }
@@ -126,7 +126,7 @@ class StripeWalkTest {
     }
     Until.holds("whatever came back is due", () -> returned.stream().allMatch(this::isOwned));
     assertThat(returned)
-        .anyMatch(order -> !house.order(order).annotations().failedRefunds().isEmpty());
+        .anyMatch(order -> !fixture.order(order).annotations().failedRefunds().isEmpty());
     assertThat(ends.keySet())
         .contains(OrderState.CAPTURED, OrderState.EXPIRED, OrderState.CANCELLED, OrderState.FAILED);
   }
@@ -141,13 +141,13 @@ class StripeWalkTest {
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
-    return house.order(order).state() == OrderState.REFUNDED
+    return fixture.order(order).state() == OrderState.REFUNDED
         && fakeStripeServer.taken(order.reference()) == 0;
   }
 
   /** Whether the order says truly whose the money is. */
   private boolean isOwned(OrderName order) {
-    return house.order(order).refundDue() == fakeStripeServer.taken(order.reference());
+    return fixture.order(order).refundDue() == fakeStripeServer.taken(order.reference());
   }
 
   private void walk(OrderName order) throws InterruptedException {
@@ -162,7 +162,7 @@ class StripeWalkTest {
       case 4 -> node.reconcile(order);
       case 5 -> {
         if (random.nextInt(3) == 0) {
-          house.submit(order, CancelOrder::new);
+          fixture.submit(order, CancelOrder::new);
         }
       }
       case 6 -> fakeStripeServer.setDeliveryMode(DELIVERIES.get(random.nextInt(DELIVERIES.size())));
@@ -192,7 +192,7 @@ class StripeWalkTest {
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
-    OrderState state = house.order(order).state();
+    OrderState state = fixture.order(order).state();
     long taken = fakeStripeServer.taken(order.reference());
     boolean ended = state != OrderState.OPEN && state != OrderState.CONFIRMED;
     boolean owned = state == OrderState.CAPTURED || state == OrderState.REFUND_DUE;

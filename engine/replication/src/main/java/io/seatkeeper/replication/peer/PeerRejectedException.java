@@ -1,10 +1,10 @@
 package io.seatkeeper.replication.peer;
 
 /** A peer's rejection of a call, with its reason; nothing was executed. */
-public final class PeerRefusedException extends RuntimeException {
+public final class PeerRejectedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  public PeerRefusedException(String message) {
+  public PeerRejectedException(String message) {
     super(message);
   }
 }

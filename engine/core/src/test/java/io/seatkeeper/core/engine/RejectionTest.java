@@ -25,9 +25,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Why holding, booking and releasing are refused, and in which order the reasons are looked for.
+ * Why holding, booking and releasing are rejected, and in which order the reasons are looked for.
  */
-class RefusalTest {
+class RejectionTest {
   private final EngineFixture shard = new EngineFixture();
   private final int event = shard.event("show");
 
@@ -38,7 +38,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldRefuseMoreThanAHundredObjects() {
+  void shouldRejectMoreThanAHundredObjects() {
     int[] objects = IntStream.range(0, 101).toArray();
 
     assertThat(shard.rejected(shard.hold(1, event, objects), Rejection.TOO_MANY_OBJECTS))
@@ -46,7 +46,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldRefuseImpossibleQuantities() {
+  void shouldRejectImpossibleQuantities() {
     assertThat(shard.rejected(shard.holdArea(1, event, 0), Rejection.QUANTITY_INVALID))
         .isEqualTo("GA");
     Selection two = Selection.withQuantities(event, new int[] {0}, new int[] {2});
@@ -55,7 +55,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldRefuseMalformedCommands() {
+  void shouldRejectMalformedCommands() {
     shard.rejected(shard.hold(0, event, 0), Rejection.MALFORMED_COMMAND);
     shard.rejected(bookFree("", "", Selection.of(event, 0)), Rejection.MALFORMED_COMMAND);
     shard.rejected(
@@ -66,14 +66,14 @@ class RefusalTest {
   }
 
   @Test
-  void shouldRefuseUnknownEventsAndObjects() {
+  void shouldRejectUnknownEventsAndObjects() {
     assertThat(shard.rejected(shard.hold(1, 99, 0), Rejection.EVENT_UNKNOWN)).isEqualTo("99");
     assertThat(shard.rejected(shard.hold(1, event, 14), Rejection.OBJECT_UNKNOWN)).isEqualTo("14");
     assertThat(shard.rejected(shard.hold(1, event, -1), Rejection.OBJECT_UNKNOWN)).isEqualTo("-1");
   }
 
   @Test
-  void shouldRefuseEventsOfDifferentGroups() {
+  void shouldRejectEventsOfDifferentGroups() {
     int other = shard.event("other");
 
     assertThat(
@@ -84,7 +84,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldRefuseAnObjectNamedTwice() {
+  void shouldRejectAnObjectNamedTwice() {
     assertThat(shard.rejected(shard.hold(1, event, 0, 1, 0), Rejection.OBJECT_REPEATED))
         .isEqualTo("A-1");
     shard.rejected(
@@ -93,7 +93,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldRefuseATokenOfAnotherWorkspace() {
+  void shouldRejectATokenOfAnotherWorkspace() {
     TokenLease foreign = new TokenLease(1, "other", 5000, "");
 
     assertThat(
@@ -117,7 +117,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldRefuseALeaseThatHasEndedOrIsTooLong() {
+  void shouldRejectALeaseThatHasEndedOrIsTooLong() {
     int strict = shard.event("strict", new EventSettings(0, 100, 10_000));
     shard.now = 1000;
 
@@ -170,7 +170,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldRefuseASeatWithACustomStatus() {
+  void shouldRejectASeatWithACustomStatus() {
     shard.done(EngineFixture.status("broken", event, 0));
 
     shard.rejected(shard.hold(1, event, 0), Rejection.OBJECT_NOT_FREE);
@@ -224,7 +224,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldRefuseABookingTheOrderHasPartly() {
+  void shouldRejectABookingTheOrderHasPartly() {
     shard.done(bookFree("order-1", "", Selection.of(event, 0), area(event, 2)));
 
     shard.rejected(bookFree("order-1", "", Selection.of(event, 0, 1)), Rejection.OBJECT_NOT_FREE);

@@ -5,23 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-class RefusalLogTest {
+class RejectionLogTest {
   private final AtomicLong nanos = new AtomicLong();
   private final LogLines lines = new LogLines();
-  private final RefusalLog log = new RefusalLog(nanos::get, lines.logger(RefusalLog.class));
+  private final RejectionLog log = new RejectionLog(nanos::get, lines.logger(RejectionLog.class));
 
   @Test
   void shouldWriteAFewLinesAMinuteAndCountTheRest() {
-    for (int refusal = 0; refusal < RefusalLog.MAX_LINES + 3; refusal++) {
-      log.logRejection("n" + refusal, "it has expired");
+    for (int rejection = 0; rejection < RejectionLog.MAX_LINES + 3; rejection++) {
+      log.logRejection("n" + rejection, "it has expired");
     }
-    assertThat(lines.texts()).hasSize(RefusalLog.MAX_LINES);
+    assertThat(lines.texts()).hasSize(RejectionLog.MAX_LINES);
 
-    nanos.addAndGet(RefusalLog.WINDOW_NANOS);
+    nanos.addAndGet(RejectionLog.WINDOW_NANOS);
     log.logRejection("n4", "it has expired");
 
     assertThat(lines.texts())
-        .hasSize(RefusalLog.MAX_LINES + 2)
+        .hasSize(RejectionLog.MAX_LINES + 2)
         .endsWith(
             "Rejected the certificates of 3 more peer connections",
             "Rejected the certificate of n4: it has expired");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Shows that do not take place. */
 @Tag("integration")
-class CallOffTest {
+class EventCancellationTest {
   @TempDir static Path directory;
 
   private static WatchedProvider provider;

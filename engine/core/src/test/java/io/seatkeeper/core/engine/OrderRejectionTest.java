@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What prices, orders and extensions are refused for. */
-class OrderRefusalTest {
+/** What prices, orders and extensions are rejected for. */
+class OrderRejectionTest {
   private final OrderFixture orders = new OrderFixture();
   private final EngineFixture shard = orders.shard;
   private final int event = orders.priced("show");
@@ -49,7 +49,7 @@ class OrderRefusalTest {
 
   @ParameterizedTest
   @MethodSource("impossiblePrices")
-  void shouldRefuseImpossiblePrices(Prices prices) {
+  void shouldRejectImpossiblePrices(Prices prices) {
     shard.rejected(new SetPrices(event, prices), Rejection.PRICES_NOT_POSSIBLE);
   }
 
@@ -83,7 +83,7 @@ class OrderRefusalTest {
   }
 
   @Test
-  void shouldRefuseATicketTypeWithoutAPrice() {
+  void shouldRejectATicketTypeWithoutAPrice() {
     shard.done(shard.hold(1, event, 6));
 
     assertThat(
@@ -94,7 +94,7 @@ class OrderRefusalTest {
   }
 
   @Test
-  void shouldRefuseTwoCurrenciesInOneOrder() {
+  void shouldRejectTwoCurrenciesInOneOrder() {
     int swiss = shard.event("show.swiss");
     Prices francs =
         new Prices("CHF", 0, 0, OrderFixture.PRICES.ticketTypes(), OrderFixture.PRICES.prices());
@@ -107,7 +107,7 @@ class OrderRefusalTest {
   }
 
   @Test
-  void shouldRefuseADeadlineThatIsPastOrTooFar() {
+  void shouldRejectADeadlineThatIsPastOrTooFar() {
     shard.done(shard.hold(1, event, 0));
 
     shard.rejected(openUntil(shard.now), Rejection.MALFORMED_COMMAND);

@@ -18,10 +18,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keys and door passes from the trial give no access to the live workspace. */
-class EndedTrialTest {
+/** Keys and scanner codes from test mode give no access to the live workspace. */
+class EndedTestModeTest {
   private static final String GO_LIVE = "/v1/real-workspace";
-  private static final String END_TRIAL = "{'endTrial':true}";
+  private static final String END_TEST_MODE = "{'endTrial':true}";
   private static final Map<String, String> GO_LIVE_KEY = TestServer.freshKey();
 
   @TempDir static Path directory;
@@ -30,7 +30,7 @@ class EndedTrialTest {
   private static TestMailServer smtp;
 
   @AutoClose private static TestServer server;
-  private static String trialPass;
+  private static String testModeScannerCode;
   private static String live;
   private static String connectionsAtOnce;
 
@@ -38,9 +38,9 @@ class EndedTrialTest {
   static void goLive() {
     server = smtp.connectedServerIn(directory);
     TestShop.open(server, "gala");
-    trialPass = doorPass(server.secretKey());
+    testModeScannerCode = scannerCode(server.secretKey());
     live =
-        succeeded(send("POST", GO_LIVE, server.secretKey(), END_TRIAL, GO_LIVE_KEY))
+        succeeded(send("POST", GO_LIVE, server.secretKey(), END_TEST_MODE, GO_LIVE_KEY))
             .json("secretKey")
             .toString();
     connectionsAtOnce = succeeded(server.get("/v1/connections")).body();
@@ -55,7 +55,7 @@ class EndedTrialTest {
     return send(method, path, key, body, TestServer.freshKey());
   }
 
-  private static String doorPass(String key) {
+  private static String scannerCode(String key) {
     String body = "{'events':['gala'],'entrance':'North'}";
     return succeeded(send("POST", "/v1/door-passes", key, body)).json("pass").toString();
   }
@@ -70,9 +70,14 @@ class EndedTrialTest {
         Map.of("/v1/door", "{'pass':'%s'}", "/v1/door/places", places, "/v1/door/scans", scans)
             .entrySet()) {
       succeeded(
-          send("POST", request.getKey(), null, request.getValue().replace("%s", doorPass(live))));
+          send(
+              "POST", request.getKey(), null, request.getValue().replace("%s", scannerCode(live))));
       assertThat(
-              send("POST", request.getKey(), null, request.getValue().replace("%s", trialPass))
+              send(
+                      "POST",
+                      request.getKey(),
+                      null,
+                      request.getValue().replace("%s", testModeScannerCode))
                   .code())
           .as(request.getKey())
           .isEqualTo("EVENT_UNKNOWN");
@@ -81,8 +86,8 @@ class EndedTrialTest {
 
   @Test
   void shouldReplayTheLiveKeyOnlyToTheKeyThatWentLive() {
-    Response other = send("POST", GO_LIVE, trialKey("agency"), END_TRIAL, GO_LIVE_KEY);
-    Response same = send("POST", GO_LIVE, server.secretKey(), END_TRIAL, GO_LIVE_KEY);
+    Response other = send("POST", GO_LIVE, testModeKey("agency"), END_TEST_MODE, GO_LIVE_KEY);
+    Response same = send("POST", GO_LIVE, server.secretKey(), END_TEST_MODE, GO_LIVE_KEY);
 
     assertThat(other.code()).isEqualTo("REAL_WORKSPACE_EXISTS");
     assertThat(same.json("secretKey")).isEqualTo(live);
@@ -92,14 +97,14 @@ class EndedTrialTest {
   void shouldReplayANewKeyOnlyToTheKeyThatCreatedIt() {
     Map<String, String> once = TestServer.freshKey();
     String body = "{'name':'counter'}";
-    String creator = trialKey("creator");
+    String creator = testModeKey("creator");
     Response first = succeeded(send("POST", "/v1/keys", creator, body, once));
 
     assertThat(send("POST", "/v1/keys", server.secretKey(), body, once).status()).isEqualTo(409);
     assertThat(send("POST", "/v1/keys", creator, body, once).body()).isEqualTo(first.body());
   }
 
-  private static String trialKey(String name) {
+  private static String testModeKey(String name) {
     String body = "{'name':'%s'}".formatted(name);
     return succeeded(send("POST", "/v1/keys", server.secretKey(), body)).json("key").toString();
   }

@@ -9,7 +9,7 @@ import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.codec.wire.RequestMessage;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
-import io.seatkeeper.core.version.MinimumCommandVersion;
+import io.seatkeeper.core.version.RequiredFeatureVersion;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** The golden file has each field of the log's requests with the first version that knows it. */
-class MinimumCommandVersionTest {
+class RequiredFeatureVersionTest {
   private static final Map<String, Integer> SINCE =
       Golden.lines("fields/since.txt").stream()
           .map(line -> line.split(" "))
@@ -49,7 +49,7 @@ class MinimumCommandVersionTest {
   @Test
   void shouldRequireTheVersionThatTheEncodedCommandNeeds() {
     Seeds.each(
-        MinimumCommandVersionTest.class,
+        RequiredFeatureVersionTest.class,
         200,
         random ->
             Samples.COMMANDS.forEach(
@@ -58,7 +58,7 @@ class MinimumCommandVersionTest {
                   RequestMessage.Builder message = RequestMessage.newBuilder();
                   CommandWriter.write(command, message);
 
-                  assertThat(MinimumCommandVersion.of(command))
+                  assertThat(RequiredFeatureVersion.of(command))
                       .as("%s", command)
                       .isEqualTo(since(message.build()));
                 }));

@@ -62,15 +62,15 @@ import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.NumberEvents;
 import io.seatkeeper.core.command.Command.PlaceGroup;
 import io.seatkeeper.core.command.Command.ReleaseObjects;
-import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.RemoveDocument;
 import io.seatkeeper.core.command.Command.RevokeKey;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetPrices;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.StopSale;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
-import io.seatkeeper.core.command.Command.StorePaper;
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.StoreDocument;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Command.UnfreezeGroup;
 import io.seatkeeper.core.command.Command.UpdateEvent;
@@ -114,11 +114,11 @@ import java.util.List;
  *
  * <p>Every record is deconstructed, so a command or field cannot be added without handling it here.
  */
-public final class MinimumCommandVersion {
+public final class RequiredFeatureVersion {
   /** The version of the commands that every build reads. */
   private static final int ORIGINAL = 1;
 
-  private MinimumCommandVersion() {}
+  private RequiredFeatureVersion() {}
 
   public static int of(Command command) {
     return switch (command) {
@@ -143,10 +143,10 @@ public final class MinimumCommandVersion {
       case AddKey(_, _, _, _, KeyRole role) ->
           role == KeyRole.OWNER ? KEYS.sinceVersion() : ROLES.sinceVersion();
       case RevokeKey(_, _) -> KEYS.sinceVersion();
-      case StorePaper(_, _, _, _) -> DOCUMENTS.sinceVersion();
-      case RemovePaper(_, _, _) -> DOCUMENTS.sinceVersion();
-      case Command.RenamePaper(_, _, _, _) -> DOCUMENT_RESERVE.sinceVersion();
-      case Command.CopyPaper(_, _, _, _, _) -> CELL_MOVES.sinceVersion();
+      case StoreDocument(_, _, _, _) -> DOCUMENTS.sinceVersion();
+      case RemoveDocument(_, _, _) -> DOCUMENTS.sinceVersion();
+      case Command.RenameDocument(_, _, _, _) -> DOCUMENT_RESERVE.sinceVersion();
+      case Command.CopyDocument(_, _, _, _, _) -> CELL_MOVES.sinceVersion();
       case Command.RemoveChartVersion(_, _, _) -> ARCHIVE.sinceVersion();
     };
   }
@@ -285,7 +285,7 @@ public final class MinimumCommandVersion {
     return switch (command) {
       case Tick() -> ORIGINAL;
       case Checkpoint(_, _) -> ORIGINAL;
-      case SwitchBehaviour(_) -> ORIGINAL;
+      case SwitchFeatureVersion(_) -> ORIGINAL;
       case ConfigureShard(_, _) -> ORIGINAL;
       case NumberEvents(_, _) -> ORIGINAL;
       case Command.StartReceiptSeries(_) -> RESTORING.sinceVersion();

@@ -3,7 +3,7 @@ package io.seatkeeper.server.auth;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.auth.ScannerToken.EventAccess;
+import io.seatkeeper.server.auth.ScannerCode.EventAccess;
 import io.seatkeeper.server.keys.SigningKeys;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -17,15 +17,15 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Issues and verifies one workspace's {@link ScannerToken scanner tokens}. They are signed with the
+ * Issues and verifies one workspace's {@link ScannerCode scanner codes}. They are signed with the
  * workspace's signing key, so no node has to store them.
  *
  * <p>Format, in base64url: the signed bytes, then a 16-byte signature. The signed bytes are version
  * 2, expiry in Unix seconds (4 bytes), the fingerprint of the issuing key (8), then workspace,
  * entrance and each event's key, each prefixed with a one-byte length, and after each event's key
- * its series (4). {@link LegacyScannerToken} reads version 1.
+ * its series (4). {@link LegacyScannerCode} reads version 1.
  */
-public final class ScannerTokenSigner {
+public final class ScannerCodeSigner {
   public static final int MAX_CHARACTERS = 2200;
 
   private static final int SIGNATURE_BYTES = 16;
@@ -39,7 +39,7 @@ public final class ScannerTokenSigner {
   private final String workspace;
   private final SigningKeys keys;
 
-  public ScannerTokenSigner(String workspace, SigningKeys keys) {
+  public ScannerCodeSigner(String workspace, SigningKeys keys) {
     this.workspace = workspace;
     this.keys = keys;
   }
@@ -51,7 +51,7 @@ public final class ScannerTokenSigner {
         .getLong();
   }
 
-  public ScannerToken issue(
+  public ScannerCode issue(
       long issuer, List<EventAccess> accesses, String entrance, Instant until) {
     ByteBuffer content = ByteBuffer.allocate(MAX_CHARACTERS);
     content.put(VERSION).putInt((int) until.getEpochSecond()).putLong(issuer);
@@ -66,7 +66,7 @@ public final class ScannerTokenSigner {
     System.arraycopy(
         sign(keys.current(), payload), 0, signedBytes, payload.length, SIGNATURE_BYTES);
     String text = Base64.getUrlEncoder().withoutPadding().encodeToString(signedBytes);
-    return new ScannerToken(text, workspace, issuer, accesses, entrance, until);
+    return new ScannerCode(text, workspace, issuer, accesses, entrance, until);
   }
 
   private static void writeString(ByteBuffer content, String text) {
@@ -79,17 +79,17 @@ public final class ScannerTokenSigner {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if it is malformed
    */
-  public static ScannerToken parseUnverified(String text) {
+  public static ScannerCode parseUnverified(String text) {
     byte[] signedBytes = decode(text);
     int length = signedBytes.length - SIGNATURE_BYTES;
-    if (length < 1 || (signedBytes[0] != VERSION && signedBytes[0] != LegacyScannerToken.VERSION)) {
+    if (length < 1 || (signedBytes[0] != VERSION && signedBytes[0] != LegacyScannerCode.VERSION)) {
       throw invalidToken();
     }
     try {
       ByteBuffer content = ByteBuffer.wrap(signedBytes, 1, length - 1);
       Instant until = Instant.ofEpochSecond(Integer.toUnsignedLong(content.getInt()));
-      if (signedBytes[0] == LegacyScannerToken.VERSION) {
-        return LegacyScannerToken.read(text, until, content);
+      if (signedBytes[0] == LegacyScannerCode.VERSION) {
+        return LegacyScannerCode.read(text, until, content);
       }
       long issuer = content.getLong();
       String workspace = readString(content);
@@ -98,24 +98,24 @@ public final class ScannerTokenSigner {
       while (content.hasRemaining()) {
         accesses.add(new EventAccess(readString(content), content.getInt()));
       }
-      return new ScannerToken(text, workspace, issuer, accesses, entrance, until);
+      return new ScannerCode(text, workspace, issuer, accesses, entrance, until);
     } catch (BufferUnderflowException e) {
       throw invalidToken();
     }
   }
 
   /** Rejects a token that was not issued here or has expired. */
-  public void verify(ScannerToken token, Instant now) {
-    byte[] signedBytes = decode(token.text());
+  public void verify(ScannerCode scannerCode, Instant now) {
+    byte[] signedBytes = decode(scannerCode.text());
     int length = signedBytes.length - SIGNATURE_BYTES;
     byte[] signature = Arrays.copyOfRange(signedBytes, length, signedBytes.length);
     byte[] content = Arrays.copyOf(signedBytes, length);
-    if (!token.workspace().equals(workspace)
+    if (!scannerCode.workspace().equals(workspace)
         || keys.accepted().noneMatch(key -> MessageDigest.isEqual(signature, sign(key, content)))) {
       // A scanner closes its door when its token is invalid, so a node without keys must not judge.
       throw keys.canSign() ? invalidToken() : SigningKeys.unavailable();
     }
-    if (!token.until().isAfter(now)) {
+    if (!scannerCode.until().isAfter(now)) {
       throw expiredToken();
     }
   }

@@ -3,7 +3,7 @@ package io.seatkeeper.server.state.commands;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.MinimumCommandVersion;
+import io.seatkeeper.core.version.RequiredFeatureVersion;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.Shard;
@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>A shard's version never decreases, so it is not checked again once it is high enough.
  */
-public final class CommandVersionGuard {
+public final class FeatureVersionGuard {
   private final Map<Shard, Integer> knownVersions = new ConcurrentHashMap<>();
 
   /**
@@ -26,7 +26,7 @@ public final class CommandVersionGuard {
    * @throws io.seatkeeper.server.problem.ProblemException if its feature version is too old
    */
   void requireSupport(Shard shard, Command command) {
-    int needed = MinimumCommandVersion.of(command);
+    int needed = RequiredFeatureVersion.of(command);
     if (knownVersions.getOrDefault(shard, NodeBuildInfo.MINIMUM_VERSION) < needed) {
       knownVersions.put(shard, requireVersion(shard, needed));
     }
@@ -39,7 +39,7 @@ public final class CommandVersionGuard {
 
   /** Returns the shard's version. */
   private static int requireVersion(Shard shard, int needed) {
-    int version = shard.read(ShardView::behaviourVersion);
+    int version = shard.read(ShardView::featureVersion);
     if (version < needed) {
       throw Problem.of(Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(needed)).toException();
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a waiting room does not take. */
-class RoomRefusalTest {
+class RoomRejectionTest {
   private static final Bytes HASH = Bytes.copyOf(new byte[32]);
   private static final Bytes PUZZLE = Bytes.copyOf(new byte[16]);
   private static final long MONTH_MILLIS = 30L * 24 * 60 * 60 * 1000;
@@ -49,7 +49,7 @@ class RoomRefusalTest {
 
   @ParameterizedTest
   @MethodSource("impossiblePlans")
-  void shouldRefuseImpossiblePlans(WaitingRoomSettings settings) {
+  void shouldRejectImpossiblePlans(WaitingRoomSettings settings) {
     int event = shard.event("show");
 
     shard.rejected(new SetRoom(event, settings), Rejection.ROOM_NOT_POSSIBLE);
@@ -70,7 +70,7 @@ class RoomRefusalTest {
   }
 
   @Test
-  void shouldRefuseMalformedCommands() {
+  void shouldRejectMalformedCommands() {
     int event = room.scheduled("show");
     Joined joined = room.join(event, 1);
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** A clerk calls a show off for which somebody has paid. */
 @Tag("slow")
-class CalledOffPageTest {
+class CancelledEventPageTest {
   @Started private static BrowserFixture pages;
 
   @Test

@@ -17,12 +17,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What a shard is asked that a cluster of older builds has not switched yet. */
-class CommandVersionGuardTest {
+class FeatureVersionGuardTest {
   private final SeatEngine engine = new SeatEngine();
   private final Shard shard =
       (Shard)
           Proxy.newProxyInstance(
-              CommandVersionGuardTest.class.getClassLoader(),
+              FeatureVersionGuardTest.class.getClassLoader(),
               new Class<?>[] {Shard.class},
               (_, method, arguments) ->
                   switch (method.getName()) {
@@ -31,7 +31,7 @@ class CommandVersionGuardTest {
                     case "equals" -> true;
                     default -> throw new UnsupportedOperationException(method.getName());
                   });
-  private final CommandVersionGuard commandVersionGuard = new CommandVersionGuard();
+  private final FeatureVersionGuard featureVersionGuard = new FeatureVersionGuard();
 
   @SuppressWarnings("unchecked")
   private Object read(Object reader) {
@@ -44,7 +44,7 @@ class CommandVersionGuardTest {
   }
 
   private void switchTo(int version) {
-    engine.apply(1, 1, 1, Request.unkeyed(new Command.SwitchBehaviour(version)));
+    engine.apply(1, 1, 1, Request.unkeyed(new Command.SwitchFeatureVersion(version)));
   }
 
   @Test
@@ -52,19 +52,19 @@ class CommandVersionGuardTest {
     Command command = new Command.SetSaleEnded(1, true);
     switchTo(VersionedFeature.SAFE_CHANGES.sinceVersion() - 1);
 
-    assertThatThrownBy(() -> commandVersionGuard.requireSupport(shard, command))
+    assertThatThrownBy(() -> featureVersionGuard.requireSupport(shard, command))
         .isInstanceOfSatisfying(
             ProblemException.class,
             rejection -> assertThat(rejection.problem().code()).isEqualTo("BEHAVIOUR_TOO_OLD"));
 
     switchTo(VersionedFeature.SAFE_CHANGES.sinceVersion());
 
-    assertThatNoException().isThrownBy(() -> commandVersionGuard.requireSupport(shard, command));
+    assertThatNoException().isThrownBy(() -> featureVersionGuard.requireSupport(shard, command));
   }
 
   @Test
   void shouldAcceptACommandOfTheMinimumVersion() {
     assertThatNoException()
-        .isThrownBy(() -> commandVersionGuard.requireSupport(shard, new Command.StopSale(1)));
+        .isThrownBy(() -> featureVersionGuard.requireSupport(shard, new Command.StopSale(1)));
   }
 }

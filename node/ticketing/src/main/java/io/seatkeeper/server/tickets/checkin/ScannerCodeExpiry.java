@@ -10,8 +10,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Computes when a scanner token expires. */
-public final class ScannerTokenExpiry {
+/** Computes when a scanner code expires. */
+public final class ScannerCodeExpiry {
   /** Long enough for events that end late, and over by the next morning. */
   private static final Duration AFTER_BEGIN = Duration.ofHours(10);
 
@@ -19,7 +19,7 @@ public final class ScannerTokenExpiry {
   private static final Duration DEFAULT_LIFETIME = Duration.ofHours(24);
   private static final Duration MAX_LIFETIME = Duration.ofDays(731);
 
-  private ScannerTokenExpiry() {}
+  private ScannerCodeExpiry() {}
 
   /**
    * Returns a token's expiry.

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each way a request can be wrong at the edge, once, with its own status and code. */
-class RefusalsTest {
+class RejectionsTest {
   private static final String BOOKINGS = "/v1/events/show/bookings";
   private static final String ONE_SEAT = "{\"objects\":[\"Stalls-A-1\"]}";
   private static final int BODY_BYTES = 1024 * 1024;
@@ -149,45 +149,45 @@ class RefusalsTest {
   @ParameterizedTest
   @MethodSource({"wrongKeys", "wrongLines", "wrongHeaders", "wrongBodies"})
   void shouldRejectEachInvalidRequestWithItsProblemCode(Wrong wrong) {
-    Response refused = wrong.request.get();
+    Response rejected = wrong.request.get();
 
-    assertProblem(refused, wrong.code);
+    assertProblem(rejected, wrong.code);
   }
 
   @Test
-  void shouldRefuseAChangeWithoutAnIdempotencyKey() {
-    Response refused = server.send("POST", BOOKINGS, server.secretKey(), ONE_SEAT, Map.of());
+  void shouldRejectAChangeWithoutAnIdempotencyKey() {
+    Response rejected = server.send("POST", BOOKINGS, server.secretKey(), ONE_SEAT, Map.of());
 
-    assertProblem(refused, ProblemCode.IDEMPOTENCY_KEY_MISSING);
+    assertProblem(rejected, ProblemCode.IDEMPOTENCY_KEY_MISSING);
   }
 
   @Test
   void shouldNameTheMethodsThatAPathTakes() {
-    Response refused = server.send("PUT", "/v1/events/show", server.secretKey(), null, Map.of());
+    Response rejected = server.send("PUT", "/v1/events/show", server.secretKey(), null, Map.of());
 
-    assertThat(refused.header("Allow")).isEqualTo("DELETE, GET, HEAD, PATCH");
+    assertThat(rejected.header("Allow")).isEqualTo("DELETE, GET, HEAD, PATCH");
   }
 
   @Test
   void shouldPointAtTheFault() {
-    Response refused =
+    Response rejected =
         server.post(
             BOOKINGS, "{\"objects\":[\"Stalls-A-1\",{\"label\":\"Floor\",\"quantity\":\"two\"}]}");
 
-    assertThat(refused.json())
+    assertThat(rejected.json())
         .containsEntry("pointer", "/objects/1/quantity")
         .containsEntry("field", "quantity");
   }
 
   @Test
-  void shouldRefuseATextThatIsNotUtf8() {
+  void shouldRejectATextThatIsNotUtf8() {
     byte[] body = ONE_SEAT.getBytes(UTF_8);
     body[15] = (byte) 0xC3;
 
-    Response refused =
+    Response rejected =
         server.sendBytes("POST", BOOKINGS, server.secretKey(), body, TestServer.freshKey());
 
-    assertProblem(refused, ProblemCode.JSON_NOT_UTF8);
+    assertProblem(rejected, ProblemCode.JSON_NOT_UTF8);
   }
 
   @Test
@@ -209,9 +209,9 @@ class RefusalsTest {
     headers.put("X-Large", "a".repeat(headBytes));
 
     for (int call = 0; call < 40; call++) {
-      Response refused = server.send("POST", BOOKINGS, server.secretKey(), ONE_SEAT, headers);
+      Response rejected = server.send("POST", BOOKINGS, server.secretKey(), ONE_SEAT, headers);
 
-      assertThat(refused.code()).isEqualTo(ProblemCode.HEADERS_TOO_LARGE.name());
+      assertThat(rejected.code()).isEqualTo(ProblemCode.HEADERS_TOO_LARGE.name());
     }
   }
 
@@ -225,15 +225,15 @@ class RefusalsTest {
         .contains("\"code\":\"REQUEST_MALFORMED\"");
   }
 
-  private static void assertProblem(Response refused, ProblemCode code) {
-    assertThat(refused.code()).as(refused.body()).isEqualTo(code.name());
-    assertThat(refused.status()).isEqualTo(code.status());
-    assertThat(refused.header("Content-Type")).isEqualTo("application/problem+json");
-    assertThat(refused.json())
+  private static void assertProblem(Response rejected, ProblemCode code) {
+    assertThat(rejected.code()).as(rejected.body()).isEqualTo(code.name());
+    assertThat(rejected.status()).isEqualTo(code.status());
+    assertThat(rejected.header("Content-Type")).isEqualTo("application/problem+json");
+    assertThat(rejected.json())
         .containsEntry("title", code.title())
         .containsEntry("type", "/docs#" + code.name());
-    assertThat(refused.number("status")).isEqualTo(code.status());
-    assertThat((String) refused.json("detail")).endsWith(".");
+    assertThat(rejected.number("status")).isEqualTo(code.status());
+    assertThat((String) rejected.json("detail")).endsWith(".");
     assertThat(server.get("/v1/events/show/objects/Stalls-A-1").json())
         .containsEntry("status", "free");
   }

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.core.outcome.Outcome.DocumentStored;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.personaldata.Forgetting;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
@@ -27,13 +27,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Nobody finds a forgotten buyer in a data directory. Log and snapshots keep what they are given
- * byte by byte, so a search of all files finds what is there.
+ * Nobody finds an erased buyer in a data directory. Log and snapshots keep what they are given byte
+ * by byte, so a search of all files finds what is there.
  */
 @Timeout(180)
 @Order(1)
 @Tag("integration")
-final class ForgottenPeopleTest {
+final class ErasedPeopleTest {
   private static final String ADA = "ada.forgotten@example.org";
   private static final String BOB = "bob.stays@example.org";
   private static final String PEOPLE = "people";
@@ -47,7 +47,7 @@ final class ForgottenPeopleTest {
       keepBoth(cluster.node(0));
       assertThat(filesWith(0, ADA)).isNotEmpty();
 
-      forgetAda(cluster.node(0));
+      eraseAda(cluster.node(0));
 
       Nodes.await("nothing of Ada is left", () -> filesWith(0, ADA).isEmpty());
       assertThat(filesWith(0, BOB)).isNotEmpty();
@@ -65,7 +65,7 @@ final class ForgottenPeopleTest {
       int leader = cluster.leader(PEOPLE);
       int other = 3 - away - leader;
 
-      forgetAda(cluster.node(leader));
+      eraseAda(cluster.node(leader));
       awaitWordOfAll(cluster.node(leader));
       Nodes.await("nothing of Ada is left", () -> filesWith(leader, ADA).isEmpty());
       Nodes.await("nothing of Ada is left", () -> filesWith(other, ADA).isEmpty());
@@ -92,7 +92,7 @@ final class ForgottenPeopleTest {
       LateDeletion killed = LateDeletion.of(Cluster.id(first));
       keepPeople(cluster, 1);
       keepBoth(first);
-      forgetAda(first);
+      eraseAda(first);
       awaitWordOfAll(first);
       Nodes.await("old files are to be deleted", killed::isAsked);
       killed.forget();
@@ -147,7 +147,8 @@ final class ForgottenPeopleTest {
   private static void keepPeople(Cluster cluster, int nodes) {
     Node node = cluster.node(0);
     Hall.putOnSale(node, 2);
-    Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
+    Nodes.submit(
+        node, Request.unkeyed(new SwitchFeatureVersion(SeatEngine.NEWEST_FEATURE_VERSION)));
     for (int each = 0; each < nodes; each++) {
       Nodes.await("people are kept", cluster.node(each).personalData()::isOpen);
     }
@@ -157,7 +158,7 @@ final class ForgottenPeopleTest {
     change(node, keep("K7", ADA), keep("K8", BOB));
   }
 
-  private static void forgetAda(Node node) {
+  private static void eraseAda(Node node) {
     change(node, PersonalDataChange.erase("arena", "order", "K7", PersonalDataChange.ANY_REVISION));
   }
 
@@ -168,7 +169,7 @@ final class ForgottenPeopleTest {
 
   private static void change(Node node, PersonalDataChange... changes) {
     assertThat(Nodes.get(node.personalData().submitChanges(List.of(changes))).outcome())
-        .isInstanceOf(PaperStored.class);
+        .isInstanceOf(DocumentStored.class);
   }
 
   private static PersonalDataChange keep(String key, String text) {

@@ -7,7 +7,7 @@ import org.slf4j.Logger;
  * Logs rejected peers and the reasons: a few lines a minute, then only a count of the rest. Safe
  * for concurrent use.
  */
-final class RefusalLog {
+final class RejectionLog {
   static final int MAX_LINES = 10;
   static final long WINDOW_NANOS = 60_000_000_000L;
 
@@ -19,7 +19,7 @@ final class RefusalLog {
   private int lines;
   private long suppressed;
 
-  RefusalLog(LongSupplier nanoTime, Logger logger) {
+  RejectionLog(LongSupplier nanoTime, Logger logger) {
     this.nanoTime = nanoTime;
     this.logger = logger;
     this.windowNanos = nanoTime.getAsLong();

@@ -23,11 +23,11 @@ import org.slf4j.LoggerFactory;
  * Sees to it that every workspace has a sealed signing key that the nodes can open, and that its
  * buyer secrets match its API keys. Only the primary cell changes them.
  */
-final class KeyUpkeep {
-  private static final Logger LOG = LoggerFactory.getLogger(KeyUpkeep.class);
+final class KeyMaintenance {
+  private static final Logger LOG = LoggerFactory.getLogger(KeyMaintenance.class);
 
   /** A node that has the missing sealing key may only be restarting. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final Keyring keyring;
   private final ApiKeyCache apiKeys;
@@ -39,7 +39,7 @@ final class KeyUpkeep {
   private final Map<String, Long> lostSinceNanos = new HashMap<>();
   private boolean hasWarned;
 
-  KeyUpkeep(
+  KeyMaintenance(
       Keyring keyring,
       ApiKeyCache apiKeys,
       KeyRotation rotation,
@@ -88,7 +88,7 @@ final class KeyUpkeep {
       lostSinceNanos.remove(workspace);
     } else if (cells.isStandalone()
         || time.nanos() - lostSinceNanos.computeIfAbsent(workspace, _ -> time.nanos())
-            > PATIENCE.toNanos()) {
+            > TIMEOUT.toNanos()) {
       LOG.warn(
           "No reachable node has the sealing key, so {} gets a new signing key. 'seatkeeper admin"
               + " keys' lists what to enter again",

@@ -8,27 +8,27 @@ import java.util.List;
  * access.
  *
  * @param text as it stands in the page's link
- * @param issuer the {@link ScannerTokenSigner#issuerFingerprint mark} of the key with which it was
+ * @param issuer the {@link ScannerCodeSigner#issuerFingerprint mark} of the key with which it was
  *     made
  * @param accesses the events whose tickets are scanned there
  * @param entrance what people call it
  * @param until when it ends
  */
-public record ScannerToken(
+public record ScannerCode(
     String text,
     String workspace,
     long issuer,
     List<EventAccess> accesses,
     String entrance,
     Instant until) {
-  public ScannerToken {
+  public ScannerCode {
     accesses = List.copyOf(accesses);
   }
 
   /**
    * Access to one event's check-in.
    *
-   * @param series the generation of the event's scanner tokens; a new one revokes the earlier ones
+   * @param series the generation of the event's scanner codes; a new one revokes the earlier ones
    */
   public record EventAccess(String event, int series) {}
 
