@@ -68,8 +68,7 @@
     <!-- The last whose API version takes payment_method_types. Shops' own checkouts send the same list from the browser. -->
     <stripe.version>33.3.0</stripe.version>
     <fastexcel.version>0.20.2</fastexcel.version>
-    <!-- Version 2 has another style, and would rewrite 700 files. -->
-    <google-java-format.version>1.37.0</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <!-- The JSON parser that Vert.x brings. -->
     <jackson-core.version>2.21.9</jackson-core.version>
     <hcl4j.version>0.9.8</hcl4j.version>

@@ -39,28 +39,26 @@ public final class CommandLineFactory {
     // Picocli gives its own strategies another place for errors when a library exchanges System.err
     // for a moment, as logging does while it starts.
     commandLine.setExecutionStrategy(parseResult -> new CommandLine.RunLast().execute(parseResult));
-    commandLine.setExecutionExceptionHandler(
-        (exception, command, _) -> {
-          if (exception instanceof CommandException e) {
-            command.getErr().println("seatkeeper: " + e.getMessage());
-            return e.exitCode();
-          }
-          command.getErr().println("seatkeeper: unexpected error: " + exception);
-          exception.printStackTrace(command.getErr());
-          return ExitCode.BROKEN;
-        });
-    commandLine.setParameterExceptionHandler(
-        (exception, _) -> {
-          CommandLine command = exception.getCommandLine();
-          command.getErr().println("seatkeeper: " + firstLine(exception));
-          command
-              .getErr()
-              .println(
-                  "Try '"
-                      + command.getCommandSpec().qualifiedName()
-                      + " --help' for more information.");
-          return ExitCode.USAGE;
-        });
+    commandLine.setExecutionExceptionHandler((exception, command, _) -> {
+      if (exception instanceof CommandException e) {
+        command.getErr().println("seatkeeper: " + e.getMessage());
+        return e.exitCode();
+      }
+      command.getErr().println("seatkeeper: unexpected error: " + exception);
+      exception.printStackTrace(command.getErr());
+      return ExitCode.BROKEN;
+    });
+    commandLine.setParameterExceptionHandler((exception, _) -> {
+      CommandLine command = exception.getCommandLine();
+      command.getErr().println("seatkeeper: " + firstLine(exception));
+      command
+          .getErr()
+          .println(
+              "Try '"
+                  + command.getCommandSpec().qualifiedName()
+                  + " --help' for more information.");
+      return ExitCode.USAGE;
+    });
     return commandLine;
   }
 

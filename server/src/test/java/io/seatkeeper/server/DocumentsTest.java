@@ -110,11 +110,10 @@ class DocumentsTest {
     assertThat(documents())
         .filteredOn(page -> page.startsWith(ROOT.resolve("docs/organisers")))
         .isNotEmpty()
-        .allSatisfy(
-            page ->
-                assertThat(page)
-                    .content(UTF_8)
-                    .doesNotContainPattern("\\b(GET|POST|PUT|PATCH|DELETE) [/…]|\\bcurl |/v1/"));
+        .allSatisfy(page ->
+            assertThat(page)
+                .content(UTF_8)
+                .doesNotContainPattern("\\b(GET|POST|PUT|PATCH|DELETE) [/…]|\\bcurl |/v1/"));
   }
 
   private static List<Path> targets(Path document) throws IOException {
@@ -137,15 +136,14 @@ class DocumentsTest {
     return HEADING
         .matcher(BLOCK.matcher(page).replaceAll(""))
         .results()
-        .map(
-            heading ->
-                "#"
-                    + heading
-                        .group(1)
-                        .toLowerCase(Locale.ROOT)
-                        .replaceAll("[^\\p{L}\\p{N} _-]", "")
-                        .strip()
-                        .replace(' ', '-'))
+        .map(heading ->
+            "#"
+                + heading
+                    .group(1)
+                    .toLowerCase(Locale.ROOT)
+                    .replaceAll("[^\\p{L}\\p{N} _-]", "")
+                    .strip()
+                    .replace(' ', '-'))
         .collect(Collectors.toSet());
   }
 

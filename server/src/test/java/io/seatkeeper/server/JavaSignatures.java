@@ -50,13 +50,12 @@ final class JavaSignatures {
 
   static List<String> all() throws ClassNotFoundException {
     List<String> lines = new ArrayList<>();
-    MEMBERS.forEach(
-        (type, names) -> {
-          lines.add(type.getName());
-          publicMembers(type)
-              .filter(member -> names.contains(member.getName()))
-              .forEach(member -> lines.add(signature(member)));
-        });
+    MEMBERS.forEach((type, names) -> {
+      lines.add(type.getName());
+      publicMembers(type)
+          .filter(member -> names.contains(member.getName()))
+          .forEach(member -> lines.add(signature(member)));
+    });
     for (String name : TYPES.lines().flatMap(line -> Stream.of(line.split(" ", -1))).toList()) {
       describe(Class.forName("io.seatkeeper." + name), lines);
     }

@@ -32,15 +32,13 @@ class JsonLogTest {
 
     assertThat(lines).isNotEmpty();
     assertThat(lines)
-        .allSatisfy(
-            line ->
-                assertThat(line)
-                    .containsKeys("time", "level", "logger", "thread", "message")
-                    .containsEntry("node", "hall-2"));
+        .allSatisfy(line ->
+            assertThat(line)
+                .containsKeys("time", "level", "logger", "thread", "message")
+                .containsEntry("node", "hall-2"));
     assertThat(lines)
-        .anySatisfy(
-            line ->
-                assertThat(String.valueOf(line.get("message"))).contains("is open at log index"));
+        .anySatisfy(line ->
+            assertThat(String.valueOf(line.get("message"))).contains("is open at log index"));
   }
 
   @Test

@@ -80,9 +80,8 @@ class PublicNamesTest {
         List<String> parameters =
             operation.getJsonArray("parameters", new JsonArray()).stream()
                 .map(JsonObject.class::cast)
-                .map(
-                    each ->
-                        each.getString("name", each.getString("$ref", "").replaceFirst(".*/", "")))
+                .map(each ->
+                    each.getString("name", each.getString("$ref", "").replaceFirst(".*/", "")))
                 .toList();
         names.add(name + "(" + String.join(", ", parameters) + ")");
       }

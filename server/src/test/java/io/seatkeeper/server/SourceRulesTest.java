@@ -109,11 +109,10 @@ class SourceRulesTest {
 
     assertThat(packages).hasSizeGreaterThanOrEqualTo(MODULES.size());
     assertThat(packages)
-        .allSatisfy(
-            info -> {
-              assertThat(info).exists();
-              assertThat(read(info)).containsPattern(PACKAGE_INFO);
-            });
+        .allSatisfy(info -> {
+          assertThat(info).exists();
+          assertThat(read(info)).containsPattern(PACKAGE_INFO);
+        });
   }
 
   @Test
@@ -131,11 +130,10 @@ class SourceRulesTest {
 
     assertThat(scripts).isNotEmpty();
     assertThat(all)
-        .allSatisfy(
-            source ->
-                assertThat(read(source).lines().count())
-                    .as("lines of %s", source)
-                    .isLessThanOrEqualTo(MAX_LINES));
+        .allSatisfy(source ->
+            assertThat(read(source).lines().count())
+                .as("lines of %s", source)
+                .isLessThanOrEqualTo(MAX_LINES));
   }
 
   @Test
@@ -161,11 +159,10 @@ class SourceRulesTest {
   @Test
   void shouldNameTestsByWhatTheyShow() {
     assertThat(sources("src/test/java"))
-        .allSatisfy(
-            source ->
-                assertThat(testMethods(read(source)))
-                    .as("tests of %s", source)
-                    .allMatch(name -> name.startsWith("should")));
+        .allSatisfy(source ->
+            assertThat(testMethods(read(source)))
+                .as("tests of %s", source)
+                .allMatch(name -> name.startsWith("should")));
   }
 
   @Test
@@ -187,13 +184,12 @@ class SourceRulesTest {
   void shouldTagTestsSoThatCiFindsThem() {
     assertThat(sources("src"))
         .filteredOn(source -> !source.endsWith("SourceRulesTest.java"))
-        .allSatisfy(
-            source -> {
-              assertThat(read(source)).as("%s", source).doesNotContainPattern(INDIRECT_TAG);
-              if (!source.toString().endsWith("Test.java")) {
-                assertThat(read(source)).as("%s", source).doesNotContain("@Tag(");
-              }
-            });
+        .allSatisfy(source -> {
+          assertThat(read(source)).as("%s", source).doesNotContainPattern(INDIRECT_TAG);
+          if (!source.toString().endsWith("Test.java")) {
+            assertThat(read(source)).as("%s", source).doesNotContain("@Tag(");
+          }
+        });
   }
 
   @Test
@@ -268,22 +264,20 @@ class SourceRulesTest {
   void shouldWriteNumbersAlikeOnEveryMachine() {
     assertThat(sources("src/main/java"))
         .filteredOn(source -> !source.toString().contains("benchmarks"))
-        .allSatisfy(
-            source ->
-                assertThat(read(source))
-                    .as("%s: String.format(Locale.ROOT, …)", source)
-                    .doesNotContainPattern(LOCAL_NUMBER));
+        .allSatisfy(source ->
+            assertThat(read(source))
+                .as("%s: String.format(Locale.ROOT, …)", source)
+                .doesNotContainPattern(LOCAL_NUMBER));
   }
 
   /** Until the test's own server has it, any connection of the machine may get such a port. */
   @Test
   void shouldNotUseAnEphemeralPortAfterReleasingIt() {
     assertThat(sources("src/test/java"))
-        .allSatisfy(
-            source ->
-                assertThat(read(source))
-                    .as("%s: FreePort has others", source)
-                    .doesNotContainPattern(GIVEN_BACK));
+        .allSatisfy(source ->
+            assertThat(read(source))
+                .as("%s: FreePort has others", source)
+                .doesNotContainPattern(GIVEN_BACK));
   }
 
   private static List<String> touched(String source) {

@@ -107,16 +107,15 @@ public final class NodeHealth {
         Thread.ofPlatform()
             .name("stop-recorder")
             .daemon()
-            .start(
-                () -> {
-                  LOGGER.error(
-                      "The node stops ({}): {}", failure.reason().word(), failure.line(), cause);
-                  try {
-                    recorder.record(failure);
-                  } catch (IOException | RuntimeException e) {
-                    LOGGER.warn("Could not save the stop reason for the next start", e);
-                  }
-                });
+            .start(() -> {
+              LOGGER.error(
+                  "The node stops ({}): {}", failure.reason().word(), failure.line(), cause);
+              try {
+                recorder.record(failure);
+              } catch (IOException | RuntimeException e) {
+                LOGGER.warn("Could not save the stop reason for the next start", e);
+              }
+            });
     boolean interrupted = Thread.interrupted();
     try {
       if (!writer.join(Duration.ofMillis(RECORD_MILLIS))) {

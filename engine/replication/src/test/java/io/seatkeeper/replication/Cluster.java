@@ -360,12 +360,11 @@ public final class Cluster implements AutoCloseable {
     Nodes.await(
         "a leader of " + shard,
         () -> {
-          running.forEach(
-              (number, node) -> {
-                if (node.shard(shard).status().leader() && node.shard(shard).status().ready()) {
-                  found[0] = number;
-                }
-              });
+          running.forEach((number, node) -> {
+            if (node.shard(shard).status().leader() && node.shard(shard).status().ready()) {
+              found[0] = number;
+            }
+          });
           return found[0] >= 0;
         });
     return found[0];

@@ -168,14 +168,13 @@ final class ClusterCopyTest {
       // A shard without a leader would be another reason to reject.
       List.of("main", "s1").forEach(cluster::leader);
       assertThatExceptionOfType(PeerRejectedException.class)
-          .isThrownBy(
-              () ->
-                  ClusterBackup.copy(
-                      peers,
-                      setup.hellos(),
-                      placements::next,
-                      FullBackupWriter.unencrypted(backup),
-                      _ -> ""))
+          .isThrownBy(() ->
+              ClusterBackup.copy(
+                  peers,
+                  setup.hellos(),
+                  placements::next,
+                  FullBackupWriter.unencrypted(backup),
+                  _ -> ""))
           .withMessageContaining(words);
     }
     assertThat(Files.exists(backup.resolve("manifest"))).isFalse();

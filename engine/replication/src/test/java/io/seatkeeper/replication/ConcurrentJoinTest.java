@@ -34,10 +34,8 @@ final class ConcurrentJoinTest {
       cluster.found();
 
       IntStream.range(1, 6)
-          .mapToObj(
-              node ->
-                  CompletableFuture.supplyAsync(
-                      () -> cluster.join(node), Thread::startVirtualThread))
+          .mapToObj(node ->
+              CompletableFuture.supplyAsync(() -> cluster.join(node), Thread::startVirtualThread))
           .toList()
           .forEach(Nodes::get);
 

@@ -267,18 +267,17 @@ class DataDirectoryTest {
     Path cut = temporary.resolve("cut");
     NodeIdentity identity = NodeIdentity.restored(2, UUID.randomUUID());
     assertThatExceptionOfType(StorageException.class)
-        .isThrownBy(
-            () ->
-                DataDirectory.initialise(
-                    cut,
-                    NodeIdentity.restored(2, UUID.randomUUID()),
-                    half -> {
-                      for (String group : List.of("main", "s1")) {
-                        Files.createDirectories(half.group(group).snapshots());
-                        Files.createDirectories(half.group(group).audit());
-                      }
-                      throw new IOException("cut short");
-                    }));
+        .isThrownBy(() ->
+            DataDirectory.initialise(
+                cut,
+                NodeIdentity.restored(2, UUID.randomUUID()),
+                half -> {
+                  for (String group : List.of("main", "s1")) {
+                    Files.createDirectories(half.group(group).snapshots());
+                    Files.createDirectories(half.group(group).audit());
+                  }
+                  throw new IOException("cut short");
+                }));
     assertThat(cut.resolve("snapshots")).as("a failed restore's plain text").doesNotExist();
     // A killed process leaves its files.
     Files.createDirectories(cut.resolve("snapshots"));

@@ -33,12 +33,11 @@ class DeadlineTest {
     List<Long> expiredAt = new CopyOnWriteArrayList<>();
     try (Node node = open(Nodes.config(directory).withTime(time))) {
       node.shard()
-          .subscribe(
-              (index, logMillis, wallMillis, changes) -> {
-                if (changes.stream().anyMatch(DeadlineTest::isExpiry)) {
-                  expiredAt.add(logMillis);
-                }
-              });
+          .subscribe((index, logMillis, wallMillis, changes) -> {
+            if (changes.stream().anyMatch(DeadlineTest::isExpiry)) {
+              expiredAt.add(logMillis);
+            }
+          });
       long deadline = node.shard().status().logMillis() + 300_000;
 
       submit(node, hold(7, deadline));

@@ -74,10 +74,9 @@ class FullDiskProcessTest {
 
   private static int event(Node node) {
     return node.shard()
-        .<Integer>read(
-            view -> {
-              EventView event = view.eventByKey("show");
-              return event == null ? -1 : event.event();
-            });
+        .<Integer>read(view -> {
+          EventView event = view.eventByKey("show");
+          return event == null ? -1 : event.event();
+        });
   }
 }

@@ -71,14 +71,13 @@ final class KilledNode {
         var _ =
             node.shard()
                 .submit(sale.request(round, number))
-                .whenComplete(
-                    (reply, failure) -> {
-                      room.release();
-                      if (reply != null) {
-                        String what = reply.outcome() instanceof Done ? DONE : "refused";
-                        say(ACKNOWLEDGED + " " + asked + " " + what);
-                      }
-                    });
+                .whenComplete((reply, failure) -> {
+                  room.release();
+                  if (reply != null) {
+                    String what = reply.outcome() instanceof Done ? DONE : "refused";
+                    say(ACKNOWLEDGED + " " + asked + " " + what);
+                  }
+                });
       }
     }
   }

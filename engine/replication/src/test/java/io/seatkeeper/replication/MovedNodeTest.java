@@ -94,12 +94,11 @@ final class MovedNodeTest {
   private static void assertKnownWhereTheyAre(Cluster cluster, String... logs) {
     List<PeerStatus.Peer> now =
         List.of(0, 1, 2).stream()
-            .map(
-                node ->
-                    new PeerStatus.Peer(
-                        Cluster.id(cluster.node(node)),
-                        Objects.requireNonNull(cluster.config(node).cluster()).address(),
-                        true))
+            .map(node ->
+                new PeerStatus.Peer(
+                    Cluster.id(cluster.node(node)),
+                    Objects.requireNonNull(cluster.config(node).cluster()).address(),
+                    true))
             .toList();
     for (int node = 0; node < 3; node++) {
       for (String log : logs) {

@@ -164,10 +164,9 @@ class NodeTest {
   void shouldDropAListenerThatThrows() {
     try (Node node = open(directory)) {
       node.shard()
-          .subscribe(
-              (index, logMillis, wallMillis, changes) -> {
-                throw new IllegalStateException("a listener's fault");
-              });
+          .subscribe((index, logMillis, wallMillis, changes) -> {
+            throw new IllegalStateException("a listener's fault");
+          });
 
       submit(node, book("a"));
 

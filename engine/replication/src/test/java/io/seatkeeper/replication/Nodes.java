@@ -140,11 +140,8 @@ public final class Nodes {
         "one more can be lost: " + what,
         () ->
             node.quorumStatuses().stream()
-                .allMatch(
-                    log ->
-                        log.hasLeader()
-                            && log.voteAwaited() == null
-                            && log.tolerableFailures() == 1));
+                .allMatch(log ->
+                    log.hasLeader() && log.voteAwaited() == null && log.tolerableFailures() == 1));
   }
 
   /** Copies a data directory as a crash would leave it. A node that runs may rename files in it. */

@@ -38,16 +38,14 @@ class OpeningTest {
         Node.open(NodeConfig.in(directory), (stop, cause) -> broken.add(stop.line()))) {
       int event = announceable(node);
       node.shard()
-          .subscribe(
-              (index, logMillis, wallMillis, changes) -> {
-                if (changes.stream()
-                    .anyMatch(
-                        change ->
-                            change instanceof EventChanged changed
-                                && changed.fact() == EventFact.SALE_OPENED)) {
-                  openedAt.add(System.currentTimeMillis());
-                }
-              });
+          .subscribe((index, logMillis, wallMillis, changes) -> {
+            if (changes.stream()
+                .anyMatch(change ->
+                    change instanceof EventChanged changed
+                        && changed.fact() == EventFact.SALE_OPENED)) {
+              openedAt.add(System.currentTimeMillis());
+            }
+          });
       long opening = System.currentTimeMillis() + 700;
 
       done(node, new ScheduleSale(event, new SaleSchedule(opening, List.of())));

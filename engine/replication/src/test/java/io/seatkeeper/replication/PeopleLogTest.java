@@ -115,11 +115,10 @@ final class PeopleLogTest {
 
     List<String> keys =
         node.personalData()
-            .read(
-                view ->
-                    view.records("arena", "order", "K7").stream()
-                        .map(PersonalDataRecord::key)
-                        .toList());
+            .read(view ->
+                view.records("arena", "order", "K7").stream()
+                    .map(PersonalDataRecord::key)
+                    .toList());
 
     assertThat(keys).containsExactly("K7-2");
   }

@@ -81,9 +81,8 @@ final class RepairTest {
     Cluster shaped =
         new Cluster(root, voters + 1, 1)
             .stable()
-            .shaped(
-                (node, usual) ->
-                    node == voters ? usual.standing(new Locality("far", ""), false) : usual);
+            .shaped((node, usual) ->
+                node == voters ? usual.standing(new Locality("far", ""), false) : usual);
     try (Cluster cluster = shaped.begun()) {
       Node far = cluster.node(voters);
 
@@ -107,9 +106,8 @@ final class RepairTest {
   void shouldKeepANodeWithoutAVoteAliveWhileNobodyLeads() {
     Cluster shaped =
         new Cluster(root, 3, 1)
-            .shaped(
-                (node, usual) ->
-                    node == 2 ? usual.standing(new Locality("far", ""), false) : usual);
+            .shaped((node, usual) ->
+                node == 2 ? usual.standing(new Locality("far", ""), false) : usual);
     try (Cluster cluster = shaped.begun()) {
       Node far = cluster.node(2);
       Reply sold = Nodes.get(far.shard().submit(Cluster.book("before")));
@@ -191,9 +189,8 @@ final class RepairTest {
     int deaf = 1;
     Cluster shaped =
         new Cluster(root, 4, 1)
-            .shaped(
-                (node, usual) ->
-                    (node == deaf ? Relay.before(usual) : usual).repairingAfter(2_000));
+            .shaped((node, usual) ->
+                (node == deaf ? Relay.before(usual) : usual).repairingAfter(2_000));
     int port = Objects.requireNonNull(shaped.config(deaf).cluster()).port();
     try (Relay relay = new Relay(port);
         Cluster cluster = shaped.begun()) {

@@ -194,10 +194,9 @@ class SeatNodeTest {
 
   private static int status(Node node, int event, int seat) {
     return node.shard()
-        .<Integer>read(
-            view -> {
-              EventView found = view.event(event);
-              return found == null ? -1 : found.statusCode(seat);
-            });
+        .<Integer>read(view -> {
+          EventView found = view.event(event);
+          return found == null ? -1 : found.statusCode(seat);
+        });
   }
 }

@@ -100,12 +100,11 @@ class ChartGatewaysTest {
   private List<String> servingWorkloads() {
     JsonNode selector = kubernetes.get(SERVICE).at("/spec/selector");
     return Stream.of(NODES, GATEWAYS)
-        .filter(
-            path -> {
-              JsonNode labels = kubernetes.get(path).at("/spec/template/metadata/labels");
-              return selector.properties().stream()
-                  .allMatch(label -> label.getValue().equals(labels.get(label.getKey())));
-            })
+        .filter(path -> {
+          JsonNode labels = kubernetes.get(path).at("/spec/template/metadata/labels");
+          return selector.properties().stream()
+              .allMatch(label -> label.getValue().equals(labels.get(label.getKey())));
+        })
         .toList();
   }
 

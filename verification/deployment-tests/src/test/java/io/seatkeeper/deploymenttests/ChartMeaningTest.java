@@ -202,14 +202,13 @@ class ChartMeaningTest {
       assertThat(pod.path("securityContext").path("runAsUser").asInt()).isEqualTo(10001);
       assertThat(pod.path("automountServiceAccountToken").asBoolean(true)).isFalse();
       assertThat(containers)
-          .allSatisfy(
-              container -> {
-                JsonNode security = container.path("securityContext");
-                assertThat(security.path("readOnlyRootFilesystem").asBoolean()).isTrue();
-                assertThat(security.path("allowPrivilegeEscalation").asBoolean(true)).isFalse();
-                assertThat(security.at("/capabilities/drop/0").asText()).isEqualTo("ALL");
-                assertThat(container.at("/resources/limits/memory").asText()).isNotEmpty();
-              });
+          .allSatisfy(container -> {
+            JsonNode security = container.path("securityContext");
+            assertThat(security.path("readOnlyRootFilesystem").asBoolean()).isTrue();
+            assertThat(security.path("allowPrivilegeEscalation").asBoolean(true)).isFalse();
+            assertThat(security.at("/capabilities/drop/0").asText()).isEqualTo("ALL");
+            assertThat(container.at("/resources/limits/memory").asText()).isNotEmpty();
+          });
     }
   }
 
@@ -237,11 +236,10 @@ class ChartMeaningTest {
     TreeMap<String, String> labels = new TreeMap<>();
     endpoint
         .path("relabelings")
-        .forEach(
-            each ->
-                labels.put(
-                    each.path("targetLabel").asText(),
-                    each.path("replacement").asText(each.at("/sourceLabels/0").asText())));
+        .forEach(each ->
+            labels.put(
+                each.path("targetLabel").asText(),
+                each.path("replacement").asText(each.at("/sourceLabels/0").asText())));
 
     assertThat(labels)
         .containsOnly(
@@ -277,12 +275,11 @@ class ChartMeaningTest {
     assertThat(rules)
         .filteredOn(rule -> rule.at("/ports/0/port").asText().equals("peer"))
         .singleElement()
-        .satisfies(
-            rule ->
-                assertThat(
-                        rule.at("/from/0/podSelector/matchLabels/app.kubernetes.io~1component")
-                            .asText())
-                    .isEqualTo("node"));
+        .satisfies(rule ->
+            assertThat(
+                    rule.at("/from/0/podSelector/matchLabels/app.kubernetes.io~1component")
+                        .asText())
+                .isEqualTo("node"));
     assertThat(rules)
         .allSatisfy(rule -> assertThat(rule.path("from").isEmpty()).as("%s", rule).isFalse());
   }

@@ -77,9 +77,8 @@ class ImageTest {
   void shouldCopyTheBuildOutput() throws IOException {
     for (String copy : ImageFile.read().all("COPY")) {
       assertThat(ImageFile.copied(copy).keySet())
-          .allSatisfy(
-              to ->
-                  assertThat(to.startsWith(HOME) || to.startsWith(PROGRAMS)).as("%s", to).isTrue());
+          .allSatisfy(to ->
+              assertThat(to.startsWith(HOME) || to.startsWith(PROGRAMS)).as("%s", to).isTrue());
     }
     assertThat(Files.readString(TARGET.resolve("jvm.options")))
         .contains("--enable-native-access=ALL-UNNAMED")

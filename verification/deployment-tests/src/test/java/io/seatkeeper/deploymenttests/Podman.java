@@ -84,8 +84,7 @@ final class Podman {
         Duration.ofSeconds(30),
         () ->
             ProcessHandle.allProcesses()
-                .noneMatch(
-                    process ->
-                        process.info().commandLine().orElse("").contains(folder.toString())));
+                .noneMatch(process ->
+                    process.info().commandLine().orElse("").contains(folder.toString())));
   }
 }

@@ -151,13 +151,9 @@ class BasketMoneyTest {
     String token = new JsonObject(server.post("/v1/hold-tokens", "{}")).getString("holdToken");
     JsonArray places = new JsonArray();
     objects(basket)
-        .map(
-            place ->
-                JsonObject.of(
-                    "label",
-                    place.getString("label"),
-                    "quantity",
-                    place.getJsonArray("types").size()))
+        .map(place ->
+            JsonObject.of(
+                "label", place.getString("label"), "quantity", place.getJsonArray("types").size()))
         .forEach(places::add);
     String path = "/v1/events/" + event;
     server.post(path + "/holds", JsonObject.of("holdToken", token, "objects", places).encode());
@@ -168,10 +164,9 @@ class BasketMoneyTest {
   private static void assertShown(JsonObject shown, JsonObject order, int digits) {
     List<Long> tickets =
         objects(order.getJsonArray("lines"))
-            .flatMap(
-                line ->
-                    Collections.nCopies(line.getInteger("quantity"), displayedPrice(line, order))
-                        .stream())
+            .flatMap(line ->
+                Collections.nCopies(line.getInteger("quantity"), displayedPrice(line, order))
+                    .stream())
             .toList();
     long total = order.getLong("total");
     long sum = tickets.stream().mapToLong(Long::longValue).sum();

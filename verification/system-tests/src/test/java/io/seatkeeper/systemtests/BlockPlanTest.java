@@ -123,12 +123,11 @@ class BlockPlanTest {
 
     assertThat(rows).extracting(row -> seats(row).size()).containsExactly(8, 10, 10, 12, 12);
     assertThat(rows)
-        .allSatisfy(
-            row ->
-                assertThat(seats(row))
-                    .extracting(seat -> seat.getDouble("x"))
-                    .contains(-85.0, 85.0)
-                    .noneMatch(x -> Math.abs(x) < 85));
+        .allSatisfy(row ->
+            assertThat(seats(row))
+                .extracting(seat -> seat.getDouble("x"))
+                .contains(-85.0, 85.0)
+                .noneMatch(x -> Math.abs(x) < 85));
   }
 
   @Test
@@ -172,9 +171,8 @@ class BlockPlanTest {
 
   private static String marks(JsonObject row) {
     return seats(row).stream()
-        .map(
-            seat ->
-                seat.containsKey("wheelchair") ? "W" : seat.containsKey("companion") ? "c" : ".")
+        .map(seat ->
+            seat.containsKey("wheelchair") ? "W" : seat.containsKey("companion") ? "c" : ".")
         .collect(Collectors.joining());
   }
 

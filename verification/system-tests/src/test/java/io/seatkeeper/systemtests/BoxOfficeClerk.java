@@ -222,15 +222,14 @@ final class BoxOfficeClerk implements AutoCloseable {
   void assertContent(int... rejections) {
     assertThat(visitor.consoleErrors())
         .as("what the browser complained about")
-        .allMatch(
-            complaint -> {
-              for (int status : rejections) {
-                if (complaint.contains("with a status of " + status)) {
-                  return true;
-                }
-              }
-              return false;
-            });
+        .allMatch(complaint -> {
+          for (int status : rejections) {
+            if (complaint.contains("with a status of " + status)) {
+              return true;
+            }
+          }
+          return false;
+        });
   }
 
   @Override

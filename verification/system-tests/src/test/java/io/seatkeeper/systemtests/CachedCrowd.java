@@ -97,25 +97,21 @@ final class CachedCrowd implements AutoCloseable {
     }
     return client
         .request(method, path)
-        .compose(
-            request -> {
-              request.putHeader("accept-encoding", "gzip").putHeader("accept-language", "en");
-              return (body.isEmpty()
-                      ? request.send()
-                      : request
-                          .putHeader("content-type", "application/json")
-                          .send(Buffer.buffer(body)))
-                  .compose(answer -> answer.end().map(answer.statusCode()));
-            })
+        .compose(request -> {
+          request.putHeader("accept-encoding", "gzip").putHeader("accept-language", "en");
+          return (body.isEmpty()
+                  ? request.send()
+                  : request.putHeader("content-type", "application/json").send(Buffer.buffer(body)))
+              .compose(answer -> answer.end().map(answer.statusCode()));
+        })
         .onFailure(failure -> failures.merge(method + " " + failure, 1, Integer::sum))
-        .onSuccess(
-            status -> {
-              if (status / 100 == 2) {
-                done.incrementAndGet();
-              } else {
-                failures.merge(method + " " + status, 1, Integer::sum);
-              }
-            });
+        .onSuccess(status -> {
+          if (status / 100 == 2) {
+            done.incrementAndGet();
+          } else {
+            failures.merge(method + " " + status, 1, Integer::sum);
+          }
+        });
   }
 
   @Override

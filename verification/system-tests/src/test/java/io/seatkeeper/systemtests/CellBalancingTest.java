@@ -51,11 +51,10 @@ class CellBalancingTest {
             "the cell is empty",
             () -> eu.admin(setup -> setup.retireCell("second", true)).contains("has no events"));
         assertThat(succeeded(createIn(eu, "d", "europe")).json("cell")).isEqualTo("default");
-        eu.admin(
-            setup -> {
-              setup.removeCell("second", false);
-              return true;
-            });
+        eu.admin(setup -> {
+          setup.removeCell("second", false);
+          return true;
+        });
       }
       cells.awaitConnected();
 

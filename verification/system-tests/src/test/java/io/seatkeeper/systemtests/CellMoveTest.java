@@ -185,17 +185,14 @@ class CellMoveTest {
       List<Future<Boolean>> buyers =
           Stream.of(eu, us, eu, us)
               .map(TestServer::withoutRetries)
-              .map(
-                  node ->
-                      threads.submit(
-                          () -> {
-                            while (moving.get()) {
-                              bought.add(orderAnySeat(node));
-                              assertThat(column(node.get("/v1/events"), "key"))
-                                  .containsOnlyOnce("busy");
-                            }
-                            return true;
-                          }))
+              .map(node ->
+                  threads.submit(() -> {
+                    while (moving.get()) {
+                      bought.add(orderAnySeat(node));
+                      assertThat(column(node.get("/v1/events"), "key")).containsOnlyOnce("busy");
+                    }
+                    return true;
+                  }))
               .toList();
       try {
         for (String cell : List.of("us", "default", "us")) {
@@ -216,10 +213,9 @@ class CellMoveTest {
     assertThat(column(eu.get("/v1/events/busy/orders?limit=1000"), "order"))
         .containsExactlyInAnyOrderElementsOf(bought);
     assertThat(bought)
-        .allSatisfy(
-            order ->
-                assertThat(us.get("/v1/events/busy/orders/" + order + "/buyer").json("name"))
-                    .isEqualTo(order));
+        .allSatisfy(order ->
+            assertThat(us.get("/v1/events/busy/orders/" + order + "/buyer").json("name"))
+                .isEqualTo(order));
     Response feed = eu.get("/v1/changes?event=busy&types=order.opened&limit=1000");
     assertThat(
             new JsonObject(feed.body())
@@ -362,13 +358,12 @@ class CellMoveTest {
   private void cutDuringMove(String group, TestServer node, Phase phase, String error) {
     try (var _ =
         node.shard()
-            .subscribe(
-                (_, _, _, _) -> {
-                  CellMove move = node.shard().read(view -> CellMove.readFrom(view, group));
-                  if (move != null && move.phase() == phase) {
-                    cells.cutLinks();
-                  }
-                })) {
+            .subscribe((_, _, _, _) -> {
+              CellMove move = node.shard().read(view -> CellMove.readFrom(view, group));
+              if (move != null && move.phase() == phase) {
+                cells.cutLinks();
+              }
+            })) {
       assertThatThrownBy(() -> eu.moveToCellDirectly(group, "us")).hasMessageContaining(error);
     }
   }

@@ -364,22 +364,19 @@ class CellsTest {
             "/v1/charts/arena",
             new String(new GeneratedVenue(200, 100, 0, 0, 0).drawing(), UTF_8)));
     List<String> keys = List.of("arena-a", "arena-b");
-    keys.forEach(
-        key ->
-            succeeded(
-                us.post(
-                    "/v1/events",
-                    JsonObject.of("key", key, "chart", "arena", "region", "america").encode())));
+    keys.forEach(key ->
+        succeeded(
+            us.post(
+                "/v1/events",
+                JsonObject.of("key", key, "chart", "arena", "region", "america").encode())));
     succeeded(
         us.post(
             "/v1/charts/arena",
             new String(new GeneratedVenue(200, 101, 0, 0, 0).drawing(), UTF_8)));
 
     assertThat(keys)
-        .map(
-            key ->
-                succeeded(eu.patch("/v1/events/" + key, "{\"chartVersion\":2}"))
-                    .number("chartVersion"))
+        .map(key ->
+            succeeded(eu.patch("/v1/events/" + key, "{\"chartVersion\":2}")).number("chartVersion"))
         .containsExactly(3L, 3L);
   }
 

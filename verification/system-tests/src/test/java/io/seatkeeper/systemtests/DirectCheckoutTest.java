@@ -41,12 +41,11 @@ class DirectCheckoutTest {
     buyer = show.newVisitor(Look.PHONE);
     buyer
         .page()
-        .onRequest(
-            request -> {
-              if (!request.method().equals("GET")) {
-                writes.add(request.url().replaceFirst(".*/", ""));
-              }
-            });
+        .onRequest(request -> {
+          if (!request.method().equals("GET")) {
+            writes.add(request.url().replaceFirst(".*/", ""));
+          }
+        });
   }
 
   @Test

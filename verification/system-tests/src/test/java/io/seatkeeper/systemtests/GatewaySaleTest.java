@@ -65,16 +65,15 @@ class GatewaySaleTest {
             () -> direct.get(first.url(), "/health/ready", "").status() == 200);
 
         assertThat(resumeAt).isNotEmpty();
-        buyers.whileTheyWait(
-            () -> {
-              cluster.settled();
-              for (String node : cluster.names()) {
-                buyers.assertShownBy(direct, cluster.url(node));
-                assertThat(cluster.meter(node, "seatkeeper_sold_twice_total")).as(node).isZero();
-              }
-              buyers.assertShownBy(direct, first.url());
-              buyers.assertShownBy(direct, front);
-            });
+        buyers.whileTheyWait(() -> {
+          cluster.settled();
+          for (String node : cluster.names()) {
+            buyers.assertShownBy(direct, cluster.url(node));
+            assertThat(cluster.meter(node, "seatkeeper_sold_twice_total")).as(node).isZero();
+          }
+          buyers.assertShownBy(direct, first.url());
+          buyers.assertShownBy(direct, front);
+        });
       }
       cluster.names().forEach(cluster::kill);
       Until.holds(

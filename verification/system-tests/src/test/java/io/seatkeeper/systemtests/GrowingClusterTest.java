@@ -210,10 +210,9 @@ class GrowingClusterTest {
   private static boolean isEven(ClusterSetup operator) {
     return operator.hellos().stream()
         .map(node -> node.groups().stream().map(PeerStatus.Log::role).toList())
-        .allMatch(
-            roles ->
-                Collections.frequency(roles, "leader") == 1
-                    && Collections.frequency(roles, "follower") == 2);
+        .allMatch(roles ->
+            Collections.frequency(roles, "leader") == 1
+                && Collections.frequency(roles, "follower") == 2);
   }
 
   private NodeConfig configOf(LocalNode node) {

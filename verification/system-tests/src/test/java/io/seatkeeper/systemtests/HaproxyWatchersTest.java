@@ -67,11 +67,10 @@ class HaproxyWatchersTest {
 
         assertThat(watching).as(haproxy::said).isEqualTo(WATCHERS);
         assertThat(turnedAway)
-            .allSatisfy(
-                head ->
-                    assertThat(head)
-                        .startsWith("http/1.1 503")
-                        .contains("retry-after: 5", "connection: close", "problem+json"));
+            .allSatisfy(head ->
+                assertThat(head)
+                    .startsWith("http/1.1 503")
+                    .contains("retry-after: 5", "connection: close", "problem+json"));
         for (int buyer = 0; buyer < 2 * CONNECTIONS; buyer++) {
           assertThat(ask(haproxy.port(), "/v1/events/night/objects")).startsWith("http/1.1 200");
         }

@@ -107,15 +107,14 @@ class KilledSetupTest {
 
   private static CompletableFuture<Void> aside(Work work) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            work.run();
-            done.complete(null);
-          } catch (Exception e) {
-            done.completeExceptionally(e);
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        work.run();
+        done.complete(null);
+      } catch (Exception e) {
+        done.completeExceptionally(e);
+      }
+    });
     return done;
   }
 
@@ -150,12 +149,11 @@ class KilledSetupTest {
       ClusterNode asked = nodes.get(random.nextInt(nodes.size()));
       ClusterNode other = nodes.get((nodes.indexOf(asked) + 1) % nodes.size());
       CompletableFuture<Void> asking =
-          aside(
-              () -> {
-                try (ApiClient client = new ApiClient(asked.url(), key)) {
-                  create(client, event);
-                }
-              });
+          aside(() -> {
+            try (ApiClient client = new ApiClient(asked.url(), key)) {
+              create(client, event);
+            }
+          });
       awaitMoment(asking, REQUEST_MILLIS);
       asked.kill();
       asking.handle((_, _) -> null).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);

@@ -106,12 +106,11 @@ class MoneyKillTest {
         FakeStripeCard card =
             random.nextInt(5) == 0 ? FakeStripeCard.DECLINED : FakeStripeCard.GOOD;
         purchases.add(
-            buyers.submit(
-                () -> {
-                  String order = pay("rush", id, card);
-                  settled.incrementAndGet();
-                  return order;
-                }));
+            buyers.submit(() -> {
+              String order = pay("rush", id, card);
+              settled.incrementAndGet();
+              return order;
+            }));
       }
       for (int kill = 0; kill < KILLS; kill++) {
         int next = Math.min(purchases.size(), settled.get() + 3 + random.nextInt(8));

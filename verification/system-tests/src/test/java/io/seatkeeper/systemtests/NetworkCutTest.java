@@ -116,14 +116,13 @@ class NetworkCutTest {
     cluster.awaitReady();
     buyers.awaitMore(ENOUGH, TIMEOUT);
     cluster.assertAllRun();
-    buyers.whileTheyWait(
-        () -> {
-          List<Log> logs = cluster.settled();
-          assertThat(logs.stream().map(Log::stateHash).distinct())
-              .as("state hashes at one index: %s", logs)
-              .hasSize(1);
-          cluster.urls().forEach(url -> buyers.assertShownBy(patientClient, url));
-        });
+    buyers.whileTheyWait(() -> {
+      List<Log> logs = cluster.settled();
+      assertThat(logs.stream().map(Log::stateHash).distinct())
+          .as("state hashes at one index: %s", logs)
+          .hasSize(1);
+      cluster.urls().forEach(url -> buyers.assertShownBy(patientClient, url));
+    });
   }
 
   @Test
@@ -251,20 +250,19 @@ class NetworkCutTest {
   @Test
   @Tag("long")
   void shouldShowOperatorsThatTheNodesAreTheSame() {
-    buyers.whileTheyWait(
-        () -> {
-          String node = cluster.names().getFirst();
-          Until.holds(
-              "admin shards shows three nodes at one index, with one hash",
-              TIMEOUT,
-              () -> {
-                Matcher shown = SHARD_LINE.matcher(cluster.admin("shards", node));
-                List<MatchResult> lines = shown.results().toList();
-                return lines.size() == 3
-                    && lines.stream().map(line -> line.group(1)).distinct().count() == 1
-                    && lines.stream().map(line -> line.group(2)).distinct().count() == 1;
-              });
-        });
+    buyers.whileTheyWait(() -> {
+      String node = cluster.names().getFirst();
+      Until.holds(
+          "admin shards shows three nodes at one index, with one hash",
+          TIMEOUT,
+          () -> {
+            Matcher shown = SHARD_LINE.matcher(cluster.admin("shards", node));
+            List<MatchResult> lines = shown.results().toList();
+            return lines.size() == 3
+                && lines.stream().map(line -> line.group(1)).distinct().count() == 1
+                && lines.stream().map(line -> line.group(2)).distinct().count() == 1;
+          });
+    });
   }
 
   /** For so long, and until enough was sold in spite of it. */

@@ -72,12 +72,11 @@ final class OwnWrites {
 
   private List<Thread> everyone(int count, Consumer<Person> action) {
     return people.subList(0, count).stream()
-        .map(
-            person ->
-                Thread.ofVirtual()
-                    .name("person " + person.number)
-                    .uncaughtExceptionHandler((who, e) -> faults.add(who.getName() + ": " + e))
-                    .start(() -> action.accept(person)))
+        .map(person ->
+            Thread.ofVirtual()
+                .name("person " + person.number)
+                .uncaughtExceptionHandler((who, e) -> faults.add(who.getName() + ": " + e))
+                .start(() -> action.accept(person)))
         .toList();
   }
 

@@ -96,12 +96,11 @@ final class PageVisitor implements AutoCloseable {
 
   private void listen() {
     page.onPageError(consoleErrors::add);
-    page.onConsoleMessage(
-        message -> {
-          if (message.type().equals("error")) {
-            consoleErrors.add(message.text() + " at " + message.location());
-          }
-        });
+    page.onConsoleMessage(message -> {
+      if (message.type().equals("error")) {
+        consoleErrors.add(message.text() + " at " + message.location());
+      }
+    });
   }
 
   /** Opens a page and waits until its map is live and has its place beside the panel. */

@@ -96,11 +96,10 @@ class PageVisitsTest {
         PhoneNetwork plain = new PhoneNetwork("http", node.url().getPort());
         PhoneNetwork encrypted = new PhoneNetwork("https", port)) {
       pages(node)
-          .forEach(
-              (page, path) -> {
-                first.put(page, visit(name + ", " + page + ", HTTP/1.1", browser, plain, path));
-                visit(name + ", " + page + ", HTTP/2", browser, encrypted, path);
-              });
+          .forEach((page, path) -> {
+            first.put(page, visit(name + ", " + page + ", HTTP/1.1", browser, plain, path));
+            visit(name + ", " + page + ", HTTP/2", browser, encrypted, path);
+          });
     }
     return first;
   }

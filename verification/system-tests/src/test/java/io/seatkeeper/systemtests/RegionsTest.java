@@ -214,12 +214,11 @@ class RegionsTest {
         "somebody leads",
         TIMEOUT,
         () -> {
-          nodes.forEach(
-              (region, node) -> {
-                if (!region.equals(other) && shard(buyers, node).getBoolean("leader")) {
-                  found[0] = region;
-                }
-              });
+          nodes.forEach((region, node) -> {
+            if (!region.equals(other) && shard(buyers, node).getBoolean("leader")) {
+              found[0] = region;
+            }
+          });
           return !found[0].equals(other);
         });
     return found[0];
@@ -247,39 +246,35 @@ class RegionsTest {
   /** Holds at each node, one after another: nobody waits for anybody else. */
   private static Map<String, Latencies> holdEverywhere(Buyers buyers, Map<String, URI> nodes) {
     Map<String, Latencies> holds = new TreeMap<>();
-    nodes.forEach(
-        (region, node) -> {
-          Latencies own = new Latencies();
-          String token = buyers.holdToken(node, "token-" + region);
-          for (int hold = 0; hold < HOLDS; hold++) {
-            String seat = "R%d-%d".formatted(holds.size() + 1, 91 + hold);
-            String body = "{'holdToken':'%s','objects':['%s']}".formatted(token, seat);
-            String path = "/v1/events/" + EVENT + "/holds";
-            Buyers.Heard heard = buyers.post(node, path, "hold-" + seat, body);
-            assertThat(heard.status()).as(heard.body()).isEqualTo(201);
-            own.add(heard.nanos());
-          }
-          holds.put(region, own);
-        });
+    nodes.forEach((region, node) -> {
+      Latencies own = new Latencies();
+      String token = buyers.holdToken(node, "token-" + region);
+      for (int hold = 0; hold < HOLDS; hold++) {
+        String seat = "R%d-%d".formatted(holds.size() + 1, 91 + hold);
+        String body = "{'holdToken':'%s','objects':['%s']}".formatted(token, seat);
+        String path = "/v1/events/" + EVENT + "/holds";
+        Buyers.Heard heard = buyers.post(node, path, "hold-" + seat, body);
+        assertThat(heard.status()).as(heard.body()).isEqualTo(201);
+        own.add(heard.nanos());
+      }
+      holds.put(region, own);
+    });
     return holds;
   }
 
   private static void assertLatencies(Map<String, Latencies> holds, String leader) {
-    holds.forEach(
-        (region, latencies) ->
-            assertThat(latencies.medianMillis())
-                .as(region)
-                .isBetween(
-                    region.equals(leader) ? ROUND_TRIP_MILLIS : 2 * ROUND_TRIP_MILLIS,
-                    3 * ROUND_TRIP_MILLIS));
+    holds.forEach((region, latencies) ->
+        assertThat(latencies.medianMillis())
+            .as(region)
+            .isBetween(
+                region.equals(leader) ? ROUND_TRIP_MILLIS : 2 * ROUND_TRIP_MILLIS,
+                3 * ROUND_TRIP_MILLIS));
   }
 
   private static String medians(Map<String, Latencies> holds) {
     return holds.entrySet().stream()
-        .map(
-            each ->
-                String.format(
-                    Locale.ROOT, "%s %.0f ms", each.getKey(), each.getValue().medianMillis()))
+        .map(each ->
+            String.format(Locale.ROOT, "%s %.0f ms", each.getKey(), each.getValue().medianMillis()))
         .collect(Collectors.joining(", "));
   }
 

@@ -42,13 +42,12 @@ class ReplacedMachinesTest {
         }
 
         buyers.awaitMore(SOME, TIMEOUT);
-        buyers.whileTheyWait(
-            () -> {
-              cluster.settled();
-              for (URI node : cluster.urls()) {
-                buyers.assertShownBy(shop, node);
-              }
-            });
+        buyers.whileTheyWait(() -> {
+          cluster.settled();
+          for (URI node : cluster.urls()) {
+            buyers.assertShownBy(shop, node);
+          }
+        });
       }
     }
   }

@@ -132,25 +132,16 @@ class ResaleRaceTest {
   private static byte[] drawing() {
     List<JsonObject> rows =
         IntStream.range(0, SEATS / ROW)
-            .mapToObj(
-                row ->
-                    JsonObject.of(
-                        "label",
-                        "R" + row,
-                        "seats",
-                        IntStream.range(0, ROW)
-                            .mapToObj(
-                                at ->
-                                    JsonObject.of(
-                                        "label",
-                                        "" + at,
-                                        "x",
-                                        20 * at,
-                                        "y",
-                                        30 * row,
-                                        "categoryKey",
-                                        1))
-                            .toList()))
+            .mapToObj(row ->
+                JsonObject.of(
+                    "label",
+                    "R" + row,
+                    "seats",
+                    IntStream.range(0, ROW)
+                        .mapToObj(at ->
+                            JsonObject.of(
+                                "label", "" + at, "x", 20 * at, "y", 30 * row, "categoryKey", 1))
+                        .toList()))
             .toList();
     return JsonObject.of(
             "name",

@@ -88,11 +88,10 @@ class RestoredCellTest {
     assertThatThrownBy(() -> TwoCells.attach(cells.us))
         .hasMessageContainingAll("The events of early, west came", "--accept-loss");
 
-    cells.us.admin(
-        setup -> {
-          setup.attachCell(true);
-          return true;
-        });
+    cells.us.admin(setup -> {
+      setup.attachCell(true);
+      return true;
+    });
     cells.awaitConnected();
     assertThat(column(cells.eu.get("/v1/events"), "key")).containsExactly("kept");
   }
@@ -176,11 +175,10 @@ class RestoredCellTest {
     open(cells.eu, "west", "america");
     cells.us.close();
 
-    cells.eu.admin(
-        setup -> {
-          setup.removeCell("us", true);
-          return true;
-        });
+    cells.eu.admin(setup -> {
+      setup.removeCell("us", true);
+      return true;
+    });
 
     assertThat(column(cells.eu.get("/v1/events"), "key")).containsExactly("early");
     succeeded(cells.eu.get("/v1/receipts.csv"));

@@ -71,11 +71,10 @@ class ReturningNodeTest {
       List<Future<?>> returning = new ArrayList<>();
       for (String node : List.of("n2", "n3")) {
         returning.add(
-            starts.submit(
-                () -> {
-                  cluster.startAgain(node);
-                  return null;
-                }));
+            starts.submit(() -> {
+              cluster.startAgain(node);
+              return null;
+            }));
       }
       Path log = folder.resolve("n3").resolve("node.log");
       Until.holds("n3 knows that it has forgotten", TIMEOUT, () -> text(log).contains(FORGOTTEN));

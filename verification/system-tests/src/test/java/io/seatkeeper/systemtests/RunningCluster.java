@@ -229,11 +229,10 @@ final class RunningCluster implements AutoCloseable {
 
   /** No process has ended by itself. */
   void assertAllRun() {
-    nodes.forEach(
-        (name, node) ->
-            assertThat(node.process().alive())
-                .as("%s runs. %s", name, node.process().lastOutput())
-                .isTrue());
+    nodes.forEach((name, node) ->
+        assertThat(node.process().alive())
+            .as("%s runs. %s", name, node.process().lastOutput())
+            .isTrue());
   }
 
   /** The node that leads, once one of all nodes says so of itself. */

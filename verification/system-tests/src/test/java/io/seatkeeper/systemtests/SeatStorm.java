@@ -56,12 +56,11 @@ final class SeatStorm {
     some.clear();
     Runnable back = take(seats);
     changes += seats.size();
-    taken.add(
-        () -> {
-          back.run();
-          free.addAll(seats);
-          changes += seats.size();
-        });
+    taken.add(() -> {
+      back.run();
+      free.addAll(seats);
+      changes += seats.size();
+    });
   }
 
   private Runnable take(List<String> seats) {

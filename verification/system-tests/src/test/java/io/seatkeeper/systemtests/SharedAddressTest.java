@@ -160,14 +160,13 @@ class SharedAddressTest {
     for (int buyer = 0; buyer < BUYERS; buyer++) {
       InetAddress from = addresses.apply(buyer);
       buyers.add(
-          people.submit(
-              () -> {
-                doors.await();
-                Thread.sleep(random.nextInt(ARRIVAL_MILLIS));
-                long beganNanos = System.nanoTime();
-                buy(from);
-                return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-              }));
+          people.submit(() -> {
+            doors.await();
+            Thread.sleep(random.nextInt(ARRIVAL_MILLIS));
+            long beganNanos = System.nanoTime();
+            buy(from);
+            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
+          }));
     }
     doors.countDown();
     long[] millis = new long[BUYERS];

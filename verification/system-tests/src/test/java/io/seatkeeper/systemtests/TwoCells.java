@@ -149,23 +149,21 @@ final class TwoCells implements AutoCloseable {
 
   Path backUp(TestServer node, String name) {
     Path target = folder.resolve(name);
-    return node.admin(
-        setup -> {
-          try {
-            setup.backup(target);
-            return target;
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    return node.admin(setup -> {
+      try {
+        setup.backup(target);
+        return target;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
   }
 
   static void attach(TestServer node) {
-    node.admin(
-        setup -> {
-          setup.attachCell();
-          return true;
-        });
+    node.admin(setup -> {
+      setup.attachCell();
+      return true;
+    });
   }
 
   void cut() {

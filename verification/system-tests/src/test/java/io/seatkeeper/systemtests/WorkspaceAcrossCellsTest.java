@@ -157,15 +157,14 @@ class WorkspaceAcrossCellsTest {
             "wording",
             "x".repeat(1_000));
     IntStream.range(0, count)
-        .mapToObj(
-            order ->
-                PersonalDataChange.store(
-                    "main",
-                    "consent",
-                    "given/" + order + "/" + event,
-                    PersonalDataChange.ANY_REVISION,
-                    Long.MAX_VALUE,
-                    consent.put("order", Integer.toString(order)).toBuffer().getBytes()))
+        .mapToObj(order ->
+            PersonalDataChange.store(
+                "main",
+                "consent",
+                "given/" + order + "/" + event,
+                PersonalDataChange.ANY_REVISION,
+                Long.MAX_VALUE,
+                consent.put("order", Integer.toString(order)).toBuffer().getBytes()))
         .gather(Gatherers.windowFixed(500))
         .forEach(batch -> us.personalData().submitChanges(batch).join());
   }
@@ -400,13 +399,12 @@ class WorkspaceAcrossCellsTest {
     CompletableFuture<Void> cut = begun.thenRunAsync(cells::cut, Thread::startVirtualThread);
     try (var _ =
         us.router()
-            .subscribe(
-                _ ->
-                    (_, _, _, changes) -> {
-                      if (!changes.isEmpty()) {
-                        begun.complete(true);
-                      }
-                    })) {
+            .subscribe(_ ->
+                (_, _, _, changes) -> {
+                  if (!changes.isEmpty()) {
+                    begun.complete(true);
+                  }
+                })) {
       assertThat(post(eu, "/v1/real-workspace", "{'endTrial':true}").code())
           .isEqualTo("CELL_UNAVAILABLE");
     }

@@ -112,12 +112,11 @@ final class PageModules {
     String named =
         IMPORT
             .matcher(code)
-            .replaceAll(
-                found -> {
-                  String other = resolve(name, found.group(3));
-                  imports.add(other);
-                  return Matcher.quoteReplacement(found.group(1) + "'/" + other + "'");
-                });
+            .replaceAll(found -> {
+              String other = resolve(name, found.group(3));
+              imports.add(other);
+              return Matcher.quoteReplacement(found.group(1) + "'/" + other + "'");
+            });
     Module module = new Module(named, imports);
     read.put(name, module);
     return module;

@@ -128,19 +128,18 @@ public final class ArchiveCodec {
     // Nodes that send the same file at the same time continue each other's upload.
     long upload = ArchiveIndex.checksum(file);
     return IntStream.range(0, count)
-        .mapToObj(
-            chunk ->
-                new UnarchiveChunk(
-                    archive.name(),
-                    archive.contentHash(),
-                    upload,
-                    chunk,
-                    count,
-                    Bytes.copyOf(
-                        Arrays.copyOfRange(
-                            file,
-                            chunk * CHUNK_BYTES,
-                            Math.min(file.length, (chunk + 1) * CHUNK_BYTES)))))
+        .mapToObj(chunk ->
+            new UnarchiveChunk(
+                archive.name(),
+                archive.contentHash(),
+                upload,
+                chunk,
+                count,
+                Bytes.copyOf(
+                    Arrays.copyOfRange(
+                        file,
+                        chunk * CHUNK_BYTES,
+                        Math.min(file.length, (chunk + 1) * CHUNK_BYTES)))))
         .toList();
   }
 }

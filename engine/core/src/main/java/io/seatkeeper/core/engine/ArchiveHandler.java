@@ -130,9 +130,8 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
   private List<ChartVersion> chartsOf(Archive archive) {
     return archive instanceof ArchivedGroup group
         ? group.events().stream()
-            .map(
-                event ->
-                    state.catalogue().chart(event.workspace(), event.chart(), event.chartVersion()))
+            .map(event ->
+                state.catalogue().chart(event.workspace(), event.chart(), event.chartVersion()))
             .map(Objects::requireNonNull)
             .toList()
         : List.of();

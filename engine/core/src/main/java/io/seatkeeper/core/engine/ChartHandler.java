@@ -137,11 +137,10 @@ final class ChartHandler {
 
     private boolean isUsed(StoredChart chart) {
       return Stream.concat(state.view().events().stream(), state.view().deletedEvents().stream())
-          .anyMatch(
-              event ->
-                  event.chartVersion() == chart.version()
-                      && event.chart().equals(chart.chart())
-                      && event.workspace().equals(chart.workspace()));
+          .anyMatch(event ->
+              event.chartVersion() == chart.version()
+                  && event.chart().equals(chart.chart())
+                  && event.workspace().equals(chart.workspace()));
     }
   }
 

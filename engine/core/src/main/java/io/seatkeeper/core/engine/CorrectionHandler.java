@@ -129,11 +129,9 @@ final class CorrectionHandler {
 
   private static boolean touchesOfferedTickets(CorrectOrder command, OrderView order) {
     return order.annotations().tickets().offeredTickets().stream()
-        .anyMatch(
-            ticket ->
-                Stream.concat(
-                        command.returned().stream(), command.taken().stream().map(NewPlace::item))
-                    .anyMatch(item -> item.event() == ticket.event()));
+        .anyMatch(ticket ->
+            Stream.concat(command.returned().stream(), command.taken().stream().map(NewPlace::item))
+                .anyMatch(item -> item.event() == ticket.event()));
   }
 
   private @Nullable Rejected checkCorrectable(CorrectOrder command, OrderView order) {

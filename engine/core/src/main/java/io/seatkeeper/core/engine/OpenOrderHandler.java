@@ -132,9 +132,8 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
         Math.max(tokens.deadline(slot), command.payByLogMillis() + Limits.AFTER_ORDER_MILLIS),
         new TokenLifecycle(use.extensions(), use.extendedMillis(), orders));
     state.orders().put(order);
-    claims.forEach(
-        offer ->
-            ResaleFollowUp.assignClaim(state.orders(), order.group(), offer, order.reference()));
+    claims.forEach(offer ->
+        ResaleFollowUp.assignClaim(state.orders(), order.group(), offer, order.reference()));
     changes.addOrderChange(event, order);
     return openedOutcome(order);
   }

@@ -122,10 +122,9 @@ final class PaymentAttemptHandler {
     EventState event = selectionCheck.checkedEvent(number);
     List<Selection> places =
         order.lines().stream()
-            .map(
-                line ->
-                    Selection.withQuantities(
-                        line.event(), new int[] {line.object()}, new int[] {line.quantity()}))
+            .map(line ->
+                Selection.withQuantities(
+                    line.event(), new int[] {line.object()}, new int[] {line.quantity()}))
             .toList();
     return leaseCheck.checkPurchaseLimit(
         event, order.buyer(), selectionCheck.quantityIn(places, event));

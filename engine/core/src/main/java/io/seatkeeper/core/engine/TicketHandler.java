@@ -111,11 +111,9 @@ final class TicketHandler {
     TicketHistory history = order.annotations().tickets();
     boolean transferred =
         history.transfers().stream()
-            .anyMatch(
-                transfer ->
-                    transfer.corrections() == command.corrections()
-                        && transfer.isForTicket(
-                            command.event(), command.object(), command.ordinal()));
+            .anyMatch(transfer ->
+                transfer.corrections() == command.corrections()
+                    && transfer.isForTicket(command.event(), command.object(), command.ordinal()));
     if (transferred
         || (command.action() == TicketAction.OFFER_RETURN
             && history.isTransferOrdinal(command.ordinal()))) {
@@ -123,11 +121,10 @@ final class TicketHandler {
     }
     boolean booked =
         history.withoutOffered(order.lines()).stream()
-            .anyMatch(
-                line ->
-                    line.event() == command.event()
-                        && line.object() == command.object()
-                        && line.ticketType().equals(command.ticketType()));
+            .anyMatch(line ->
+                line.event() == command.event()
+                    && line.object() == command.object()
+                    && line.ticketType().equals(command.ticketType()));
     return booked
         ? null
         : new Rejected(
@@ -177,10 +174,9 @@ final class TicketHandler {
     return LongStream.concat(
             LongStream.of(list.header().holdToken()),
             list.offers().reversed().stream().mapToLong(WaitingListEntry::token))
-        .filter(
-            token ->
-                allocator.isRevocable(token)
-                    && WaitingListAllocator.quantityHeldBy(event, object, token) > 0)
+        .filter(token ->
+            allocator.isRevocable(token)
+                && WaitingListAllocator.quantityHeldBy(event, object, token) > 0)
         .findFirst()
         .orElseGet(() -> findBasketToken(event, object));
   }

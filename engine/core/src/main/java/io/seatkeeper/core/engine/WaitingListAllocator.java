@@ -52,30 +52,26 @@ final class WaitingListAllocator {
     TierBudget budget = new TierBudget(state.view(), event.view(), 0);
     OfferablePlaces places = new OfferablePlaces(event, new TreeMap<>(), budget);
     return IntStream.range(0, categories.size())
-        .filter(
-            category ->
-                demand.categories().isEmpty()
-                    || demand.categories().contains(categories.get(category).key()))
-        .anyMatch(
-            category -> {
-              int unsoldCount = budget.sellableUnsold(category);
-              return places
-                  .inCategory(
-                      category,
-                      demand.quantity() <= unsoldCount ? TierBudget.UNLIMITED : unsoldCount)
-                  .fits(demand);
-            });
+        .filter(category ->
+            demand.categories().isEmpty()
+                || demand.categories().contains(categories.get(category).key()))
+        .anyMatch(category -> {
+          int unsoldCount = budget.sellableUnsold(category);
+          return places
+              .inCategory(
+                  category, demand.quantity() <= unsoldCount ? TierBudget.UNLIMITED : unsoldCount)
+              .fits(demand);
+        });
   }
 
   /** Whether none of an offer's places is blocked, off sale or without a ticket. */
   boolean isOnSale(EventState event, long token) {
     TierBudget budget = new TierBudget(state.view(), event.view(), 0);
     return quantityHeldBy(event, token).keySet().stream()
-        .allMatch(
-            object ->
-                event.objects().isForSale(object)
-                    && !event.objects().isBlocked(object)
-                    && !budget.isOverdrawn(object));
+        .allMatch(object ->
+            event.objects().isForSale(object)
+                && !event.objects().isBlocked(object)
+                && !budget.isOverdrawn(object));
   }
 
   /** Stores an entry's new status, and publishes it. */
@@ -225,13 +221,12 @@ final class WaitingListAllocator {
   private void setAside(EventState event, Collection<Integer> returnedObjects, int[] demand) {
     WaitingList list = event.waitingList();
     quantityHeldBy(event, list.header().holdToken())
-        .forEach(
-            (object, heldCount) ->
-                release(
-                    event,
-                    object,
-                    heldCount - consumeDemand(event, object, heldCount, demand),
-                    list.header().holdToken()));
+        .forEach((object, heldCount) ->
+            release(
+                event,
+                object,
+                heldCount - consumeDemand(event, object, heldCount, demand),
+                list.header().holdToken()));
     for (int object : returnedObjects) {
       int quantity = consumeDemand(event, object, freeQuantity(event, object), demand);
       if (quantity > 0) {

@@ -56,10 +56,9 @@ public final class ReturnIndex {
     return objects == null
         ? List.of()
         : objects.values().stream()
-            .flatMap(
-                offers ->
-                    Stream.concat(offers.unbooked.stream(), offers.booked.stream())
-                        .sorted(Offer.oldestFirst()))
+            .flatMap(offers ->
+                Stream.concat(offers.unbooked.stream(), offers.booked.stream())
+                    .sorted(Offer.oldestFirst()))
             .toList();
   }
 

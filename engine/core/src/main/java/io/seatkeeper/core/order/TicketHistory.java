@@ -90,18 +90,17 @@ public record TicketHistory(List<TicketChange> changes) {
         : new TicketHistory(
             Stream.concat(
                     lines.stream()
-                        .map(
-                            line ->
-                                new TicketChange(
-                                    TicketAction.NUMBER,
-                                    line.event(),
-                                    line.object(),
-                                    line.quantity(),
-                                    line.ticketType(),
-                                    corrections,
-                                    0,
-                                    0,
-                                    "")),
+                        .map(line ->
+                            new TicketChange(
+                                TicketAction.NUMBER,
+                                line.event(),
+                                line.object(),
+                                line.quantity(),
+                                line.ticketType(),
+                                corrections,
+                                0,
+                                0,
+                                "")),
                     changes.stream())
                 .toList());
   }
@@ -109,9 +108,8 @@ public record TicketHistory(List<TicketChange> changes) {
   /** Those lines, without prices; none while the order's own lines number its tickets. */
   public List<OrderLine> numberedLines() {
     return changesOf(TicketAction.NUMBER).stream()
-        .map(
-            line ->
-                new OrderLine(line.event(), line.object(), line.ordinal(), line.ticketType(), 0, 0))
+        .map(line ->
+            new OrderLine(line.event(), line.object(), line.ordinal(), line.ticketType(), 0, 0))
         .toList();
   }
 

@@ -163,10 +163,8 @@ public final class CheckoutPricer {
   private void removeTicket(List<OrderItem> items, TicketChange ticket) {
     int at =
         IntStream.range(0, items.size())
-            .filter(
-                i ->
-                    items.get(i).event() == ticket.event()
-                        && items.get(i).object() == ticket.object())
+            .filter(i ->
+                items.get(i).event() == ticket.event() && items.get(i).object() == ticket.object())
             .boxed()
             .max(
                 Comparator.comparing(
@@ -293,11 +291,10 @@ public final class CheckoutPricer {
   /** The number of tickets for the same place that cost at least as much as one. */
   private int countCostingAtLeast(OrderLine ticket, List<OrderLine> lines) {
     return lines.stream()
-        .filter(
-            line ->
-                line.event() == ticket.event()
-                    && line.object() == ticket.object()
-                    && chargedPrice(line) >= chargedPrice(ticket))
+        .filter(line ->
+            line.event() == ticket.event()
+                && line.object() == ticket.object()
+                && chargedPrice(line) >= chargedPrice(ticket))
         .mapToInt(OrderLine::quantity)
         .sum();
   }

@@ -106,10 +106,9 @@ public final class TierBudget {
         new ArrayList<>(promisedByCategory().keySet().stream().map(this::typesOnSale).toList());
     pools.add(pools.stream().flatMap(List::stream).distinct().toList());
     return pools.stream()
-        .filter(
-            pool ->
-                pool.stream().mapToInt(type -> addedTickets.count(event.event(), type.key())).sum()
-                    > spareTickets(pool))
+        .filter(pool ->
+            pool.stream().mapToInt(type -> addedTickets.count(event.event(), type.key())).sum()
+                > spareTickets(pool))
         .flatMap(List::stream)
         .map(TicketType::key)
         .toList();
@@ -184,14 +183,12 @@ public final class TierBudget {
   private Map<Integer, Integer> promisedByCategory() {
     if (byCategory.isEmpty()) {
       promisedByObject()
-          .forEach(
-              (object, places) -> {
-                int unsoldCount = places - event.returnOffers(object, false).size();
-                if (unsoldCount > 0) {
-                  byCategory.merge(
-                      event.venue().object(object).category(), unsoldCount, Integer::sum);
-                }
-              });
+          .forEach((object, places) -> {
+            int unsoldCount = places - event.returnOffers(object, false).size();
+            if (unsoldCount > 0) {
+              byCategory.merge(event.venue().object(object).category(), unsoldCount, Integer::sum);
+            }
+          });
     }
     return byCategory;
   }

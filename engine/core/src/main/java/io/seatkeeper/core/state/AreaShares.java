@@ -87,12 +87,11 @@ final class AreaShares {
 
   long sumHashTerms() {
     long[] sum = new long[1];
-    forEach(
-        (owner, shares) -> {
-          for (Share share : shares) {
-            sum[0] += hashTerm(owner, share);
-          }
-        });
+    forEach((owner, shares) -> {
+      for (Share share : shares) {
+        sum[0] += hashTerm(owner, share);
+      }
+    });
     return sum[0];
   }
 
@@ -101,12 +100,11 @@ final class AreaShares {
     forEach((owner, shares) -> size[0] += shares.size());
     StandingAreaSnapshot.Shares image = StandingAreaSnapshot.Shares.ofSize(size[0]);
     int[] at = new int[1];
-    forEach(
-        (owner, shares) -> {
-          for (Share share : shares) {
-            image.set(at[0]++, owner, share.channel, share.buyer, share.quantity);
-          }
-        });
+    forEach((owner, shares) -> {
+      for (Share share : shares) {
+        image.set(at[0]++, owner, share.channel, share.buyer, share.quantity);
+      }
+    });
     return image;
   }
 

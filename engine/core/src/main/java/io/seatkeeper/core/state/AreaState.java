@@ -230,9 +230,8 @@ public final class AreaState {
       List<AreaShareView> result = new ArrayList<>();
       holds.forEach(
           (token, shares) -> addView(result, names.name(channel), token, "", shares, channel));
-      bookings.forEach(
-          (order, shares) ->
-              addView(result, names.name(channel), 0, orders.name((int) order), shares, channel));
+      bookings.forEach((order, shares) ->
+          addView(result, names.name(channel), 0, orders.name((int) order), shares, channel));
       result.sort(
           Comparator.comparing(AreaShareView::order)
               .thenComparing(AreaShareView::token, Long::compareUnsigned));
@@ -276,12 +275,11 @@ public final class AreaState {
 
   /** Visits the quantity of each order and buyer, in no particular order. */
   void forEachBooking(BookingVisitor visitor) {
-    bookings.forEach(
-        (order, shares) -> {
-          for (Share share : shares) {
-            visitor.visit((int) order, share.buyer, share.quantity());
-          }
-        });
+    bookings.forEach((order, shares) -> {
+      for (Share share : shares) {
+        visitor.visit((int) order, share.buyer, share.quantity());
+      }
+    });
   }
 
   interface HoldVisitor {

@@ -197,12 +197,11 @@ public final class CatalogueState {
 
   List<ChartView> newestCharts(String workspace) {
     List<ChartView> views = new ArrayList<>();
-    charts.forEach(
-        (name, versions) -> {
-          if (name.workspace().equals(workspace)) {
-            views.add(versions.getLast().view());
-          }
-        });
+    charts.forEach((name, versions) -> {
+      if (name.workspace().equals(workspace)) {
+        views.add(versions.getLast().view());
+      }
+    });
     return views;
   }
 
@@ -221,17 +220,16 @@ public final class CatalogueState {
 
   List<ChartUploadSnapshot> uploadSnapshots() {
     List<ChartUploadSnapshot> images = new ArrayList<>();
-    uploads.forEach(
-        (name, upload) ->
-            images.add(
-                new ChartUploadSnapshot(
-                    name.workspace(),
-                    name.chart(),
-                    name.version(),
-                    upload.number,
-                    upload.chunks,
-                    upload.touchedLogMillis(),
-                    upload.pieces())));
+    uploads.forEach((name, upload) ->
+        images.add(
+            new ChartUploadSnapshot(
+                name.workspace(),
+                name.chart(),
+                name.version(),
+                upload.number,
+                upload.chunks,
+                upload.touchedLogMillis(),
+                upload.pieces())));
     return images;
   }
 

@@ -60,10 +60,8 @@ public interface EventView {
    */
   default Collection<ReturnIndex.Offer> returnOffers(int object, boolean claimed) {
     return returnOffers().stream()
-        .filter(
-            offer ->
-                offer.ticket().object() == object
-                    && offer.ticket().buyerOrder().isEmpty() != claimed)
+        .filter(offer ->
+            offer.ticket().object() == object && offer.ticket().buyerOrder().isEmpty() != claimed)
         .toList();
   }
 

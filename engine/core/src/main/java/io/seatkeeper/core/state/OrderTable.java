@@ -273,12 +273,11 @@ public final class OrderTable {
   /** Drops a group that readers will find in its archive. */
   void unloadGroup(String group) {
     ofGroup(group)
-        .forEach(
-            order -> {
-              remove(order);
-              order.events().forEach(event -> money.remove(event));
-              receipts.purgeEvent(order.event());
-            });
+        .forEach(order -> {
+          remove(order);
+          order.events().forEach(event -> money.remove(event));
+          receipts.purgeEvent(order.event());
+        });
   }
 
   /** All orders, by group and reference. */

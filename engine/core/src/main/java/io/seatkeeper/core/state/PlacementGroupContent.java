@@ -42,9 +42,8 @@ public record PlacementGroupContent(
     return !orders.isEmpty()
         || wallMillis != 0
         || events.stream()
-            .anyMatch(
-                event ->
-                    !event.sale().equals(EventSale.OPEN) || !event.prices().equals(Prices.FREE))
+            .anyMatch(event ->
+                !event.sale().equals(EventSale.OPEN) || !event.prices().equals(Prices.FREE))
         || parked.stream().anyMatch(token -> !token.lifecycle().equals(TokenLifecycle.NONE))
         || ended.stream().anyMatch(token -> !token.lifecycle().equals(TokenLifecycle.NONE));
   }

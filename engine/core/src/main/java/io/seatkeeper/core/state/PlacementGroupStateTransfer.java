@@ -110,9 +110,8 @@ public final class PlacementGroupStateTransfer {
     state.observeWallMillis(content.wallMillis());
     content
         .orders()
-        .forEach(
-            order ->
-                state.orders().put(order.withDeadline(state.logMillis() + order.payByLogMillis())));
+        .forEach(order ->
+            state.orders().put(order.withDeadline(state.logMillis() + order.payByLogMillis())));
     List<ParkedToken> all = new ArrayList<>(content.parked());
     all.addAll(content.ended());
     long[] tokens = resumeHolds(all);
@@ -178,13 +177,12 @@ public final class PlacementGroupStateTransfer {
   private List<ParkedToken> parkHolds() {
     List<ParkedToken> parkedTokens = new ArrayList<>();
     TokenTable tokens = state.tokens();
-    tokens.forEach(
-        slot -> {
-          int[] holdings = tokens.takeHoldings(slot, this::isFrozen);
-          if (holdings.length > 0) {
-            parkedTokens.add(toParkedToken(slot, state.logMillis(), holdings));
-          }
-        });
+    tokens.forEach(slot -> {
+      int[] holdings = tokens.takeHoldings(slot, this::isFrozen);
+      if (holdings.length > 0) {
+        parkedTokens.add(toParkedToken(slot, state.logMillis(), holdings));
+      }
+    });
     sortByToken(parkedTokens);
     return parkedTokens;
   }
@@ -202,12 +200,11 @@ public final class PlacementGroupStateTransfer {
     List<ParkedToken> result = new ArrayList<>();
     state
         .tokens()
-        .forEach(
-            slot -> {
-              if (state.tokens().isEnded(slot)) {
-                result.add(toParkedToken(slot, sinceLogMillis, NOTHING));
-              }
-            });
+        .forEach(slot -> {
+          if (state.tokens().isEnded(slot)) {
+            result.add(toParkedToken(slot, sinceLogMillis, NOTHING));
+          }
+        });
     sortByToken(result);
     return result;
   }

@@ -30,11 +30,10 @@ final class StateInvariants {
       }
     }
     TokenTable tokens = state.tokens();
-    tokens.forEach(
-        slot -> {
-          int[] holdings = tokens.copyHoldings(slot);
-          checkHoldings(tokens.token(slot), holdings, false);
-        });
+    tokens.forEach(slot -> {
+      int[] holdings = tokens.copyHoldings(slot);
+      checkHoldings(tokens.token(slot), holdings, false);
+    });
   }
 
   /** Looks up holds in the token table or, for a frozen event, among the parked tokens. */
@@ -177,14 +176,12 @@ final class StateInvariants {
       Object2IntHashMap<String> buyers) {
     AreaState area = event.area(object);
     require(area.isConsistent(), "area shares");
-    area.forEachHold(
-        (token, quantity) ->
-            addCount(buyers, holders.buyer(token, event.number(), object, quantity), quantity));
-    area.forEachBooking(
-        (order, buyer, quantity) -> {
-          addCount(orders, event.orders().name(order), quantity);
-          addCount(buyers, event.buyers().name(buyer), quantity);
-        });
+    area.forEachHold((token, quantity) ->
+        addCount(buyers, holders.buyer(token, event.number(), object, quantity), quantity));
+    area.forEachBooking((order, buyer, quantity) -> {
+      addCount(orders, event.orders().name(order), quantity);
+      addCount(buyers, event.buyers().name(buyer), quantity);
+    });
   }
 
   private void checkHoldings(long token, int[] holdings, boolean parked) {

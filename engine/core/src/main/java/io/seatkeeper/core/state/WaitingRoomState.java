@@ -127,11 +127,10 @@ public final class WaitingRoomState {
   }
 
   public void advanceAdmission(long newCalled, long newAdmitted) {
-    changeAndRehash(
-        () -> {
-          called = newCalled;
-          admitted = newAdmitted;
-        });
+    changeAndRehash(() -> {
+      called = newCalled;
+      admitted = newAdmitted;
+    });
   }
 
   public void add(JoinBatch batch) {

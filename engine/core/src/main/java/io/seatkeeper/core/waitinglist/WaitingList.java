@@ -102,10 +102,9 @@ public final class WaitingList implements WaitingListView {
     TreeMap<Integer, WaitingListEntry> first = new TreeMap<>();
     queuesOf(category)
         .map(NavigableSet::first)
-        .forEach(
-            entry ->
-                first.merge(
-                    demandKey(entry), entry, BinaryOperator.minBy(WaitingListEntry::compareTurns)));
+        .forEach(entry ->
+            first.merge(
+                demandKey(entry), entry, BinaryOperator.minBy(WaitingListEntry::compareTurns)));
     return first.values().stream().sorted(WaitingListEntry::compareTurns).toList();
   }
 

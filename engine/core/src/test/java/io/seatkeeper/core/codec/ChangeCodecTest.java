@@ -21,14 +21,13 @@ class ChangeCodecTest {
         ChangeCodecTest.class,
         500,
         random ->
-            Samples.CHANGES.forEach(
-                (kind, sample) -> {
-                  Change change = sample.apply(random);
+            Samples.CHANGES.forEach((kind, sample) -> {
+              Change change = sample.apply(random);
 
-                  byte[] bytes = ChangeCodec.encode(change);
+              byte[] bytes = ChangeCodec.encode(change);
 
-                  assertThat(ChangeCodec.decode(bytes, 0, bytes.length)).isEqualTo(change);
-                }));
+              assertThat(ChangeCodec.decode(bytes, 0, bytes.length)).isEqualTo(change);
+            }));
   }
 
   @Test
@@ -48,17 +47,16 @@ class ChangeCodecTest {
         ChangeCodecTest.class,
         20,
         random ->
-            Samples.CHANGES.forEach(
-                (kind, sample) -> {
-                  byte[] bytes = ChangeCodec.encode(sample.apply(random));
-                  ChangeMessage parsed =
-                      ProtobufEnvelope.read("", 1, ChangeMessage.parser(), bytes, 0, bytes.length);
-                  for (byte[] newer : Damage.newer(bytes, parsed)) {
-                    assertThatExceptionOfType(UnknownFormatException.class)
-                        .as(kind.getSimpleName())
-                        .isThrownBy(() -> ChangeCodec.decode(newer, 0, newer.length));
-                  }
-                }));
+            Samples.CHANGES.forEach((kind, sample) -> {
+              byte[] bytes = ChangeCodec.encode(sample.apply(random));
+              ChangeMessage parsed =
+                  ProtobufEnvelope.read("", 1, ChangeMessage.parser(), bytes, 0, bytes.length);
+              for (byte[] newer : Damage.newer(bytes, parsed)) {
+                assertThatExceptionOfType(UnknownFormatException.class)
+                    .as(kind.getSimpleName())
+                    .isThrownBy(() -> ChangeCodec.decode(newer, 0, newer.length));
+              }
+            }));
   }
 
   @Test
@@ -74,12 +72,11 @@ class ChangeCodecTest {
         ChangeCodecTest.class,
         100,
         random ->
-            Samples.CHANGES.forEach(
-                (kind, sample) ->
-                    Damage.hurt(
-                        random,
-                        ChangeCodec.encode(sample.apply(random)),
-                        bytes -> ChangeCodec.decode(bytes, 0, bytes.length))));
+            Samples.CHANGES.forEach((kind, sample) ->
+                Damage.hurt(
+                    random,
+                    ChangeCodec.encode(sample.apply(random)),
+                    bytes -> ChangeCodec.decode(bytes, 0, bytes.length))));
   }
 
   /** These bytes are in people's audit segments. */

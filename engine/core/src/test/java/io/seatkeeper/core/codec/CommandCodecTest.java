@@ -46,14 +46,13 @@ class CommandCodecTest {
         CommandCodecTest.class,
         100,
         random ->
-            Samples.COMMANDS.forEach(
-                (kind, sample) -> {
-                  Request request = Samples.request(random, sample.apply(random));
+            Samples.COMMANDS.forEach((kind, sample) -> {
+              Request request = Samples.request(random, sample.apply(random));
 
-                  byte[] bytes = CommandCodec.encode(request);
+              byte[] bytes = CommandCodec.encode(request);
 
-                  assertThat(CommandCodec.decode(bytes, 0, bytes.length)).isEqualTo(request);
-                }));
+              assertThat(CommandCodec.decode(bytes, 0, bytes.length)).isEqualTo(request);
+            }));
   }
 
   @Test
@@ -62,17 +61,16 @@ class CommandCodecTest {
         CommandCodecTest.class,
         20,
         random ->
-            Samples.COMMANDS.forEach(
-                (kind, sample) -> {
-                  byte[] bytes = CommandCodec.encode(Samples.request(random, sample.apply(random)));
+            Samples.COMMANDS.forEach((kind, sample) -> {
+              byte[] bytes = CommandCodec.encode(Samples.request(random, sample.apply(random)));
 
-                  assertThat(CommandCodec.isHoldRequest(bytes))
-                      .as(kind.getSimpleName())
-                      .isEqualTo(
-                          kind == Command.HoldObjects.class
-                              || kind == Command.HoldBestAvailable.class
-                              || kind == OrderCommand.StartPurchase.class);
-                }));
+              assertThat(CommandCodec.isHoldRequest(bytes))
+                  .as(kind.getSimpleName())
+                  .isEqualTo(
+                      kind == Command.HoldObjects.class
+                          || kind == Command.HoldBestAvailable.class
+                          || kind == OrderCommand.StartPurchase.class);
+            }));
   }
 
   @Test
@@ -97,15 +95,14 @@ class CommandCodecTest {
         CommandCodecTest.class,
         20,
         random ->
-            Samples.COMMANDS.forEach(
-                (kind, sample) -> {
-                  byte[] bytes = CommandCodec.encode(Samples.request(random, sample.apply(random)));
-                  for (byte[] newer : Damage.newer(bytes, parse(bytes))) {
-                    assertThatExceptionOfType(UnknownFormatException.class)
-                        .as(kind.getSimpleName())
-                        .isThrownBy(() -> CommandCodec.decode(newer, 0, newer.length));
-                  }
-                }));
+            Samples.COMMANDS.forEach((kind, sample) -> {
+              byte[] bytes = CommandCodec.encode(Samples.request(random, sample.apply(random)));
+              for (byte[] newer : Damage.newer(bytes, parse(bytes))) {
+                assertThatExceptionOfType(UnknownFormatException.class)
+                    .as(kind.getSimpleName())
+                    .isThrownBy(() -> CommandCodec.decode(newer, 0, newer.length));
+              }
+            }));
   }
 
   @Test
@@ -133,12 +130,11 @@ class CommandCodecTest {
         CommandCodecTest.class,
         50,
         random ->
-            Samples.COMMANDS.forEach(
-                (kind, sample) ->
-                    Damage.hurt(
-                        random,
-                        CommandCodec.encode(Samples.request(random, sample.apply(random))),
-                        bytes -> CommandCodec.decode(bytes, 0, bytes.length))));
+            Samples.COMMANDS.forEach((kind, sample) ->
+                Damage.hurt(
+                    random,
+                    CommandCodec.encode(Samples.request(random, sample.apply(random))),
+                    bytes -> CommandCodec.decode(bytes, 0, bytes.length))));
   }
 
   @Test

@@ -65,24 +65,23 @@ final class Damage {
             .build());
     message
         .getAllFields()
-        .forEach(
-            (descriptor, value) -> {
-              if (descriptor.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
-                return;
+        .forEach((descriptor, value) -> {
+          if (descriptor.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
+            return;
+          }
+          if (descriptor.isRepeated()) {
+            for (int index = 0; index < message.getRepeatedFieldCount(descriptor); index++) {
+              Message part = (Message) message.getRepeatedField(descriptor, index);
+              for (Message newer : newer(part)) {
+                all.add(message.toBuilder().setRepeatedField(descriptor, index, newer).build());
               }
-              if (descriptor.isRepeated()) {
-                for (int index = 0; index < message.getRepeatedFieldCount(descriptor); index++) {
-                  Message part = (Message) message.getRepeatedField(descriptor, index);
-                  for (Message newer : newer(part)) {
-                    all.add(message.toBuilder().setRepeatedField(descriptor, index, newer).build());
-                  }
-                }
-              } else {
-                for (Message newer : newer((Message) value)) {
-                  all.add(message.toBuilder().setField(descriptor, newer).build());
-                }
-              }
-            });
+            }
+          } else {
+            for (Message newer : newer((Message) value)) {
+              all.add(message.toBuilder().setField(descriptor, newer).build());
+            }
+          }
+        });
     return all;
   }
 }

@@ -130,10 +130,9 @@ class GoldenBytesTest {
       }
     }
     assertThat(missing)
-        .withFailMessage(
-            () ->
-                "%s has nothing of %s. Add to engine/core/src/test/resources/golden/behaviour-1/%s:%n%s"
-                    .formatted(file, missing, file, String.join("\n", lines.values())))
+        .withFailMessage(() ->
+            "%s has nothing of %s. Add to engine/core/src/test/resources/golden/behaviour-1/%s:%n%s"
+                .formatted(file, missing, file, String.join("\n", lines.values())))
         .isEmpty();
   }
 

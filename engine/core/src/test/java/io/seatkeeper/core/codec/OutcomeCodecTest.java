@@ -24,14 +24,13 @@ class OutcomeCodecTest {
         OutcomeCodecTest.class,
         100,
         random ->
-            Samples.OUTCOMES.forEach(
-                (kind, sample) -> {
-                  Outcome outcome = sample.apply(random);
+            Samples.OUTCOMES.forEach((kind, sample) -> {
+              Outcome outcome = sample.apply(random);
 
-                  byte[] bytes = OutcomeCodec.encode(outcome);
+              byte[] bytes = OutcomeCodec.encode(outcome);
 
-                  assertThat(OutcomeCodec.decode(bytes, 0, bytes.length)).isEqualTo(outcome);
-                }));
+              assertThat(OutcomeCodec.decode(bytes, 0, bytes.length)).isEqualTo(outcome);
+            }));
   }
 
   @Test
@@ -50,17 +49,16 @@ class OutcomeCodecTest {
         OutcomeCodecTest.class,
         20,
         random ->
-            Samples.OUTCOMES.forEach(
-                (kind, sample) -> {
-                  byte[] bytes = OutcomeCodec.encode(sample.apply(random));
-                  OutcomeMessage parsed =
-                      ProtobufEnvelope.read("", 1, OutcomeMessage.parser(), bytes, 0, bytes.length);
-                  for (byte[] newer : Damage.newer(bytes, parsed)) {
-                    assertThatExceptionOfType(UnknownFormatException.class)
-                        .as(kind.getSimpleName())
-                        .isThrownBy(() -> OutcomeCodec.decode(newer, 0, newer.length));
-                  }
-                }));
+            Samples.OUTCOMES.forEach((kind, sample) -> {
+              byte[] bytes = OutcomeCodec.encode(sample.apply(random));
+              OutcomeMessage parsed =
+                  ProtobufEnvelope.read("", 1, OutcomeMessage.parser(), bytes, 0, bytes.length);
+              for (byte[] newer : Damage.newer(bytes, parsed)) {
+                assertThatExceptionOfType(UnknownFormatException.class)
+                    .as(kind.getSimpleName())
+                    .isThrownBy(() -> OutcomeCodec.decode(newer, 0, newer.length));
+              }
+            }));
   }
 
   @Test
@@ -78,12 +76,11 @@ class OutcomeCodecTest {
         OutcomeCodecTest.class,
         50,
         random ->
-            Samples.OUTCOMES.forEach(
-                (kind, sample) ->
-                    Damage.hurt(
-                        random,
-                        OutcomeCodec.encode(sample.apply(random)),
-                        bytes -> OutcomeCodec.decode(bytes, 0, bytes.length))));
+            Samples.OUTCOMES.forEach((kind, sample) ->
+                Damage.hurt(
+                    random,
+                    OutcomeCodec.encode(sample.apply(random)),
+                    bytes -> OutcomeCodec.decode(bytes, 0, bytes.length))));
   }
 
   /** These bytes are in people's snapshots. */

@@ -52,16 +52,15 @@ class RequiredFeatureVersionTest {
         RequiredFeatureVersionTest.class,
         200,
         random ->
-            Samples.COMMANDS.forEach(
-                (_, sample) -> {
-                  Command command = sample.apply(random);
-                  RequestMessage.Builder message = RequestMessage.newBuilder();
-                  CommandWriter.write(command, message);
+            Samples.COMMANDS.forEach((_, sample) -> {
+              Command command = sample.apply(random);
+              RequestMessage.Builder message = RequestMessage.newBuilder();
+              CommandWriter.write(command, message);
 
-                  assertThat(RequiredFeatureVersion.of(command))
-                      .as("%s", command)
-                      .isEqualTo(since(message.build()));
-                }));
+              assertThat(RequiredFeatureVersion.of(command))
+                  .as("%s", command)
+                  .isEqualTo(since(message.build()));
+            }));
   }
 
   /** The newest of all fields that a message has. */

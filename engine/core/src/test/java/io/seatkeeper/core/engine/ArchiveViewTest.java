@@ -81,12 +81,10 @@ final class ArchiveViewTest {
 
   @Test
   void shouldLoadOnlyTheHeaderForAListing() {
-    assertUnchanged(
-        view -> {
-          EventView event = requireNonNull(view.event(second));
-          return List.of(
-              event.version(), event.createdWallMillis(), event.sale(), event.settings());
-        });
+    assertUnchanged(view -> {
+      EventView event = requireNonNull(view.event(second));
+      return List.of(event.version(), event.createdWallMillis(), event.sale(), event.settings());
+    });
 
     assertThat(archives.loaded).containsExactly("header " + second);
   }
@@ -181,13 +179,12 @@ final class ArchiveViewTest {
 
   @Test
   void shouldKeepTheIndexesOfOrders() {
-    assertUnchanged(
-        view ->
-            List.of(
-                view.indexes().ordersOfGroup("season"),
-                view.indexes().hashOfOrders("season"),
-                view.indexes().groupsWithOrders().stream().sorted().toList(),
-                requireNonNull(view.indexes().order(new ShardView.OrderKey("season", "o2")))));
+    assertUnchanged(view ->
+        List.of(
+            view.indexes().ordersOfGroup("season"),
+            view.indexes().hashOfOrders("season"),
+            view.indexes().groupsWithOrders().stream().sorted().toList(),
+            requireNonNull(view.indexes().order(new ShardView.OrderKey("season", "o2")))));
   }
 
   @Test

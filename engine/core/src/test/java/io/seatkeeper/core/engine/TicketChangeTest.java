@@ -205,11 +205,10 @@ final class TicketChangeTest {
     assertThat(ImageVariants.of(image))
         .filteredOn(variant -> variant.place().matches(".*\\.(waitingList|tickets)\\..*"))
         .hasSizeGreaterThan(40)
-        .allSatisfy(
-            variant ->
-                assertThat(OrderHashTest.hashOf(variant.image()))
-                    .as(variant.place())
-                    .isNotEqualTo(image.stateHash()));
+        .allSatisfy(variant ->
+            assertThat(OrderHashTest.hashOf(variant.image()))
+                .as(variant.place())
+                .isNotEqualTo(image.stateHash()));
   }
 
   @Test

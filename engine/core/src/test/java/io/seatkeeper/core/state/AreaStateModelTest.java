@@ -231,9 +231,8 @@ class AreaStateModelTest {
 
   private List<String> bookings() {
     List<String> seen = new ArrayList<>();
-    area.forEachBooking(
-        (order, buyer, people) ->
-            seen.add(orders.name(order) + " " + buyers.name(buyer) + " " + people));
+    area.forEachBooking((order, buyer, people) ->
+        seen.add(orders.name(order) + " " + buyers.name(buyer) + " " + people));
     return seen;
   }
 

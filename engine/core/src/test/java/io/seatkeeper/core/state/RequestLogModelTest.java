@@ -188,9 +188,8 @@ class RequestLogModelTest {
         .extracting(CachedOutcome::key)
         .isEqualTo(
             firmFirst.stream()
-                .filter(
-                    cachedOutcome ->
-                        cachedOutcome.group().isEmpty() || cachedOutcome.group().equals("west"))
+                .filter(cachedOutcome ->
+                    cachedOutcome.group().isEmpty() || cachedOutcome.group().equals("west"))
                 .map(CachedOutcome::key)
                 .toList());
     StateHash restoredHash = new StateHash();

@@ -71,16 +71,15 @@ public final class ArchiveLoader {
   private CompletableFuture<Reply> submit(
       Request request, Supplier<CompletableFuture<Reply>> send, int attempt) {
     return send.get()
-        .thenCompose(
-            reply -> {
-              String archive = archiveNeededBy(reply.outcome());
-              return archive == null || attempt == MAX_ATTEMPTS
-                  ? CompletableFuture.completedFuture(reply)
-                  : shard
-                      .await(reply.token(), CATCH_UP)
-                      .thenCompose(_ -> load(archive, isAnonymous(request)))
-                      .thenCompose(_ -> submit(request, send, attempt + 1));
-            });
+        .thenCompose(reply -> {
+          String archive = archiveNeededBy(reply.outcome());
+          return archive == null || attempt == MAX_ATTEMPTS
+              ? CompletableFuture.completedFuture(reply)
+              : shard
+                  .await(reply.token(), CATCH_UP)
+                  .thenCompose(_ -> load(archive, isAnonymous(request)))
+                  .thenCompose(_ -> submit(request, send, attempt + 1));
+        });
   }
 
   /** Anyone can send these for any past event, and must not fill the heap with history. */
@@ -100,17 +99,16 @@ public final class ArchiveLoader {
     if (other != null) {
       return other;
     }
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            submitChunks(archive, anonymous);
-            running.remove(archive);
-            future.complete(null);
-          } catch (RuntimeException | ExecutionException | InterruptedException e) {
-            running.remove(archive);
-            future.completeExceptionally(loadFailure(archive, e));
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        submitChunks(archive, anonymous);
+        running.remove(archive);
+        future.complete(null);
+      } catch (RuntimeException | ExecutionException | InterruptedException e) {
+        running.remove(archive);
+        future.completeExceptionally(loadFailure(archive, e));
+      }
+    });
     return future;
   }
 

@@ -44,11 +44,10 @@ record BackedUpLog(NodeLogBackup node, @Nullable State state, List<EntryRange> r
   long firstWallMillis() throws IOException, InterruptedException {
     long[] first = {beginWallMillis()};
     if (state == null) {
-      forEachEntry(
-          entry -> {
-            first[0] = entry.wallMillis();
-            return first[0] == 0;
-          });
+      forEachEntry(entry -> {
+        first[0] = entry.wallMillis();
+        return first[0] == 0;
+      });
     }
     return first[0];
   }
@@ -96,16 +95,15 @@ record BackedUpLog(NodeLogBackup node, @Nullable State state, List<EntryRange> r
       ReplicatedState.Factory states, long wallMillis, Consumer<AppliedShard.Entry> onApplied)
       throws IOException, InterruptedException {
     try (OfflineState offlineState = openState(states, null)) {
-      forEachEntry(
-          entry -> {
-            boolean wanted = entry.wallMillis() <= wallMillis;
-            AppliedShard.Entry appliedEntry =
-                wanted ? offlineState.apply(entry.position(), entry.bytes()) : null;
-            if (appliedEntry != null) {
-              onApplied.accept(appliedEntry);
-            }
-            return wanted;
-          });
+      forEachEntry(entry -> {
+        boolean wanted = entry.wallMillis() <= wallMillis;
+        AppliedShard.Entry appliedEntry =
+            wanted ? offlineState.apply(entry.position(), entry.bytes()) : null;
+        if (appliedEntry != null) {
+          onApplied.accept(appliedEntry);
+        }
+        return wanted;
+      });
       return offlineState.readState(view -> view);
     }
   }
@@ -113,16 +111,15 @@ record BackedUpLog(NodeLogBackup node, @Nullable State state, List<EntryRange> r
   /** The state of a sales log before the first entry that cannot be applied, if there is one. */
   ShardView lastReadableState() throws IOException, InterruptedException {
     try (OfflineState offlineState = openState(SeatEngineStateMachine.FACTORY, null)) {
-      forEachEntry(
-          entry -> {
-            try {
-              offlineState.apply(entry.position(), entry.bytes());
-              return true;
-            } catch (RuntimeException _) {
-              // Such an entry may be the reason for restoring an earlier point.
-              return false;
-            }
-          });
+      forEachEntry(entry -> {
+        try {
+          offlineState.apply(entry.position(), entry.bytes());
+          return true;
+        } catch (RuntimeException _) {
+          // Such an entry may be the reason for restoring an earlier point.
+          return false;
+        }
+      });
       return offlineState.read(view -> view);
     }
   }

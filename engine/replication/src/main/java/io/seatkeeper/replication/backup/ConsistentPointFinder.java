@@ -57,22 +57,21 @@ final class ConsistentPointFinder {
     List<Move> moves = new ArrayList<>();
     long[] since = {0};
     try (OfflineState offlineState = catalogue.openState(SeatEngineStateMachine.FACTORY, null)) {
-      catalogue.forEachEntry(
-          entry -> {
-            offlineState.apply(entry.position(), entry.bytes());
-            long now = entry.wallMillis();
-            if (now < point.wallMillis() - BEFORE_MILLIS) {
-              return true;
-            }
-            boolean moving = isMoving(offlineState);
-            if (moving && since[0] == 0) {
-              since[0] = now;
-            } else if (!moving && since[0] > 0) {
-              moves.add(new Move(since[0], now));
-              since[0] = 0;
-            }
-            return moving || now <= point.wallMillis() + 2 * AROUND_MILLIS;
-          });
+      catalogue.forEachEntry(entry -> {
+        offlineState.apply(entry.position(), entry.bytes());
+        long now = entry.wallMillis();
+        if (now < point.wallMillis() - BEFORE_MILLIS) {
+          return true;
+        }
+        boolean moving = isMoving(offlineState);
+        if (moving && since[0] == 0) {
+          since[0] = now;
+        } else if (!moving && since[0] > 0) {
+          moves.add(new Move(since[0], now));
+          since[0] = 0;
+        }
+        return moving || now <= point.wallMillis() + 2 * AROUND_MILLIS;
+      });
     }
     if (since[0] > 0) {
       moves.add(new Move(since[0], newestWallMillis + AROUND_MILLIS));

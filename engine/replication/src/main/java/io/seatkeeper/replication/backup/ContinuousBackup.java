@@ -73,11 +73,10 @@ public final class ContinuousBackup implements AutoCloseable {
     this.released = released;
     // The personal data log is not held back, because it has to forget.
     node.router()
-        .onEveryShard(
-            shard -> {
-              Replica replica = node.replica(shard.name());
-              replica.retainLogForBackup(() -> neededIndex(replica));
-            });
+        .onEveryShard(shard -> {
+          Replica replica = node.replica(shard.name());
+          replica.retainLogForBackup(() -> neededIndex(replica));
+        });
     Duration interval = Duration.ofMillis(settings.everyMillis());
     this.task = node.scheduler().newTask(() -> interval, "backup", this::runRound);
     this.lastRound = Thread.ofPlatform().name("backup").daemon().unstarted(this::runFinalRound);

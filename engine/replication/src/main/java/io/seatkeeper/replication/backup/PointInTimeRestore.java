@@ -80,17 +80,16 @@ public final class PointInTimeRestore {
     ReplicatedState.Factory states = RestoredLogs.stateFactoryOf(directory.group());
     DurableFiles.copyTree(copy.folder().auditFolder(), directory.audit());
     try (OfflineState offlineState = copy.openState(states, directory.audit())) {
-      copy.forEachEntry(
-          entry -> {
-            boolean wanted =
-                personalData
-                    || entry.wallMillis() <= point.wallMillis()
-                    || (catalogue && !offlineState.read(this::hasAllPlacements));
-            if (wanted) {
-              offlineState.apply(entry.position(), entry.bytes());
-            }
-            return wanted;
-          });
+      copy.forEachEntry(entry -> {
+        boolean wanted =
+            personalData
+                || entry.wallMillis() <= point.wallMillis()
+                || (catalogue && !offlineState.read(this::hasAllPlacements));
+        if (wanted) {
+          offlineState.apply(entry.position(), entry.bytes());
+        }
+        return wanted;
+      });
       if (!personalData) {
         groups.addAll(
             offlineState.read(view -> view.events().stream().map(EventView::group).toList()));

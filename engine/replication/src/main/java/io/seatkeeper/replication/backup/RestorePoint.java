@@ -196,11 +196,10 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
               purgedEvents.addAll(entry.deleted());
               entry.changes().stream()
                   .filter(RestorePoint::isOrderChange)
-                  .forEach(
-                      change ->
-                          changes.add(
-                              new AuditRecord(
-                                  entry.index(), entry.logMillis(), entry.wallMillis(), change)));
+                  .forEach(change ->
+                      changes.add(
+                          new AuditRecord(
+                              entry.index(), entry.logMillis(), entry.wallMillis(), change)));
             }
           };
       BackedUpLog copy = copyReachingEnd(log);

@@ -109,10 +109,9 @@ public final class RestoredLogs implements AutoCloseable {
 
   private static Outcome apply(OfflineState state, Request request) throws IOException {
     byte[] entry =
-        state.readState(
-            view ->
-                EntryFormat.write(
-                    view.logMillis(), view.wallMillis(), List.of(CommandCodec.encode(request))));
+        state.readState(view ->
+            EntryFormat.write(
+                view.logMillis(), view.wallMillis(), List.of(CommandCodec.encode(request))));
     SnapshotId next = new SnapshotId(0, state.lastApplied().index() + 1);
     return Objects.requireNonNull(state.apply(next, entry)).results().getFirst().outcome();
   }

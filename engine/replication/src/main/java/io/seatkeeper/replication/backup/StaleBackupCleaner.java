@@ -83,10 +83,9 @@ final class StaleBackupCleaner {
     Path root = Objects.requireNonNull(cluster.path().getParent());
     List<ClusterBackupFolder> others =
         ClusterBackupFolder.listIn(root).stream()
-            .filter(
-                other ->
-                    !other.cluster().equals(cluster.cluster())
-                        && !other.path().equals(root.toAbsolutePath().normalize()))
+            .filter(other ->
+                !other.cluster().equals(cluster.cluster())
+                    && !other.path().equals(root.toAbsolutePath().normalize()))
             .toList();
     Lineage lineage = recordLineage(ownFolder, replacedCluster, others);
     if (lineage == null || nowMillis - lineage.sinceMillis <= keepMillis) {

@@ -92,16 +92,14 @@ record VerifiedBackup(
     Map<String, Long> reach = new TreeMap<>();
     List<String> damage = new ArrayList<>();
     List<String> losses = new ArrayList<>(moreLosses);
-    logs.forEach(
-        (name, log) -> {
-          reach.put(name, log.lastEntryMillis());
-          damage.addAll(log.damage());
-          if (log.isCutShort()) {
-            losses.add(
-                "The log %s is damaged, and no node's backup has its later entries."
-                    .formatted(name));
-          }
-        });
+    logs.forEach((name, log) -> {
+      reach.put(name, log.lastEntryMillis());
+      damage.addAll(log.damage());
+      if (log.isCutShort()) {
+        losses.add(
+            "The log %s is damaged, and no node's backup has its later entries.".formatted(name));
+      }
+    });
     return new BackupCondition(reach, damage, losses);
   }
 }

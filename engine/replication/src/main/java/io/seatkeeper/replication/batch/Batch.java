@@ -186,17 +186,14 @@ final class Batch {
         executors.computeIfAbsent(command.executor(), _ -> new IntArrayList()).addInt(position);
       }
     }
-    executors.forEach(
-        (executor, positions) ->
-            executor.execute(
-                () -> {
-                  queue.releaseSlots(positions.size());
-                  for (int i = 0; i < positions.size(); i++) {
-                    int position = positions.getInt(i);
-                    responder.respond(
-                        position, Objects.requireNonNull(commands.get(position).caller()));
-                  }
-                }));
+    executors.forEach((executor, positions) ->
+        executor.execute(() -> {
+          queue.releaseSlots(positions.size());
+          for (int i = 0; i < positions.size(); i++) {
+            int position = positions.getInt(i);
+            responder.respond(position, Objects.requireNonNull(commands.get(position).caller()));
+          }
+        }));
   }
 
   private void traceApplied(String shard, long index) {

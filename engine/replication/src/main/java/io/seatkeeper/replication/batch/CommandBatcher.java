@@ -353,14 +353,13 @@ public final class CommandBatcher implements AutoCloseable {
 
   private List<QueuedCommand> takeUncancelled() {
     List<QueuedCommand> commands = queue.takeBatch();
-    commands.removeIf(
-        command -> {
-          boolean wanted = command.isWanted();
-          if (!wanted) {
-            replyDispatcher.reject(command, new LapsedException());
-          }
-          return !wanted;
-        });
+    commands.removeIf(command -> {
+      boolean wanted = command.isWanted();
+      if (!wanted) {
+        replyDispatcher.reject(command, new LapsedException());
+      }
+      return !wanted;
+    });
     return commands;
   }
 

@@ -63,15 +63,14 @@ public final class ForwardMessage {
       List<String> contexts = new ArrayList<>(Collections.nCopies(commands, ""));
       try {
         if (reader.hasMore()) {
-          reader.list(
-              in -> {
-                long position = in.number();
-                String context = in.text();
-                if (position >= 0 && position < commands) {
-                  contexts.set((int) position, context);
-                }
-                return position;
-              });
+          reader.list(in -> {
+            long position = in.number();
+            String context = in.text();
+            if (position >= 0 && position < commands) {
+              contexts.set((int) position, context);
+            }
+            return position;
+          });
         }
       } catch (PeerRejectedException _) {
         // A later build's way to write them.

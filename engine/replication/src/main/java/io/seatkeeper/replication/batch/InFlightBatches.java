@@ -55,18 +55,17 @@ final class InFlightBatches {
   void appendToLog(Batch batch, byte[] entry) {
     var _ =
         append(batch.callId(), entry)
-            .whenComplete(
-                (fate, failure) -> {
-                  if (fate != AppendResult.APPLIED) {
-                    batches.remove(batch.callId());
-                    slotFreed.run();
-                    replyDispatcher.fail(
-                        batch,
-                        fate == AppendResult.NOT_APPENDED
-                            ? ReplyDispatcher.unavailableError()
-                            : ReplyDispatcher.outcomeUnknown());
-                  }
-                });
+            .whenComplete((fate, failure) -> {
+              if (fate != AppendResult.APPLIED) {
+                batches.remove(batch.callId());
+                slotFreed.run();
+                replyDispatcher.fail(
+                    batch,
+                    fate == AppendResult.NOT_APPENDED
+                        ? ReplyDispatcher.unavailableError()
+                        : ReplyDispatcher.outcomeUnknown());
+              }
+            });
   }
 
   private CompletableFuture<AppendResult> append(long callId, byte[] entry) {

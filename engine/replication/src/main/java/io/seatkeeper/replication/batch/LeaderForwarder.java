@@ -302,18 +302,17 @@ public final class LeaderForwarder implements AutoCloseable {
         leader
             .transport()
             .forward(commands, contexts)
-            .whenComplete(
-                (responses, failure) -> {
-                  if (trySettle(call)) {
-                    if (failure == null && responses.size() == batch.size()) {
-                      handleResponses(batch, responses);
-                    } else {
-                      onLeaderLost(batch, failure);
-                    }
-                    // The connection's thread must not ask whether a command is still wanted.
-                    wakeIfWaiting();
-                  }
-                });
+            .whenComplete((responses, failure) -> {
+              if (trySettle(call)) {
+                if (failure == null && responses.size() == batch.size()) {
+                  handleResponses(batch, responses);
+                } else {
+                  onLeaderLost(batch, failure);
+                }
+                // The connection's thread must not ask whether a command is still wanted.
+                wakeIfWaiting();
+              }
+            });
   }
 
   private boolean trySettle(Call call) {

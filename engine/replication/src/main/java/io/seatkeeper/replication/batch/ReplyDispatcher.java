@@ -69,11 +69,10 @@ final class ReplyDispatcher implements AutoCloseable {
       command.traceQueued(shard, time.nanos());
       command
           .executor()
-          .execute(
-              () -> {
-                queue.releaseSlots(1);
-                caller.completeExceptionally(failure);
-              });
+          .execute(() -> {
+            queue.releaseSlots(1);
+            caller.completeExceptionally(failure);
+          });
     }
   }
 

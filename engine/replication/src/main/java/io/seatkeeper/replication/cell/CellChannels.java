@@ -96,11 +96,10 @@ public final class CellChannels {
           var _ =
               peers
                   .call(address, PeerMethod.ALIVE, new byte[0], HEALTH_MILLIS)
-                  .whenComplete(
-                      (_, failure) -> {
-                        var _ = failure == null ? down.remove(address) : down.add(address);
-                        checking.remove(address);
-                      });
+                  .whenComplete((_, failure) -> {
+                    var _ = failure == null ? down.remove(address) : down.add(address);
+                    checking.remove(address);
+                  });
         }
       }
     }

@@ -123,11 +123,8 @@ public final class CellRegistry implements AutoCloseable {
   private CellDirectory stored() {
     return catalogue
         .appliedState()
-        .readState(
-            view ->
-                view instanceof ShardView state
-                    ? CellDirectory.readFrom(state)
-                    : CellDirectory.NONE);
+        .readState(view ->
+            view instanceof ShardView state ? CellDirectory.readFrom(state) : CellDirectory.NONE);
   }
 
   /** Publishes the stored directory on this node. */
@@ -166,11 +163,8 @@ public final class CellRegistry implements AutoCloseable {
     // A founder's own entry in its log may predate its address.
     List<String> addresses =
         catalogue.member().peers().stream()
-            .map(
-                peer ->
-                    peer.id().equals(identity.node().toString())
-                        ? config.address()
-                        : peer.address())
+            .map(peer ->
+                peer.id().equals(identity.node().toString()) ? config.address() : peer.address())
             .toList();
     return new Cell(
         router.cells().self(),
@@ -251,16 +245,14 @@ public final class CellRegistry implements AutoCloseable {
       Set<String> removedCells = new ClusterDocuments(catalogue.shard()).read(REMOVED).keySet();
       int number =
           IntStream.range(1, Cell.MAX_CELLS)
-              .filter(
-                  candidate ->
-                      directory.find(candidate).isEmpty()
-                          && !hasGroups(candidate)
-                          && !removedCells.contains(Integer.toString(candidate)))
+              .filter(candidate ->
+                  directory.find(candidate).isEmpty()
+                      && !hasGroups(candidate)
+                      && !removedCells.contains(Integer.toString(candidate)))
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      new PeerRejectedException(
-                          "A cluster can have up to " + Cell.MAX_CELLS + " cells."));
+              .orElseThrow(() ->
+                  new PeerRejectedException(
+                      "A cluster can have up to " + Cell.MAX_CELLS + " cells."));
       NodeIdentity newIdentity = NodeIdentity.founder(identity.shards());
       cell =
           new Cell(
@@ -306,9 +298,8 @@ public final class CellRegistry implements AutoCloseable {
     Cell cell =
         directory
             .find(name)
-            .orElseThrow(
-                () ->
-                    new PeerRejectedException("There is no cell " + name + ". See 'admin cells'."));
+            .orElseThrow(() ->
+                new PeerRejectedException("There is no cell " + name + ". See 'admin cells'."));
     if (cell.number() == Cell.PRIMARY) {
       throw new PeerRejectedException("The primary cell cannot be removed.");
     }

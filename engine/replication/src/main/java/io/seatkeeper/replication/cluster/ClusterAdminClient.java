@@ -128,17 +128,16 @@ public final class ClusterAdminClient {
       }
     }
     Map<String, byte[]> reports = new HashMap<>();
-    calls.forEach(
-        (node, response) -> {
-          try {
-            byte[] report = response.join();
-            if (report.length <= MAX_REPORT_BYTES) {
-              reports.put(node, report);
-            }
-          } catch (CompletionException _) {
-            // Whoever does not answer is seen by what is missing.
-          }
-        });
+    calls.forEach((node, response) -> {
+      try {
+        byte[] report = response.join();
+        if (report.length <= MAX_REPORT_BYTES) {
+          reports.put(node, report);
+        }
+      } catch (CompletionException _) {
+        // Whoever does not answer is seen by what is missing.
+      }
+    });
     return reports;
   }
 

@@ -107,20 +107,18 @@ public final class ClusterBackup {
   private static void notifyFinished(PeerChannels peers, List<PeerStatus> nodes) {
     List<CompletableFuture<byte[]>> calls =
         nodes.stream()
-            .map(
-                node ->
-                    peers.call(node.address(), PeerMethod.BACKED_UP, new byte[0], NOTICE_MILLIS))
+            .map(node ->
+                peers.call(node.address(), PeerMethod.BACKED_UP, new byte[0], NOTICE_MILLIS))
             .toList();
-    calls.forEach(
-        call ->
-            call.exceptionally(
-                    failure -> {
-                      LOGGER.warn(
-                          "The backup is complete, but a node could not record it: {}",
-                          NodeHealth.rootMessage(failure));
-                      return new byte[0];
-                    })
-                .join());
+    calls.forEach(call ->
+        call.exceptionally(
+                failure -> {
+                  LOGGER.warn(
+                      "The backup is complete, but a node could not record it: {}",
+                      NodeHealth.rootMessage(failure));
+                  return new byte[0];
+                })
+            .join());
   }
 
   /**
@@ -159,10 +157,8 @@ public final class ClusterBackup {
       List<ShardPlacementView> before, List<ShardPlacementView> after, Set<String> copiedShards) {
     requireNoMoves(before, after);
     if (!after.stream()
-        .allMatch(
-            placement ->
-                copiedShards.contains(placement.shard())
-                    || Cell.ofPlacement(placement).isPresent())) {
+        .allMatch(placement ->
+            copiedShards.contains(placement.shard()) || Cell.ofPlacement(placement).isPresent())) {
       throw new PeerRejectedException(
           "A shard was added during the backup, which was not finished. Try again.");
     }

@@ -229,12 +229,11 @@ public final class ClusterParticipant implements AutoCloseable {
   private List<PeerStatus.Clock> peerClocks() {
     return peerMonitor.knownPeers().stream()
         .filter(Neighbour::isFresh)
-        .map(
-            other ->
-                new PeerStatus.Clock(
-                    other.status().name(),
-                    other.clockOffsetMillis(),
-                    (other.roundTripMillis() + 1) / 2))
+        .map(other ->
+            new PeerStatus.Clock(
+                other.status().name(),
+                other.clockOffsetMillis(),
+                (other.roundTripMillis() + 1) / 2))
         .toList();
   }
 
@@ -276,9 +275,8 @@ public final class ClusterParticipant implements AutoCloseable {
     List<PeerStatus.Clock> clocks = peerClocks();
     long agreeing =
         clocks.stream()
-            .filter(
-                clock ->
-                    Math.abs(clock.offsetMillis()) <= CLOCK_AGREES_MILLIS + clock.errorMillis())
+            .filter(clock ->
+                Math.abs(clock.offsetMillis()) <= CLOCK_AGREES_MILLIS + clock.errorMillis())
             .count();
     return 2 * (agreeing + 1) > replicas.get().getFirst().member().peers().size();
   }

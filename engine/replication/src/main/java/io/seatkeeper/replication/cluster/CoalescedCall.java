@@ -37,18 +37,17 @@ final class CoalescedCall<T> {
     var _ =
         query
             .get()
-            .whenComplete(
-                (value, failure) -> {
-                  CompletableFuture<T> nextCall = promoteNextCall();
-                  if (nextCall != null) {
-                    startCall(nextCall);
-                  }
-                  if (failure == null) {
-                    result.complete(value);
-                  } else {
-                    result.completeExceptionally(failure);
-                  }
-                });
+            .whenComplete((value, failure) -> {
+              CompletableFuture<T> nextCall = promoteNextCall();
+              if (nextCall != null) {
+                startCall(nextCall);
+              }
+              if (failure == null) {
+                result.complete(value);
+              } else {
+                result.completeExceptionally(failure);
+              }
+            });
   }
 
   private synchronized @Nullable CompletableFuture<T> promoteNextCall() {

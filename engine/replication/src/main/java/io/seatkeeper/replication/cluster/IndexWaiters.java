@@ -48,11 +48,10 @@ final class IndexWaiters {
     return future
         .orTimeout(bound.toNanos(), TimeUnit.NANOSECONDS)
         .thenRunAsync(() -> {}, readers)
-        .exceptionallyCompose(
-            failure -> {
-              remove(waiter);
-              return CompletableFuture.failedFuture(translateFailure(failure));
-            });
+        .exceptionallyCompose(failure -> {
+          remove(waiter);
+          return CompletableFuture.failedFuture(translateFailure(failure));
+        });
   }
 
   /** Everything up to an index has been applied. */

@@ -95,11 +95,10 @@ final class LeaderRpcHandler {
           batcher
               // Encoding a response is quicker than waking another thread for it.
               .submit(commands.get(position), trace, CancellationCheck.ALWAYS, INLINE)
-              .handle(
-                  (reply, failure) ->
-                      failure == null
-                          ? new LeaderForwarder.Success(reply)
-                          : new LeaderForwarder.Failure(toShardException(failure))));
+              .handle((reply, failure) ->
+                  failure == null
+                      ? new LeaderForwarder.Success(reply)
+                      : new LeaderForwarder.Failure(toShardException(failure))));
     }
     return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
         .thenApply(_ -> responses.stream().map(CompletableFuture::join).toList());
@@ -129,14 +128,13 @@ final class LeaderRpcHandler {
                 PeerMethod.READ_INDEX,
                 new PeerWriter().text(group).toBytes(),
                 READ_MILLIS)
-            .handle(
-                (response, failure) -> {
-                  if (failure != null) {
-                    throw new ShardUnavailableException(
-                        "The shard's leader is not responding. Try again in a second.");
-                  }
-                  return new PeerReader(response).number();
-                });
+            .handle((response, failure) -> {
+              if (failure != null) {
+                throw new ShardUnavailableException(
+                    "The shard's leader is not responding. Try again in a second.");
+              }
+              return new PeerReader(response).number();
+            });
   }
 
   /** Returns the read index after a confirmation of leadership that starts no earlier than now. */
@@ -155,17 +153,16 @@ final class LeaderRpcHandler {
     return batcher
         .submit(tick.get())
         .orTimeout(READ_MILLIS, TimeUnit.MILLISECONDS)
-        .handle(
-            (reply, failure) -> {
-              if (failure instanceof ShardOverloadedException full) {
-                throw full;
-              }
-              if (failure != null) {
-                throw new ShardUnavailableException(
-                    "The shard's leader cannot reach a majority. Try again in a second.");
-              }
-              return reply.index() - 1;
-            });
+        .handle((reply, failure) -> {
+          if (failure instanceof ShardOverloadedException full) {
+            throw full;
+          }
+          if (failure != null) {
+            throw new ShardUnavailableException(
+                "The shard's leader cannot reach a majority. Try again in a second.");
+          }
+          return reply.index() - 1;
+        });
   }
 
   private PeerChannels peers() {

@@ -160,10 +160,9 @@ public final class LocalShard implements Shard {
     return batcher.isLeading()
         ? batcher
             .submit(command, trace, cancellationCheck, executor)
-            .exceptionallyCompose(
-                failure ->
-                    retryOnNextLeader(
-                        others, command, repeatable, trace, cancellationCheck, executor, failure))
+            .exceptionallyCompose(failure ->
+                retryOnNextLeader(
+                    others, command, repeatable, trace, cancellationCheck, executor, failure))
         : others.submit(command, repeatable, false, trace, cancellationCheck, executor);
   }
 

@@ -60,24 +60,23 @@ record LogRpcHandler(
     removal.rejectIfRemoved(group, peer);
     boolean mayVote = request.bool();
     int memberVersion = (int) request.number();
-    membership.runExclusively(
-        () -> {
-          int minVersion =
-              replica(group).appliedState().readState(StateMachineProgressView::featureVersion);
-          // The founder sets a new cell's feature version only while it is the sole member.
-          if (identity.cell() != Cell.PRIMARY
-              && group.equals(DataDirectory.MAIN)
-              && !VersionedFeature.CELLS.isEnabledAt(minVersion)) {
-            throw new PeerRejectedException("The cell's first node is still starting.");
-          }
-          if (memberVersion < minVersion) {
-            throw new PeerRejectedException(
-                "%s is at feature version %d, but the node's build supports only up to %d: start the"
-                        .formatted(group, minVersion, memberVersion)
-                    + " node with a newer build.");
-          }
-          membership.addMember(group, peer, mayVote);
-        });
+    membership.runExclusively(() -> {
+      int minVersion =
+          replica(group).appliedState().readState(StateMachineProgressView::featureVersion);
+      // The founder sets a new cell's feature version only while it is the sole member.
+      if (identity.cell() != Cell.PRIMARY
+          && group.equals(DataDirectory.MAIN)
+          && !VersionedFeature.CELLS.isEnabledAt(minVersion)) {
+        throw new PeerRejectedException("The cell's first node is still starting.");
+      }
+      if (memberVersion < minVersion) {
+        throw new PeerRejectedException(
+            "%s is at feature version %d, but the node's build supports only up to %d: start the"
+                    .formatted(group, minVersion, memberVersion)
+                + " node with a newer build.");
+      }
+      membership.addMember(group, peer, mayVote);
+    });
     return new byte[0];
   }
 

@@ -70,10 +70,9 @@ final class MembershipTask {
 
   private boolean containsSelf(List<PeerStatus.Peer> members) {
     return members.stream()
-        .anyMatch(
-            peer ->
-                peer.id().equals(identity.node().toString())
-                    && peer.address().equals(cluster.address()));
+        .anyMatch(peer ->
+            peer.id().equals(identity.node().toString())
+                && peer.address().equals(cluster.address()));
   }
 
   /** Whether the log's leader does not list this node as a member. */
@@ -138,19 +137,15 @@ final class MembershipTask {
                 .number(NodeBuildInfo.current().featureVersion())
                 .toBytes(),
             ADMIT_MILLIS)
-        .handle(
-            (_, failure) -> {
-              if (failure != null) {
-                LOGGER
-                    .atInfo()
-                    .addKeyValue("shard", group)
-                    .log(
-                        "{} has not added this node yet: {}",
-                        group,
-                        NodeHealth.rootMessage(failure));
-              }
-              return null;
-            });
+        .handle((_, failure) -> {
+          if (failure != null) {
+            LOGGER
+                .atInfo()
+                .addKeyValue("shard", group)
+                .log("{} has not added this node yet: {}", group, NodeHealth.rootMessage(failure));
+          }
+          return null;
+        });
   }
 
   /** Describes what the startup is waiting for. */

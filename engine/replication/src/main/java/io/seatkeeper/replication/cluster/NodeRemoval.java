@@ -58,21 +58,20 @@ final class NodeRemoval {
     String successor = request.text();
     boolean dryRun = request.bool();
     String[] nodeId = {""};
-    controller.runExclusively(
-        () -> {
-          try {
-            member.requireLeading();
-            RaftMembers members = RaftMembers.of(member.members());
-            RaftPeer leavingVoter = findMember(members.all(), node);
-            if (leavingVoter != null) {
-              nodeId[0] = leavingVoter.getId().toString();
-              remove(member, members, leavingVoter, successor, dryRun);
-            }
-          } catch (IOException e) {
-            throw new PeerRejectedException(
-                "The log " + member.group() + " is not open here: " + e.getMessage());
-          }
-        });
+    controller.runExclusively(() -> {
+      try {
+        member.requireLeading();
+        RaftMembers members = RaftMembers.of(member.members());
+        RaftPeer leavingVoter = findMember(members.all(), node);
+        if (leavingVoter != null) {
+          nodeId[0] = leavingVoter.getId().toString();
+          remove(member, members, leavingVoter, successor, dryRun);
+        }
+      } catch (IOException e) {
+        throw new PeerRejectedException(
+            "The log " + member.group() + " is not open here: " + e.getMessage());
+      }
+    });
     return new PeerWriter().text(nodeId[0]).toBytes();
   }
 

@@ -118,12 +118,11 @@ final class PeerMonitor implements AutoCloseable {
   /** Polls the reachable peers now, and waits for each one's response or deadline. */
   void refresh() {
     List<CompletableFuture<Void>> polls = new ArrayList<>();
-    byAddress.forEach(
-        (address, neighbour) -> {
-          if (neighbour.isFresh()) {
-            polls.add(poll(address));
-          }
-        });
+    byAddress.forEach((address, neighbour) -> {
+      if (neighbour.isFresh()) {
+        polls.add(poll(address));
+      }
+    });
     polls.forEach(CompletableFuture::join);
   }
 
@@ -139,21 +138,18 @@ final class PeerMonitor implements AutoCloseable {
     long askedMillis = time.millis();
     return peers
         .call(address, PeerMethod.HELLO, self.toBytes(), DEADLINE_MILLIS)
-        .thenAccept(
-            response ->
-                recordStatus(
-                    address, PeerStatus.decode(response), askedNanos, askedMillis, sinceAsked))
-        .exceptionally(
-            failure -> {
-              Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-              if (cause instanceof PeerUnreachableException) {
-                LOGGER.debug("{}", cause.getMessage());
-                failures.put(address, String.valueOf(cause.getMessage()));
-              } else {
-                LOGGER.warn("Status exchange with {} failed: {}", address, cause.toString());
-              }
-              return null;
-            });
+        .thenAccept(response ->
+            recordStatus(address, PeerStatus.decode(response), askedNanos, askedMillis, sinceAsked))
+        .exceptionally(failure -> {
+          Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+          if (cause instanceof PeerUnreachableException) {
+            LOGGER.debug("{}", cause.getMessage());
+            failures.put(address, String.valueOf(cause.getMessage()));
+          } else {
+            LOGGER.warn("Status exchange with {} failed: {}", address, cause.toString());
+          }
+          return null;
+        });
   }
 
   private void recordStatus(
@@ -187,10 +183,9 @@ final class PeerMonitor implements AutoCloseable {
   private void evictOldAddresses(PeerStatus status) {
     byAddress
         .values()
-        .removeIf(
-            peer ->
-                peer.status().node().equals(status.node())
-                    && !peer.status().address().equals(status.address()));
+        .removeIf(peer ->
+            peer.status().node().equals(status.node())
+                && !peer.status().address().equals(status.address()));
   }
 
   @Override

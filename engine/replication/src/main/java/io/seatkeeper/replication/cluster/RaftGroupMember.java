@@ -375,13 +375,12 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
               .setRepliedCallIds(takeRepliedCallIds())
               .build();
       return submit(request)
-          .handle(
-              (reply, failure) -> {
-                if (reply != null) {
-                  repliedCallIds.add(callId);
-                }
-                return appendResultOf(reply, failure);
-              });
+          .handle((reply, failure) -> {
+            if (reply != null) {
+              repliedCallIds.add(callId);
+            }
+            return appendResultOf(reply, failure);
+          });
     } catch (IOException e) {
       return CompletableFuture.completedFuture(AppendResult.UNKNOWN);
     }

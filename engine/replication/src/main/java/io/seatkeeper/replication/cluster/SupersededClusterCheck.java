@@ -141,11 +141,10 @@ public final class SupersededClusterCheck implements AutoCloseable {
       PeerChannels peers, String address) {
     return peers
         .call(address, PeerMethod.REPLACES, new byte[0], ANSWER_MILLIS)
-        .handle(
-            (response, failure) -> {
-              // Builds that do not know the question replace nobody.
-              String cluster = failure == null ? new PeerReader(response).text() : "";
-              return cluster.isEmpty() ? null : UUID.fromString(cluster);
-            });
+        .handle((response, failure) -> {
+          // Builds that do not know the question replace nobody.
+          String cluster = failure == null ? new PeerReader(response).text() : "";
+          return cluster.isEmpty() ? null : UUID.fromString(cluster);
+        });
   }
 }

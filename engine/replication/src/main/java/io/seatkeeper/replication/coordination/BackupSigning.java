@@ -51,11 +51,8 @@ public final class BackupSigning {
             .values();
     List<CompletableFuture<byte[]>> calls =
         nodes.stream()
-            .map(
-                node ->
-                    cluster
-                        .peers()
-                        .call(node.address(), PeerMethod.DELEGATE, request, DEADLINE_MILLIS))
+            .map(node ->
+                cluster.peers().call(node.address(), PeerMethod.DELEGATE, request, DEADLINE_MILLIS))
             .toList();
     int version = VersionedFeature.SEALED_SECRETS.sinceVersion();
     return combine(

@@ -99,10 +99,8 @@ public final class PeerWorkerPool implements WorkerPool {
     return cluster.reachableNodes().stream()
         .skip(1)
         .filter(node -> !isSuspended(node, kind))
-        .filter(
-            node ->
-                node.groups().stream()
-                    .anyMatch(group -> group.group().equals(log) && group.leads()))
+        .filter(node ->
+            node.groups().stream().anyMatch(group -> group.group().equals(log) && group.leads()))
         .findFirst()
         .map(node -> new Peer(this, node.address(), kind));
   }

@@ -94,14 +94,13 @@ public final class ShardSetup {
     submit(catalogue, List.of(eventNumbers(cellOf(catalogue), 0)));
     submit(
         catalogue,
-        catalogue.read(
-            view ->
-                Stream.concat(view.events().stream(), view.deletedEvents().stream())
-                    .map(EventView::group)
-                    .distinct()
-                    .filter(group -> view.placement(group) == null)
-                    .<Command>map(group -> new Command.PlaceGroup(group, catalogue.name()))
-                    .toList()));
+        catalogue.read(view ->
+            Stream.concat(view.events().stream(), view.deletedEvents().stream())
+                .map(EventView::group)
+                .distinct()
+                .filter(group -> view.placement(group) == null)
+                .<Command>map(group -> new Command.PlaceGroup(group, catalogue.name()))
+                .toList()));
   }
 
   private static void submit(Shard shard, List<Command> commands) throws InterruptedException {

@@ -144,12 +144,11 @@ public final class EarlyElection implements AutoCloseable {
       RaftPeer voter, byte[] question) {
     return peers
         .call(voter.getAddress(), PeerMethod.LEADER_GONE, question, ANSWER_MILLIS)
-        .handle(
-            (response, failure) ->
-                failure != null || response.length == 0
-                    ? Optional.empty()
-                    : Optional.of(LeaderLossWitness.decode(new PeerReader(response)))
-                        .filter(witness -> witness.node().equals(voter.getId().toString())));
+        .handle((response, failure) ->
+            failure != null || response.length == 0
+                ? Optional.empty()
+                : Optional.of(LeaderLossWitness.decode(new PeerReader(response)))
+                    .filter(witness -> witness.node().equals(voter.getId().toString())));
   }
 
   /** Responds with this node's claim if it also finds that term's leader gone; otherwise empty. */

@@ -34,13 +34,12 @@ record NodeRpcHandler(DataDirectory directory, NodeHealth health, TimeSource tim
   /** Stops this node if it is the one that was removed. */
   private CompletableFuture<byte[]> stopIfRemoved(String node) {
     if (node.equals(directory.identity().node().toString())) {
-      Thread.startVirtualThread(
-          () ->
-              health.failNode(
-                  StopReason.ORDERLY,
-                  "This node was removed from its cluster. Its data directory is no longer needed."
-                      + " To rejoin, it must join with an empty one.",
-                  null));
+      Thread.startVirtualThread(() ->
+          health.failNode(
+              StopReason.ORDERLY,
+              "This node was removed from its cluster. Its data directory is no longer needed."
+                  + " To rejoin, it must join with an empty one.",
+              null));
     }
     return CompletableFuture.completedFuture(NOTHING);
   }

@@ -70,12 +70,11 @@ final class ShardLoader implements AutoCloseable {
   private AddedShards addedShards() {
     return logs.catalogue()
         .appliedState()
-        .readState(
-            view ->
-                view instanceof ShardView catalogue
-                        && VersionedFeature.ADDING_SHARDS.isEnabledAt(view.featureVersion())
-                    ? AddedShards.readFrom(catalogue)
-                    : AddedShards.NONE);
+        .readState(view ->
+            view instanceof ShardView catalogue
+                    && VersionedFeature.ADDING_SHARDS.isEnabledAt(view.featureVersion())
+                ? AddedShards.readFrom(catalogue)
+                : AddedShards.NONE);
   }
 
   /** Takes the steps that are possible now. */

@@ -44,13 +44,12 @@ final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> {
                 TimeUnit.SECONDS);
     channel.pipeline().addLast(new HandshakeDecoder(handshake, listener));
     var _ = channel.writeAndFlush(ProtocolHandshake.clientGreeting());
-    return handshake.whenComplete(
-        (transport, _) -> {
-          timeout.cancel(false);
-          if (transport == null) {
-            var _ = channel.close();
-          }
-        });
+    return handshake.whenComplete((transport, _) -> {
+      timeout.cancel(false);
+      if (transport == null) {
+        var _ = channel.close();
+      }
+    });
   }
 
   void send(int id, PeerMethod method, byte[] request) {

@@ -36,20 +36,19 @@ final class HttpRelay extends ChannelInboundHandlerAdapter {
             .handler(new Pipe(caller))
             .connect(InetAddress.getLoopbackAddress(), port);
     var _ =
-        attempt.addListener(
-            future -> {
-              Channel server = attempt.channel();
-              if (future.isSuccess() && caller.isActive()) {
-                while (!early.isEmpty()) {
-                  var _ = server.writeAndFlush(early.remove());
-                }
-                context.pipeline().addLast(new Pipe(server)).remove(this);
-                caller.config().setAutoRead(true);
-              } else {
-                var _ = server.close();
-                var _ = caller.close();
-              }
-            });
+        attempt.addListener(future -> {
+          Channel server = attempt.channel();
+          if (future.isSuccess() && caller.isActive()) {
+            while (!early.isEmpty()) {
+              var _ = server.writeAndFlush(early.remove());
+            }
+            context.pipeline().addLast(new Pipe(server)).remove(this);
+            caller.config().setAutoRead(true);
+          } else {
+            var _ = server.close();
+            var _ = caller.close();
+          }
+        });
   }
 
   @Override

@@ -62,14 +62,13 @@ final class PeerConnection implements FrameTransport.Listener {
     var _ =
         dialler
             .dial(address, this)
-            .whenComplete(
-                (newTransport, failure) -> {
-                  if (failure == null) {
-                    onConnected(newTransport);
-                  } else {
-                    onClosed(failure);
-                  }
-                });
+            .whenComplete((newTransport, failure) -> {
+              if (failure == null) {
+                onConnected(newTransport);
+              } else {
+                onClosed(failure);
+              }
+            });
   }
 
   private void onConnected(FrameTransport newTransport) {

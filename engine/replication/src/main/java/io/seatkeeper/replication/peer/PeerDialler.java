@@ -60,14 +60,13 @@ record PeerDialler(PeerThreads threads, @Nullable SslContext tls) {
             .handler(new ChannelInboundHandlerAdapter())
             .connect(addresses.getFirst());
     var _ =
-        attempt.addListener(
-            future -> {
-              if (future.isSuccess()) {
-                result.complete(attempt.channel());
-              } else {
-                result.completeExceptionally(future.cause());
-              }
-            });
+        attempt.addListener(future -> {
+          if (future.isSuccess()) {
+            result.complete(attempt.channel());
+          } else {
+            result.completeExceptionally(future.cause());
+          }
+        });
     return addresses.size() == 1
         ? result
         : result.exceptionallyCompose(_ -> connect(addresses.subList(1, addresses.size())));

@@ -36,12 +36,11 @@ public final class PeerReader {
 
   public byte[] bytes() {
     int length = readLength();
-    return readChecked(
-        buffer -> {
-          byte[] bytes = new byte[length];
-          buffer.get(bytes);
-          return bytes;
-        });
+    return readChecked(buffer -> {
+      byte[] bytes = new byte[length];
+      buffer.get(bytes);
+      return bytes;
+    });
   }
 
   public <T> List<T> list(Function<PeerReader, T> elementReader) {

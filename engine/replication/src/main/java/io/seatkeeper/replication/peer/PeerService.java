@@ -100,9 +100,8 @@ public final class PeerService {
           PeerFrame.ofText(id, PeerFrame.FAILED, "it is starting, or does not support the method"));
     }
     return callLocally(method, request)
-        .handle(
-            (bytes, failure) ->
-                failure == null ? new PeerFrame(id, PeerFrame.OK, bytes) : errorFrame(id, failure));
+        .handle((bytes, failure) ->
+            failure == null ? new PeerFrame(id, PeerFrame.OK, bytes) : errorFrame(id, failure));
   }
 
   private static PeerFrame errorFrame(int id, Throwable failure) {

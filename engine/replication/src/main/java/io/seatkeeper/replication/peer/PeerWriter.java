@@ -32,11 +32,10 @@ public final class PeerWriter {
 
   /** Adds bytes with their length. */
   public PeerWriter bytes(byte[] value) {
-    return writeUnchecked(
-        () -> {
-          out.writeInt(value.length);
-          out.write(value);
-        });
+    return writeUnchecked(() -> {
+      out.writeInt(value.length);
+      out.write(value);
+    });
   }
 
   /** Adds a list with its length. */

@@ -38,35 +38,33 @@ final class PersonalDataSnapshot {
 
   private static byte[] encodeHeader(Progress progress, int records) {
     boolean withLimits = !progress.limits.equals(PersonalDataLimits.DEFAULT);
-    return encodeFields(
-        to -> {
-          to.writeInt(withLimits ? FORMAT_WITH_LIMITS : FORMAT);
-          to.writeInt(progress.featureVersion);
-          to.writeLong(progress.index);
-          to.writeLong(progress.position);
-          to.writeLong(progress.logMillis);
-          to.writeLong(progress.wallMillis);
-          to.writeLong(progress.fillsFrom);
-          to.writeLong(progress.cleanFrom);
-          to.writeLong(progress.dirtySinceWallMillis);
-          to.writeLong(progress.dirtySinceFillWallMillis);
-          to.writeInt(records);
-          if (withLimits) {
-            progress.limits.writeTo(to);
-          }
-        });
+    return encodeFields(to -> {
+      to.writeInt(withLimits ? FORMAT_WITH_LIMITS : FORMAT);
+      to.writeInt(progress.featureVersion);
+      to.writeLong(progress.index);
+      to.writeLong(progress.position);
+      to.writeLong(progress.logMillis);
+      to.writeLong(progress.wallMillis);
+      to.writeLong(progress.fillsFrom);
+      to.writeLong(progress.cleanFrom);
+      to.writeLong(progress.dirtySinceWallMillis);
+      to.writeLong(progress.dirtySinceFillWallMillis);
+      to.writeInt(records);
+      if (withLimits) {
+        progress.limits.writeTo(to);
+      }
+    });
   }
 
   private static byte[] encodeRecord(PersonalDataRecord record) {
-    return encodeFields(
-        to -> {
-          to.writeUTF(record.workspace());
-          to.writeUTF(record.kind());
-          to.writeUTF(record.key());
-          to.writeLong(record.revision());
-          to.writeLong(record.endsWallMillis());
-          to.write(record.bytes().toArray());
-        });
+    return encodeFields(to -> {
+      to.writeUTF(record.workspace());
+      to.writeUTF(record.kind());
+      to.writeUTF(record.key());
+      to.writeLong(record.revision());
+      to.writeLong(record.endsWallMillis());
+      to.write(record.bytes().toArray());
+    });
   }
 
   @FunctionalInterface

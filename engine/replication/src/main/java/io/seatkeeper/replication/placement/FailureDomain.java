@@ -34,9 +34,8 @@ public enum FailureDomain {
   static FailureDomain largestSurvivedBy(List<Machine> machines, int voters) {
     int spareCount = machines.size() - majorityOf(voters);
     return Stream.of(REGION, ZONE, NODE)
-        .filter(
-            domain ->
-                spareCount > 0 && domain.nodeCounts(machines).allMatch(size -> size <= spareCount))
+        .filter(domain ->
+            spareCount > 0 && domain.nodeCounts(machines).allMatch(size -> size <= spareCount))
         .findFirst()
         .orElse(NONE);
   }

@@ -22,10 +22,8 @@ public record FaultTolerance(FailureDomain current, FailureDomain attainable) {
     List<Machine> candidates = topology.nodes().stream().filter(Machine::mayVote).toList();
     FailureDomain current =
         topology.logs().stream()
-            .map(
-                log ->
-                    FailureDomain.largestSurvivedBy(
-                        topology.reachableVoters(log), log.voters().size()))
+            .map(log ->
+                FailureDomain.largestSurvivedBy(topology.reachableVoters(log), log.voters().size()))
             .min(Comparator.naturalOrder())
             .orElse(FailureDomain.NONE);
     int voters =
@@ -40,10 +38,9 @@ public record FaultTolerance(FailureDomain current, FailureDomain attainable) {
     List<Machine> selection = new ArrayList<>();
     List<Machine> left = new ArrayList<>(candidates);
     Comparator<Machine> byDiversity =
-        Comparator.comparing(
-            node ->
-                PlacementCost.ofConcentration(
-                    Stream.concat(selection.stream(), Stream.of(node)).toList(), voters));
+        Comparator.comparing(node ->
+            PlacementCost.ofConcentration(
+                Stream.concat(selection.stream(), Stream.of(node)).toList(), voters));
     while (selection.size() < voters && !left.isEmpty()) {
       selection.add(Collections.min(left, byDiversity));
       left.remove(selection.getLast());

@@ -75,13 +75,12 @@ public record PlacementPlanner(Topology topology, Map<String, String> preferredR
         withAnyLeader(emptyPlan).flatMap(plan -> withVoteMoved(plan, log.leader()));
     return Stream.concat(Stream.of(emptyPlan), moves)
         .flatMap(this::withAnyLeader)
-        .mapMulti(
-            (plan, improvements) -> {
-              PlacementCost cost = cost(plan.result);
-              if (cost.compareTo(current) < 0) {
-                improvements.accept(new Improvement(cost.minus(current), plan.steps));
-              }
-            });
+        .mapMulti((plan, improvements) -> {
+          PlacementCost cost = cost(plan.result);
+          if (cost.compareTo(current) < 0) {
+            improvements.accept(new Improvement(cost.minus(current), plan.steps));
+          }
+        });
   }
 
   private Stream<Plan> withAnyLeader(Plan plan) {

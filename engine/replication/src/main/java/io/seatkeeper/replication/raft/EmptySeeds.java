@@ -36,11 +36,10 @@ public final class EmptySeeds implements AutoCloseable {
   public List<String> unconfirmed() {
     List<CompletableFuture<Boolean>> confirmations =
         seeds.stream()
-            .map(
-                seed ->
-                    peers
-                        .call(seed, PeerMethod.EMPTY, new byte[0], TIMEOUT_MILLIS)
-                        .handle((_, failure) -> failure == null))
+            .map(seed ->
+                peers
+                    .call(seed, PeerMethod.EMPTY, new byte[0], TIMEOUT_MILLIS)
+                    .handle((_, failure) -> failure == null))
             .toList();
     return IntStream.range(0, seeds.size())
         .filter(index -> !confirmations.get(index).join())

@@ -264,21 +264,20 @@ final class LogReplicator extends LogAppenderBase {
   private <A> void handleWhenDone(
       CompletableFuture<A> call, Consumer<A> onResponse, Runnable onLost) {
     var _ =
-        call.whenComplete(
-            (response, failure) -> {
-              if (failure == null) {
-                getFollower().updateLastRpcResponseTime();
-                responses.add(() -> onResponse.accept(response));
-              } else {
-                LOGGER.debug("{} got no response", this, failure);
-                responses.add(onLost);
-              }
-              if (progressLock.isHeldByCurrentThread()) {
-                wakes.release();
-              } else {
-                sendInlineOrWake(true);
-              }
-            });
+        call.whenComplete((response, failure) -> {
+          if (failure == null) {
+            getFollower().updateLastRpcResponseTime();
+            responses.add(() -> onResponse.accept(response));
+          } else {
+            LOGGER.debug("{} got no response", this, failure);
+            responses.add(onLost);
+          }
+          if (progressLock.isHeldByCurrentThread()) {
+            wakes.release();
+          } else {
+            sendInlineOrWake(true);
+          }
+        });
   }
 
   /**

@@ -97,16 +97,15 @@ public final class RaftNode implements AutoCloseable {
         RaftServer.newBuilder()
             .setServerId(peerId(identity))
             .setOption(RaftStorage.StartupOption.RECOVER)
-            .setStateMachineRegistry(
-                group -> {
-                  String name = logs.get(group);
-                  StateMachine machine = name == null ? null : stateMachines.apply(name);
-                  if (machine == null) {
-                    throw new IllegalStateException(
-                        "The data directory contains an unknown log: " + group);
-                  }
-                  return machine;
-                })
+            .setStateMachineRegistry(group -> {
+              String name = logs.get(group);
+              StateMachine machine = name == null ? null : stateMachines.apply(name);
+              if (machine == null) {
+                throw new IllegalStateException(
+                    "The data directory contains an unknown log: " + group);
+              }
+              return machine;
+            })
             .setProperties(properties)
             .setParameters(parameters)
             .build();
@@ -226,13 +225,12 @@ public final class RaftNode implements AutoCloseable {
     Thread.ofPlatform()
         .name("log-closer")
         .daemon()
-        .start(
-            () -> {
-              try {
-                close();
-              } catch (IOException | RuntimeException e) {
-                LOGGER.warn("Could not close the logs of the failed node", e);
-              }
-            });
+        .start(() -> {
+          try {
+            close();
+          } catch (IOException | RuntimeException e) {
+            LOGGER.warn("Could not close the logs of the failed node", e);
+          }
+        });
   }
 }

@@ -49,12 +49,11 @@ final class RaftRpcHandler implements AutoCloseable {
     this.server = server;
     this.steps = steps;
     this.sequencer = new AppendSequencer(server);
-    logs.forEach(
-        (log, name) ->
-            threads.put(
-                log,
-                Executors.newSingleThreadExecutor(
-                    Thread.ofPlatform().name(name + "-intake").daemon().factory())));
+    logs.forEach((log, name) ->
+        threads.put(
+            log,
+            Executors.newSingleThreadExecutor(
+                Thread.ofPlatform().name(name + "-intake").daemon().factory())));
   }
 
   void registerWith(PeerService service) {
@@ -85,12 +84,11 @@ final class RaftRpcHandler implements AutoCloseable {
     RaftGroupId log = requireOwnLog(request.getServerRequest());
     return CompletableFuture.completedFuture(request)
         .thenComposeAsync(sequencer::submit, threads.get(log))
-        .thenApply(
-            reply -> {
-              // The library's first answer to a new leader names the term before.
-              ensureTermDurable(log, Math.max(request.getLeaderTerm(), reply.getTerm()));
-              return correctNextIndex(log, reply).toByteArray();
-            });
+        .thenApply(reply -> {
+          // The library's first answer to a new leader names the term before.
+          ensureTermDurable(log, Math.max(request.getLeaderTerm(), reply.getTerm()));
+          return correctNextIndex(log, reply).toByteArray();
+        });
   }
 
   /**

@@ -108,11 +108,10 @@ public final class ShardStateMachine extends BaseStateMachine {
   public void initialize(RaftServer raftServer, RaftGroupId group, RaftStorage storage)
       throws IOException {
     getLifeCycle()
-        .startAndTransition(
-            () -> {
-              super.initialize(raftServer, group, storage);
-              setAppliedPosition(snapshots.loadedSnapshot());
-            });
+        .startAndTransition(() -> {
+          super.initialize(raftServer, group, storage);
+          setAppliedPosition(snapshots.loadedSnapshot());
+        });
   }
 
   /** Used only to observe truncation; the log stores all data itself. */
@@ -130,11 +129,10 @@ public final class ShardStateMachine extends BaseStateMachine {
   @Override
   public void reinitialize() throws IOException {
     getLifeCycle()
-        .startAndTransition(
-            () -> {
-              restorer.restore();
-              setAppliedPosition(snapshots.loadedSnapshot());
-            });
+        .startAndTransition(() -> {
+          restorer.restore();
+          setAppliedPosition(snapshots.loadedSnapshot());
+        });
   }
 
   private void setAppliedPosition(@Nullable SnapshotId snapshot) {

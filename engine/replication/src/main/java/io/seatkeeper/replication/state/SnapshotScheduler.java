@@ -239,11 +239,10 @@ public final class SnapshotScheduler implements AutoCloseable {
           sink ->
               image
                   .content()
-                  .writeTo(
-                      frame -> {
-                        sink.frame(frame);
-                        pauses.checkpoint();
-                      });
+                  .writeTo(frame -> {
+                    sink.frame(frame);
+                    pauses.checkpoint();
+                  });
       contents.write(store, new Image(image.after(), pacedWriter), auditHeads);
     }
   }

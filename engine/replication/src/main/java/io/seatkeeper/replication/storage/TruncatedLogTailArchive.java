@@ -64,13 +64,12 @@ final class TruncatedLogTailArchive {
   private static List<Segment> segments(Path log) throws IOException {
     try (Stream<Path> files = Files.list(log)) {
       return files
-          .<Segment>mapMulti(
-              (file, sink) -> {
-                Matcher name = SEGMENT.matcher(String.valueOf(file.getFileName()));
-                if (name.matches()) {
-                  sink.accept(new Segment(Long.parseLong(name.group(1)), file));
-                }
-              })
+          .<Segment>mapMulti((file, sink) -> {
+            Matcher name = SEGMENT.matcher(String.valueOf(file.getFileName()));
+            if (name.matches()) {
+              sink.accept(new Segment(Long.parseLong(name.group(1)), file));
+            }
+          })
           .sorted(Comparator.comparingLong(Segment::start))
           .toList();
     }

@@ -30,12 +30,11 @@ final class NativeTlsLibrary {
             .map(match -> match.group(1))
             .findFirst();
     return missingLibrary
-        .map(
-            library ->
-                "'cluster.tls' needs the system library "
-                    + library
-                    + ", which cannot be loaded: install it"
-                    + (library.startsWith("libgcc_s") ? " (Debian: libgcc-s1)." : "."))
+        .map(library ->
+            "'cluster.tls' needs the system library "
+                + library
+                + ", which cannot be loaded: install it"
+                + (library.startsWith("libgcc_s") ? " (Debian: libgcc-s1)." : "."))
         .orElse(
             "'cluster.tls' needs a native library that cannot be loaded: use Linux with glibc, and"
                 + " make sure that "

@@ -111,11 +111,10 @@ class ShardAuditLogsTest {
     long shown = ENTRIES + 1;
     try (ShardAuditLogs logs = open()) {
       FutureTask<List<Integer>> changed =
-          new FutureTask<>(
-              () ->
-                  logs.reader(() -> shown).changedSince(shown).stream()
-                      .map(AuditReader.LastChange::event)
-                      .toList());
+          new FutureTask<>(() ->
+              logs.reader(() -> shown).changedSince(shown).stream()
+                  .map(AuditReader.LastChange::event)
+                  .toList());
       Thread reader = Thread.ofPlatform().start(changed);
       Until.holds(
           "the reader waits, or has ended",
@@ -316,12 +315,11 @@ class ShardAuditLogsTest {
     write(file, parts);
 
     assertThatExceptionOfType(AuditDamagedException.class)
-        .isThrownBy(
-            () -> {
-              try (ShardAuditLogs logs = open()) {
-                versions(logs, query(direction, 0, 10_000), 100_000);
-              }
-            })
+        .isThrownBy(() -> {
+          try (ShardAuditLogs logs = open()) {
+            versions(logs, query(direction, 0, 10_000), 100_000);
+          }
+        })
         .withMessageContaining(file + " is damaged at byte ");
   }
 

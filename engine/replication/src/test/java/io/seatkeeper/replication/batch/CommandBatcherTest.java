@@ -56,10 +56,9 @@ class CommandBatcherTest {
 
   @Test
   void shouldContinueWhenTheLogThrows() {
-    start(
-        (callId, entry) -> {
-          throw new IllegalStateException("the log is closed");
-        });
+    start((callId, entry) -> {
+      throw new IllegalStateException("the log is closed");
+    });
 
     for (int request = 0; request < 3; request++) {
       assertRejected(batcher.submit(TICK), OutcomeUnknownException.class);
@@ -79,11 +78,10 @@ class CommandBatcherTest {
   @Test
   void shouldFailTheNodeAndAllRequestsWhenItsThreadDies() {
     CompletableFuture<Void> go = new CompletableFuture<>();
-    start(
-        (callId, entry) -> {
-          go.join();
-          throw new StackOverflowError("on purpose");
-        });
+    start((callId, entry) -> {
+      go.join();
+      throw new StackOverflowError("on purpose");
+    });
     CompletableFuture<Reply> inFlight = batcher.submit(TICK);
     Nodes.await("it is in flight", () -> batcher.entriesInFlight() == 1);
     CompletableFuture<Reply> waiting = batcher.submit(TICK);

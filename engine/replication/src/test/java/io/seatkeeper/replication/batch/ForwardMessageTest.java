@@ -25,15 +25,14 @@ class ForwardMessageTest {
   private static void assertNobodyKnows(byte[] message, int commands) {
     assertThat(ForwardMessage.decodeResponses(message, commands))
         .hasSize(commands)
-        .allSatisfy(
-            answer ->
-                assertThat(answer)
-                    .isInstanceOfSatisfying(
-                        LeaderForwarder.Failure.class,
-                        rejected ->
-                            assertThat(rejected.error())
-                                .isInstanceOf(OutcomeUnknownException.class)
-                                .hasMessageContaining("Retry with the same idempotency key.")));
+        .allSatisfy(answer ->
+            assertThat(answer)
+                .isInstanceOfSatisfying(
+                    LeaderForwarder.Failure.class,
+                    rejected ->
+                        assertThat(rejected.error())
+                            .isInstanceOf(OutcomeUnknownException.class)
+                            .hasMessageContaining("Retry with the same idempotency key.")));
   }
 
   @Test

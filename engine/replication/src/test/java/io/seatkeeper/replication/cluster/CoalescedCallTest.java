@@ -11,11 +11,10 @@ import org.junit.jupiter.api.Test;
 final class CoalescedCallTest {
   private final List<CompletableFuture<String>> asked = new ArrayList<>();
   private final CoalescedCall<String> call =
-      new CoalescedCall<>(
-          () -> {
-            asked.add(new CompletableFuture<>());
-            return asked.getLast();
-          });
+      new CoalescedCall<>(() -> {
+        asked.add(new CompletableFuture<>());
+        return asked.getLast();
+      });
 
   @Test
   void shouldCallOnceMoreForAllCallersThatArrivedMeanwhile() {

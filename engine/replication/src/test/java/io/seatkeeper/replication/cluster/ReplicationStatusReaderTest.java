@@ -85,11 +85,10 @@ final class ReplicationStatusReaderTest {
       assertThat(standing(node).leadership()).isEqualTo(new Leadership(1, 1, List.of()));
       assertThat(node.raftMetrics())
           .allMatch(meter -> meter.shard().equals(MAIN))
-          .anyMatch(
-              meter ->
-                  meter instanceof RaftMetric.Timing timing
-                      && timing.name().equals("log_sync_seconds")
-                      && timing.count() > 0);
+          .anyMatch(meter ->
+              meter instanceof RaftMetric.Timing timing
+                  && timing.name().equals("log_sync_seconds")
+                  && timing.count() > 0);
       assertThat(node.raftMetrics()).extracting(RaftMetric::name).doesNotHaveDuplicates();
     }
     Nodes.assertNoFatalErrors();

@@ -101,10 +101,9 @@ final class RestoredDiskHandlerTest {
 
       List<CompletableFuture<Void>> starts = startAside(cluster, 1, 2);
       assertThatExceptionOfType(TimeoutException.class)
-          .isThrownBy(
-              () ->
-                  CompletableFuture.anyOf(starts.toArray(CompletableFuture[]::new))
-                      .get(STANDSTILL_SECONDS, TimeUnit.SECONDS));
+          .isThrownBy(() ->
+              CompletableFuture.anyOf(starts.toArray(CompletableFuture[]::new))
+                  .get(STANDSTILL_SECONDS, TimeUnit.SECONDS));
       cluster.start(0);
       starts.forEach(CompletableFuture::join);
 

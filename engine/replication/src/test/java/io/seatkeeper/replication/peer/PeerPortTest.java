@@ -257,9 +257,8 @@ final class PeerPortTest {
   private boolean isRejected(String address) {
     return peers
         .call(address, PeerMethod.FETCH, WORD, TIMEOUT.toMillis())
-        .handle(
-            (_, failure) ->
-                failure instanceof PeerUnreachableException why && why.isConnectionRefused())
+        .handle((_, failure) ->
+            failure instanceof PeerUnreachableException why && why.isConnectionRefused())
         .join();
   }
 }

@@ -191,17 +191,15 @@ final class VoteTest {
     CompletableFuture<Void> started = new CompletableFuture<>();
     CompletableFuture<Void> written = new CompletableFuture<>();
     VoteSendPreconditions steps =
-        new VoteSendPreconditions(
-            _ -> {
-              started.complete(null);
-              written.join();
-            });
+        new VoteSendPreconditions(_ -> {
+          started.complete(null);
+          written.join();
+        });
     FutureTask<Void> vote =
-        new FutureTask<>(
-            () -> {
-              steps.beforeVote(RaftGroupId.randomId(), TERM);
-              return null;
-            });
+        new FutureTask<>(() -> {
+          steps.beforeVote(RaftGroupId.randomId(), TERM);
+          return null;
+        });
     Thread.startVirtualThread(vote);
     started.join();
 

@@ -42,17 +42,16 @@ final class SnapshotTransferTest {
       service.register(
           PeerMethod.FETCH,
           request ->
-              answer(
-                  () -> {
-                    byte[] piece = transfer.readChunk(request);
-                    if (newest(store) == 10) {
-                      Files.writeString(auditLog, ", until 30", StandardOpenOption.APPEND);
-                      Files.writeString(auditLog.resolveSibling("2"), "another one");
-                      write(store, 20);
-                      write(store, 30);
-                    }
-                    return piece;
-                  }));
+              answer(() -> {
+                byte[] piece = transfer.readChunk(request);
+                if (newest(store) == 10) {
+                  Files.writeString(auditLog, ", until 30", StandardOpenOption.APPEND);
+                  Files.writeString(auditLog.resolveSibling("2"), "another one");
+                  write(store, 20);
+                  write(store, 30);
+                }
+                return piece;
+              }));
       try (PeerPort port =
           new PeerPort(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, service)) {
         RaftGroupDirectory target = to.group(DataDirectory.MAIN);

@@ -22,14 +22,13 @@ final class DurableFilesTest {
   void shouldSyncDirectoriesInWhichOthersWrite() throws IOException {
     AtomicBoolean done = new AtomicBoolean();
     CompletableFuture<Integer> writer =
-        CompletableFuture.supplyAsync(
-            () -> {
-              int written = 0;
-              while (!done.get()) {
-                write(root.resolve("log").resolve("current"), written++);
-              }
-              return written;
-            });
+        CompletableFuture.supplyAsync(() -> {
+          int written = 0;
+          while (!done.get()) {
+            write(root.resolve("log").resolve("current"), written++);
+          }
+          return written;
+        });
     for (int look = 0; look < LOOKS; look++) {
       DurableFiles.syncDirectories(root);
     }

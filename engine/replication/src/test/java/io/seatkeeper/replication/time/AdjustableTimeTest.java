@@ -40,11 +40,10 @@ final class AdjustableTimeTest {
   void shouldWakeASleeperOnlyOnceItsDeadlineIsReached() throws Exception {
     long deadline = time.nanos() + DAY.multipliedBy(2).toNanos();
     FutureTask<Long> wokenAt =
-        new FutureTask<>(
-            () -> {
-              time.sleepUntil(deadline);
-              return time.nanos();
-            });
+        new FutureTask<>(() -> {
+          time.sleepUntil(deadline);
+          return time.nanos();
+        });
     Thread sleeper = Thread.ofPlatform().daemon().start(wokenAt);
     Until.holds("it sleeps", () -> sleeper.getState() == Thread.State.TIMED_WAITING);
 

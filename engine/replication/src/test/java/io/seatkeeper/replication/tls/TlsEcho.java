@@ -60,11 +60,10 @@ final class TlsEcho implements AutoCloseable {
         ServerServiceDefinition.builder("Echo")
             .addMethod(
                 ECHO,
-                ServerCalls.asyncUnaryCall(
-                    (request, replies) -> {
-                      replies.onNext(request);
-                      replies.onCompleted();
-                    }))
+                ServerCalls.asyncUnaryCall((request, replies) -> {
+                  replies.onNext(request);
+                  replies.onCompleted();
+                }))
             .build();
     server =
         NettyServerBuilder.forPort(0)

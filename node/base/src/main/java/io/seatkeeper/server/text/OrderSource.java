@@ -75,12 +75,11 @@ public record OrderSource(Map<String, String> parameters) {
   /** Adds the parameters to a URL that has no fragment. */
   public String appendTo(String url) {
     StringBuilder link = new StringBuilder(url);
-    parameters.forEach(
-        (name, value) ->
-            link.append(link.indexOf("?") < 0 ? '?' : '&')
-                .append(name)
-                .append('=')
-                .append(URLEncoder.encode(value, UTF_8)));
+    parameters.forEach((name, value) ->
+        link.append(link.indexOf("?") < 0 ? '?' : '&')
+            .append(name)
+            .append('=')
+            .append(URLEncoder.encode(value, UTF_8)));
     return link.toString();
   }
 }

@@ -71,23 +71,21 @@ final class BodyCollector {
                     Problem.of(
                         ProblemCode.BODY_SLOW,
                         "The body took more than " + millis + " ms. Send it faster.")));
-    request.exceptionHandler(
-        _ -> {
-          vertx.cancelTimer(timer);
-          if (!finished) {
-            finished = true;
-            onDisconnect.run();
-          }
-        });
+    request.exceptionHandler(_ -> {
+      vertx.cancelTimer(timer);
+      if (!finished) {
+        finished = true;
+        onDisconnect.run();
+      }
+    });
     request.handler(chunk -> add(chunk, onReject));
-    request.endHandler(
-        _ -> {
-          vertx.cancelTimer(timer);
-          if (!finished) {
-            finished = true;
-            onBody.accept(Buffer.buffer(BodyBuffer.concatenate(bodyBuffer.chunks())));
-          }
-        });
+    request.endHandler(_ -> {
+      vertx.cancelTimer(timer);
+      if (!finished) {
+        finished = true;
+        onBody.accept(Buffer.buffer(BodyBuffer.concatenate(bodyBuffer.chunks())));
+      }
+    });
   }
 
   private void add(Buffer chunk, Consumer<Problem> onReject) {

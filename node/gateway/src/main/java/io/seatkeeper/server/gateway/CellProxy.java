@@ -100,13 +100,12 @@ public final class CellProxy implements AutoCloseable {
   /** Sets the cells that may be contacted, and checks the health of their nodes from now on. */
   public void setCells(List<Cell> cells) {
     cells.forEach(this::linkTo);
-    links.forEach(
-        (number, link) ->
-            link.nodes.setAddresses(
-                cells.stream()
-                    .filter(cell -> cell.number() == number)
-                    .flatMap(cell -> cell.addresses().stream())
-                    .toList()));
+    links.forEach((number, link) ->
+        link.nodes.setAddresses(
+            cells.stream()
+                .filter(cell -> cell.number() == number)
+                .flatMap(cell -> cell.addresses().stream())
+                .toList()));
   }
 
   private Link linkTo(Cell cell) {
@@ -174,13 +173,12 @@ public final class CellProxy implements AutoCloseable {
     }
     triedNodes.add(node);
     return send(target, node, tls, received)
-        .transform(
-            result ->
-                result.failed()
-                        || (result.result().status == 503
-                            && ForwardedRequest.shouldRetryElsewhere(result.result().body))
-                    ? fetch(target, received, triedNodes)
-                    : Future.succeededFuture(result.result()));
+        .transform(result ->
+            result.failed()
+                    || (result.result().status == 503
+                        && ForwardedRequest.shouldRetryElsewhere(result.result().body))
+                ? fetch(target, received, triedNodes)
+                : Future.succeededFuture(result.result()));
   }
 
   /** Fetches this cell's part from this node's loopback port. */
@@ -202,32 +200,28 @@ public final class CellProxy implements AutoCloseable {
             node.requestOptions(method, request.uri(), encrypted)
                 .setConnectTimeout(TIMEOUT_MILLIS)
                 .setIdleTimeout(trafficClass.timeoutMillis(TIMEOUT_MILLIS)))
-        .compose(
-            pending -> {
-              pending.exceptionHandler(_ -> {});
-              target.setForwardedHeaders(request, pending);
-              pending
-                  .headers()
-                  .remove(HttpHeaders.ACCEPT_ENCODING)
-                  .set(CellResponses.PART_HEADER, "yes");
-              long timer =
-                  vertx.setPeriodic(
-                      ForwardedRequest.CHECK_MILLIS,
-                      _ -> {
-                        if (node.isDown()) {
-                          var _ = pending.reset();
-                        }
-                      });
-              return (received.body == null ? pending.send() : pending.send(received.body))
-                  .compose(
-                      response ->
-                          response
-                              .body()
-                              .map(
-                                  body ->
-                                      new Part(response.statusCode(), response.headers(), body)))
-                  .onComplete(_ -> vertx.cancelTimer(timer));
-            });
+        .compose(pending -> {
+          pending.exceptionHandler(_ -> {});
+          target.setForwardedHeaders(request, pending);
+          pending
+              .headers()
+              .remove(HttpHeaders.ACCEPT_ENCODING)
+              .set(CellResponses.PART_HEADER, "yes");
+          long timer =
+              vertx.setPeriodic(
+                  ForwardedRequest.CHECK_MILLIS,
+                  _ -> {
+                    if (node.isDown()) {
+                      var _ = pending.reset();
+                    }
+                  });
+          return (received.body == null ? pending.send() : pending.send(received.body))
+              .compose(response ->
+                  response
+                      .body()
+                      .map(body -> new Part(response.statusCode(), response.headers(), body)))
+              .onComplete(_ -> vertx.cancelTimer(timer));
+        });
   }
 
   /** Ends the live feeds, so that their clients reconnect elsewhere. */

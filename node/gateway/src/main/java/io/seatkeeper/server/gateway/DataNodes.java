@@ -31,10 +31,9 @@ final class DataNodes {
     all.forEach(node -> knownNodes.put(node.address(), node));
     all =
         addresses.stream()
-            .map(
-                address ->
-                    Objects.requireNonNullElseGet(
-                        knownNodes.remove(address), () -> new DataNode(address)))
+            .map(address ->
+                Objects.requireNonNullElseGet(
+                    knownNodes.remove(address), () -> new DataNode(address)))
             .toList();
     knownNodes.values().forEach(node -> node.setReady(false));
   }

@@ -61,14 +61,12 @@ final class FeedMultiplexer {
 
   /** Ends feeds, each on its own event loop. */
   static void endAll(Map<HttpServerRequest, Context> openFeeds) {
-    openFeeds.forEach(
-        (request, loop) ->
-            loop.runOnContext(
-                _ -> {
-                  HttpServerResponse feed = request.response();
-                  if (!feed.ended() && !feed.closed()) {
-                    var _ = feed.end();
-                  }
-                }));
+    openFeeds.forEach((request, loop) ->
+        loop.runOnContext(_ -> {
+          HttpServerResponse feed = request.response();
+          if (!feed.ended() && !feed.closed()) {
+            var _ = feed.end();
+          }
+        }));
   }
 }

@@ -184,15 +184,13 @@ final class ForwardedRequest {
         .client(trafficClass)
         .request(next.requestOptions(request.method(), request.uri(), target.tls()))
         .onSuccess(upstreamRequest -> runStep(() -> send(next, upstreamRequest)))
-        .onFailure(
-            _ ->
-                runStep(
-                    () -> {
-                      // Nothing was sent: another node may have it, whatever it is.
-                      next.markSuspect();
-                      releaseNode();
-                      tryNextNode();
-                    }));
+        .onFailure(_ ->
+            runStep(() -> {
+              // Nothing was sent: another node may have it, whatever it is.
+              next.markSuspect();
+              releaseNode();
+              tryNextNode();
+            }));
   }
 
   private static boolean hasPassed(long sinceNanos, long millis) {
@@ -243,17 +241,15 @@ final class ForwardedRequest {
                   }
                 });
     (body == null ? pendingRequest.send() : pendingRequest.send(body))
-        .onSuccess(
-            upstream -> {
-              target.vertx().cancelTimer(timer);
-              updateLeaderCache(to, upstream);
-              runStep(() -> onResponse(upstream));
-            })
-        .onFailure(
-            _ -> {
-              target.vertx().cancelTimer(timer);
-              runStep(() -> onNodeLost(to));
-            });
+        .onSuccess(upstream -> {
+          target.vertx().cancelTimer(timer);
+          updateLeaderCache(to, upstream);
+          runStep(() -> onResponse(upstream));
+        })
+        .onFailure(_ -> {
+          target.vertx().cancelTimer(timer);
+          runStep(() -> onNodeLost(to));
+        });
   }
 
   private void onNodeLost(DataNode responder) {

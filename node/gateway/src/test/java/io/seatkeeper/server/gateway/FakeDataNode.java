@@ -41,11 +41,10 @@ final class FakeDataNode implements AutoCloseable {
     }
     request
         .body()
-        .onSuccess(
-            body -> {
-              requests.add(request.method() + " " + request.uri() + " " + body);
-              treatment.handle(request);
-            });
+        .onSuccess(body -> {
+          requests.add(request.method() + " " + request.uri() + " " + body);
+          treatment.handle(request);
+        });
   }
 
   /** What it answers whether it serves, and whether it is ready. */

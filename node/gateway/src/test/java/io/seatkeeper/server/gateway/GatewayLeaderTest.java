@@ -38,13 +38,8 @@ class GatewayLeaderTest extends GatewayCase {
   void shouldSpreadChangesWhileTheLeaderRejectsThem() {
     await("all go to the leader", this::allGoToTheLeader);
 
-    second.treating(
-        request ->
-            request
-                .response()
-                .setStatusCode(503)
-                .putHeader("seatkeeper-leader", "true")
-                .end("leader"));
+    second.treating(request ->
+        request.response().setStatusCode(503).putHeader("seatkeeper-leader", "true").end("leader"));
 
     assertThat(allGoToTheLeader()).isFalse();
   }

@@ -24,14 +24,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 class GatewayPassageTest extends GatewayCase {
   @Test
   void shouldForwardRequestsAndResponses() throws Exception {
-    eachTreats(
-        request ->
-            request
-                .response()
-                .setStatusCode(201)
-                .putHeader("seatkeeper-token", "t1")
-                .putHeader("etag", request.getHeader("x-forwarded-for"))
-                .end("made"));
+    eachTreats(request ->
+        request
+            .response()
+            .setStatusCode(201)
+            .putHeader("seatkeeper-token", "t1")
+            .putHeader("etag", request.getHeader("x-forwarded-for"))
+            .end("made"));
 
     HttpResponse<String> answer = post("/v1/charts?name=a", "body", "k1");
 
@@ -61,9 +60,8 @@ class GatewayPassageTest extends GatewayCase {
 
   @Test
   void shouldForwardTheClientPort() throws Exception {
-    eachTreats(
-        request ->
-            request.response().end(String.valueOf(request.getHeader("x-forwarded-client-port"))));
+    eachTreats(request ->
+        request.response().end(String.valueOf(request.getHeader("x-forwarded-client-port"))));
 
     assertThat(post("/v1/hold-tokens", "{}", "k1").body()).matches("[1-9][0-9]{3,4}");
   }
@@ -72,11 +70,10 @@ class GatewayPassageTest extends GatewayCase {
   @EnumSource
   void shouldUseTheSameRequestIdAsItsDataNodes(HttpClient.Version version) throws Exception {
     List<String> named = new CopyOnWriteArrayList<>();
-    eachTreats(
-        request -> {
-          named.add(request.getHeader("x-request-id"));
-          request.connection().close();
-        });
+    eachTreats(request -> {
+      named.add(request.getHeader("x-request-id"));
+      request.connection().close();
+    });
 
     HttpResponse<String> answer =
         client.send(
@@ -143,10 +140,8 @@ class GatewayPassageTest extends GatewayCase {
     assertThat(metrics().lines())
         .contains("seatkeeper_refused_total{reason=\"admission\"} " + rejected + ".0")
         .contains("seatkeeper_refused_total{reason=\"requests-in-progress\"} 0.0")
-        .anyMatch(
-            line ->
-                line.startsWith("seatkeeper_http_requests_seconds_count{")
-                    && line.endsWith(counted));
+        .anyMatch(line ->
+            line.startsWith("seatkeeper_http_requests_seconds_count{") && line.endsWith(counted));
   }
 
   @Test
@@ -181,14 +176,11 @@ class GatewayPassageTest extends GatewayCase {
 
   @Test
   void shouldForwardLargeSeatingChartsCompressed() throws Exception {
-    eachTreats(
-        request ->
-            request
-                .response()
-                .end(
-                    request.getHeader("content-encoding")
-                        + " "
-                        + request.getHeader("content-length")));
+    eachTreats(request ->
+        request
+            .response()
+            .end(
+                request.getHeader("content-encoding") + " " + request.getHeader("content-length")));
 
     assertThat(post("/v1/charts/hall", " ".repeat(20_000_000), "k").body())
         .matches("gzip \\d{4,6}");
@@ -204,13 +196,12 @@ class GatewayPassageTest extends GatewayCase {
 
   @Test
   void shouldStreamALiveFeedWithoutBuffering() throws Exception {
-    eachTreats(
-        request ->
-            request
-                .response()
-                .setChunked(true)
-                .putHeader("content-type", "text/event-stream")
-                .write("id: " + request.getHeader("last-event-id") + "\n\n"));
+    eachTreats(request ->
+        request
+            .response()
+            .setChunked(true)
+            .putHeader("content-type", "text/event-stream")
+            .write("id: " + request.getHeader("last-event-id") + "\n\n"));
 
     HttpResponse<Stream<String>> feed = watch("42");
 
@@ -226,14 +217,13 @@ class GatewayPassageTest extends GatewayCase {
 
   @Test
   void shouldSpreadPurchasesRegardlessOfOpenLiveFeeds() throws Exception {
-    eachTreats(
-        request -> {
-          if (request.path().endsWith("/changes")) {
-            request.response().setChunked(true).write("id: 1\n\n");
-          } else {
-            request.response().end("well");
-          }
-        });
+    eachTreats(request -> {
+      if (request.path().endsWith("/changes")) {
+        request.response().setChunked(true).write("id: 1\n\n");
+      } else {
+        request.response().end("well");
+      }
+    });
     try (Stream<String> feed = watch("1").body()) {
       assertThat(asked()).hasSize(1);
 

@@ -78,9 +78,8 @@ class GatewayTest extends GatewayCase {
 
   @Test
   void shouldForwardTheOverloadResponseOfANode() throws Exception {
-    eachTreats(
-        request ->
-            request.response().setStatusCode(503).putHeader("retry-after", "7").end(OVERLOADED));
+    eachTreats(request ->
+        request.response().setStatusCode(503).putHeader("retry-after", "7").end(OVERLOADED));
 
     HttpResponse<String> answer = post("/v1/events/e/bookings", "b", "k1");
 
@@ -141,16 +140,15 @@ class GatewayTest extends GatewayCase {
   /** One of the two, whichever is asked first; the other one goes on. */
   private void oneDies(Handler<HttpServerRequest> other) {
     boolean[] died = {false};
-    eachTreats(
-        request -> {
-          synchronized (died) {
-            if (died[0]) {
-              other.handle(request);
-            } else {
-              died[0] = true;
-              request.connection().close();
-            }
-          }
-        });
+    eachTreats(request -> {
+      synchronized (died) {
+        if (died[0]) {
+          other.handle(request);
+        } else {
+          died[0] = true;
+          request.connection().close();
+        }
+      }
+    });
   }
 }

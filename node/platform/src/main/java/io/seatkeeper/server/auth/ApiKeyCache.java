@@ -64,10 +64,8 @@ public final class ApiKeyCache {
 
     @Nullable StoredDocument document(WorkspaceView workspace, String name) {
       return documents.stream()
-          .filter(
-              document ->
-                  document.workspace().equals(workspace.workspace())
-                      && document.name().equals(name))
+          .filter(document ->
+              document.workspace().equals(workspace.workspace()) && document.name().equals(name))
           .findFirst()
           .orElse(null);
     }
@@ -152,11 +150,10 @@ public final class ApiKeyCache {
   /** The documents with the ended sessions and the staff grants of all workspaces. */
   public static List<StoredDocument> readAuthDocuments(ShardView catalogue) {
     return catalogue.workspaces().stream()
-        .flatMap(
-            workspace ->
-                Stream.of(RevokedSessions.DOCUMENT, StaffGrants.KIND.prefix() + StaffGrants.NAME)
-                    .flatMap(
-                        name -> Stream.ofNullable(catalogue.document(workspace.workspace(), name))))
+        .flatMap(workspace ->
+            Stream.of(RevokedSessions.DOCUMENT, StaffGrants.KIND.prefix() + StaffGrants.NAME)
+                .flatMap(
+                    name -> Stream.ofNullable(catalogue.document(workspace.workspace(), name))))
         .toList();
   }
 

@@ -167,11 +167,10 @@ public final class OrderKeys {
   /** Whether a text is the key of an order's current link. */
   public boolean isOrderKey(Subject order, String text) {
     return versionsOf(order)
-        .anyMatch(
-            version ->
-                version.isUsable()
-                    ? constantTimeEquals(orderKey(version, order), text)
-                    : order.storedKey().equals(storedForm(version, text)));
+        .anyMatch(version ->
+            version.isUsable()
+                ? constantTimeEquals(orderKey(version, order), text)
+                : order.storedKey().equals(storedForm(version, text)));
   }
 
   /** The versions that may have signed an order's keys and have not ended, the oldest first. */

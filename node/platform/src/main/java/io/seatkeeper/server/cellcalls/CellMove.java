@@ -123,12 +123,9 @@ public record CellMove(
   /** Null if the group has never moved from or to this catalogue's cell. */
   public static @Nullable StoredDocument documentOf(ShardView catalogue, String group) {
     return catalogue.workspaces().stream()
-        .flatMap(
-            workspace ->
-                Stream.ofNullable(
-                    catalogue
-                        .indexes()
-                        .residentDocument(workspace.workspace(), KIND.prefix() + group)))
+        .flatMap(workspace ->
+            Stream.ofNullable(
+                catalogue.indexes().residentDocument(workspace.workspace(), KIND.prefix() + group)))
         .findFirst()
         .orElse(null);
   }

@@ -167,18 +167,17 @@ public final class CellMoves implements ChangeListener {
 
   /** This node's replica of the group's shard may be behind its catalogue. */
   private void onPhaseChanged(CellMove move) {
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            Objects.requireNonNullElse(shards.named(move.shard()), shards.catalogue())
-                .awaitLatest(CATCH_UP)
-                .handle((_, _) -> true)
-                .join();
-          } finally {
-            settledSinceNanos = time.nanos();
-            catchingUp.decrementAndGet();
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        Objects.requireNonNullElse(shards.named(move.shard()), shards.catalogue())
+            .awaitLatest(CATCH_UP)
+            .handle((_, _) -> true)
+            .join();
+      } finally {
+        settledSinceNanos = time.nanos();
+        catchingUp.decrementAndGet();
+      }
+    });
     listeners.forEach(listener -> listener.accept(move));
   }
 }

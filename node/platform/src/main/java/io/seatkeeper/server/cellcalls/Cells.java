@@ -40,12 +40,11 @@ public final class Cells {
   public Cell numbered(int number) {
     return directory()
         .find(number)
-        .orElseThrow(
-            () ->
-                Problem.of(
-                        ProblemCode.NOT_CAUGHT_UP,
-                        "The event's cell was removed, or this node does not know it yet.")
-                    .toException());
+        .orElseThrow(() ->
+            Problem.of(
+                    ProblemCode.NOT_CAUGHT_UP,
+                    "The event's cell was removed, or this node does not know it yet.")
+                .toException());
   }
 
   public CellMoves moves() {

@@ -17,15 +17,14 @@ public record ChunkedDocument(String workspace, String prefix) {
   public List<StoredDocument> split(byte[] content) {
     byte[] gzipBytes = Gzip.compress(content);
     return IntStream.range(0, Math.ceilDiv(gzipBytes.length, CHUNK_BYTES))
-        .mapToObj(
-            chunk ->
-                MoveParticipant.newDocument(
-                    workspace,
-                    prefix + String.format(Locale.ROOT, "%04d", chunk),
-                    Arrays.copyOfRange(
-                        gzipBytes,
-                        chunk * CHUNK_BYTES,
-                        Math.min(gzipBytes.length, (chunk + 1) * CHUNK_BYTES))))
+        .mapToObj(chunk ->
+            MoveParticipant.newDocument(
+                workspace,
+                prefix + String.format(Locale.ROOT, "%04d", chunk),
+                Arrays.copyOfRange(
+                    gzipBytes,
+                    chunk * CHUNK_BYTES,
+                    Math.min(gzipBytes.length, (chunk + 1) * CHUNK_BYTES))))
         .toList();
   }
 

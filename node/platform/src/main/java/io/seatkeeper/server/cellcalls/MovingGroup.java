@@ -25,13 +25,10 @@ public record MovingGroup(
     return new MovingGroup(
         shard,
         name,
-        shard.read(
-            view ->
-                eventsIn(view, name)
-                    .map(
-                        event ->
-                            new DeletedEvents.Name(event.workspace(), event.key(), event.event()))
-                    .toList()),
+        shard.read(view ->
+            eventsIn(view, name)
+                .map(event -> new DeletedEvents.Name(event.workspace(), event.key(), event.event()))
+                .toList()),
         // Read second, so that an event that is being purged is in at least one list.
         purgedIn.apply(name));
   }

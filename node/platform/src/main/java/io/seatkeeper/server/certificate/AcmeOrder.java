@@ -129,10 +129,8 @@ record AcmeOrder(
     Http01Challenge challenge =
         authorization
             .findChallenge(Http01Challenge.class)
-            .orElseThrow(
-                () ->
-                    new CertificateRequestException(
-                        Cause.AUTHORITY, "It takes no proof on port 80."));
+            .orElseThrow(() ->
+                new CertificateRequestException(Cause.AUTHORITY, "It takes no proof on port 80."));
     publisher.publish(new Proof(challenge.getToken(), challenge.getAuthorization()));
     challenge.trigger();
     if (challenge.waitForCompletion(TIMEOUT) != Status.VALID) {

@@ -52,12 +52,11 @@ public final class Keyring {
       return new Stored(
           VersionedFeature.SEALED_SECRETS.isEnabledAt(view.featureVersion()),
           view.workspaces().stream()
-              .map(
-                  workspace ->
-                      new OfWorkspace(
-                          workspace,
-                          StoredSigningKey.listOf(view, workspace.workspace()),
-                          BuyerSecrets.of(view, workspace)))
+              .map(workspace ->
+                  new OfWorkspace(
+                      workspace,
+                      StoredSigningKey.listOf(view, workspace.workspace()),
+                      BuyerSecrets.of(view, workspace)))
               .toList());
     }
   }
@@ -92,11 +91,10 @@ public final class Keyring {
     Set<String> missingHashes = new HashSet<>();
     for (OfWorkspace each : latest.workspaces) {
       List<String> buyers = new ArrayList<>();
-      each.buyerSecrets.forEach(
-          (hash, secret) -> {
-            String plainSecret = secret.isEmpty() ? null : sealing.open(secret);
-            var _ = plainSecret == null ? missingHashes.add(hash) : buyers.add(plainSecret);
-          });
+      each.buyerSecrets.forEach((hash, secret) -> {
+        String plainSecret = secret.isEmpty() ? null : sealing.open(secret);
+        var _ = plainSecret == null ? missingHashes.add(hash) : buyers.add(plainSecret);
+      });
       workspaces
           .computeIfAbsent(
               each.view.workspace(), _ -> new SigningKeys(each.view.tokenSecret(), time::millis))
@@ -171,9 +169,8 @@ public final class Keyring {
   private @Nullable String sealingKeyForVersionOf(String workspace) {
     List<OfWorkspace> matches =
         stored.workspaces.stream()
-            .filter(
-                candidate ->
-                    candidate.view.workspace().equals(workspace) && !candidate.versions.isEmpty())
+            .filter(candidate ->
+                candidate.view.workspace().equals(workspace) && !candidate.versions.isEmpty())
             .toList();
     return matches.isEmpty() ? currentSealingKey() : firstSealingKey(matches.stream());
   }
@@ -181,12 +178,11 @@ public final class Keyring {
   /** The key that sealed the newest valid signing key which this node can open; null for none. */
   private @Nullable String firstSealingKey(Stream<OfWorkspace> candidates) {
     return candidates
-        .flatMap(
-            candidate -> {
-              Set<String> endedIds = StoredSigningKey.endedIds(candidate.versions);
-              return candidate.versions.reversed().stream()
-                  .filter(version -> version.active() && !endedIds.contains(version.id()));
-            })
+        .flatMap(candidate -> {
+          Set<String> endedIds = StoredSigningKey.endedIds(candidate.versions);
+          return candidate.versions.reversed().stream()
+              .filter(version -> version.active() && !endedIds.contains(version.id()));
+        })
         .map(StoredSigningKey::sealingKeyId)
         .filter(sealing.ids()::contains)
         .findFirst()

@@ -149,10 +149,9 @@ public final class SigningKeys {
   public Version lastingFor(long eventCreatedMillis) {
     return firstThatSigns(
         versions.stream()
-            .filter(
-                version ->
-                    !version.id.equals(ORIGINAL)
-                        || version.untilMillis >= eventCreatedMillis - PROPAGATION.toMillis()));
+            .filter(version ->
+                !version.id.equals(ORIGINAL)
+                    || version.untilMillis >= eventCreatedMillis - PROPAGATION.toMillis()));
   }
 
   /** Returns the first of some versions that can sign, or throws a temporary error. */
@@ -179,10 +178,9 @@ public final class SigningKeys {
   /** The same for credentials that expire: whatever a version has signed lapses in the end. */
   public Stream<Version> accepted(Duration lifetime) {
     return accepted()
-        .filter(
-            version ->
-                version.untilMillis == Long.MAX_VALUE
-                    || version.untilMillis > nowMillis.getAsLong() - lifetime.toMillis());
+        .filter(version ->
+            version.untilMillis == Long.MAX_VALUE
+                || version.untilMillis > nowMillis.getAsLong() - lifetime.toMillis());
   }
 
   /** The secrets with which the workspace's shops sign buyers; see {@link BuyerSecrets}. */

@@ -311,11 +311,10 @@ public final class Listeners implements AutoCloseable {
       return vertx
           .createHttpServer(options)
           .connectionHandler(connectionHandler(loop))
-          .requestHandler(
-              request -> {
-                ConnectionLimits.onRequest(request);
-                requestHandler.handle(request);
-              })
+          .requestHandler(request -> {
+            ConnectionLimits.onRequest(request);
+            requestHandler.handle(request);
+          })
           .invalidRequestHandler(requestListener::rejectMalformed)
           .listen(address)
           .onSuccess(servers::add);

@@ -156,11 +156,8 @@ public final class EncodedSeatMapCache {
       if (activeFlight == null) {
         return startRefresh().reading;
       }
-      return activeFlight.reading.thenCompose(
-          reading ->
-              reading.index() >= minIndex
-                  ? CompletableFuture.completedFuture(reading)
-                  : readFresh());
+      return activeFlight.reading.thenCompose(reading ->
+          reading.index() >= minIndex ? CompletableFuture.completedFuture(reading) : readFresh());
     }
 
     synchronized CompletableFuture<CachedMap> readFresh() {

@@ -157,11 +157,10 @@ final class EventSubscribers {
         posted.decrementAndGet();
         return;
       }
-      context.runOnContext(
-          _ -> {
-            posted.decrementAndGet();
-            forEachWatcher(lost.getAndSet(false) ? LiveFeedWatcher::onMessagesLost : action);
-          });
+      context.runOnContext(_ -> {
+        posted.decrementAndGet();
+        forEachWatcher(lost.getAndSet(false) ? LiveFeedWatcher::onMessagesLost : action);
+      });
     }
 
     private void forEachWatcher(Consumer<LiveFeedWatcher> action) {

@@ -130,29 +130,25 @@ public final class LiveFeed implements AutoCloseable {
       return Future.failedFuture(new TooManyWatchersException(limits.watchers()));
     }
     Promise<Void> start = Promise.promise();
-    executor.execute(
-        () -> {
-          try {
-            ShardFeed feed = feedOf(event);
-            EventSubscribers channel = feed.subscribe(event);
-            context.runOnContext(
-                _ -> {
-                  if (channel == null) {
-                    counters.watching.decrementAndGet();
-                    start.fail(new EventUnknownException(event));
-                  } else {
-                    startStream(
-                        new PendingWatcher(feed, channel, event, lastEventId, context),
-                        request,
-                        opener);
-                    start.complete();
-                  }
-                });
-          } catch (RuntimeException e) {
+    executor.execute(() -> {
+      try {
+        ShardFeed feed = feedOf(event);
+        EventSubscribers channel = feed.subscribe(event);
+        context.runOnContext(_ -> {
+          if (channel == null) {
             counters.watching.decrementAndGet();
-            context.runOnContext(_ -> start.fail(e));
+            start.fail(new EventUnknownException(event));
+          } else {
+            startStream(
+                new PendingWatcher(feed, channel, event, lastEventId, context), request, opener);
+            start.complete();
           }
         });
+      } catch (RuntimeException e) {
+        counters.watching.decrementAndGet();
+        context.runOnContext(_ -> start.fail(e));
+      }
+    });
     return start.future();
   }
 
@@ -196,12 +192,11 @@ public final class LiveFeed implements AutoCloseable {
             time);
     EventSubscribers.Group group = channel.addWatcher(opening.context(), watcher);
     Runnable leave =
-        once(
-            () -> {
-              watcher.onDisconnected();
-              channel.removeWatcher(group, watcher);
-              unsubscribe(opening);
-            });
+        once(() -> {
+          watcher.onDisconnected();
+          channel.removeWatcher(group, watcher);
+          unsubscribe(opening);
+        });
     response.exceptionHandler(_ -> leave.run());
     response.closeHandler(_ -> leave.run());
     response.endHandler(_ -> leave.run());
@@ -215,12 +210,11 @@ public final class LiveFeed implements AutoCloseable {
     if (lastEventId == null) {
       watcher.startWithFullMap();
     } else {
-      executor.execute(
-          () -> {
-            EncodedChanges missedChanges =
-                readMissedChanges(opening.feed().shard(), channel, lastEventId);
-            opening.context().runOnContext(_ -> watcher.resume(missedChanges));
-          });
+      executor.execute(() -> {
+        EncodedChanges missedChanges =
+            readMissedChanges(opening.feed().shard(), channel, lastEventId);
+        opening.context().runOnContext(_ -> watcher.resume(missedChanges));
+      });
     }
   }
 

@@ -200,12 +200,11 @@ final class LiveFeedWatcher {
   private void markLagging(long nowNanos) {
     state = State.LAGGING;
     lagsSinceNanos = nowNanos;
-    response.drainHandler(
-        _ -> {
-          if (state == State.LAGGING) {
-            resynchronise();
-          }
-        });
+    response.drainHandler(_ -> {
+      if (state == State.LAGGING) {
+        resynchronise();
+      }
+    });
   }
 
   private void resynchronise() {
@@ -220,16 +219,14 @@ final class LiveFeedWatcher {
     var _ =
         freshMap
             .get()
-            .whenComplete(
-                (reading, failure) ->
-                    context.runOnContext(
-                        _ -> {
-                          if (failure != null) {
-                            end();
-                          } else {
-                            sendMap(reading, announcement);
-                          }
-                        }));
+            .whenComplete((reading, failure) ->
+                context.runOnContext(_ -> {
+                  if (failure != null) {
+                    end();
+                  } else {
+                    sendMap(reading, announcement);
+                  }
+                }));
   }
 
   private void sendMap(CachedMap reading, @Nullable Buffer announcement) {

@@ -166,18 +166,17 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
    */
   private void refreshEvent(EventSubscribers eventSubscribers, boolean venue) {
     CurrentAnnouncements.Snapshot snapshot =
-        shard.read(
-            view -> {
-              EventView event = view.event(eventSubscribers.event());
-              if (event == null) {
-                return null;
-              }
-              eventSubscribers.setDraft(event.sale().isUnannounced());
-              if (venue) {
-                eventSubscribers.setVenue(event.venue());
-              }
-              return CurrentAnnouncements.read(announcements, view, event);
-            });
+        shard.read(view -> {
+          EventView event = view.event(eventSubscribers.event());
+          if (event == null) {
+            return null;
+          }
+          eventSubscribers.setDraft(event.sale().isUnannounced());
+          if (venue) {
+            eventSubscribers.setVenue(event.venue());
+          }
+          return CurrentAnnouncements.read(announcements, view, event);
+        });
     if (snapshot != null) {
       eventSubscribers.announcements().update(snapshot);
     }
@@ -276,37 +275,34 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
         byEvent.computeIfAbsent(change.event(), _ -> new ArrayList<>()).add(change);
       }
     }
-    byEvent.forEach(
-        (event, eventChanges) -> {
-          List<Change> changes = afterLastGap(eventChanges);
-          EventSubscribers eventSubscribers = channels.get(event);
-          if (eventSubscribers != null
-              && eventChanges.stream().anyMatch(ShardFeed::isChartChange)) {
-            resynchronise(eventSubscribers);
-          } else if (eventSubscribers != null) {
-            boolean withStatuses = refreshStatuses(eventSubscribers, changes);
-            EncodedChanges batch =
-                SseMessages.encodeChanges(
-                    token,
-                    eventSubscribers.venue(),
-                    changes,
-                    eventSubscribers.statuses(),
-                    withStatuses,
-                    ageMillis());
-            counters.encoded.increment();
-            eventSubscribers.broadcast(watcher -> watcher.deliver(batch));
-            if (eventSubscribers.announcements().isAffectedBy(changes)) {
-              refreshAnnouncements(eventSubscribers);
-              List<Buffer> notices = eventSubscribers.announcements().messagesAfter(changes);
-              eventSubscribers.broadcast(watcher -> watcher.announce(notices));
-              eventSubscribers.endIfTakenBack();
-            }
-            if (changes.getLast() instanceof EventChanged left
-                && left.fact() == EventFact.MOVED_AWAY) {
-              eventSubscribers.broadcast(LiveFeedWatcher::end);
-            }
-          }
-        });
+    byEvent.forEach((event, eventChanges) -> {
+      List<Change> changes = afterLastGap(eventChanges);
+      EventSubscribers eventSubscribers = channels.get(event);
+      if (eventSubscribers != null && eventChanges.stream().anyMatch(ShardFeed::isChartChange)) {
+        resynchronise(eventSubscribers);
+      } else if (eventSubscribers != null) {
+        boolean withStatuses = refreshStatuses(eventSubscribers, changes);
+        EncodedChanges batch =
+            SseMessages.encodeChanges(
+                token,
+                eventSubscribers.venue(),
+                changes,
+                eventSubscribers.statuses(),
+                withStatuses,
+                ageMillis());
+        counters.encoded.increment();
+        eventSubscribers.broadcast(watcher -> watcher.deliver(batch));
+        if (eventSubscribers.announcements().isAffectedBy(changes)) {
+          refreshAnnouncements(eventSubscribers);
+          List<Buffer> notices = eventSubscribers.announcements().messagesAfter(changes);
+          eventSubscribers.broadcast(watcher -> watcher.announce(notices));
+          eventSubscribers.endIfTakenBack();
+        }
+        if (changes.getLast() instanceof EventChanged left && left.fact() == EventFact.MOVED_AWAY) {
+          eventSubscribers.broadcast(LiveFeedWatcher::end);
+        }
+      }
+    });
   }
 
   /**
@@ -327,10 +323,8 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     List<String> knownStatuses = eventSubscribers.statuses();
     boolean unknown =
         changes.stream()
-            .anyMatch(
-                change ->
-                    change instanceof ObjectChanged object
-                        && !knownStatuses.contains(object.status()));
+            .anyMatch(change ->
+                change instanceof ObjectChanged object && !knownStatuses.contains(object.status()));
     if (!unknown) {
       return false;
     }

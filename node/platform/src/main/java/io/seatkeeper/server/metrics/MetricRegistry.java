@@ -79,12 +79,11 @@ public final class MetricRegistry implements AutoCloseable {
       return;
     }
     node.router()
-        .onEveryShard(
-            shard -> {
-              ShardMetrics shardMetrics = new ShardMetrics(registry, shard.name());
-              shards.put(shard.name(), shardMetrics);
-              shard.setObserver(shardMetrics);
-            });
+        .onEveryShard(shard -> {
+          ShardMetrics shardMetrics = new ShardMetrics(registry, shard.name());
+          shards.put(shard.name(), shardMetrics);
+          shard.setObserver(shardMetrics);
+        });
     node.router().subscribe(_ -> events);
     rejectionCounter("queue", () -> queueRejections(node));
     registry.getPrometheusRegistry().register(new NodeMetrics(node, data, events, time));

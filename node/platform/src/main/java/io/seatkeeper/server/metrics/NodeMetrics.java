@@ -306,14 +306,13 @@ final class NodeMetrics implements MultiCollector {
   private static void exportClocks(ClusterParticipant cluster, MetricFamilies families) {
     cluster
         .clockOffsets()
-        .forEach(
-            (name, millis) ->
-                families.gauge(
-                    "clock_offset_millis",
-                    "Offset of a peer's wall clock beyond measurement error; positive if ahead",
-                    millis,
-                    "node",
-                    name));
+        .forEach((name, millis) ->
+            families.gauge(
+                "clock_offset_millis",
+                "Offset of a peer's wall clock beyond measurement error; positive if ahead",
+                millis,
+                "node",
+                name));
     families.gauge(
         "clock_trusted",
         "1 when this node's wall clock agrees with a majority's",
@@ -334,12 +333,11 @@ final class NodeMetrics implements MultiCollector {
         "Time of the last completed backup reported to this node; 0 if none",
         node.backupWallMillis() / 1000.0);
     node.firstCertificateExpiry()
-        .ifPresent(
-            expiry ->
-                families.gauge(
-                    "certificate_expiry_timestamp_seconds",
-                    "Earliest expiry of the peer certificates in use, including CA certificates",
-                    expiry.toEpochMilli() / 1000.0));
+        .ifPresent(expiry ->
+            families.gauge(
+                "certificate_expiry_timestamp_seconds",
+                "Earliest expiry of the peer certificates in use, including CA certificates",
+                expiry.toEpochMilli() / 1000.0));
   }
 
   private static long oneIf(boolean yes) {

@@ -20,13 +20,12 @@ public final class ShutdownMetrics {
                 ? 1
                 : 0);
     node.lastStop()
-        .ifPresent(
-            stop ->
-                metricRegistry.gauge(
-                    "last.stop",
-                    "Exit reason of the previous process; always 1",
-                    "reason",
-                    stop.reason().word(),
-                    () -> 1));
+        .ifPresent(stop ->
+            metricRegistry.gauge(
+                "last.stop",
+                "Exit reason of the previous process; always 1",
+                "reason",
+                stop.reason().word(),
+                () -> 1));
   }
 }

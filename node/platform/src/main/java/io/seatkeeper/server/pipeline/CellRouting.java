@@ -62,11 +62,10 @@ public sealed interface CellRouting {
 
   /** The home of the event in the query, if it names one. */
   static CellRouting homeOfQueryOr(CellRouting fallback) {
-    return new Conditional(
-        exchange ->
-            Optional.ofNullable(exchange.query("event"))
-                .map(event -> homeOf(_ -> List.of(event)))
-                .orElse(fallback));
+    return new Conditional(exchange ->
+        Optional.ofNullable(exchange.query("event"))
+            .map(event -> homeOf(_ -> List.of(event)))
+            .orElse(fallback));
   }
 
   /** Every cell, each of which must respond with a record. */
@@ -76,11 +75,10 @@ public sealed interface CellRouting {
 
   /** Every cell, each of which must respond with 204. */
   static CellRouting broadcast() {
-    return new Merged(
-        (_, responses) -> {
-          var _ = responses.requireAll();
-          return ApiResponse.empty(204);
-        });
+    return new Merged((_, responses) -> {
+      var _ = responses.requireAll();
+      return ApiResponse.empty(204);
+    });
   }
 
   /**

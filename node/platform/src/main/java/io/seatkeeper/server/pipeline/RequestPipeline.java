@@ -352,24 +352,22 @@ public final class RequestPipeline implements RequestListener {
     CommandTrace trace = exchange.trace();
     Credential credential = exchange.credentialOrNull();
     Thread.ofVirtual()
-        .start(
-            () -> {
-              MDC.put(RequestId.FIELD, requestId);
-              Runnable next;
-              try {
-                T result =
-                    CurrentApiKey.callAs(credential, () -> CurrentTrace.callWith(trace, work));
-                next = () -> runOrReject(exchange, () -> callback.accept(result));
-              } catch (Exception e) {
-                next = () -> exchange.reject(e);
-              } catch (Error e) {
-                next = () -> exchange.reject(e);
-              } finally {
-                budget.release(1);
-              }
-              Runnable responder = next;
-              exchange.loop().post(() -> respondOrReset(exchange, responder));
-            });
+        .start(() -> {
+          MDC.put(RequestId.FIELD, requestId);
+          Runnable next;
+          try {
+            T result = CurrentApiKey.callAs(credential, () -> CurrentTrace.callWith(trace, work));
+            next = () -> runOrReject(exchange, () -> callback.accept(result));
+          } catch (Exception e) {
+            next = () -> exchange.reject(e);
+          } catch (Error e) {
+            next = () -> exchange.reject(e);
+          } finally {
+            budget.release(1);
+          }
+          Runnable responder = next;
+          exchange.loop().post(() -> respondOrReset(exchange, responder));
+        });
   }
 
   /** Resets the response on an error such as lack of memory, so that the caller does not wait. */

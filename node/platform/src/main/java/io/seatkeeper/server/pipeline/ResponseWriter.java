@@ -341,13 +341,12 @@ public final class ResponseWriter {
   private static void discardBody(HttpServerRequest request) {
     long[] discardedBytes = {0};
     request.exceptionHandler(_ -> {});
-    request.handler(
-        chunk -> {
-          discardedBytes[0] += chunk.length();
-          if (discardedBytes[0] > DISCARD_BYTES) {
-            RequestAborter.stopReading(request);
-          }
-        });
+    request.handler(chunk -> {
+      discardedBytes[0] += chunk.length();
+      if (discardedBytes[0] > DISCARD_BYTES) {
+        RequestAborter.stopReading(request);
+      }
+    });
     request.endHandler(_ -> RequestAborter.stopReading(request));
     request.resume();
     schedule(LINGER_MILLIS, () -> RequestAborter.stopReading(request));

@@ -140,11 +140,10 @@ public record Problem(
   /** Returns a copy with a JSON pointer into the body, whose last segment becomes the field. */
   public Problem withPointer(String place) {
     String last = place.substring(place.lastIndexOf('/') + 1);
-    return copyWith(
-        copy -> {
-          copy.field = last.isEmpty() ? null : last;
-          copy.pointer = place;
-        });
+    return copyWith(copy -> {
+      copy.field = last.isEmpty() ? null : last;
+      copy.pointer = place;
+    });
   }
 
   /** Returns a copy that names the affected labels or keys. */

@@ -52,15 +52,14 @@ public final class PeriodicTask {
   /** Runs a task once after a delay, on a virtual thread. */
   public static void after(TimeSource time, long millis, Runnable task) {
     long dueNanos = time.nanos() + Duration.ofMillis(millis).toNanos();
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            time.sleepUntil(dueNanos);
-            task.run();
-          } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        time.sleepUntil(dueNanos);
+        task.run();
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   /** Runs one part of a task and logs its failure, so that the other parts still run. */

@@ -36,13 +36,12 @@ public enum LogFormat {
       context
           .getLogger(Logger.ROOT_LOGGER_NAME)
           .iteratorForAppenders()
-          .forEachRemaining(
-              appender -> {
-                if (appender instanceof OutputStreamAppender<?> stream
-                    && stream.getEncoder() instanceof LogEncoder encoder) {
-                  encoder.switchFormat(this);
-                }
-              });
+          .forEachRemaining(appender -> {
+            if (appender instanceof OutputStreamAppender<?> stream
+                && stream.getEncoder() instanceof LogEncoder encoder) {
+              encoder.switchFormat(this);
+            }
+          });
     }
   }
 }

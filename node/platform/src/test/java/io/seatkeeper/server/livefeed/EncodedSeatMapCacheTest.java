@@ -35,14 +35,13 @@ class EncodedSeatMapCacheTest {
 
   @Test
   void shouldShowTheWholeEvent() throws Exception {
-    shard.apply(
-        () ->
-            List.of(
-                gala.move(1, "held"),
-                gala.move(2, "no-show"),
-                gala.setForSale(3, false),
-                gala.block(4, true),
-                gala.fill(20, 30)));
+    shard.apply(() ->
+        List.of(
+            gala.move(1, "held"),
+            gala.move(2, "no-show"),
+            gala.setForSale(3, false),
+            gala.block(4, true),
+            gala.fill(20, 30)));
 
     EncodedSeatMap map = read().map();
 
@@ -70,14 +69,13 @@ class EncodedSeatMapCacheTest {
   @Test
   void shouldCompressALargeDocumentWell() throws Exception {
     FakeEvent large = shard.create(4, "large", 60_000);
-    shard.apply(
-        () -> {
-          List<Change> changes = new ArrayList<>();
-          for (int seat = 0; seat < 60_000; seat += 3) {
-            changes.add(large.move(seat, "booked"));
-          }
-          return changes;
-        });
+    shard.apply(() -> {
+      List<Change> changes = new ArrayList<>();
+      for (int seat = 0; seat < 60_000; seat += 3) {
+        changes.add(large.move(seat, "booked"));
+      }
+      return changes;
+    });
     EncodedSeatMap map = cache.read("large", null).get(60, SECONDS).map();
 
     assertThat(map.gzip(3)).hasSizeLessThan(map.json(3).length / 4);

@@ -57,20 +57,18 @@ final class FakeShard implements Shard, AuditReader {
   /** Adds an event in a log entry of its own. */
   FakeEvent create(int event, String key, int seats) {
     FakeEvent created = new FakeEvent(event, key, seats);
-    apply(
-        () -> {
-          events.put(event, created);
-          return List.of(created.created());
-        });
+    apply(() -> {
+      events.put(event, created);
+      return List.of(created.created());
+    });
     return created;
   }
 
   void delete(FakeEvent event) {
-    apply(
-        () -> {
-          events.remove(event.event());
-          return List.of(event.gone());
-        });
+    apply(() -> {
+      events.remove(event.event());
+      return List.of(event.gone());
+    });
   }
 
   /** Applies one log entry: its changes become readable, then the listeners hear of them. */

@@ -283,14 +283,13 @@ class LiveFeedTest {
     try (SseClient client = open(null)) {
       MapModel model = new MapModel();
       client.follow(model, gala.version());
-      shard.apply(
-          () -> {
-            List<Change> changes = new ArrayList<>();
-            for (int seat = 0; seat < 4; seat++) {
-              changes.add(gala.move(seat, "held"));
-            }
-            return changes;
-          });
+      shard.apply(() -> {
+        List<Change> changes = new ArrayList<>();
+        for (int seat = 0; seat < 4; seat++) {
+          changes.add(gala.move(seat, "held"));
+        }
+        return changes;
+      });
 
       assertThat(client.nextNews().name()).isEqualTo("resync");
       client.follow(model, gala.version());

@@ -138,12 +138,11 @@ class EventRatesTest {
     for (int thread = 0; thread < 4; thread++) {
       threads.add(
           Thread.ofPlatform()
-              .start(
-                  () -> {
-                    for (int count = 0; count < 10_000; count++) {
-                      rates.recordAttempt(3, false);
-                    }
-                  }));
+              .start(() -> {
+                for (int count = 0; count < 10_000; count++) {
+                  rates.recordAttempt(3, false);
+                }
+              }));
     }
     for (Thread thread : threads) {
       thread.join();

@@ -34,12 +34,11 @@ class WaitingRoomMetricsTest {
     families.snapshots().stream()
         .filter(known -> known.getMetadata().getName().equals("seatkeeper_room_" + family))
         .flatMap(known -> known.getDataPoints().stream())
-        .forEach(
-            point ->
-                shown.merge(
-                    String.valueOf(point.getLabels().get("event")),
-                    ((GaugeDataPointSnapshot) point).getValue(),
-                    Double::sum));
+        .forEach(point ->
+            shown.merge(
+                String.valueOf(point.getLabels().get("event")),
+                ((GaugeDataPointSnapshot) point).getValue(),
+                Double::sum));
     return shown;
   }
 

@@ -177,11 +177,10 @@ class AdmissionQueueTest {
     carriedOut.clear();
     CountDownLatch busy = new CountDownLatch(1);
     CountDownLatch sent = new CountDownLatch(1);
-    loop.post(
-        () -> {
-          busy.countDown();
-          awaitQuietly(sent);
-        });
+    loop.post(() -> {
+      busy.countDown();
+      awaitQuietly(sent);
+    });
     busy.await();
 
     for (Caller caller : all.subList(0, 9)) {

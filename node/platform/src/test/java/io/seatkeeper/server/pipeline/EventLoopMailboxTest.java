@@ -22,11 +22,10 @@ class EventLoopMailboxTest {
   @Test
   void shouldContinueAfterATaskRunsOutOfMemory() throws Exception {
     CompletableFuture<String> next = new CompletableFuture<>();
-    loop.post(
-        () -> {
-          loop.post(() -> next.complete("done"));
-          throw new OutOfMemoryError("made up by a test");
-        });
+    loop.post(() -> {
+      loop.post(() -> next.complete("done"));
+      throw new OutOfMemoryError("made up by a test");
+    });
 
     assertThat(next.get(30, TimeUnit.SECONDS)).isEqualTo("done");
   }

@@ -132,16 +132,14 @@ class BackgroundBudgetTest {
     AtomicInteger slices = new AtomicInteger();
     Thread thread =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  try (SlicedWork work =
-                      mail.beginSliced(BackgroundBudget.MAX_PAUSE, () -> false)) {
-                    while (slices.incrementAndGet() < 100) {
-                      time.advance(Duration.ofSeconds(5));
-                      work.checkpoint();
-                    }
-                  }
-                });
+            .start(() -> {
+              try (SlicedWork work = mail.beginSliced(BackgroundBudget.MAX_PAUSE, () -> false)) {
+                while (slices.incrementAndGet() < 100) {
+                  time.advance(Duration.ofSeconds(5));
+                  work.checkpoint();
+                }
+              }
+            });
     Until.holds("it pauses", () -> thread.getState() == Thread.State.TIMED_WAITING);
     assertThat(slices).hasValue(1);
 
@@ -203,10 +201,9 @@ class BackgroundBudgetTest {
   }
 
   private void work(Share share, Duration duration) {
-    share.charge(
-        () -> {
-          time.advance(duration);
-          return duration;
-        });
+    share.charge(() -> {
+      time.advance(duration);
+      return duration;
+    });
   }
 }

@@ -130,13 +130,12 @@ public final class AdminCommand implements Runnable {
     @Override
     public Integer call() {
       NumberBounds.check("--shards", shards, 1, NodeIdentity.MAX_SHARDS);
-      return runOnCluster(
-          setup -> {
-            NodeIdentity identity = setup.init(shards);
-            System.out.println("Founded cluster " + identity.cluster() + ".");
-            System.out.println("Start its first node: seatkeeper serve --config FILE");
-            return ExitCode.OK;
-          });
+      return runOnCluster(setup -> {
+        NodeIdentity identity = setup.init(shards);
+        System.out.println("Founded cluster " + identity.cluster() + ".");
+        System.out.println("Start its first node: seatkeeper serve --config FILE");
+        return ExitCode.OK;
+      });
     }
   }
 
@@ -150,18 +149,17 @@ public final class AdminCommand implements Runnable {
   static final class Join extends Subcommand {
     @Override
     public Integer call() {
-      return runOnCluster(
-          setup -> {
-            NodeIdentity identity = setup.join();
-            System.out.println("Joined cluster " + identity.cluster() + ".");
-            if (identity.isFounder()) {
-              System.out.println(
-                  "This is the first node of a new cell. Read the limits in docs/operators/cells.md"
-                      + " before you start it.");
-            }
-            System.out.println("Start the node: seatkeeper serve --config FILE");
-            return ExitCode.OK;
-          });
+      return runOnCluster(setup -> {
+        NodeIdentity identity = setup.join();
+        System.out.println("Joined cluster " + identity.cluster() + ".");
+        if (identity.isFounder()) {
+          System.out.println(
+              "This is the first node of a new cell. Read the limits in docs/operators/cells.md"
+                  + " before you start it.");
+        }
+        System.out.println("Start the node: seatkeeper serve --config FILE");
+        return ExitCode.OK;
+      });
     }
   }
 
@@ -175,12 +173,11 @@ public final class AdminCommand implements Runnable {
   static final class Members extends Subcommand {
     @Override
     public Integer call() {
-      return runOnCluster(
-          setup -> {
-            ClusterStatusTableFormatter.formatMembers(ObservedCluster.of(setup))
-                .forEach(System.out::println);
-            return ExitCode.OK;
-          });
+      return runOnCluster(setup -> {
+        ClusterStatusTableFormatter.formatMembers(ObservedCluster.of(setup))
+            .forEach(System.out::println);
+        return ExitCode.OK;
+      });
     }
   }
 
@@ -204,13 +201,12 @@ public final class AdminCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return runOnCluster(
-          setup -> {
-            String name = Objects.requireNonNullElse(node, setup.nodeName());
-            setup.drain(name, !end);
-            System.out.println(name + (end ? " is no longer drained." : " can be stopped."));
-            return ExitCode.OK;
-          });
+      return runOnCluster(setup -> {
+        String name = Objects.requireNonNullElse(node, setup.nodeName());
+        setup.drain(name, !end);
+        System.out.println(name + (end ? " is no longer drained." : " can be stopped."));
+        return ExitCode.OK;
+      });
     }
   }
 

@@ -75,12 +75,11 @@ final class BackupCommand extends AdminCommand.Subcommand {
     }
     return node.cluster() == null
         ? backUpAndReport(to -> copyStandalone(node.dataDirectory(), to))
-        : runOnCluster(
-            setup -> {
-              printScope(CellVersions.directoryOf(setup.hellos()));
-              return backUpAndReport(
-                  to -> setup.backup(to, hash -> BackupSigning.request(setup, hash)));
-            });
+        : runOnCluster(setup -> {
+          printScope(CellVersions.directoryOf(setup.hellos()));
+          return backUpAndReport(
+              to -> setup.backup(to, hash -> BackupSigning.request(setup, hash)));
+        });
   }
 
   /** A cell's backup must not be taken for the whole cluster's. */
@@ -122,9 +121,8 @@ final class BackupCommand extends AdminCommand.Subcommand {
           copy.copyTo(new FullBackupWriter(Objects.requireNonNull(target), encryption()));
       System.out.println("Backed up cluster " + manifest.cluster() + ":");
       new TreeMap<>(manifest.snapshots())
-          .forEach(
-              (shard, snapshot) ->
-                  System.out.println(shard + " up to log index " + snapshot.index()));
+          .forEach((shard, snapshot) ->
+              System.out.println(shard + " up to log index " + snapshot.index()));
       return ExitCode.OK;
     } catch (IOException e) {
       throw new CommandException(

@@ -324,14 +324,13 @@ final class BackupInput {
   static void printCoverage(BackupCondition condition, PrintStream out) {
     condition
         .intactUntil()
-        .forEach(
-            (log, millis) ->
-                out.println(
-                    "Log "
-                        + log
-                        + (millis == 0
-                            ? ": nothing to restore."
-                            : ": good up to " + formatTime(millis) + ".")));
+        .forEach((log, millis) ->
+            out.println(
+                "Log "
+                    + log
+                    + (millis == 0
+                        ? ": nothing to restore."
+                        : ": good up to " + formatTime(millis) + ".")));
   }
 
   boolean hasSeveralClusters() {

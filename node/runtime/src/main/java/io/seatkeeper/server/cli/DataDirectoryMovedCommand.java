@@ -29,17 +29,16 @@ final class DataDirectoryMovedCommand extends AdminCommand.Subcommand {
     if (warning.isPresent()) {
       throw new CommandException(ExitCode.NOT_VERIFIED, warning.get());
     }
-    return runOnCluster(
-        setup -> {
-          try {
-            NodeIdentity identity = setup.confirmMoved();
-            System.out.println("Node " + identity.node() + " will resume from this directory.");
-            System.out.println("Run this command on every node before you start any.");
-            return ExitCode.OK;
-          } catch (IOException e) {
-            throw new CommandException(
-                ExitCode.BROKEN, "The data directory cannot be written: " + e.getMessage(), e);
-          }
-        });
+    return runOnCluster(setup -> {
+      try {
+        NodeIdentity identity = setup.confirmMoved();
+        System.out.println("Node " + identity.node() + " will resume from this directory.");
+        System.out.println("Run this command on every node before you start any.");
+        return ExitCode.OK;
+      } catch (IOException e) {
+        throw new CommandException(
+            ExitCode.BROKEN, "The data directory cannot be written: " + e.getMessage(), e);
+      }
+    });
   }
 }

@@ -46,17 +46,16 @@ public final class FeatureVersionCommand extends AdminCommand.Subcommand {
     int version = to == null ? NodeBuildInfo.current().featureVersion() : to;
     NumberBounds.check(
         "--to", version, NodeBuildInfo.MINIMUM_VERSION, NodeBuildInfo.current().featureVersion());
-    return runOnCluster(
-        setup -> {
-          if (switches) {
-            ShardVersions.switchAll(setup, version, System.out::println);
-          } else {
-            List<PeerStatus> nodes = setup.hellos();
-            printVersions(nodes);
-            printOtherCells(setup, nodes);
-          }
-          return ExitCode.OK;
-        });
+    return runOnCluster(setup -> {
+      if (switches) {
+        ShardVersions.switchAll(setup, version, System.out::println);
+      } else {
+        List<PeerStatus> nodes = setup.hellos();
+        printVersions(nodes);
+        printOtherCells(setup, nodes);
+      }
+      return ExitCode.OK;
+    });
   }
 
   /** The last part of an upgrade: switches to the newest version that all nodes support. */

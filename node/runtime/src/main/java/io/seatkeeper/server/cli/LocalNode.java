@@ -218,10 +218,9 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
 
   private static int freePortFrom(int port) {
     return FreePort.firstFrom(port)
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    ExitCode.USAGE,
-                    "There is no free port from " + port + " upwards. Start from a lower port."));
+        .orElseThrow(() ->
+            new CommandException(
+                ExitCode.USAGE,
+                "There is no free port from " + port + " upwards. Start from a lower port."));
   }
 }

@@ -39,22 +39,20 @@ final class PlacementCommands {
 
     private int add(int count) {
       NumberBounds.check("--add", count, 1, NodeIdentity.MAX_SHARDS - 1);
-      return runOnCluster(
-          setup -> {
-            System.out.println("Added " + String.join(", ", setup.addShards(count)) + ".");
-            System.out.println("Quiet groups now move to even out the load; see 'admin groups'.");
-            return ExitCode.OK;
-          });
+      return runOnCluster(setup -> {
+        System.out.println("Added " + String.join(", ", setup.addShards(count)) + ".");
+        System.out.println("Quiet groups now move to even out the load; see 'admin groups'.");
+        return ExitCode.OK;
+      });
     }
 
     private int list() {
-      return runOnCluster(
-          setup -> {
-            ObservedCluster cluster = ObservedCluster.of(setup);
-            ClusterStatusTableFormatter.formatShards(cluster).forEach(System.out::println);
-            setup.pendingShards(cluster.nodes().getFirst()).forEach(System.out::println);
-            return ExitCode.OK;
-          });
+      return runOnCluster(setup -> {
+        ObservedCluster cluster = ObservedCluster.of(setup);
+        ClusterStatusTableFormatter.formatShards(cluster).forEach(System.out::println);
+        setup.pendingShards(cluster.nodes().getFirst()).forEach(System.out::println);
+        return ExitCode.OK;
+      });
     }
   }
 
@@ -101,21 +99,20 @@ final class PlacementCommands {
         throw new CommandException(
             ExitCode.USAGE, "Use one of --attach, --remove and --retire. --cancel needs --retire.");
       }
-      return runOnCluster(
-          setup -> {
-            if (attach) {
-              setup.attachCell(acceptLoss);
-              System.out.println("The cell is attached.");
-            } else if (retired != null) {
-              System.out.println(setup.retireCell(retired, !cancel));
-            } else if (removed == null) {
-              print(setup.hellos().getFirst().cells());
-            } else {
-              setup.removeCell(removed, force);
-              System.out.println("Removed the cell " + removed + ".");
-            }
-            return ExitCode.OK;
-          });
+      return runOnCluster(setup -> {
+        if (attach) {
+          setup.attachCell(acceptLoss);
+          System.out.println("The cell is attached.");
+        } else if (retired != null) {
+          System.out.println(setup.retireCell(retired, !cancel));
+        } else if (removed == null) {
+          print(setup.hellos().getFirst().cells());
+        } else {
+          setup.removeCell(removed, force);
+          System.out.println("Removed the cell " + removed + ".");
+        }
+        return ExitCode.OK;
+      });
     }
 
     private static void print(CellDirectory cells) {
@@ -146,22 +143,21 @@ final class PlacementCommands {
   static final class Groups extends AdminCommand.Subcommand {
     @Override
     public Integer call() {
-      return runOnCluster(
-          setup -> {
-            System.out.printf(
-                Locale.ROOT, "%-32s %-8s %-7s %s%n", "GROUP", "SHARD", "EPOCH", "MOVING TO");
-            for (ShardPlacementView placement : setup.placements()) {
-              String movingTo = placement.movingTo();
-              System.out.printf(
-                  Locale.ROOT,
-                  "%-32s %-8s %-7d %s%n",
-                  placement.group(),
-                  placement.shard(),
-                  placement.epoch(),
-                  movingTo == null ? "-" : movingTo);
-            }
-            return ExitCode.OK;
-          });
+      return runOnCluster(setup -> {
+        System.out.printf(
+            Locale.ROOT, "%-32s %-8s %-7s %s%n", "GROUP", "SHARD", "EPOCH", "MOVING TO");
+        for (ShardPlacementView placement : setup.placements()) {
+          String movingTo = placement.movingTo();
+          System.out.printf(
+              Locale.ROOT,
+              "%-32s %-8s %-7d %s%n",
+              placement.group(),
+              placement.shard(),
+              placement.epoch(),
+              movingTo == null ? "-" : movingTo);
+        }
+        return ExitCode.OK;
+      });
     }
   }
 
@@ -192,18 +188,17 @@ final class PlacementCommands {
       if (target.isEmpty() == cell.isEmpty()) {
         throw new CommandException(ExitCode.USAGE, "Use either --to SHARD or --to-cell CELL.");
       }
-      return runOnCluster(
-          setup -> {
-            if (cell.isEmpty()) {
-              setup.move(group, target);
-              System.out.println("Group " + group + " is on " + target + " now.");
-            } else {
-              System.out.println("Moving. If this is interrupted, repeat it to learn the outcome.");
-              setup.moveToCell(group, cell);
-              System.out.println("Group " + group + " is in the cell " + cell + " now.");
-            }
-            return ExitCode.OK;
-          });
+      return runOnCluster(setup -> {
+        if (cell.isEmpty()) {
+          setup.move(group, target);
+          System.out.println("Group " + group + " is on " + target + " now.");
+        } else {
+          System.out.println("Moving. If this is interrupted, repeat it to learn the outcome.");
+          setup.moveToCell(group, cell);
+          System.out.println("Group " + group + " is in the cell " + cell + " now.");
+        }
+        return ExitCode.OK;
+      });
     }
   }
 
@@ -223,12 +218,11 @@ final class PlacementCommands {
 
     @Override
     public Integer call() {
-      return runOnCluster(
-          setup -> {
-            setup.transferLeadership(shard, target);
-            System.out.println(target + " leads " + shard + " now.");
-            return ExitCode.OK;
-          });
+      return runOnCluster(setup -> {
+        setup.transferLeadership(shard, target);
+        System.out.println(target + " leads " + shard + " now.");
+        return ExitCode.OK;
+      });
     }
   }
 
@@ -248,16 +242,15 @@ final class PlacementCommands {
 
     @Override
     public Integer call() {
-      return runOnCluster(
-          setup -> {
-            setup.preferRegion(shard, region);
-            System.out.println(
-                shard
-                    + (region.isEmpty()
-                        ? " has no preferred leader region."
-                        : " prefers a leader in " + region + "."));
-            return ExitCode.OK;
-          });
+      return runOnCluster(setup -> {
+        setup.preferRegion(shard, region);
+        System.out.println(
+            shard
+                + (region.isEmpty()
+                    ? " has no preferred leader region."
+                    : " prefers a leader in " + region + "."));
+        return ExitCode.OK;
+      });
     }
   }
 }

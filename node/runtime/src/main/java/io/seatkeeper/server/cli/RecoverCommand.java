@@ -55,17 +55,16 @@ final class RecoverCommand extends AdminCommand.Subcommand {
 
   @Override
   public Integer call() {
-    return runOnCluster(
-        setup -> {
-          try (QuorumLossRecovery recovery = QuorumLossRecovery.open(setup, others)) {
-            requireNoLaterBackup(recovery);
-            printSurvivingData(recovery);
-            return accepted ? bootstrap(setup, recovery) : rejectUnconfirmed();
-          } catch (IOException e) {
-            throw new CommandException(
-                ExitCode.BROKEN, "The surviving data cannot be read: " + e.getMessage(), e);
-          }
-        });
+    return runOnCluster(setup -> {
+      try (QuorumLossRecovery recovery = QuorumLossRecovery.open(setup, others)) {
+        requireNoLaterBackup(recovery);
+        printSurvivingData(recovery);
+        return accepted ? bootstrap(setup, recovery) : rejectUnconfirmed();
+      } catch (IOException e) {
+        throw new CommandException(
+            ExitCode.BROKEN, "The surviving data cannot be read: " + e.getMessage(), e);
+      }
+    });
   }
 
   /** A recovery would give up the sales that only the continuous backup still has. */

@@ -24,11 +24,10 @@ final class RemoveNodeCommand extends AdminCommand.Subcommand {
 
   @Override
   public Integer call() {
-    return runOnCluster(
-        setup -> {
-          setup.removeNode(node, "");
-          System.out.println(node + " was removed. Its data directory can be deleted.");
-          return ExitCode.OK;
-        });
+    return runOnCluster(setup -> {
+      setup.removeNode(node, "");
+      System.out.println(node + " was removed. Its data directory can be deleted.");
+      return ExitCode.OK;
+    });
   }
 }

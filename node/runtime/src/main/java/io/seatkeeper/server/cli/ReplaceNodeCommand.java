@@ -30,12 +30,10 @@ final class ReplaceNodeCommand extends AdminCommand.Subcommand {
 
   @Override
   public Integer call() {
-    return runOnCluster(
-        setup -> {
-          setup.removeNode(node, heir);
-          System.out.println(
-              heir + " has replaced " + node + ", whose data directory can be deleted.");
-          return ExitCode.OK;
-        });
+    return runOnCluster(setup -> {
+      setup.removeNode(node, heir);
+      System.out.println(heir + " has replaced " + node + ", whose data directory can be deleted.");
+      return ExitCode.OK;
+    });
   }
 }

@@ -253,11 +253,10 @@ public final class ServeCommand implements Callable<Integer> {
         .addShutdownHook(
             Thread.ofPlatform()
                 .name("orderly end")
-                .unstarted(
-                    () -> {
-                      systemd.notifyStopping("shutting down");
-                      Runtime.getRuntime().halt(close(closer, fatalExit));
-                    }));
+                .unstarted(() -> {
+                  systemd.notifyStopping("shutting down");
+                  Runtime.getRuntime().halt(close(closer, fatalExit));
+                }));
   }
 
   private static int close(Runnable closer, FatalExit fatalExit) {

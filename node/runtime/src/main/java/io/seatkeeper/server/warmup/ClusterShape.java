@@ -56,13 +56,11 @@ public record ClusterShape(ServerConfig real, int members, int shards, Set<Trait
           server
               .node()
               .shard()
-              .read(
-                  view ->
-                      view.workspaces().stream()
-                          .anyMatch(
-                              entry ->
-                                  !view.documents(entry.workspace(), WebhookStore.WEBHOOKS.prefix())
-                                      .isEmpty()));
+              .read(view ->
+                  view.workspaces().stream()
+                      .anyMatch(entry ->
+                          !view.documents(entry.workspace(), WebhookStore.WEBHOOKS.prefix())
+                              .isEmpty()));
       case RATE_LIMITS ->
           server.node().shard().read(ShardView::workspaces).stream()
               .anyMatch(workspace -> workspace.mode() == Mode.LIVE);

@@ -78,11 +78,10 @@ final class SaleActivity implements AutoCloseable {
       staleShards.remove(shard);
       staleEvents.addAll(openingsByEvent.keySet());
       staleEvents.addAll(
-          shard.read(
-              view ->
-                  view.residentEvents().stream()
-                      .map(event -> new EventId(shard, event.event()))
-                      .toList()));
+          shard.read(view ->
+              view.residentEvents().stream()
+                  .map(event -> new EventId(shard, event.event()))
+                  .toList()));
     }
     for (EventId event : List.copyOf(staleEvents)) {
       staleEvents.remove(event);
@@ -120,12 +119,11 @@ final class SaleActivity implements AutoCloseable {
   /** Joining a queue is not reported as a change. */
   private static long joinedCount(EventId id) {
     return id.shard()
-        .read(
-            view -> {
-              EventView event = view.event(id.number());
-              WaitingRoomView room = event == null ? null : event.room();
-              return room == null ? 0L : room.joinedCount();
-            });
+        .read(view -> {
+          EventView event = view.event(id.number());
+          WaitingRoomView room = event == null ? null : event.room();
+          return room == null ? 0L : room.joinedCount();
+        });
   }
 
   @Override

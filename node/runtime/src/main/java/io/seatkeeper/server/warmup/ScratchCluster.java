@@ -225,13 +225,12 @@ final class ScratchCluster implements AutoCloseable {
     }
     // All at once: one by one, they would hand their leaderships to each other.
     servers.stream()
-        .map(
-            server ->
-                Thread.ofPlatform()
-                    .name("warm-up-close")
-                    .daemon()
-                    .uncaughtExceptionHandler((_, e) -> onFailure.accept(e.toString()))
-                    .start(server::close))
+        .map(server ->
+            Thread.ofPlatform()
+                .name("warm-up-close")
+                .daemon()
+                .uncaughtExceptionHandler((_, e) -> onFailure.accept(e.toString()))
+                .start(server::close))
         .toList()
         .forEach(Threads::join);
     if (mail != null) {

@@ -38,12 +38,11 @@ final class ScratchLogFilter extends Filter<ILoggingEvent> {
       context
           .getLogger(Logger.ROOT_LOGGER_NAME)
           .iteratorForAppenders()
-          .forEachRemaining(
-              appender -> {
-                if (!appender.getCopyOfAttachedFiltersList().contains(INSTANCE)) {
-                  appender.addFilter(INSTANCE);
-                }
-              });
+          .forEachRemaining(appender -> {
+            if (!appender.getCopyOfAttachedFiltersList().contains(INSTANCE)) {
+              appender.addFilter(INSTANCE);
+            }
+          });
     }
     Mark mark = new Mark();
     Thread.currentThread().setContextClassLoader(mark);

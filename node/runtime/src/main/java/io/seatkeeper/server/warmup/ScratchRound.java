@@ -91,12 +91,11 @@ public final class ScratchRound implements Round {
     var _ =
         started
             .orTimeout(START_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-            .exceptionally(
-                _ -> {
-                  fail("the scratch cluster did not start in time");
-                  thread.interrupt();
-                  return false;
-                });
+            .exceptionally(_ -> {
+              fail("the scratch cluster did not start in time");
+              thread.interrupt();
+              return false;
+            });
     try (var _ = ScratchLogFilter.silenceCurrentThread();
         ScratchCluster cluster = new ScratchCluster(shape, folder, this::fail)) {
       try {

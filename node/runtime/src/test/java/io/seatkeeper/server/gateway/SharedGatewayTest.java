@@ -90,13 +90,12 @@ final class SharedGatewayTest {
 
   @Test
   void shouldAbortOnlyTheResponseThatItsDataNodeCannotFinish() {
-    node.treating(
-        request -> {
-          var _ = request.response().setChunked(true).write("begun");
-          if (request.path().equals("/v1/lost")) {
-            request.response().write("more").onComplete(_ -> request.connection().close());
-          }
-        });
+    node.treating(request -> {
+      var _ = request.response().setChunked(true).write("begun");
+      if (request.path().equals("/v1/lost")) {
+        request.response().write("more").onComplete(_ -> request.connection().close());
+      }
+    });
     try (SharedConnection connection = SharedConnection.secured(vertx, port)) {
       AtomicLong read = connection.watch("/v1/whole", Map.of());
       HttpClientResponse lost = connection.unread("/v1/lost", Map.of());

@@ -151,15 +151,14 @@ final class ConnectionLimitsTest {
         SharedConnection.done(
             vertx
                 .createHttpServer(new HttpServerOptions().setIdleTimeout(75))
-                .connectionHandler(
-                    connection -> {
-                      try {
-                        limits.onConnection(connection);
-                        taken.complete();
-                      } catch (RuntimeException e) {
-                        taken.fail(e);
-                      }
-                    })
+                .connectionHandler(connection -> {
+                  try {
+                    limits.onConnection(connection);
+                    taken.complete();
+                  } catch (RuntimeException e) {
+                    taken.fail(e);
+                  }
+                })
                 .requestHandler(request -> request.response().end())
                 .listen(0, "127.0.0.1"));
     try (Socket proxy = new Socket(InetAddress.getLoopbackAddress(), server.actualPort())) {

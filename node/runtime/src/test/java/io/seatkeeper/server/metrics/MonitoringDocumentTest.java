@@ -132,10 +132,9 @@ class MonitoringDocumentTest {
               "seatkeeper_leader_known{shard=\"main\"} 1.0",
               "seatkeeper_voters{shard=\"main\"} 1.0",
               "seatkeeper_voters_reachable{shard=\"main\"} 1.0")
-          .anyMatch(
-              line ->
-                  line.startsWith("seatkeeper_http_requests_seconds_count")
-                      && line.contains("route=\"/v1/events/{event}/holds\",status=\"409\"} 1"))
+          .anyMatch(line ->
+              line.startsWith("seatkeeper_http_requests_seconds_count")
+                  && line.contains("route=\"/v1/events/{event}/holds\",status=\"409\"} 1"))
           .noneMatch(line -> line.startsWith("seatkeeper_clock_"))
           .noneMatch(line -> line.startsWith("seatkeeper_certificate_"));
     }
@@ -194,12 +193,10 @@ class MonitoringDocumentTest {
     Set<String> types = found(TYPE, shown);
     Set<String> names =
         types.stream().map(MonitoringDocumentTest::name).collect(Collectors.toSet());
-    types.removeIf(
-        type -> {
-          String name = name(type);
-          return name.endsWith(MAX)
-              && names.contains(name.substring(0, name.length() - MAX.length()));
-        });
+    types.removeIf(type -> {
+      String name = name(type);
+      return name.endsWith(MAX) && names.contains(name.substring(0, name.length() - MAX.length()));
+    });
     return types;
   }
 

@@ -108,23 +108,22 @@ class ApiModelTest {
     long deadline = System.nanoTime() + SHRINKING.toNanos();
     List<String> shortest = new ArrayList<>();
     var _ =
-        failing.shrunk(
-            scenario -> {
-              if (System.nanoTime() - deadline > 0) {
-                return false;
-              }
-              Run run = newRun(SHRINKING_TIMEOUT);
-              Optional<Fault> same =
-                  scenario.play(run).stream()
-                      .filter(each -> each.rule().equals(fault.rule()))
-                      .findFirst();
-              if (same.isPresent()) {
-                shortest.clear();
-                shortest.addAll(run.log);
-                shortest.add(String.valueOf(same.get().getMessage()));
-              }
-              return same.isPresent();
-            });
+        failing.shrunk(scenario -> {
+          if (System.nanoTime() - deadline > 0) {
+            return false;
+          }
+          Run run = newRun(SHRINKING_TIMEOUT);
+          Optional<Fault> same =
+              scenario.play(run).stream()
+                  .filter(each -> each.rule().equals(fault.rule()))
+                  .findFirst();
+          if (same.isPresent()) {
+            shortest.clear();
+            shortest.addAll(run.log);
+            shortest.add(String.valueOf(same.get().getMessage()));
+          }
+          return same.isPresent();
+        });
     return fault.getMessage() + "\n" + String.join("\n", shortest);
   }
 

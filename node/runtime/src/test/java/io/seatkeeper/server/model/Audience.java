@@ -23,31 +23,27 @@ final class Audience {
   /** A buyer answers a question and consents to marketing. */
   static void consent(Run run) {
     run.order(order -> order.is(Stage.BOOKED) && !order.mail.isEmpty())
-        .ifPresent(
-            order -> {
-              String owner = order.event.workspace.owner();
-              BuyerRules.putBuyer(
-                  run,
-                  order,
-                  JsonObject.of(
-                      "marketingConsent",
-                      true,
-                      "answers",
-                      JsonObject.of("diet", "Ask " + order.mail)));
-              Fault.require(
-                  "a consent is exported",
-                  run.text(owner, CONSENTS).contains(order.mail),
-                  order.reference);
-              if (run.random.nextBoolean()) {
-                run.change(
-                    owner,
-                    "POST /v1/marketing-consents/withdrawals",
-                    JsonObject.of("mail", order.mail));
-                run.ledger.unsubscribed.put(order, order.mail);
-              } else {
-                run.ledger.unsubscribed.remove(order);
-              }
-            });
+        .ifPresent(order -> {
+          String owner = order.event.workspace.owner();
+          BuyerRules.putBuyer(
+              run,
+              order,
+              JsonObject.of(
+                  "marketingConsent", true, "answers", JsonObject.of("diet", "Ask " + order.mail)));
+          Fault.require(
+              "a consent is exported",
+              run.text(owner, CONSENTS).contains(order.mail),
+              order.reference);
+          if (run.random.nextBoolean()) {
+            run.change(
+                owner,
+                "POST /v1/marketing-consents/withdrawals",
+                JsonObject.of("mail", order.mail));
+            run.ledger.unsubscribed.put(order, order.mail);
+          } else {
+            run.ledger.unsubscribed.remove(order);
+          }
+        });
   }
 
   static void message(Run run) {
@@ -63,13 +59,12 @@ final class Audience {
     run.change(owner, "POST " + EVENT + "/messages", message, event.key);
     Run.Sent sent = run.history.removeLast();
     run.send(sent.method(), sent.path(), owner, sent.body(), sent.headers());
-    run.eventually(
-        () ->
-            Fault.require(
-                "a message is sent",
-                objects(run.read(owner, sent.path()), "items").stream()
-                    .allMatch(each -> each.getString("state").equals("sent")),
-                subject));
+    run.eventually(() ->
+        Fault.require(
+            "a message is sent",
+            objects(run.read(owner, sent.path()), "items").stream()
+                .allMatch(each -> each.getString("state").equals("sent")),
+            subject));
     for (Order order : run.ledger.orders) {
       boolean attends =
           order.is(Stage.AUTHORISED, Stage.RESERVED, Stage.BOOKED)
@@ -102,22 +97,20 @@ final class Audience {
 
   /** A buyer cancels an unpaid reservation. A paid order cannot be cancelled that way. */
   static void withdraw(Run run) {
-    run.order(
-            order ->
-                !order.key.isEmpty()
-                    && (order.is(Stage.RESERVED) || (order.is(Stage.BOOKED) && !order.free)))
-        .ifPresent(
-            order -> {
-              String route = "POST " + ORDER + "/withdrawal";
-              String key = order.event.workspace.browser();
-              JsonObject body = JsonObject.of("key", order.key);
-              if (order.is(Stage.BOOKED)) {
-                run.rejected(key, route, body, order.event.key, order.reference);
-              } else {
-                run.change(key, route, body, order.event.key, order.reference);
-                order.end();
-              }
-            });
+    run.order(order ->
+            !order.key.isEmpty()
+                && (order.is(Stage.RESERVED) || (order.is(Stage.BOOKED) && !order.free)))
+        .ifPresent(order -> {
+          String route = "POST " + ORDER + "/withdrawal";
+          String key = order.event.workspace.browser();
+          JsonObject body = JsonObject.of("key", order.key);
+          if (order.is(Stage.BOOKED)) {
+            run.rejected(key, route, body, order.event.key, order.reference);
+          } else {
+            run.change(key, route, body, order.event.key, order.reference);
+            order.end();
+          }
+        });
   }
 
   static void checkTiers(Run run) {
@@ -132,12 +125,11 @@ final class Audience {
       // one.
       List<Ticket> claimed =
           adults.stream()
-              .filter(
-                  seat ->
-                      seat.offered
-                          && run.ledger
-                              .tickets(order -> order.is(Stage.AUTHORISED, Stage.RESERVED))
-                              .anyMatch(seat::isLike))
+              .filter(seat ->
+                  seat.offered
+                      && run.ledger
+                          .tickets(order -> order.is(Stage.AUTHORISED, Stage.RESERVED))
+                          .anyMatch(seat::isLike))
               .toList();
       long once =
           objects(prices, "availability").getFirst().getLong("remaining")
@@ -196,16 +188,13 @@ final class Audience {
       run.ledger
           .erased
           .values()
-          .forEach(
-              mail ->
-                  Fault.require(
-                      "no erased address or answer is exported", !attendees.contains(mail), mail));
+          .forEach(mail ->
+              Fault.require(
+                  "no erased address or answer is exported", !attendees.contains(mail), mail));
       String consents = run.text(event.workspace.owner(), CONSENTS);
       Stream.concat(run.ledger.erased.values().stream(), run.ledger.unsubscribed.values().stream())
-          .forEach(
-              mail ->
-                  Fault.require(
-                      "a withdrawn consent stays withdrawn", !consents.contains(mail), mail));
+          .forEach(mail ->
+              Fault.require("a withdrawn consent stays withdrawn", !consents.contains(mail), mail));
     }
   }
 }

@@ -86,12 +86,11 @@ final class BuyerRules {
     }
     long tickets =
         run.ledger
-            .tickets(
-                other ->
-                    other == order
-                        || ((other.counted || !other.is(Stage.OPEN))
-                            && !other.is(Stage.ENDED)
-                            && other.mail.startsWith(REGULAR)))
+            .tickets(other ->
+                other == order
+                    || ((other.counted || !other.is(Stage.OPEN))
+                        && !other.is(Stage.ENDED)
+                        && other.mail.startsWith(REGULAR)))
             .filter(ticket -> isLimited(run, ticket.event()))
             .count();
     return limited && order.mail.startsWith(REGULAR) && tickets > Fixture.PURCHASE_LIMIT
@@ -106,54 +105,51 @@ final class BuyerRules {
 
   static void answer(Run run) {
     run.order(order -> order.is(Stage.OPEN) && !order.mail.isEmpty() && needsAnswer(run, order))
-        .ifPresent(
-            order -> {
-              putBuyer(run, order, JsonObject.of("answers", JsonObject.of("age", "yes")));
-              order.answered = true;
-            });
+        .ifPresent(order -> {
+          putBuyer(run, order, JsonObject.of("answers", JsonObject.of("age", "yes")));
+          order.answered = true;
+        });
   }
 
   /** Only before any refund, because the mail checks add up what one address was told. */
   static void correctAddress(Run run) {
-    run.order(
-            order ->
-                order.is(Stage.BOOKED)
-                    && !order.mail.isEmpty()
-                    && order.refunded + order.due() == 0
-                    && run.sendsMail(order.event))
-        .ifPresent(
-            order -> {
-              run.eventually(() -> MailChecks.all(run));
-              String mistyped = order.mail;
-              Reissues.Withdrawn old = Reissues.before(run, order);
-              if (run.random.nextInt(3) == 0) {
+    run.order(order ->
+            order.is(Stage.BOOKED)
+                && !order.mail.isEmpty()
+                && order.refunded + order.due() == 0
+                && run.sendsMail(order.event))
+        .ifPresent(order -> {
+          run.eventually(() -> MailChecks.all(run));
+          String mistyped = order.mail;
+          Reissues.Withdrawn old = Reissues.before(run, order);
+          if (run.random.nextInt(3) == 0) {
+            run.changeOnce(
+                order.event.workspace.browser(),
+                "PUT " + ORDER + "/buyer",
+                JsonObject.of("key", order.key, "name", "Buyer", "mail", ""),
+                order.event.key,
+                order.reference);
+          }
+          order.mail = newAddress(run);
+          if (!order.free && !run.fixture.limitsByMail() && run.random.nextBoolean()) {
+            JsonObject corrected =
                 run.changeOnce(
                     order.event.workspace.browser(),
                     "PUT " + ORDER + "/buyer",
-                    JsonObject.of("key", order.key, "name", "Buyer", "mail", ""),
+                    JsonObject.of("key", order.key, "name", "Buyer", "mail", order.mail),
                     order.event.key,
                     order.reference);
-              }
-              order.mail = newAddress(run);
-              if (!order.free && !run.fixture.limitsByMail() && run.random.nextBoolean()) {
-                JsonObject corrected =
-                    run.changeOnce(
-                        order.event.workspace.browser(),
-                        "PUT " + ORDER + "/buyer",
-                        JsonObject.of("key", order.key, "name", "Buyer", "mail", order.mail),
-                        order.event.key,
-                        order.reference);
-                Fault.requireEqual(
-                    "a buyer who corrects the address gets the new key",
-                    corrected.getString("key"),
-                    run.read(order, "").getString("key"));
-              } else {
-                putBuyer(run, order, new JsonObject());
-              }
-              Reissues.follow(run, old);
-              requireErased(run, order.event.workspace, mistyped);
-              run.eventually(() -> MailChecks.all(run));
-            });
+            Fault.requireEqual(
+                "a buyer who corrects the address gets the new key",
+                corrected.getString("key"),
+                run.read(order, "").getString("key"));
+          } else {
+            putBuyer(run, order, new JsonObject());
+          }
+          Reissues.follow(run, old);
+          requireErased(run, order.event.workspace, mistyped);
+          run.eventually(() -> MailChecks.all(run));
+        });
   }
 
   static void putBuyer(Run run, Order order, JsonObject body) {
@@ -213,17 +209,14 @@ final class BuyerRules {
     for (HeldTicket held : HeldTicket.all(run)) {
       Event event = held.ticket().event();
       if (!held.mail().isEmpty() && !event.starts.equals(Instant.MAX)) {
-        run.eventually(
-            () ->
-                Fault.require(
-                    "a holder is kept until after the ticket's event",
-                    stored(run, event.workspace, held.mail()).stream()
-                        .anyMatch(
-                            item ->
-                                item.getString("kind").matches("order|transfer")
-                                    && Instant.parse(item.getString("keptUntil"))
-                                        .isAfter(event.starts)),
-                    held.ticket()));
+        run.eventually(() ->
+            Fault.require(
+                "a holder is kept until after the ticket's event",
+                stored(run, event.workspace, held.mail()).stream()
+                    .anyMatch(item ->
+                        item.getString("kind").matches("order|transfer")
+                            && Instant.parse(item.getString("keptUntil")).isAfter(event.starts)),
+                held.ticket()));
       }
     }
   }

@@ -16,15 +16,13 @@ final class Corrections {
 
   static void returnSeat(Run run) {
     run.order(order -> order.is(Stage.BOOKED, Stage.RESERVED))
-        .ifPresent(
-            order ->
-                ticketOf(run, order)
-                    .ifPresent(
-                        ticket -> {
-                          if (correct(run, order, ticket, ticket.event(), new JsonObject())) {
-                            order.remove(List.of(ticket));
-                          }
-                        }));
+        .ifPresent(order ->
+            ticketOf(run, order)
+                .ifPresent(ticket -> {
+                  if (correct(run, order, ticket, ticket.event(), new JsonObject())) {
+                    order.remove(List.of(ticket));
+                  }
+                }));
   }
 
   /**
@@ -33,54 +31,44 @@ final class Corrections {
    */
   static void exchangeSeat(Run run) {
     run.order(order -> order.is(Stage.BOOKED, Stage.RESERVED) && !order.free && order.due() == 0)
-        .ifPresent(
-            order ->
-                ticketOf(run, order)
-                    .ifPresent(
-                        ticket -> {
-                          Event event =
-                              run.eventOnSale()
-                                  .filter(
-                                      other ->
-                                          other.group().equals(order.event.group())
-                                              && ticket.type.equals(Ticket.ADULT)
-                                              && !ticket.scanned)
-                                  .orElse(ticket.event());
-                          for (Ticket free : run.ledger.free(event, 1)) {
-                            if (correct(
-                                run,
-                                order,
-                                ticket,
-                                event,
-                                JsonObject.of("taken", List.of(named(free))))) {
-                              if (order.is(Stage.BOOKED)) {
-                                order.movedFrom.add(ticket.event());
-                              }
-                              ticket.moveTo(
-                                  event,
-                                  free.label(),
-                                  event.price == ticket.event().price
-                                      ? ticket.amount()
-                                      : free.amount());
-                              order.events.add(event);
-                              Fault.requireEqual(
-                                  "an exchange keeps the ticket's type and price",
-                                  run.read(order, "").getLong("total"),
-                                  order.total());
-                            }
-                          }
-                        }));
+        .ifPresent(order ->
+            ticketOf(run, order)
+                .ifPresent(ticket -> {
+                  Event event =
+                      run.eventOnSale()
+                          .filter(other ->
+                              other.group().equals(order.event.group())
+                                  && ticket.type.equals(Ticket.ADULT)
+                                  && !ticket.scanned)
+                          .orElse(ticket.event());
+                  for (Ticket free : run.ledger.free(event, 1)) {
+                    if (correct(
+                        run, order, ticket, event, JsonObject.of("taken", List.of(named(free))))) {
+                      if (order.is(Stage.BOOKED)) {
+                        order.movedFrom.add(ticket.event());
+                      }
+                      ticket.moveTo(
+                          event,
+                          free.label(),
+                          event.price == ticket.event().price ? ticket.amount() : free.amount());
+                      order.events.add(event);
+                      Fault.requireEqual(
+                          "an exchange keeps the ticket's type and price",
+                          run.read(order, "").getLong("total"),
+                          order.total());
+                    }
+                  }
+                }));
   }
 
   /** A ticket that a request can name: the last of equal ones. */
   private static Optional<Ticket> ticketOf(Run run, Order order) {
     List<Ticket> alike = order.seats.stream().filter(run.pick(order.seats)::isLike).toList();
     return Optional.of(alike.getLast())
-        .filter(
-            last ->
-                alike.size() == 1
-                    || alike.stream()
-                        .allMatch(each -> each.isUntouched() && each.amount() == last.amount()));
+        .filter(last ->
+            alike.size() == 1
+                || alike.stream()
+                    .allMatch(each -> each.isUntouched() && each.amount() == last.amount()));
   }
 
   private static boolean correct(Run run, Order order, Ticket ticket, Event to, JsonObject body) {

@@ -90,28 +90,24 @@ final class Disturbances {
             ? run.trial.workspace()
             : run.pick(run.node.workspaces, each -> !each.equals(event.workspace)).orElseThrow();
     run.pick(run.history, sent -> sent.isAbout(event) && event.workspace.has(sent.key()))
-        .ifPresent(
-            sent -> {
-              for (String key :
-                  List.of(stranger.owner(), event.workspace.reader(), event.workspace.door())) {
-                Response response =
-                    run.send(sent.method(), sent.path(), key, sent.body(), sent.headers());
-                Fault.require(
-                    "a change needs its role and workspace",
-                    response.status() / 100 == 4,
-                    response);
-              }
-            });
+        .ifPresent(sent -> {
+          for (String key :
+              List.of(stranger.owner(), event.workspace.reader(), event.workspace.door())) {
+            Response response =
+                run.send(sent.method(), sent.path(), key, sent.body(), sent.headers());
+            Fault.require(
+                "a change needs its role and workspace", response.status() / 100 == 4, response);
+          }
+        });
     run.order(order -> order.event == event)
-        .ifPresent(
-            order -> {
-              for (String rest : List.of("", "/buyer", "/receipt", "/tickets")) {
-                Response response =
-                    run.send("GET", Run.path(order) + rest, stranger.owner(), null, Map.of());
-                Fault.require(
-                    "no workspace reads another's order", response.status() / 100 == 4, response);
-              }
-            });
+        .ifPresent(order -> {
+          for (String rest : List.of("", "/buyer", "/receipt", "/tickets")) {
+            Response response =
+                run.send("GET", Run.path(order) + rest, stranger.owner(), null, Map.of());
+            Fault.require(
+                "no workspace reads another's order", response.status() / 100 == 4, response);
+          }
+        });
   }
 
   /** The time to pay for open orders runs out. */

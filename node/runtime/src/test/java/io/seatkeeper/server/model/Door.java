@@ -28,37 +28,36 @@ final class Door {
 
   static void scan(Run run) {
     HeldTicket.pick(run, ticket -> !ticket.scanned && (ticket.offered || run.random.nextBoolean()))
-        .ifPresent(
-            held -> {
-              Event event = held.ticket().event();
-              String[] name = held.shown().getString("ticket").split("-", 2);
-              Scan scan =
-                  new Scan(
-                      Integer.parseInt(name[0]),
-                      Integer.parseInt(name[1]),
-                      TicketCode.orderNumber(held.order().reference),
-                      run.now().getEpochSecond(),
-                      Scan.Step.IN,
-                      false,
-                      false);
-              run.changeOnce(
-                  event.workspace.door(),
-                  "POST /v1/door/scans",
-                  JsonObject.of(
-                      "pass",
-                      pass(run, event),
-                      "event",
-                      event.key,
-                      "phone",
-                      HexFormat.of().toHexDigits(run.random.nextLong(), 12),
-                      "from",
-                      0,
-                      "scans",
-                      List.of(scan.toBase64()),
-                      "heard",
-                      List.of()));
-              held.ticket().scanned = true;
-            });
+        .ifPresent(held -> {
+          Event event = held.ticket().event();
+          String[] name = held.shown().getString("ticket").split("-", 2);
+          Scan scan =
+              new Scan(
+                  Integer.parseInt(name[0]),
+                  Integer.parseInt(name[1]),
+                  TicketCode.orderNumber(held.order().reference),
+                  run.now().getEpochSecond(),
+                  Scan.Step.IN,
+                  false,
+                  false);
+          run.changeOnce(
+              event.workspace.door(),
+              "POST /v1/door/scans",
+              JsonObject.of(
+                  "pass",
+                  pass(run, event),
+                  "event",
+                  event.key,
+                  "phone",
+                  HexFormat.of().toHexDigits(run.random.nextLong(), 12),
+                  "from",
+                  0,
+                  "scans",
+                  List.of(scan.toBase64()),
+                  "heard",
+                  List.of()));
+          held.ticket().scanned = true;
+        });
   }
 
   static void revokeScannerCodes(Run run) {
@@ -71,16 +70,15 @@ final class Door {
   /** Imports a guest's row again, with the barcode of another system. */
   static void importBarcode(Run run) {
     run.order(order -> order.is(Stage.BOOKED) && !order.guestList.isEmpty())
-        .ifPresent(
-            order ->
-                run.changeOnce(
-                    order.event.workspace.owner(),
-                    "POST " + EVENT + "/guest-imports?barcodes=true",
-                    order.guestList.replace("Seat\n", "Seat,Barcode\n").strip()
-                        + ",OLD"
-                        + TicketCode.orderNumber(order.reference)
-                        + "\n",
-                    order.event.key));
+        .ifPresent(order ->
+            run.changeOnce(
+                order.event.workspace.owner(),
+                "POST " + EVENT + "/guest-imports?barcodes=true",
+                order.guestList.replace("Seat\n", "Seat,Barcode\n").strip()
+                    + ",OLD"
+                    + TicketCode.orderNumber(order.reference)
+                    + "\n",
+                order.event.key));
   }
 
   /** The list has exactly the valid tickets, and no holder can use up another's. */
@@ -105,22 +103,20 @@ final class Door {
                       : row(label, part.getJsonArray("orders").getLong(at), buyer)));
         }
         objects(part, "barcodes")
-            .forEach(
-                barcode ->
-                    Fault.requireEqual(
-                        "an imported barcode never admits to a transferred ticket",
-                        barcode.getInteger("ordinal"),
-                        0));
+            .forEach(barcode ->
+                Fault.requireEqual(
+                    "an imported barcode never admits to a transferred ticket",
+                    barcode.getInteger("ordinal"),
+                    0));
       }
       Stream<String> valid =
           HeldTicket.all(run).stream()
               .filter(held -> held.ticket().event() == event)
-              .map(
-                  held ->
-                      row(
-                          held.ticket().label(),
-                          TicketCode.orderNumber(held.order().reference),
-                          held.ticket().holder == null));
+              .map(held ->
+                  row(
+                      held.ticket().label(),
+                      TicketCode.orderNumber(held.order().reference),
+                      held.ticket().holder == null));
       Fault.requireEqual(
           "the door admits exactly the valid tickets, by holder",
           admitted.stream().sorted().toList(),

@@ -77,15 +77,14 @@ final class Fan {
   static void confirm(Run run) {
     pick(run, "unconfirmed")
         .filter(fan -> !SaleConditions.isClosed(run, fan.event))
-        .ifPresent(
-            fan ->
-                enter(
-                    run,
-                    fan.event,
-                    "PUT " + ENTRY + "/confirmation",
-                    JsonObject.of("key", fan.key),
-                    fan.event.key,
-                    fan.entry));
+        .ifPresent(fan ->
+            enter(
+                run,
+                fan.event,
+                "PUT " + ENTRY + "/confirmation",
+                JsonObject.of("key", fan.key),
+                fan.event.key,
+                fan.entry));
   }
 
   private static Optional<JsonObject> enter(
@@ -114,44 +113,40 @@ final class Fan {
 
   static void leave(Run run) {
     pick(run, "waiting|allocated|offered")
-        .ifPresent(
-            fan -> {
-              run.change(run.seller(fan.event), "DELETE " + ENTRY, null, fan.event.key, fan.entry);
-              run.ledger.fans.remove(fan);
-              BuyerRules.requireErased(run, fan.event.workspace, fan.mail);
-            });
+        .ifPresent(fan -> {
+          run.change(run.seller(fan.event), "DELETE " + ENTRY, null, fan.event.key, fan.entry);
+          run.ledger.fans.remove(fan);
+          BuyerRules.requireErased(run, fan.event.workspace, fan.mail);
+        });
   }
 
   /** Opens the order of an offer. Later steps pay it, or let it run out. */
   static void claim(Run run) {
     pick(run, "offered")
-        .ifPresent(
-            fan -> {
-              JsonObject offer =
-                  run.changeOnce(
-                          fan.event.workspace.browser(),
-                          "PUT " + ENTRY + "/claim",
-                          JsonObject.of("key", fan.key),
-                          fan.event.key,
-                          fan.entry)
-                      .getJsonObject("offer");
-              fan.token = offer.getString("holdToken");
-              List<String> labels =
-                  objects(offer, "places").stream()
-                      .flatMap(
-                          place ->
-                              Collections.nCopies(
-                                  place.getInteger("quantity"), place.getString("label"))
-                                  .stream())
-                      .toList();
-              Cart cart = new Cart(fan.event, fan.token, labels);
-              Fault.require(
-                  "an offer can be bought",
-                  ScarceSales.order(run, cart, "TICKET_TYPE_.*")
-                      .or(() -> ScarceSales.orderQuoted(run, cart, offer))
-                      .isPresent(),
-                  offer);
-            });
+        .ifPresent(fan -> {
+          JsonObject offer =
+              run.changeOnce(
+                      fan.event.workspace.browser(),
+                      "PUT " + ENTRY + "/claim",
+                      JsonObject.of("key", fan.key),
+                      fan.event.key,
+                      fan.entry)
+                  .getJsonObject("offer");
+          fan.token = offer.getString("holdToken");
+          List<String> labels =
+              objects(offer, "places").stream()
+                  .flatMap(place ->
+                      Collections.nCopies(place.getInteger("quantity"), place.getString("label"))
+                          .stream())
+                  .toList();
+          Cart cart = new Cart(fan.event, fan.token, labels);
+          Fault.require(
+              "an offer can be bought",
+              ScarceSales.order(run, cart, "TICKET_TYPE_.*")
+                  .or(() -> ScarceSales.orderQuoted(run, cart, offer))
+                  .isPresent(),
+              offer);
+        });
   }
 
   private static Optional<Fan> pick(Run run, String statuses) {
@@ -174,12 +169,11 @@ final class Fan {
       run.awaitTasks();
     }
     run.ledger.fans.forEach(fan -> fan.follow(run));
-    run.ledger.events.forEach(
-        event ->
-            Fault.require(
-                "running offers do not outnumber the tickets",
-                !hasTooManyOffers(run, event),
-                event.key));
+    run.ledger.events.forEach(event ->
+        Fault.require(
+            "running offers do not outnumber the tickets",
+            !hasTooManyOffers(run, event),
+            event.key));
     run.ledger.fans.removeIf(fan -> !fan.status.matches("unconfirmed|waiting|allocated|offered"));
   }
 
@@ -205,20 +199,19 @@ final class Fan {
     if (event.conditions.contains(SaleConditions.Condition.EARLY_TIER_ENDED)) {
       run.awaitTasks();
     }
-    run.eventually(
-        () -> {
-          read(run);
-          Fault.require(
-              "an offer runs only while it can be bought",
-              sells || isPaying(run) || !status.equals("offered"),
-              mail);
-          Fault.require(
-              "an offer that can be bought is mailed",
-              !sells
-                  || !status.equals("allocated")
-                  || event.conditions.contains(SaleConditions.Condition.EARLY_TIER_ENDED),
-              mail);
-        });
+    run.eventually(() -> {
+      read(run);
+      Fault.require(
+          "an offer runs only while it can be bought",
+          sells || isPaying(run) || !status.equals("offered"),
+          mail);
+      Fault.require(
+          "an offer that can be bought is mailed",
+          !sells
+              || !status.equals("allocated")
+              || event.conditions.contains(SaleConditions.Condition.EARLY_TIER_ENDED),
+          mail);
+    });
     if (run.now().isBefore(promised) && !status.matches("offered|purchased")) {
       Fault.require(
           "a fan keeps the turn until the offer's deadline",

@@ -23,29 +23,27 @@ final class GuestQuestions {
 
   private static void send(Run run, String route, String rejections) {
     run.eventOnSale()
-        .ifPresent(
-            event -> {
-              List<Ticket> seats = run.ledger.free(event, 2);
-              String list =
-                  "Name,Seat,Potwierdzony\n%s,%s,tak\n%s,%s,nie\n"
-                      .formatted(
-                          run.unique("Guest"),
-                          seats.getFirst().label(),
-                          run.unique("Guest"),
-                          seats.getLast().label());
-              Fault.requireEqual(
-                  "a call without options asks, whatever was answered before",
-                  run.changeUnless("LIST_FAULTY", event.workspace.owner(), PLAIN, list, event.key)
-                      .isPresent(),
-                  false);
-              run.changeUnless(rejections, event.workspace.owner(), route, list, event.key)
-                  .ifPresent(
-                      imported -> {
-                        run.history.removeLast();
-                        Fault.requireEqual(
-                            "only the confirmed guest is booked", imported.getInteger("people"), 1);
-                        Sales.recordGuest(run, event, seats.getFirst().label());
-                      });
-            });
+        .ifPresent(event -> {
+          List<Ticket> seats = run.ledger.free(event, 2);
+          String list =
+              "Name,Seat,Potwierdzony\n%s,%s,tak\n%s,%s,nie\n"
+                  .formatted(
+                      run.unique("Guest"),
+                      seats.getFirst().label(),
+                      run.unique("Guest"),
+                      seats.getLast().label());
+          Fault.requireEqual(
+              "a call without options asks, whatever was answered before",
+              run.changeUnless("LIST_FAULTY", event.workspace.owner(), PLAIN, list, event.key)
+                  .isPresent(),
+              false);
+          run.changeUnless(rejections, event.workspace.owner(), route, list, event.key)
+              .ifPresent(imported -> {
+                run.history.removeLast();
+                Fault.requireEqual(
+                    "only the confirmed guest is booked", imported.getInteger("people"), 1);
+                Sales.recordGuest(run, event, seats.getFirst().label());
+              });
+        });
   }
 }

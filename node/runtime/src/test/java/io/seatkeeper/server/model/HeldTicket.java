@@ -42,11 +42,10 @@ record HeldTicket(Run run, Order order, Ticket ticket) {
     }
     List<JsonObject> alike =
         listed(run, order).stream()
-            .filter(
-                each ->
-                    each.getString("event").equals(ticket.event().key)
-                        && each.getString("label").equals(ticket.label())
-                        && List.of("", ticket.type).contains(each.getString("ticketType")))
+            .filter(each ->
+                each.getString("event").equals(ticket.event().key)
+                    && each.getString("label").equals(ticket.label())
+                    && List.of("", ticket.type).contains(each.getString("ticketType")))
             .toList();
     List<Ticket> own =
         order.seats.stream().filter(each -> each.holder == null && each.isLike(ticket)).toList();

@@ -114,37 +114,35 @@ final class Housekeeping {
             run,
             ticket -> run.sendsMail(ticket.event()) && !ticket.event().starts.equals(Instant.MAX))
         .filter(held -> !held.mail().isEmpty())
-        .ifPresent(
-            held -> {
-              Event event = held.ticket().event();
-              run.eventually(() -> MailChecks.all(run));
-              if (held.ticket().holder == null && run.random.nextBoolean()) {
-                run.step(held.order(), "mails", JsonObject.of("kind", "tickets"));
-              } else {
-                Organiser.schedule(run, event, event.starts.plusSeconds(60));
-                run.change(
-                    event.workspace.owner(),
-                    "POST " + EVENT + "/mails",
-                    JsonObject.of("kind", "changed"),
-                    event.key);
-              }
-              run.awaitMail("a holder gets the mail that staff ask for", event, held.mail(), ".*");
-            });
+        .ifPresent(held -> {
+          Event event = held.ticket().event();
+          run.eventually(() -> MailChecks.all(run));
+          if (held.ticket().holder == null && run.random.nextBoolean()) {
+            run.step(held.order(), "mails", JsonObject.of("kind", "tickets"));
+          } else {
+            Organiser.schedule(run, event, event.starts.plusSeconds(60));
+            run.change(
+                event.workspace.owner(),
+                "POST " + EVENT + "/mails",
+                JsonObject.of("kind", "changed"),
+                event.key);
+          }
+          run.awaitMail("a holder gets the mail that staff ask for", event, held.mail(), ".*");
+        });
   }
 
   static void invoice(Run run) {
     run.order(order -> order.is(Stage.BOOKED) && !order.free && !order.mail.isEmpty())
-        .ifPresent(
-            order -> {
-              String company = run.unique("Company");
-              run.change(
-                  run.seller(order.event),
-                  "PUT " + ORDER + "/receipt/recipient",
-                  JsonObject.of("name", company),
-                  order.event.key,
-                  order.reference);
-              requireShown(run, order.event, Run.path(order) + "/receipt", company, true);
-            });
+        .ifPresent(order -> {
+          String company = run.unique("Company");
+          run.change(
+              run.seller(order.event),
+              "PUT " + ORDER + "/receipt/recipient",
+              JsonObject.of("name", company),
+              order.event.key,
+              order.reference);
+          requireShown(run, order.event, Run.path(order) + "/receipt", company, true);
+        });
   }
 
   private static void requireShown(Run run, Event event, String path, String text, boolean shown) {

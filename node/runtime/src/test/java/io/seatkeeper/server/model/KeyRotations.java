@@ -110,14 +110,13 @@ final class KeyRotations {
         Reissues.status(run, held.order(), path, ticket.link.getLast()),
         403);
     if (!held.mail().isEmpty() && run.sendsMail(ticket.event())) {
-      run.eventually(
-          () ->
-              Fault.require(
-                  "a recipient gets a new link once the keys have ended",
-                  run.newMails(held.mail(), "Your tickets.*")
-                      .map(text -> Transfers.linkIn(text).getLast())
-                      .anyMatch(key -> Reissues.status(run, held.order(), path, key) == 200),
-                  held.mail()));
+      run.eventually(() ->
+          Fault.require(
+              "a recipient gets a new link once the keys have ended",
+              run.newMails(held.mail(), "Your tickets.*")
+                  .map(text -> Transfers.linkIn(text).getLast())
+                  .anyMatch(key -> Reissues.status(run, held.order(), path, key) == 200),
+              held.mail()));
     }
   }
 

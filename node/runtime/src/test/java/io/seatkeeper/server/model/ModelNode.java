@@ -179,9 +179,8 @@ final class ModelNode implements AutoCloseable {
         label,
         "seats",
         IntStream.rangeClosed(1, seats)
-            .mapToObj(
-                at ->
-                    JsonObject.of("label", "" + at, "x", 20 * at, "y", y, "categoryKey", category))
+            .mapToObj(at ->
+                JsonObject.of("label", "" + at, "x", 20 * at, "y", y, "categoryKey", category))
             .toList());
   }
 
@@ -268,11 +267,10 @@ final class ModelNode implements AutoCloseable {
   /** Reconnects restored cells. */
   void attachCells() {
     for (TestServer node : edge == null ? List.<TestServer>of() : cells().reversed()) {
-      node.admin(
-          setup -> {
-            setup.attachCell();
-            return true;
-          });
+      node.admin(setup -> {
+        setup.attachCell();
+        return true;
+      });
     }
     awaitCells();
   }
@@ -295,11 +293,10 @@ final class ModelNode implements AutoCloseable {
           () ->
               node.router().cells().active().size() == 2
                   && Stream.of("/v1/events", "/v1/changes?after=now")
-                      .allMatch(
-                          path ->
-                              node.send("GET", path, workspaces.getFirst().owner(), null, Map.of())
-                                      .status()
-                                  == 200));
+                      .allMatch(path ->
+                          node.send("GET", path, workspaces.getFirst().owner(), null, Map.of())
+                                  .status()
+                              == 200));
     }
   }
 

@@ -50,11 +50,10 @@ final class OrderChecks {
   /** The event and label of each of an order's tickets. */
   static List<String> places(JsonObject order) {
     return objects(order, "lines").stream()
-        .flatMap(
-            line ->
-                Collections.nCopies(
-                    line.getInteger("quantity"), line.getString("event") + line.getString("label"))
-                    .stream())
+        .flatMap(line ->
+            Collections.nCopies(
+                line.getInteger("quantity"), line.getString("event") + line.getString("label"))
+                .stream())
         .sorted()
         .toList();
   }
@@ -126,9 +125,8 @@ final class OrderChecks {
               Organiser.webhookPath(run, workspace), new ArrayDeque<>());
       List<JsonObject> changes =
           delivered.stream()
-              .filter(
-                  each ->
-                      each.getJsonObject("data").getString("event").matches(run.name + "[a-z].*"))
+              .filter(each ->
+                  each.getJsonObject("data").getString("event").matches(run.name + "[a-z].*"))
               .toList();
       for (JsonObject change : changes) {
         JsonObject data = change.getJsonObject("data");
@@ -137,10 +135,8 @@ final class OrderChecks {
             "a shop is never told that a booked order has ended",
             !ended
                 || run.ledger.orders.stream()
-                    .noneMatch(
-                        order ->
-                            order.is(Stage.BOOKED)
-                                && order.reference.equals(data.getString("order"))),
+                    .noneMatch(order ->
+                        order.is(Stage.BOOKED) && order.reference.equals(data.getString("order"))),
             change);
       }
       rebuild(run, "a webhook", changes, order -> order.event.workspace.equals(workspace));
@@ -173,21 +169,19 @@ final class OrderChecks {
   }
 
   static void erasures(Run run) {
-    run.ledger.erased.forEach(
-        (order, mail) ->
-            Fault.require(
-                "an erased buyer stays erased",
-                !run.read(order, "/buyer").encode().contains(mail),
-                order.reference));
+    run.ledger.erased.forEach((order, mail) ->
+        Fault.require(
+            "an erased buyer stays erased",
+            !run.read(order, "/buyer").encode().contains(mail),
+            order.reference));
   }
 
   static void importedEvents(Run run) {
-    run.imported.forEach(
-        (workspace, exists) ->
-            Fault.requireEqual(
-                "a Seats.io event exists until it is deleted",
-                run.send("GET", "/seatsio/events/" + run.name, workspace.owner(), null, Map.of())
-                    .status(),
-                exists ? 200 : 404));
+    run.imported.forEach((workspace, exists) ->
+        Fault.requireEqual(
+            "a Seats.io event exists until it is deleted",
+            run.send("GET", "/seatsio/events/" + run.name, workspace.owner(), null, Map.of())
+                .status(),
+            exists ? 200 : 404));
   }
 }

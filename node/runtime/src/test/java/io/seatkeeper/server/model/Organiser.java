@@ -137,15 +137,10 @@ final class Organiser {
 
   static void cancelEvent(Run run) {
     run.eventOnSale()
-        .ifPresent(
-            event -> {
-              put(
-                  run,
-                  event,
-                  "/calling-off",
-                  JsonObject.of("note", "Storm.", "returnMoney", false));
-              event.cancelled = true;
-            });
+        .ifPresent(event -> {
+          put(run, event, "/calling-off", JsonObject.of("note", "Storm.", "returnMoney", false));
+          event.cancelled = true;
+        });
   }
 
   /** Deletes an event and brings it back. That is rejected while it holds buyers' money. */
@@ -204,26 +199,25 @@ final class Organiser {
   /** Erases a buyer, by order or by mail address. */
   static void erase(Run run) {
     run.order(order -> !order.mail.isEmpty())
-        .ifPresent(
-            order -> {
-              run.eventually(() -> MailChecks.all(run));
-              String owner = order.event.workspace.owner();
-              if (run.random.nextBoolean()) {
-                eraseBy(
-                    run,
-                    order,
-                    "DELETE " + Run.ORDER + "/buyer",
-                    null,
-                    order.event.key,
-                    order.reference);
-              } else {
-                eraseBy(run, order, "POST /v1/people/removal", JsonObject.of("mail", order.mail));
-              }
-              run.ledger.erased.put(order, order.mail);
-              order.mail = "";
-              // Resending must reach neither the erased buyer nor anybody who has the email.
-              run.change(owner, "POST /v1/mails/failures/retries", new JsonObject());
-            });
+        .ifPresent(order -> {
+          run.eventually(() -> MailChecks.all(run));
+          String owner = order.event.workspace.owner();
+          if (run.random.nextBoolean()) {
+            eraseBy(
+                run,
+                order,
+                "DELETE " + Run.ORDER + "/buyer",
+                null,
+                order.event.key,
+                order.reference);
+          } else {
+            eraseBy(run, order, "POST /v1/people/removal", JsonObject.of("mail", order.mail));
+          }
+          run.ledger.erased.put(order, order.mail);
+          order.mail = "";
+          // Resending must reach neither the erased buyer nor anybody who has the email.
+          run.change(owner, "POST /v1/mails/failures/retries", new JsonObject());
+        });
   }
 
   /**
@@ -268,20 +262,19 @@ final class Organiser {
   /** Causes more changes than a webhook's retry queue holds, all of which the shop rejects. */
   static void blockSeats(Run run) {
     run.eventOnSale()
-        .ifPresent(
-            event -> {
-              int half = ModelNode.SPARE_SEATS / 2;
-              for (int first : List.of(1, 1 + half)) {
-                List<JsonObject> updates =
-                    IntStream.range(first, first + half)
-                        .mapToObj(at -> JsonObject.of("label", "B-" + at, "blockReason", "stage"))
-                        .toList();
-                run.change(
-                    event.workspace.owner(),
-                    "PATCH " + EVENT + "/objects",
-                    JsonObject.of("updates", updates),
-                    event.key);
-              }
-            });
+        .ifPresent(event -> {
+          int half = ModelNode.SPARE_SEATS / 2;
+          for (int first : List.of(1, 1 + half)) {
+            List<JsonObject> updates =
+                IntStream.range(first, first + half)
+                    .mapToObj(at -> JsonObject.of("label", "B-" + at, "blockReason", "stage"))
+                    .toList();
+            run.change(
+                event.workspace.owner(),
+                "PATCH " + EVENT + "/objects",
+                JsonObject.of("updates", updates),
+                event.key);
+          }
+        });
   }
 }

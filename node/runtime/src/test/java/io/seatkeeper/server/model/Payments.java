@@ -22,24 +22,22 @@ final class Payments {
 
   static void authorise(Run run) {
     run.order(order -> order.is(Stage.OPEN))
-        .ifPresent(
-            order -> {
-              String payment = order.free ? "" : run.unique("auth");
-              run.step(order, "confirmation", JsonObject.of("payment", payment));
-              order.authorise(payment);
-            });
+        .ifPresent(order -> {
+          String payment = order.free ? "" : run.unique("auth");
+          run.step(order, "confirmation", JsonObject.of("payment", payment));
+          order.authorise(payment);
+        });
   }
 
   /** The shop has taken the price, perhaps too late or for the second time. */
   static void capture(Run run) {
     run.order(order -> !order.free && !order.byCard)
-        .ifPresent(
-            order -> {
-              boolean same = order.is(Stage.AUTHORISED) && run.random.nextBoolean();
-              String payment = same ? order.payment : run.unique("charge");
-              run.step(order, "payments", JsonObject.of("payment", payment));
-              order.pay(payment);
-            });
+        .ifPresent(order -> {
+          boolean same = order.is(Stage.AUTHORISED) && run.random.nextBoolean();
+          String payment = same ? order.payment : run.unique("charge");
+          run.step(order, "payments", JsonObject.of("payment", payment));
+          order.pay(payment);
+        });
   }
 
   /** Pays the latest unpaid order by card, or else through the shop. */
@@ -47,17 +45,16 @@ final class Payments {
     run.ledger.orders.reversed().stream()
         .filter(order -> order.is(Stage.OPEN, Stage.AUTHORISED, Stage.RESERVED))
         .findFirst()
-        .ifPresent(
-            order -> {
-              if (order.free) {
-                run.step(order, "confirmation", JsonObject.of("payment", ""));
-                order.authorise("");
-              } else if (!(takesCard(order) && run.random.nextBoolean() && payByCard(run, order))) {
-                String payment = run.unique("charge");
-                run.step(order, "payments", JsonObject.of("payment", payment));
-                order.pay(payment);
-              }
-            });
+        .ifPresent(order -> {
+          if (order.free) {
+            run.step(order, "confirmation", JsonObject.of("payment", ""));
+            order.authorise("");
+          } else if (!(takesCard(order) && run.random.nextBoolean() && payByCard(run, order))) {
+            String payment = run.unique("charge");
+            run.step(order, "payments", JsonObject.of("payment", payment));
+            order.pay(payment);
+          }
+        });
   }
 
   /** Pays an open order, or what an exchange costs more. The live workspace takes no test card. */
@@ -91,72 +88,65 @@ final class Payments {
   }
 
   static void reserve(Run run) {
-    run.order(
-            order ->
-                order.is(Stage.OPEN) && !order.free && SaleConditions.hasUsualPayments(order.event))
-        .ifPresent(
-            order -> {
-              String way = run.pick(List.of("transfer", "counter"));
-              if (!BuyerRules.pay(run, order, JsonObject.of("way", way))) {
-                return;
-              }
-              order.way = way;
-              order.stage = Stage.RESERVED;
-              order.reservedTotal = order.total();
-            });
+    run.order(order ->
+            order.is(Stage.OPEN) && !order.free && SaleConditions.hasUsualPayments(order.event))
+        .ifPresent(order -> {
+          String way = run.pick(List.of("transfer", "counter"));
+          if (!BuyerRules.pay(run, order, JsonObject.of("way", way))) {
+            return;
+          }
+          order.way = way;
+          order.stage = Stage.RESERVED;
+          order.reservedTotal = order.total();
+        });
   }
 
   /** By a minute, so that the reservation still lapses with the others. */
   static void extend(Run run) {
     run.order(order -> order.is(Stage.RESERVED))
-        .ifPresent(
-            order -> {
-              String before = run.read(order, "").getJsonObject("awaited").getString("until");
-              String until = Instant.parse(before).plusSeconds(60).toString();
-              run.step(order, "extensions", JsonObject.of("until", until));
-              Fault.requireEqual(
-                  "the payment instructions have the new deadline",
-                  run.read(order, "/payment").getString("until"),
-                  until);
-            });
+        .ifPresent(order -> {
+          String before = run.read(order, "").getJsonObject("awaited").getString("until");
+          String until = Instant.parse(before).plusSeconds(60).toString();
+          run.step(order, "extensions", JsonObject.of("until", until));
+          Fault.requireEqual(
+              "the payment instructions have the new deadline",
+              run.read(order, "/payment").getString("until"),
+              until);
+        });
   }
 
   /** A transfer arrives for what a reservation cost before it was changed. */
   static void payEarlierTotal(Run run) {
     run.order(order -> order.is(Stage.RESERVED) && order.reservedTotal != order.total())
-        .ifPresent(
-            order -> {
-              String payment = run.unique("transfer");
-              run.step(
-                  order,
-                  "payments",
-                  JsonObject.of("payment", payment, "amount", order.reservedTotal));
-              order.payFirst(payment, order.reservedTotal);
-            });
+        .ifPresent(order -> {
+          String payment = run.unique("transfer");
+          run.step(
+              order, "payments", JsonObject.of("payment", payment, "amount", order.reservedTotal));
+          order.payFirst(payment, order.reservedTotal);
+        });
   }
 
   /** Ends an order by a cancellation, or by a payment that is declined or given up. */
   static void end(Run run) {
     run.order(order -> !order.is(Stage.ENDED))
-        .ifPresent(
-            order -> {
-              boolean cancels = order.is(Stage.BOOKED) || run.random.nextBoolean();
-              String step = cancels ? "cancellation" : order.is(Stage.OPEN) ? "failure" : "voiding";
-              if (cancels && run.random.nextBoolean()) {
-                run.step(order, "cancellation-with-refund", new JsonObject());
-                order.end();
-                if (order.byCard) {
-                  order.refund();
-                }
-                return;
-              }
-              run.step(order, step, new JsonObject());
-              if (step.equals("failure")
-                  && run.ledger.fans.stream().noneMatch(fan -> fan.token.equals(order.token))) {
-                release(run, order);
-              }
-              order.end();
-            });
+        .ifPresent(order -> {
+          boolean cancels = order.is(Stage.BOOKED) || run.random.nextBoolean();
+          String step = cancels ? "cancellation" : order.is(Stage.OPEN) ? "failure" : "voiding";
+          if (cancels && run.random.nextBoolean()) {
+            run.step(order, "cancellation-with-refund", new JsonObject());
+            order.end();
+            if (order.byCard) {
+              order.refund();
+            }
+            return;
+          }
+          run.step(order, step, new JsonObject());
+          if (step.equals("failure")
+              && run.ledger.fans.stream().noneMatch(fan -> fan.token.equals(order.token))) {
+            release(run, order);
+          }
+          order.end();
+        });
   }
 
   /** The seats of a failed order stay with its hold token. */
@@ -182,35 +172,33 @@ final class Payments {
 
   static void refund(Run run) {
     run.order(order -> order.due() > 0)
-        .ifPresent(
-            order -> {
-              if (order.byCard) {
-                run.step(order, "refund", new JsonObject());
-              } else {
-                for (JsonObject due : objects(run.read(order, ""), "paymentsDue")) {
-                  run.step(order, "refunds", due.put("refund", run.unique("refund")));
-                }
-              }
-              order.refund();
-            });
+        .ifPresent(order -> {
+          if (order.byCard) {
+            run.step(order, "refund", new JsonObject());
+          } else {
+            for (JsonObject due : objects(run.read(order, ""), "paymentsDue")) {
+              run.step(order, "refunds", due.put("refund", run.unique("refund")));
+            }
+          }
+          order.refund();
+        });
   }
 
   static void payAtTill(Run run) {
     run.order(order -> order.is(Stage.OPEN, Stage.RESERVED) || (order.owed() > 0 && !order.byCard))
-        .ifPresent(
-            order -> {
-              Till till = atTill(run, order, "payments");
-              long before = order.taken;
-              if (order.free) {
-                order.authorise("");
-              } else if (order.owed() > 0) {
-                order.payMore(order.owed());
-              } else {
-                order.pay("");
-                MoneyChecks.sameDay(run, order, till);
-              }
-              till.cash += order.taken - before;
-            });
+        .ifPresent(order -> {
+          Till till = atTill(run, order, "payments");
+          long before = order.taken;
+          if (order.free) {
+            order.authorise("");
+          } else if (order.owed() > 0) {
+            order.payMore(order.owed());
+          } else {
+            order.pay("");
+            MoneyChecks.sameDay(run, order, till);
+          }
+          till.cash += order.taken - before;
+        });
   }
 
   static void refundAtTill(Run run) {
@@ -244,52 +232,48 @@ final class Payments {
 
   static void authoriseBasket(Run run) {
     basket(run, orders -> orders.stream().allMatch(order -> order.is(Stage.OPEN)))
-        .ifPresent(
-            basket -> {
-              String payment = run.unique("auth");
-              step(run, basket, "confirmation", JsonObject.of("payment", payment));
-              basket.orders().forEach(order -> order.authorise(order.free ? "" : payment));
-            });
+        .ifPresent(basket -> {
+          String payment = run.unique("auth");
+          step(run, basket, "confirmation", JsonObject.of("payment", payment));
+          basket.orders().forEach(order -> order.authorise(order.free ? "" : payment));
+        });
   }
 
   /** If an order has ended before the basket's first payment, none stays booked. */
   static void captureBasket(Run run) {
     basket(run, orders -> orders.stream().noneMatch(order -> order.byCard))
-        .ifPresent(
-            basket -> {
-              List<Order> orders = basket.orders();
-              boolean broken =
-                  orders.stream().anyMatch(order -> order.is(Stage.ENDED))
-                      && orders.stream().noneMatch(order -> MoneyChecks.hasReceipt(run, order));
-              String payment = run.unique("charge");
-              step(run, basket, "payments", JsonObject.of("payment", payment));
-              if (broken) {
-                undo(run, orders);
-              }
-              for (Order order : orders) {
-                if (!order.free) {
-                  order.pay(payment);
-                } else if (order.is(Stage.OPEN)) {
-                  order.authorise("");
-                }
-              }
-            });
+        .ifPresent(basket -> {
+          List<Order> orders = basket.orders();
+          boolean broken =
+              orders.stream().anyMatch(order -> order.is(Stage.ENDED))
+                  && orders.stream().noneMatch(order -> MoneyChecks.hasReceipt(run, order));
+          String payment = run.unique("charge");
+          step(run, basket, "payments", JsonObject.of("payment", payment));
+          if (broken) {
+            undo(run, orders);
+          }
+          for (Order order : orders) {
+            if (!order.free) {
+              order.pay(payment);
+            } else if (order.is(Stage.OPEN)) {
+              order.authorise("");
+            }
+          }
+        });
   }
 
   static void endBasket(Run run) {
     basket(run, _ -> true)
-        .ifPresent(
-            basket -> {
-              List<Order> orders = basket.orders();
-              if (orders.stream().allMatch(order -> order.charged == 0)
-                  && run.random.nextBoolean()) {
-                step(run, basket, "failure", new JsonObject());
-                undo(run, orders);
-              } else {
-                step(run, basket, "cancellation", new JsonObject());
-                orders.stream().filter(order -> !order.is(Stage.ENDED)).forEach(Order::end);
-              }
-            });
+        .ifPresent(basket -> {
+          List<Order> orders = basket.orders();
+          if (orders.stream().allMatch(order -> order.charged == 0) && run.random.nextBoolean()) {
+            step(run, basket, "failure", new JsonObject());
+            undo(run, orders);
+          } else {
+            step(run, basket, "cancellation", new JsonObject());
+            orders.stream().filter(order -> !order.is(Stage.ENDED)).forEach(Order::end);
+          }
+        });
   }
 
   private static void undo(Run run, List<Order> orders) {
@@ -315,11 +299,10 @@ final class Payments {
             orders ->
                 orders.stream().anyMatch(order -> order.due() > 0)
                     && orders.stream().noneMatch(order -> order.byCard))
-        .ifPresent(
-            basket -> {
-              step(run, basket, "refunds", JsonObject.of("refund", run.unique("refund")));
-              basket.orders().forEach(Order::refund);
-            });
+        .ifPresent(basket -> {
+          step(run, basket, "refunds", JsonObject.of("refund", run.unique("refund")));
+          basket.orders().forEach(Order::refund);
+        });
   }
 
   private static Optional<Basket> basket(Run run, Predicate<List<Order>> wanted) {

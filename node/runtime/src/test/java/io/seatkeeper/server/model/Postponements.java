@@ -66,16 +66,14 @@ final class Postponements {
     Fault.requireEqual("the other times move with the start", show, times(to).mergeIn(rest));
     run.node.advance(Duration.ofSeconds(6));
     HeldTicket.pick(run, ticket -> ticket.event() == event)
-        .ifPresent(
-            held ->
-                run.awaitMail("a holder is told of a new date", event, held.mail(), "Event up.*"));
+        .ifPresent(held ->
+            run.awaitMail("a holder is told of a new date", event, held.mail(), "Event up.*"));
     deadlines(run, event)
-        .forEach(
-            (order, deadline) ->
-                Fault.requireEqual(
-                    "a deadline that does not depend on the start stays",
-                    deadline,
-                    deadlines.getOrDefault(order, deadline)));
+        .forEach((order, deadline) ->
+            Fault.requireEqual(
+                "a deadline that does not depend on the start stays",
+                deadline,
+                deadlines.getOrDefault(order, deadline)));
     Organiser.schedule(run, event, to);
   }
 
@@ -110,13 +108,12 @@ final class Postponements {
 
   private static boolean hasTwin(Run run, Event event, Instant starts) {
     return run.ledger.events.stream()
-        .anyMatch(
-            other ->
-                other != event
-                    && other.group().equals(event.group())
-                    && other.workspace.equals(event.workspace)
-                    && !other.cancelled
-                    && other.starts.equals(starts));
+        .anyMatch(other ->
+            other != event
+                && other.group().equals(event.group())
+                && other.workspace.equals(event.workspace)
+                && !other.cancelled
+                && other.starts.equals(starts));
   }
 
   /** Those of reservations that have no nearer event. */

@@ -26,17 +26,16 @@ final class Redirects {
   static void abandon(Run run) {
     run.order(order -> order.is(Stage.OPEN) && Payments.takesCard(order))
         .filter(order -> start(run, order) != null)
-        .ifPresent(
-            order -> {
-              Fault.requireEqual(
-                  "an abandoned payment fails its order",
-                  buyerStep(run, order, "/payment/cancellation").getString("state"),
-                  "failed");
-              if (run.ledger.fans.stream().noneMatch(fan -> fan.token.equals(order.token))) {
-                Payments.release(run, order);
-              }
-              order.end();
-            });
+        .ifPresent(order -> {
+          Fault.requireEqual(
+              "an abandoned payment fails its order",
+              buyerStep(run, order, "/payment/cancellation").getString("state"),
+              "failed");
+          if (run.ledger.fans.stream().noneMatch(fan -> fan.token.equals(order.token))) {
+            Payments.release(run, order);
+          }
+          order.end();
+        });
   }
 
   private static @Nullable String start(Run run, Order order) {
@@ -44,12 +43,11 @@ final class Redirects {
     String method = run.pick(METHODS);
     // A restore may have taken the choice back.
     run.change(owner, "PUT /v1/payment-methods", JsonObject.of("methods", METHODS));
-    run.eventually(
-        () ->
-            Fault.require(
-                "a chosen method is offered",
-                run.text(owner, "/v1/events/" + order.event.key + "/payment-ways").contains(method),
-                method));
+    run.eventually(() ->
+        Fault.require(
+            "a chosen method is offered",
+            run.text(owner, "/v1/events/" + order.event.key + "/payment-ways").contains(method),
+            method));
     JsonObject card = JsonObject.of("number", "4242 4242 4242 4242", "methods", List.of(method));
     // It is not replayed, because its status changes with the payment.
     return BuyerRules.pay(run, order, JsonObject.of("card", card))

@@ -25,18 +25,17 @@ final class Reissues {
   static void reissue(Run run) {
     run.order(
             order -> order.is(Stage.BOOKED) && !order.mail.isEmpty() && run.sendsMail(order.event))
-        .ifPresent(
-            order -> {
-              run.eventually(() -> MailChecks.all(run));
-              Withdrawn old = before(run, order);
-              run.change(
-                  run.seller(order.event),
-                  "POST " + Run.ORDER + "/reissue",
-                  null,
-                  order.event.key,
-                  order.reference);
-              follow(run, old);
-            });
+        .ifPresent(order -> {
+          run.eventually(() -> MailChecks.all(run));
+          Withdrawn old = before(run, order);
+          run.change(
+              run.seller(order.event),
+              "POST " + Run.ORDER + "/reissue",
+              null,
+              order.event.key,
+              order.reference);
+          follow(run, old);
+        });
   }
 
   /** Takes a reissue into the ledger. */
@@ -55,13 +54,12 @@ final class Reissues {
           .forEach(link -> ticket.offeredLink = link);
     }
     checkLinks(run, old);
-    run.eventually(
-        () ->
-            Fault.require(
-                "the new address gets the new link",
-                MailChecks.received(run, order).stream()
-                    .anyMatch(mail -> mail.text().contains("#key=" + order.key)),
-                order.reference));
+    run.eventually(() ->
+        Fault.require(
+            "the new address gets the new link",
+            MailChecks.received(run, order).stream()
+                .anyMatch(mail -> mail.text().contains("#key=" + order.key)),
+            order.reference));
   }
 
   /** Follows {@link Door#checkList}, after which the lists are current. */

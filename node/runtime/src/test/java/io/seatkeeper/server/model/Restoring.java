@@ -101,30 +101,28 @@ final class Restoring {
   /** The changes of events since a moment that their buyers may know of. */
   private static Set<String> laterChanges(Run run, Moment moment) {
     Set<String> changes = new HashSet<>();
-    moment.settings.events.forEach(
-        (event, before) -> {
-          if (run.ledger.events.contains(event) && !event.starts.equals(before.starts())) {
-            changes.add(event.key + " date");
-          }
-          if (run.ledger.events.contains(event) && event.capacity != before.capacity()) {
-            changes.add(event.key + " capacity");
-          }
-          if (run.ledger.events.contains(event) && event.cancelled && !before.cancelled()) {
-            changes.add(event.key + " cancellation");
-          }
-        });
+    moment.settings.events.forEach((event, before) -> {
+      if (run.ledger.events.contains(event) && !event.starts.equals(before.starts())) {
+        changes.add(event.key + " date");
+      }
+      if (run.ledger.events.contains(event) && event.capacity != before.capacity()) {
+        changes.add(event.key + " capacity");
+      }
+      if (run.ledger.events.contains(event) && event.cancelled && !before.cancelled()) {
+        changes.add(event.key + " cancellation");
+      }
+    });
     return changes;
   }
 
   /** Later sales may need the new places, so a raise is applied with them. */
   private static Map<Event, Integer> raisedCapacities(Run run, Moment moment) {
     Map<Event, Integer> raised = new HashMap<>();
-    moment.settings.events.forEach(
-        (event, before) -> {
-          if (run.ledger.events.contains(event) && event.capacity > before.capacity()) {
-            raised.put(event, event.capacity);
-          }
-        });
+    moment.settings.events.forEach((event, before) -> {
+      if (run.ledger.events.contains(event) && event.capacity > before.capacity()) {
+        raised.put(event, event.capacity);
+      }
+    });
     return raised;
   }
 
@@ -244,16 +242,15 @@ final class Restoring {
 
   /** Orders that began after the restore point and never got past the checkout are gone. */
   private static void forgetCheckouts(Run run) {
-    run.ledger.orders.removeIf(
-        order ->
-            order.is(Stage.OPEN, Stage.ENDED)
-                && order.charged == 0
-                && order.payment.isEmpty()
-                && order.way.isEmpty()
-                && MailChecks.received(run, order).isEmpty()
-                && run.send("GET", Run.path(order), order.event.workspace.owner(), null, Map.of())
-                        .status()
-                    == 404);
+    run.ledger.orders.removeIf(order ->
+        order.is(Stage.OPEN, Stage.ENDED)
+            && order.charged == 0
+            && order.payment.isEmpty()
+            && order.way.isEmpty()
+            && MailChecks.received(run, order).isEmpty()
+            && run.send("GET", Run.path(order), order.event.workspace.owner(), null, Map.of())
+                    .status()
+                == 404);
     run.ledger.baskets.removeIf(basket -> !run.ledger.orders.containsAll(basket.orders()));
     run.ledger.erased.keySet().retainAll(run.ledger.orders);
   }
@@ -264,12 +261,9 @@ final class Restoring {
   private static void resynchronise(Run run) {
     for (Workspace workspace : run.node.workspaces) {
       String path = Organiser.webhookPath(run, workspace);
-      run.eventually(
-          () ->
-              Fault.require(
-                  "a shop is told of a restore",
-                  run.node.toldToResynchronise.contains(path),
-                  path));
+      run.eventually(() ->
+          Fault.require(
+              "a shop is told of a restore", run.node.toldToResynchronise.contains(path), path));
       for (Event event : run.ledger.events) {
         if (event.workspace.equals(workspace)) {
           String feed = "/v1/changes?types=order&limit=1000&event=" + event.key;

@@ -19,81 +19,77 @@ final class Returns {
 
   static void offer(Run run) {
     HeldTicket.pick(run, ticket -> !ticket.offered && ticket.event().price > 0)
-        .ifPresent(
-            held -> {
-              Ticket ticket = held.ticket();
-              if (held.order().key.isEmpty()) {
-                Fault.require(
-                    "a ticket that was not paid here cannot be offered",
-                    !held.shown()
-                        .getJsonObject("resale", new JsonObject())
-                        .getBoolean("returnable", false),
-                    ticket);
-              } else if (ticket.isUntouched() && SaleConditions.takesReturns(run, ticket.event())) {
-                held.put("/return", new JsonObject());
-                ticket.offered = true;
-                ticket.offeredLink = held.shown().getString("link");
-                return;
-              }
-              run.rejected(
-                  run.seller(ticket.event()),
-                  "PUT " + TICKET + "/return",
-                  new JsonObject(),
-                  held.path());
-            });
+        .ifPresent(held -> {
+          Ticket ticket = held.ticket();
+          if (held.order().key.isEmpty()) {
+            Fault.require(
+                "a ticket that was not paid here cannot be offered",
+                !held.shown()
+                    .getJsonObject("resale", new JsonObject())
+                    .getBoolean("returnable", false),
+                ticket);
+          } else if (ticket.isUntouched() && SaleConditions.takesReturns(run, ticket.event())) {
+            held.put("/return", new JsonObject());
+            ticket.offered = true;
+            ticket.offeredLink = held.shown().getString("link");
+            return;
+          }
+          run.rejected(
+              run.seller(ticket.event()),
+              "PUT " + TICKET + "/return",
+              new JsonObject(),
+              held.path());
+        });
   }
 
   static void withdraw(Run run) {
     HeldTicket.pick(run, ticket -> ticket.offered)
-        .ifPresent(
-            held -> {
-              Ticket ticket = held.ticket();
-              ticket.offered =
-                  run.changeUnless(
-                          "RETURN_RESERVED",
-                          run.seller(ticket.event()),
-                          "DELETE " + TICKET + "/return",
-                          null,
-                          held.path())
-                      .isEmpty();
-              Fault.require(
-                  "only an order prevents a withdrawal",
-                  !ticket.offered || !buyers(run, ticket).isEmpty(),
-                  ticket);
-              // An offer that needed this ticket ends in the next round.
-              run.awaitTasks();
-            });
+        .ifPresent(held -> {
+          Ticket ticket = held.ticket();
+          ticket.offered =
+              run.changeUnless(
+                      "RETURN_RESERVED",
+                      run.seller(ticket.event()),
+                      "DELETE " + TICKET + "/return",
+                      null,
+                      held.path())
+                  .isEmpty();
+          Fault.require(
+              "only an order prevents a withdrawal",
+              !ticket.offered || !buyers(run, ticket).isEmpty(),
+              ticket);
+          // An offer that needed this ticket ends in the next round.
+          run.awaitTasks();
+        });
   }
 
   /** Staff take the seat of an offered ticket, which looks available. */
   static void interfere(Run run) {
     HeldTicket.pick(run, ticket -> ticket.offered && !ticket.label().equals(Fixture.FLOOR))
-        .ifPresent(
-            held -> {
-              Event event = held.ticket().event();
-              JsonObject seat = JsonObject.of("objects", List.of(held.ticket().label()));
-              String route =
-                  run.pick(
-                      List.of(
-                          EVENT + "/bookings",
-                          EVENT + "/status-changes",
-                          "/seatsio/events/{event}/actions/book",
-                          "/seatsio/events/{event}/actions/change-object-status"));
-              run.rejected(
-                  event.workspace.owner(),
-                  "POST " + route,
-                  route.contains("status") ? seat.put("status", "cleaning") : seat,
-                  event.key);
-            });
+        .ifPresent(held -> {
+          Event event = held.ticket().event();
+          JsonObject seat = JsonObject.of("objects", List.of(held.ticket().label()));
+          String route =
+              run.pick(
+                  List.of(
+                      EVENT + "/bookings",
+                      EVENT + "/status-changes",
+                      "/seatsio/events/{event}/actions/book",
+                      "/seatsio/events/{event}/actions/change-object-status"));
+          run.rejected(
+              event.workspace.owner(),
+              "POST " + route,
+              route.contains("status") ? seat.put("status", "cleaning") : seat,
+              event.key);
+        });
   }
 
   /** The unpaid orders for a ticket's place. */
   private static List<Order> buyers(Run run, Ticket ticket) {
     return run.ledger.orders.stream()
-        .filter(
-            order ->
-                order.is(Stage.OPEN, Stage.AUTHORISED, Stage.RESERVED)
-                    && order.seats.stream().anyMatch(ticket::sharesPlace))
+        .filter(order ->
+            order.is(Stage.OPEN, Stage.AUTHORISED, Stage.RESERVED)
+                && order.seats.stream().anyMatch(ticket::sharesPlace))
         .toList();
   }
 
@@ -131,11 +127,10 @@ final class Returns {
       run.eventually(() -> OrderChecks.order(run, seller));
     }
     offered.stream()
-        .filter(
-            held ->
-                !resold.contains(held)
-                    && (held.ticket().scanned
-                        || !SaleConditions.takesReturns(run, held.ticket().event())))
+        .filter(held ->
+            !resold.contains(held)
+                && (held.ticket().scanned
+                    || !SaleConditions.takesReturns(run, held.ticket().event())))
         .forEach(Returns::lapse);
   }
 
@@ -143,10 +138,9 @@ final class Returns {
   private static boolean isInLines(HeldTicket held) {
     Ticket ticket = held.ticket();
     return Run.objects(held.run().read(held.order(), ""), "lines").stream()
-        .anyMatch(
-            line ->
-                line.getString("label").equals(ticket.label())
-                    && line.getString("ticketType").equals(ticket.type));
+        .anyMatch(line ->
+            line.getString("label").equals(ticket.label())
+                && line.getString("ticketType").equals(ticket.type));
   }
 
   private static boolean isGone(HeldTicket held) {
@@ -161,18 +155,15 @@ final class Returns {
     List<Order> buyers = buyers(run, ticket);
     boolean promised = !ticket.scanned && buyers.stream().anyMatch(order -> !order.is(Stage.OPEN));
     run.awaitTasks();
-    run.eventually(
-        () -> {
-          ticket.offered =
-              held.shown()
-                  .getJsonObject("resale", new JsonObject())
-                  .getString("status", "")
-                  .equals("offered");
-          Fault.require(
-              "an offer ends once its ticket must not be sold",
-              promised || !ticket.offered,
-              ticket);
-        });
+    run.eventually(() -> {
+      ticket.offered =
+          held.shown()
+              .getJsonObject("resale", new JsonObject())
+              .getString("status", "")
+              .equals("offered");
+      Fault.require(
+          "an offer ends once its ticket must not be sold", promised || !ticket.offered, ticket);
+    });
     for (Order buyer : buyers) {
       JsonObject shown = run.read(buyer, "");
       boolean ended = !buyer.states().contains(shown.getString("state"));

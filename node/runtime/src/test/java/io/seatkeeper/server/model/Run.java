@@ -237,10 +237,9 @@ final class Run {
           () ->
               node.cells().stream()
                   .map(TestServer::router)
-                  .allMatch(
-                      router ->
-                          router.eventShards().stream()
-                              .allMatch(shard -> router.groupsThatLeft(shard).isEmpty())));
+                  .allMatch(router ->
+                      router.eventShards().stream()
+                          .allMatch(shard -> router.groupsThatLeft(shard).isEmpty())));
       response = node.entry().send(method, path, key, body, headers);
     }
     String shown = body == null ? "" : body.substring(0, Math.min(body.length(), 160));

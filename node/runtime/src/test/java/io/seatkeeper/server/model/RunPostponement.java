@@ -110,10 +110,9 @@ final class RunPostponement {
             JsonObject.of("key", "early", "name", "Early bird", "tier", tier(day)));
     List<JsonObject> prices =
         types.stream()
-            .map(
-                type ->
-                    JsonObject.of(
-                        "category", "1", "ticketType", type.getString("key"), "amount", PRICE))
+            .map(type ->
+                JsonObject.of(
+                    "category", "1", "ticketType", type.getString("key"), "amount", PRICE))
             .toList();
     change(
         date,

@@ -24,35 +24,31 @@ final class Sales {
   /** An order of one to three seats, for one date or for two. */
   static void order(Run run) {
     run.eventOnSale()
-        .ifPresent(
-            event -> {
-              List<Ticket> seats =
-                  new ArrayList<>(run.ledger.free(event, 1 + run.random.nextInt(2)));
-              run.eventOnSale()
-                  .filter(other -> other != event && other.group().equals(event.group()))
-                  .ifPresent(other -> seats.addAll(run.ledger.free(other, 1)));
-              String key = orderingKey(run, event);
-              String token = hold(run, key, seats);
-              JsonObject body = JsonObject.of("holdToken", token);
-              opened(
-                  run, run.change(key, "POST " + EVENT + "/orders", body, event.key), token, seats);
-            });
+        .ifPresent(event -> {
+          List<Ticket> seats = new ArrayList<>(run.ledger.free(event, 1 + run.random.nextInt(2)));
+          run.eventOnSale()
+              .filter(other -> other != event && other.group().equals(event.group()))
+              .ifPresent(other -> seats.addAll(run.ledger.free(other, 1)));
+          String key = orderingKey(run, event);
+          String token = hold(run, key, seats);
+          JsonObject body = JsonObject.of("holdToken", token);
+          opened(run, run.change(key, "POST " + EVENT + "/orders", body, event.key), token, seats);
+        });
   }
 
   /** Holds and orders in one request, with or without a token. */
   static void purchase(Run run) {
     run.eventOnSale()
-        .ifPresent(
-            event -> {
-              List<Ticket> seats = run.ledger.free(event, 1 + run.random.nextInt(2));
-              String key = orderingKey(run, event);
-              JsonObject body = purchaseOf(seats.stream().map(Ticket::label).toList());
-              if (run.random.nextInt(4) == 0) {
-                body.put("holdToken", token(run, key));
-              }
-              JsonObject started = run.change(key, PURCHASE, body, event.key);
-              opened(run, started.getJsonObject("order"), started.getString("holdToken"), seats);
-            });
+        .ifPresent(event -> {
+          List<Ticket> seats = run.ledger.free(event, 1 + run.random.nextInt(2));
+          String key = orderingKey(run, event);
+          JsonObject body = purchaseOf(seats.stream().map(Ticket::label).toList());
+          if (run.random.nextInt(4) == 0) {
+            body.put("holdToken", token(run, key));
+          }
+          JsonObject started = run.change(key, PURCHASE, body, event.key);
+          opened(run, started.getJsonObject("order"), started.getString("holdToken"), seats);
+        });
   }
 
   /** Only its shop can order a live event without prices. */
@@ -125,18 +121,17 @@ final class Sales {
 
   static void guest(Run run) {
     run.eventOnSale()
-        .ifPresent(
-            event -> {
-              String label = run.ledger.free(event, 1).getFirst().label();
-              if (run.random.nextInt(3) == 0) {
-                complimentary(run, new Ticket(event, label, 0));
-                return;
-              }
-              String owner = event.workspace.owner();
-              String list = "Name,Seat\n" + run.unique("Guest") + "," + label + "\n";
-              run.changeOnce(owner, "POST " + EVENT + "/guest-lists", list, event.key);
-              recordGuest(run, event, label).guestList = list;
-            });
+        .ifPresent(event -> {
+          String label = run.ledger.free(event, 1).getFirst().label();
+          if (run.random.nextInt(3) == 0) {
+            complimentary(run, new Ticket(event, label, 0));
+            return;
+          }
+          String owner = event.workspace.owner();
+          String list = "Name,Seat\n" + run.unique("Guest") + "," + label + "\n";
+          run.changeOnce(owner, "POST " + EVENT + "/guest-lists", list, event.key);
+          recordGuest(run, event, label).guestList = list;
+        });
   }
 
   /** Enters the order that an import has booked for a seat in the ledger. */
@@ -156,28 +151,27 @@ final class Sales {
   /** Imports a guest's row again: unchanged, or as refunded. */
   static void importAgain(Run run) {
     run.order(order -> order.is(Stage.BOOKED) && !order.guestList.isEmpty())
-        .ifPresent(
-            order -> {
-              String owner = order.event.workspace.owner();
-              String route = "POST " + EVENT + "/guest-imports?update=true";
-              if (run.random.nextBoolean()) {
-                run.changeOnce(
-                    owner,
-                    route,
-                    order.guestList.replace("Seat\n", "Seat,Status\n").strip() + ",refunded\n",
-                    order.event.key);
-                order.end();
-              } else {
-                JsonObject again = run.changeOnce(owner, route, order.guestList, order.event.key);
-                Fault.requireEqual(
-                    "an unchanged list changes nothing",
-                    List.of(
-                        again.getInteger("orders"),
-                        again.getInteger("changed"),
-                        again.getInteger("known")),
-                    List.of(0, 0, 1));
-              }
-            });
+        .ifPresent(order -> {
+          String owner = order.event.workspace.owner();
+          String route = "POST " + EVENT + "/guest-imports?update=true";
+          if (run.random.nextBoolean()) {
+            run.changeOnce(
+                owner,
+                route,
+                order.guestList.replace("Seat\n", "Seat,Status\n").strip() + ",refunded\n",
+                order.event.key);
+            order.end();
+          } else {
+            JsonObject again = run.changeOnce(owner, route, order.guestList, order.event.key);
+            Fault.requireEqual(
+                "an unchanged list changes nothing",
+                List.of(
+                    again.getInteger("orders"),
+                    again.getInteger("changed"),
+                    again.getInteger("known")),
+                List.of(0, 0, 1));
+          }
+        });
   }
 
   /** The counter gives a ticket away. Like a guest's, its order has no buyer. */
@@ -207,12 +201,11 @@ final class Sales {
       return;
     }
     run.eventOnSale()
-        .ifPresent(
-            event -> {
-              String label = run.ledger.free(event, 1).getFirst().label();
-              change(run, event, label, "/bookings", "/actions/book");
-              event.bookings.add(label);
-            });
+        .ifPresent(event -> {
+          String label = run.ledger.free(event, 1).getFirst().label();
+          change(run, event, label, "/bookings", "/actions/book");
+          event.bookings.add(label);
+        });
   }
 
   private static void change(Run run, Event event, String label, String ours, String theirs) {
@@ -235,21 +228,17 @@ final class Sales {
                     && run.ledger
                         .validTickets()
                         .noneMatch(ticket -> ticket.offered && ticket.label().equals(label)))
-        .ifPresent(
-            label -> {
-              JsonObject seat = JsonObject.of("objects", List.of(label));
-              switch (run.random.nextInt(4)) {
-                case 3 -> run.rejected(owner, PURCHASE, purchaseOf(List.of(label)), event.key);
-                case 0 -> run.rejected(owner, "POST " + EVENT + "/bookings", seat, event.key);
-                case 1 -> run.rejected(owner, "POST " + SEATSIO + "/actions/book", seat, event.key);
-                default ->
-                    run.rejected(
-                        owner,
-                        "POST " + EVENT + "/holds",
-                        held(token(run, owner), label),
-                        event.key);
-              }
-            });
+        .ifPresent(label -> {
+          JsonObject seat = JsonObject.of("objects", List.of(label));
+          switch (run.random.nextInt(4)) {
+            case 3 -> run.rejected(owner, PURCHASE, purchaseOf(List.of(label)), event.key);
+            case 0 -> run.rejected(owner, "POST " + EVENT + "/bookings", seat, event.key);
+            case 1 -> run.rejected(owner, "POST " + SEATSIO + "/actions/book", seat, event.key);
+            default ->
+                run.rejected(
+                    owner, "POST " + EVENT + "/holds", held(token(run, owner), label), event.key);
+          }
+        });
   }
 
   /** A Seats.io client creates its event, or deletes it. */

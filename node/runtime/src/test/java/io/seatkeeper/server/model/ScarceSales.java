@@ -27,14 +27,13 @@ final class ScarceSales {
   /** Holds and orders them in one request. */
   static void purchase(Run run) {
     pickPlaces(run)
-        .ifPresent(
-            cart -> {
-              if (run.random.nextInt(3) == 0) {
-                purchaseBest(run, cart);
-              } else {
-                order(run, cart, "OBJECT_NOT_FREE|AREA_FULL|TICKET_TYPE_(SOLD_OUT|NOT_ON_SALE)");
-              }
-            });
+        .ifPresent(cart -> {
+          if (run.random.nextInt(3) == 0) {
+            purchaseBest(run, cart);
+          } else {
+            order(run, cart, "OBJECT_NOT_FREE|AREA_FULL|TICKET_TYPE_(SOLD_OUT|NOT_ON_SALE)");
+          }
+        });
   }
 
   /** Leaves the choice of as many places to the node. */
@@ -53,17 +52,16 @@ final class ScarceSales {
                 "ticketType",
                 items(run, cart).getFirst().getString("ticketType")),
             event.key)
-        .ifPresent(
-            started -> {
-              JsonObject shown = started.getJsonObject("order");
-              List<Ticket> tickets = tickets(run, event, shown, false);
-              Fault.require(
-                  "a purchase has the requested number and category of places",
-                  tickets.size() == count
-                      && tickets.stream().allMatch(each -> Fixture.SCARCE.contains(each.label())),
-                  shown);
-              Sales.opened(run, shown, started.getString("holdToken"), tickets);
-            });
+        .ifPresent(started -> {
+          JsonObject shown = started.getJsonObject("order");
+          List<Ticket> tickets = tickets(run, event, shown, false);
+          Fault.require(
+              "a purchase has the requested number and category of places",
+              tickets.size() == count
+                  && tickets.stream().allMatch(each -> Fixture.SCARCE.contains(each.label())),
+              shown);
+          Sales.opened(run, shown, started.getString("holdToken"), tickets);
+        });
   }
 
   /** A cart without a token. */
@@ -89,9 +87,8 @@ final class ScarceSales {
     List<JsonObject> objects =
         labels.stream()
             .distinct()
-            .map(
-                label ->
-                    JsonObject.of("label", label, "quantity", Collections.frequency(labels, label)))
+            .map(label ->
+                JsonObject.of("label", label, "quantity", Collections.frequency(labels, label)))
             .toList();
     run.changeUnless(
             "OBJECT_NOT_FREE|AREA_FULL",
@@ -104,21 +101,17 @@ final class ScarceSales {
 
   static void checkOut(Run run) {
     run.pick(run.ledger.carts, cart -> !cart.event().cancelled && !cart.event().isPaused())
-        .ifPresent(
-            cart -> {
-              run.ledger.carts.remove(cart);
-              if (order(
-                      run,
-                      cart,
-                      "TICKET_TYPE_(SOLD_OUT|NOT_ON_SALE)|NOT_HELD_BY_TOKEN|TOKEN_EXPIRED")
-                  .isEmpty()) {
-                run.change(
-                    cart.event().workspace.owner(),
-                    "DELETE /v1/hold-tokens/{holdToken}",
-                    null,
-                    cart.token());
-              }
-            });
+        .ifPresent(cart -> {
+          run.ledger.carts.remove(cart);
+          if (order(run, cart, "TICKET_TYPE_(SOLD_OUT|NOT_ON_SALE)|NOT_HELD_BY_TOKEN|TOKEN_EXPIRED")
+              .isEmpty()) {
+            run.change(
+                cart.event().workspace.owner(),
+                "DELETE /v1/hold-tokens/{holdToken}",
+                null,
+                cart.token());
+          }
+        });
   }
 
   /**
@@ -135,15 +128,14 @@ final class ScarceSales {
     Fault.require("a running offer has a price", offer.containsKey("price"), offer);
     List<JsonObject> items =
         objects(offer.getJsonObject("price"), "lines").stream()
-            .map(
-                line ->
-                    JsonObject.of(
-                        "label",
-                        line.getValue("label"),
-                        "ticketType",
-                        line.getValue("ticketType"),
-                        "quantity",
-                        line.getValue("quantity")))
+            .map(line ->
+                JsonObject.of(
+                    "label",
+                    line.getValue("label"),
+                    "ticketType",
+                    line.getValue("ticketType"),
+                    "quantity",
+                    line.getValue("quantity")))
             .toList();
     return order(run, cart, items, "TICKET_TYPE_.*");
   }
@@ -163,22 +155,20 @@ final class ScarceSales {
             atomic ? Sales.PURCHASE : "POST " + EVENT + "/orders",
             coded ? body.put("code", "FRIENDS") : body,
             event.key)
-        .map(
-            response -> {
-              JsonObject shown = atomic ? response.getJsonObject("order") : response;
-              List<Ticket> tickets = tickets(run, event, shown, coded);
-              Fault.require(
-                  "a ticket keeps the requested type if that pays for its seller",
-                  coded
-                      || tickets.stream().filter(ticket -> fillsAdultRequest(run, ticket)).count()
-                          >= items.stream()
-                              .filter(item -> item.getString("ticketType").equals(Ticket.ADULT))
-                              .mapToInt(item -> item.getInteger("quantity"))
-                              .sum(),
-                  shown);
-              return Sales.opened(
-                  run, shown, response.getString("holdToken", cart.token()), tickets);
-            });
+        .map(response -> {
+          JsonObject shown = atomic ? response.getJsonObject("order") : response;
+          List<Ticket> tickets = tickets(run, event, shown, coded);
+          Fault.require(
+              "a ticket keeps the requested type if that pays for its seller",
+              coded
+                  || tickets.stream().filter(ticket -> fillsAdultRequest(run, ticket)).count()
+                      >= items.stream()
+                          .filter(item -> item.getString("ticketType").equals(Ticket.ADULT))
+                          .mapToInt(item -> item.getInteger("quantity"))
+                          .sum(),
+              shown);
+          return Sales.opened(run, shown, response.getString("holdToken", cart.token()), tickets);
+        });
   }
 
   /** After a price cut, even a reduced ticket's seller may have paid more than an adult pays. */
@@ -208,15 +198,14 @@ final class ScarceSales {
     }
     return tickets.stream()
         .distinct()
-        .map(
-            each ->
-                JsonObject.of(
-                    "label",
-                    each.getFirst(),
-                    "ticketType",
-                    each.getLast(),
-                    "quantity",
-                    Collections.frequency(tickets, each)))
+        .map(each ->
+            JsonObject.of(
+                "label",
+                each.getFirst(),
+                "ticketType",
+                each.getLast(),
+                "quantity",
+                Collections.frequency(tickets, each)))
         .toList();
   }
 

@@ -17,11 +17,10 @@ final class SpareSeats {
   /** Takes the seat through every status, and leaves it available. */
   static void cycle(Run run) {
     run.eventOnSale()
-        .ifPresent(
-            event -> {
-              ownApi(run, event);
-              seatsio(run, event);
-            });
+        .ifPresent(event -> {
+          ownApi(run, event);
+          seatsio(run, event);
+        });
   }
 
   private static void ownApi(Run run, Event event) {

@@ -24,27 +24,23 @@ final class Transfers {
   static void invite(Run run) {
     HeldTicket.pick(
             run, ticket -> !ticket.offered && !ticket.scanned && run.sendsMail(ticket.event()))
-        .ifPresent(
-            held -> {
-              Ticket ticket = held.ticket();
-              Friend friend =
-                  run.pick(
-                          run.ledger.friends,
-                          each ->
-                              !each.equals(ticket.holder)
-                                  && !each.equals(ticket.invited)
-                                  && run.random.nextBoolean())
-                      .orElseGet(() -> newFriend(run));
-              held.put("/transfer", JsonObject.of("mail", friend.mail()));
-              ticket.invited = friend;
-              ticket.invitation =
-                  linkIn(
-                      run.awaitMail(
-                          "an invitation is mailed",
-                          ticket.event(),
-                          friend.mail(),
-                          ".* sent you .*"));
-            });
+        .ifPresent(held -> {
+          Ticket ticket = held.ticket();
+          Friend friend =
+              run.pick(
+                      run.ledger.friends,
+                      each ->
+                          !each.equals(ticket.holder)
+                              && !each.equals(ticket.invited)
+                              && run.random.nextBoolean())
+                  .orElseGet(() -> newFriend(run));
+          held.put("/transfer", JsonObject.of("mail", friend.mail()));
+          ticket.invited = friend;
+          ticket.invitation =
+              linkIn(
+                  run.awaitMail(
+                      "an invitation is mailed", ticket.event(), friend.mail(), ".* sent you .*"));
+        });
   }
 
   private static Friend newFriend(Run run) {
@@ -64,91 +60,80 @@ final class Transfers {
 
   static void cancel(Run run) {
     HeldTicket.pick(run, ticket -> ticket.invited != null)
-        .ifPresent(
-            held -> {
-              run.change(
-                  run.seller(held.order().event),
-                  "DELETE " + TICKET + "/transfer",
-                  null,
-                  held.path());
-              held.ticket().invited = null;
-            });
+        .ifPresent(held -> {
+          run.change(
+              run.seller(held.order().event), "DELETE " + TICKET + "/transfer", null, held.path());
+          held.ticket().invited = null;
+        });
   }
 
   /** Opens the last invitation of a ticket, whatever has happened since. */
   static void accept(Run run) {
     HeldTicket.pick(run, ticket -> !ticket.invitation.isEmpty())
-        .ifPresent(
-            held -> {
-              Ticket ticket = held.ticket();
-              String browser = ticket.event().workspace.browser();
-              JsonObject key = JsonObject.of("key", ticket.invitation.getLast());
-              if (ticket.invited == null || ticket.scanned) {
-                run.rejected(browser, ACCEPT, key, path(ticket));
-                return;
-              }
-              run.eventually(() -> MailChecks.all(run));
-              String sender = held.mail();
-              JsonObject accepted = run.changeOnce(browser, ACCEPT, key, path(ticket));
-              Fault.requireEqual(
-                  "a transfer is accepted once",
-                  run.changeOnce(browser, ACCEPT, key, path(ticket)),
-                  accepted);
-              ticket.link = linkIn(accepted.getString("link"));
-              ticket.holder = ticket.invited;
-              ticket.invited = null;
-              ticket.invitation = List.of();
-              run.awaitMail(
-                  "a recipient gets the ticket", ticket.event(), held.mail(), "Your tickets.*");
-              run.awaitMail(
-                  "a sender is told of the acceptance",
-                  ticket.event(),
-                  sender,
-                  "Your transfer was accepted.*");
-            });
+        .ifPresent(held -> {
+          Ticket ticket = held.ticket();
+          String browser = ticket.event().workspace.browser();
+          JsonObject key = JsonObject.of("key", ticket.invitation.getLast());
+          if (ticket.invited == null || ticket.scanned) {
+            run.rejected(browser, ACCEPT, key, path(ticket));
+            return;
+          }
+          run.eventually(() -> MailChecks.all(run));
+          String sender = held.mail();
+          JsonObject accepted = run.changeOnce(browser, ACCEPT, key, path(ticket));
+          Fault.requireEqual(
+              "a transfer is accepted once",
+              run.changeOnce(browser, ACCEPT, key, path(ticket)),
+              accepted);
+          ticket.link = linkIn(accepted.getString("link"));
+          ticket.holder = ticket.invited;
+          ticket.invited = null;
+          ticket.invitation = List.of();
+          run.awaitMail(
+              "a recipient gets the ticket", ticket.event(), held.mail(), "Your tickets.*");
+          run.awaitMail(
+              "a sender is told of the acceptance",
+              ticket.event(),
+              sender,
+              "Your transfer was accepted.*");
+        });
   }
 
   /** A buyer or a recipient asks for lost links, once per address. */
   static void loseLink(Run run) {
     HeldTicket.pick(run, ticket -> run.sendsMail(ticket.event()))
         .filter(held -> !held.mail().isEmpty() && run.ledger.askedForLinks.add(held.mail()))
-        .ifPresent(
-            held -> {
-              Event event = held.ticket().event();
-              run.changeOnce(
-                  event.workspace.browser(),
-                  "POST /v1/mails/orders",
-                  JsonObject.of("mail", held.mail()));
-              String key =
-                  held.ticket().holder == null ? held.order().key : held.ticket().link.getLast();
-              run.eventually(
-                  () ->
-                      Fault.require(
-                          "a holder gets a lost link",
-                          run.newMails(held.mail(), "Your orders")
-                              .anyMatch(text -> text.contains(key)),
-                          held.mail()));
-            });
+        .ifPresent(held -> {
+          Event event = held.ticket().event();
+          run.changeOnce(
+              event.workspace.browser(),
+              "POST /v1/mails/orders",
+              JsonObject.of("mail", held.mail()));
+          String key =
+              held.ticket().holder == null ? held.order().key : held.ticket().link.getLast();
+          run.eventually(() ->
+              Fault.require(
+                  "a holder gets a lost link",
+                  run.newMails(held.mail(), "Your orders").anyMatch(text -> text.contains(key)),
+                  held.mail()));
+        });
   }
 
   /** An erased recipient keeps accepted tickets, and loses invitations. */
   static void erase(Run run) {
     run.pick(run.ledger.friends, _ -> true)
-        .ifPresent(
-            friend -> {
-              run.ledger.friends.remove(friend);
-              run.ledger
-                  .tickets(_ -> true)
-                  .filter(ticket -> friend.equals(ticket.invited))
-                  .forEach(ticket -> ticket.invited = null);
-              for (Workspace workspace : run.node.workspaces) {
-                run.change(
-                    workspace.owner(),
-                    "POST /v1/people/removal",
-                    JsonObject.of("mail", friend.mail()));
-                BuyerRules.requireErased(run, workspace, friend.mail());
-              }
-            });
+        .ifPresent(friend -> {
+          run.ledger.friends.remove(friend);
+          run.ledger
+              .tickets(_ -> true)
+              .filter(ticket -> friend.equals(ticket.invited))
+              .forEach(ticket -> ticket.invited = null);
+          for (Workspace workspace : run.node.workspaces) {
+            run.change(
+                workspace.owner(), "POST /v1/people/removal", JsonObject.of("mail", friend.mail()));
+            BuyerRules.requireErased(run, workspace, friend.mail());
+          }
+        });
   }
 
   static void checkNumbers(Run run, Order order) {

@@ -123,11 +123,10 @@ class OverloadTest {
     assertThat(busy.get("/metrics").status()).isEqualTo(200);
     // One was begun before, three found a place, and the last look was rejected, too.
     int rejected = CALLERS - 3 + 1;
-    until(
-        () ->
-            busy.get("/metrics")
-                .body()
-                .contains("seatkeeper_refused_total{reason=\"requests-in-progress\"} " + rejected));
+    until(() ->
+        busy.get("/metrics")
+            .body()
+            .contains("seatkeeper_refused_total{reason=\"requests-in-progress\"} " + rejected));
     assertThat(busy.get("/metrics").body())
         .contains(
             "seatkeeper_http_requests_seconds_count{method=\"none\",route=\"none\",status=\"503\"} "

@@ -98,13 +98,12 @@ class RequestIdTest {
       assertThat(rejected.json("requestId")).isEqualTo("r-503");
       assertThat(linesOf(log, "r-503", "POST /v1/events/{event}/holds failed: 503 SALE_PAUSED"))
           .singleElement()
-          .satisfies(
-              line ->
-                  assertThat(line)
-                      .containsEntry("level", "WARN")
-                      .containsEntry("route", "/v1/events/{event}/holds")
-                      .containsEntry("shard", "main")
-                      .containsEntry("code", "SALE_PAUSED"));
+          .satisfies(line ->
+              assertThat(line)
+                  .containsEntry("level", "WARN")
+                  .containsEntry("route", "/v1/events/{event}/holds")
+                  .containsEntry("shard", "main")
+                  .containsEntry("code", "SALE_PAUSED"));
       assertThat(log.json()).doesNotContain("r-good");
     }
   }
@@ -137,10 +136,9 @@ class RequestIdTest {
       Until.holds(
           "a line has their number",
           () -> {
-            Stream.generate(
-                    () ->
-                        CompletableFuture.runAsync(
-                            () -> hold(node, token, "r-storm"), Thread::startVirtualThread))
+            Stream.generate(() ->
+                    CompletableFuture.runAsync(
+                        () -> hold(node, token, "r-storm"), Thread::startVirtualThread))
                 .limit(200)
                 .toList()
                 .forEach(CompletableFuture::join);

@@ -92,11 +92,10 @@ class TracesTest {
       assertThat(forward.parent()).isEqualTo(request.id());
       assertThat(forward.node()).isEqualTo(follower);
       assertThat(List.of(tree.get("queue"), tree.get("commit"), tree.get("apply")))
-          .allSatisfy(
-              step -> {
-                assertThat(step.parent()).isEqualTo(forward.id());
-                assertThat(step.node()).isEqualTo(leader);
-              });
+          .allSatisfy(step -> {
+            assertThat(step.parent()).isEqualTo(forward.id());
+            assertThat(step.node()).isEqualTo(leader);
+          });
     }
   }
 

@@ -87,9 +87,8 @@ class AccessTest {
       sections.computeIfAbsent(callers, _ -> new StringBuilder()).append(operation).append('\n');
     }
     StringBuilder text = new StringBuilder();
-    sections.forEach(
-        (callers, routes) ->
-            text.append("\n### %s\n```\n%s```\n".formatted(String.join(", ", callers), routes)));
+    sections.forEach((callers, routes) ->
+        text.append("\n### %s\n```\n%s```\n".formatted(String.join(", ", callers), routes)));
     return text.toString();
   }
 

@@ -103,21 +103,19 @@ class AnsweredSecretsTest {
         .filter(route -> !route.template().endsWith(".xlsx"))
         // The stream has no end, and the same changes as the list beside it.
         .filter(route -> !route.template().equals("/v1/changes/stream"))
-        .forEach(
-            route -> {
-              String path = route.template();
-              for (Map.Entry<String, String> place : places.entrySet()) {
-                path = path.replace(place.getKey(), place.getValue());
-              }
-              path = path.replaceAll("[{][a-zA-Z]+}", "none");
-              String answer = server.send("GET", path, key, null, Map.of()).body();
-              secrets.forEach(
-                  (what, text) -> {
-                    if (answer.contains(text)) {
-                      found.add(what);
-                    }
-                  });
-            });
+        .forEach(route -> {
+          String path = route.template();
+          for (Map.Entry<String, String> place : places.entrySet()) {
+            path = path.replace(place.getKey(), place.getValue());
+          }
+          path = path.replaceAll("[{][a-zA-Z]+}", "none");
+          String answer = server.send("GET", path, key, null, Map.of()).body();
+          secrets.forEach((what, text) -> {
+            if (answer.contains(text)) {
+              found.add(what);
+            }
+          });
+        });
     return found;
   }
 

@@ -36,14 +36,11 @@ final class ApiDescription {
   List<Operation> operations() {
     List<Operation> found = new ArrayList<>();
     map(document, "paths")
-        .forEach(
-            (path, methods) ->
-                object(methods)
-                    .forEach(
-                        (method, described) ->
-                            found.add(
-                                new Operation(
-                                    method.toUpperCase(Locale.ROOT), path, object(described)))));
+        .forEach((path, methods) ->
+            object(methods)
+                .forEach((method, described) ->
+                    found.add(
+                        new Operation(method.toUpperCase(Locale.ROOT), path, object(described)))));
     return found;
   }
 

@@ -52,12 +52,11 @@ final class Callers {
     } else if (withPublicKey.code().equals("ORDER_KEY_NEEDED")) {
       callers.add("order's key");
     }
-    keys.forEach(
-        (role, key) -> {
-          if (isFor(ask(sound, key))) {
-            callers.add(role);
-          }
-        });
+    keys.forEach((role, key) -> {
+      if (isFor(ask(sound, key))) {
+        callers.add(role);
+      }
+    });
     return callers;
   }
 

@@ -102,15 +102,12 @@ final class MeaningMutations {
         // The organiser chooses the keys and labels of questions.
         .filter(_ -> !sample.route().template().endsWith("/checkout"))
         // 11 exceeds the area for an allotment, but is a valid capacity for the area itself.
-        .filter(
-            spot ->
-                !spot.field().equals("capacity")
-                    || !sample.route().template().endsWith("/capacities"))
+        .filter(spot ->
+            !spot.field().equals("capacity") || !sample.route().template().endsWith("/capacities"))
         // A phone at a door says which version it has, and gets the newest.
-        .filter(
-            spot ->
-                !spot.field().equals("chartVersion")
-                    || !sample.route().template().startsWith("/v1/door/"))
+        .filter(spot ->
+            !spot.field().equals("chartVersion")
+                || !sample.route().template().startsWith("/v1/door/"))
         .filter(spot -> spot.named() == !List.of("objects", "categories").contains(spot.field()))
         .toList();
   }

@@ -63,17 +63,16 @@ final class SchemaCheck {
     Map<String, Object> properties =
         schema.containsKey("properties") ? map(schema, "properties") : Map.of();
     Object others = schema.get("additionalProperties");
-    value.forEach(
-        (name, inner) -> {
-          if (properties.containsKey(name)) {
-            value(place + "/" + name, map(properties, name), inner);
-          } else if (others instanceof Map<?, ?> rest) {
-            value(place + "/" + name, object(rest), inner);
-          } else if (Boolean.FALSE.equals(others) || (others == null && !properties.isEmpty())) {
-            // Answers may get fields in later releases, which describe them then.
-            faults.add(place + "/" + name + " is not described");
-          }
-        });
+    value.forEach((name, inner) -> {
+      if (properties.containsKey(name)) {
+        value(place + "/" + name, map(properties, name), inner);
+      } else if (others instanceof Map<?, ?> rest) {
+        value(place + "/" + name, object(rest), inner);
+      } else if (Boolean.FALSE.equals(others) || (others == null && !properties.isEmpty())) {
+        // Answers may get fields in later releases, which describe them then.
+        faults.add(place + "/" + name + " is not described");
+      }
+    });
     if (schema.get("required") instanceof List<?> required) {
       required.stream()
           .filter(name -> !value.containsKey(String.valueOf(name)))

@@ -70,11 +70,10 @@ final class EmbedSiteEndpoints {
   private static String canonical(String input, String pointer) {
     return Website.parse(input)
         .map(Website::canonical)
-        .orElseThrow(
-            () ->
-                Problems.invalidValue(
-                    pointer,
-                    "Enter one website's address, such as example.org, without wildcards. Write a"
-                        + " domain with ß or ς in its xn-- form."));
+        .orElseThrow(() ->
+            Problems.invalidValue(
+                pointer,
+                "Enter one website's address, such as example.org, without wildcards. Write a"
+                    + " domain with ß or ς in its xn-- form."));
   }
 }

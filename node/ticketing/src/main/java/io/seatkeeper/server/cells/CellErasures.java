@@ -103,13 +103,12 @@ public final class CellErasures {
     return new Traces(
         records.stream()
             .takeWhile(record -> record.revision() <= last)
-            .map(
-                record ->
-                    new Trace(
-                        record.workspace(),
-                        record.revision(),
-                        record.endsWallMillis(),
-                        Erasure.KIND.parse(record)))
+            .map(record ->
+                new Trace(
+                    record.workspace(),
+                    record.revision(),
+                    record.endsWallMillis(),
+                    Erasure.KIND.parse(record)))
             .toList());
   }
 

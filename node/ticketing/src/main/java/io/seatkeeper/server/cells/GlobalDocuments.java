@@ -79,17 +79,15 @@ final class GlobalDocuments implements GlobalData {
   private Stream<Item> itemsOf(DocumentKind<?> kind) {
     if (!kind.equals(PictureStore.KIND)) {
       return DocumentMirror.listResident(catalogue, kind.prefix()).stream()
-          .map(
-              document ->
-                  Item.of(document.workspace(), document.name(), document.bytes().toArray()));
+          .map(document ->
+              Item.of(document.workspace(), document.name(), document.bytes().toArray()));
     }
     // Pictures are archived, and named by their content.
     return catalogue.read(ShardView::workspaces).stream()
         .map(WorkspaceView::workspace)
-        .flatMap(
-            workspace ->
-                catalogue.read(view -> PictureStore.listNames(view, workspace, "")).stream()
-                    .map(name -> new Item(workspace, kind.prefix() + name, 0)));
+        .flatMap(workspace ->
+            catalogue.read(view -> PictureStore.listNames(view, workspace, "")).stream()
+                .map(name -> new Item(workspace, kind.prefix() + name, 0)));
   }
 
   @Override

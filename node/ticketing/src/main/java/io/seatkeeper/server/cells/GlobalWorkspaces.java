@@ -66,10 +66,9 @@ public record GlobalWorkspaces(Shard catalogue, IdempotentCommandSender sender)
             fields.text(),
             Bytes.copyOf(fields.bytes()));
     List<WorkspaceKey> keys =
-        fields.list(
-            from ->
-                new WorkspaceKey(
-                    from.text(), from.bool(), from.text(), 0, KeyRole.valueOf(from.text())));
+        fields.list(from ->
+            new WorkspaceKey(
+                from.text(), from.bool(), from.text(), 0, KeyRole.valueOf(from.text())));
     if (catalogue.read(view -> Workspaces.findOrNull(view, item.workspace()) == null)) {
       sender.send(catalogue, create);
     }

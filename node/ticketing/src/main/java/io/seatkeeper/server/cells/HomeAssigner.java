@@ -104,10 +104,8 @@ public final class HomeAssigner implements HomeAssignment, CommandDispatcher.Bef
     if (home == null
         && shards
             .catalogue()
-            .read(
-                view ->
-                    view.chart(request.workspace(), request.chart(), request.chartVersion())
-                        == null)) {
+            .read(view ->
+                view.chart(request.workspace(), request.chart(), request.chartVersion()) == null)) {
       throw Problem.of(Rejection.CHART_UNKNOWN, request.chart()).toException();
     }
     Cell cell = home == null ? leastLoaded(request.region()) : cells.numbered(home);
@@ -153,9 +151,8 @@ public final class HomeAssigner implements HomeAssignment, CommandDispatcher.Bef
         .filter(entry -> !entry.getValue().retiring)
         .min(
             // A cell that spans regions stores the event in the others too.
-            Comparator.comparing(
-                    (Map.Entry<Cell, Load> entry) ->
-                        region != null && entry.getKey().regions().size() > 1)
+            Comparator.comparing((Map.Entry<Cell, Load> entry) ->
+                    region != null && entry.getKey().regions().size() > 1)
                 .thenComparing(sturdiestFirst)
                 .thenComparingInt(entry -> entry.getValue().events))
         .orElseThrow(() -> Cells.unavailable(candidates.getFirst()).toException())

@@ -52,27 +52,26 @@ record CellRouter(
     if (cells.isStandalone() || route.cells() == Fixed.LOCAL) {
       return route;
     }
-    return route.withEndpoint(
-        exchange -> {
-          if (port.hasReceived(exchange.request())) {
-            requireTarget(exchange);
-            Optional.ofNullable(exchange.header(KEY_HEADER))
-                .filter(key -> !key.isEmpty())
-                .ifPresent(exchange::setIdempotencyKey);
-            if (exchange.header(CellResponses.PART_HEADER) == null) {
-              retryDuringMoves(exchange, route);
-              serveForwarded(exchange, route, route.cells());
-            } else {
-              new MergedRequests(cells, port, time).servePart(exchange, route);
-            }
-          } else if (cells.directory().isDivided()) {
-            exchange.request().headers().remove(HOPS_HEADER).remove(CellResponses.PART_HEADER);
-            retryDuringMoves(exchange, route);
-            dispatch(exchange, route, route.cells());
-          } else {
-            route.endpoint().handle(exchange);
-          }
-        });
+    return route.withEndpoint(exchange -> {
+      if (port.hasReceived(exchange.request())) {
+        requireTarget(exchange);
+        Optional.ofNullable(exchange.header(KEY_HEADER))
+            .filter(key -> !key.isEmpty())
+            .ifPresent(exchange::setIdempotencyKey);
+        if (exchange.header(CellResponses.PART_HEADER) == null) {
+          retryDuringMoves(exchange, route);
+          serveForwarded(exchange, route, route.cells());
+        } else {
+          new MergedRequests(cells, port, time).servePart(exchange, route);
+        }
+      } else if (cells.directory().isDivided()) {
+        exchange.request().headers().remove(HOPS_HEADER).remove(CellResponses.PART_HEADER);
+        retryDuringMoves(exchange, route);
+        dispatch(exchange, route, route.cells());
+      } else {
+        route.endpoint().handle(exchange);
+      }
+    });
   }
 
   /** Does what the error asks of the client, so that a move is only a delay. */
@@ -87,19 +86,18 @@ record CellRouter(
             exchange.reject(e);
           }
         };
-    exchange.retryOn(
-        problem -> {
-          deadline.compareAndSet(null, time.nanos() + CellMoves.TIMEOUT.toNanos());
-          boolean retries =
-              CellMoves.isCausedByMove(problem)
-                  && time.nanos() - Objects.requireNonNull(deadline.get()) < 0;
-          if (retries) {
-            exchange
-                .loop()
-                .post(() -> exchange.loop().schedule(CellMoves.RETRY_INTERVAL.toMillis(), retry));
-          }
-          return retries;
-        });
+    exchange.retryOn(problem -> {
+      deadline.compareAndSet(null, time.nanos() + CellMoves.TIMEOUT.toNanos());
+      boolean retries =
+          CellMoves.isCausedByMove(problem)
+              && time.nanos() - Objects.requireNonNull(deadline.get()) < 0;
+      if (retries) {
+        exchange
+            .loop()
+            .post(() -> exchange.loop().schedule(CellMoves.RETRY_INTERVAL.toMillis(), retry));
+      }
+      return retries;
+    });
   }
 
   private void serveForwarded(Exchange exchange, Route route, CellRouting routing) {
@@ -192,14 +190,13 @@ record CellRouter(
           return replicator.digests();
         },
         before -> {
-          exchange.interceptResponse(
-              response ->
-                  exchange.offloadUnlimited(
-                      () -> {
-                        replicator.awaitPropagationSince(before);
-                        return response;
-                      },
-                      exchange::respond));
+          exchange.interceptResponse(response ->
+              exchange.offloadUnlimited(
+                  () -> {
+                    replicator.awaitPropagationSince(before);
+                    return response;
+                  },
+                  exchange::respond));
           route.endpoint().handle(exchange);
         });
   }
@@ -226,18 +223,17 @@ record CellRouter(
         return;
       }
       Future.fromCompletionStage(homes.findAsync(event), Vertx.currentContext())
-          .map(
-              number -> {
-                if (number == cells.directory().self()) {
-                  pages.handle(request);
-                } else {
-                  Cell cell = cells.numbered(number);
-                  countHop(request, cell);
-                  port.proxyTo(cell)
-                      .forward(cell, new CellProxy.Received(request, null, false), _ -> {});
-                }
-                return number;
-              })
+          .map(number -> {
+            if (number == cells.directory().self()) {
+              pages.handle(request);
+            } else {
+              Cell cell = cells.numbered(number);
+              countHop(request, cell);
+              port.proxyTo(cell)
+                  .forward(cell, new CellProxy.Received(request, null, false), _ -> {});
+            }
+            return number;
+          })
           .onFailure(failure -> writer.reject(request, Problems.of(failure)));
     };
   }

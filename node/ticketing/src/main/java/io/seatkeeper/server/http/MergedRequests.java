@@ -45,30 +45,26 @@ record MergedRequests(Cells cells, CellPort port, TimeSource time) {
 
     List<Future<CellProxy.Part>> parts =
         cells.directory().active().stream()
-            .map(
-                cell ->
-                    cell.number() == cells.directory().self()
-                        ? port.proxyTo(cell)
-                            .fetchOwn(
-                                cell.withCluster(cells.registry().clusterId()),
-                                port.number(),
-                                received)
-                        : port.proxyTo(cell).fetch(cell, received))
+            .map(cell ->
+                cell.number() == cells.directory().self()
+                    ? port.proxyTo(cell)
+                        .fetchOwn(
+                            cell.withCluster(cells.registry().clusterId()), port.number(), received)
+                    : port.proxyTo(cell).fetch(cell, received))
             .toList();
     Future.join(parts)
-        .onComplete(
-            _ ->
-                exchange.offloadUnlimited(
-                    () -> {
-                      // A buyer's write fails in a cell whose group is moving, and must not wait
-                      // for other groups.
-                      if (route.access() == RouteAccess.SECRET
-                          || route.method().equals(HttpMethod.GET)) {
-                        requireSettled(parts, beganNanos);
-                      }
-                      return merge(exchange, routing, parts);
-                    },
-                    exchange::respond));
+        .onComplete(_ ->
+            exchange.offloadUnlimited(
+                () -> {
+                  // A buyer's write fails in a cell whose group is moving, and must not wait
+                  // for other groups.
+                  if (route.access() == RouteAccess.SECRET
+                      || route.method().equals(HttpMethod.GET)) {
+                    requireSettled(parts, beganNanos);
+                  }
+                  return merge(exchange, routing, parts);
+                },
+                exchange::respond));
   }
 
   /** If a cell is unreachable, the merge decides whether the rest is of use. */

@@ -117,16 +117,15 @@ public record RollbackCheck(NodeConfig node, Path backupFolder) {
       throws ExecutionException, TimeoutException, InterruptedException {
     ClusterBackupFolder backup = ClusterBackupFolder.of(backupFolder, directory.identity());
     FutureTask<Witness> task =
-        new FutureTask<>(
-            () -> {
-              Map<String, Extent> ends = new HashMap<>();
-              for (String log : directory.logs()) {
-                if (!log.equals(NodeIdentity.PEOPLE)) {
-                  backup.endOf(log, directory.identity()).ifPresent(end -> ends.put(log, end));
-                }
-              }
-              return new Witness(ends, backup.replacedAfter(0));
-            });
+        new FutureTask<>(() -> {
+          Map<String, Extent> ends = new HashMap<>();
+          for (String log : directory.logs()) {
+            if (!log.equals(NodeIdentity.PEOPLE)) {
+              backup.endOf(log, directory.identity()).ifPresent(end -> ends.put(log, end));
+            }
+          }
+          return new Witness(ends, backup.replacedAfter(0));
+        });
     Thread.ofPlatform().name("rollback check").daemon().start(task);
     return task.get(BACKUP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }

@@ -99,11 +99,10 @@ public record ServerConfig(
   }
 
   public ServerConfig withWorkspace(String name, Mode itsMode) {
-    return copyWith(
-        copy -> {
-          copy.workspace = name;
-          copy.mode = itsMode;
-        });
+    return copyWith(copy -> {
+      copy.workspace = name;
+      copy.mode = itsMode;
+    });
   }
 
   public ServerConfig withRetries(RetryMemory other) {

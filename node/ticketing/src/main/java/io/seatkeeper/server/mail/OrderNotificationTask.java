@@ -94,12 +94,11 @@ public final class OrderNotificationTask implements AutoCloseable {
     this.reminders = reminders;
     this.outboxSender = outboxSender;
     this.subscription = shards.subscribe(shard -> (_, _, _, changes) -> onChanges(shard, changes));
-    moves.addListener(
-        move -> {
-          if (move.phase() == CellMove.Phase.HOME) {
-            resumedGroups.add(move);
-          }
-        });
+    moves.addListener(move -> {
+      if (move.phase() == CellMove.Phase.HOME) {
+        resumedGroups.add(move);
+      }
+    });
   }
 
   private record EventName(String key, String workspace, String group) {

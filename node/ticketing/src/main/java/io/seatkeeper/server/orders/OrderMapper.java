@@ -88,15 +88,14 @@ public final class OrderMapper {
     other.events.put(
         event,
         Optional.ofNullable(eventInfo(event))
-            .map(
-                now ->
-                    new EventInfo(
-                        now.key,
-                        now.name,
-                        venue,
-                        new SeatLabelRowSplitter(venue),
-                        now.prices,
-                        now.deleted)));
+            .map(now ->
+                new EventInfo(
+                    now.key,
+                    now.name,
+                    venue,
+                    new SeatLabelRowSplitter(venue),
+                    now.prices,
+                    now.deleted)));
     return other;
   }
 

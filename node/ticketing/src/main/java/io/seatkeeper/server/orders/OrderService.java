@@ -94,13 +94,12 @@ public final class OrderService {
     }
 
     public static List<String> eventKeys(Shard shard, OrderView order) {
-      return shard.read(
-          view ->
-              order.lines().stream()
-                  .flatMap(line -> Stream.ofNullable(view.event(line.event())))
-                  .map(EventView::key)
-                  .distinct()
-                  .toList());
+      return shard.read(view ->
+          order.lines().stream()
+              .flatMap(line -> Stream.ofNullable(view.event(line.event())))
+              .map(EventView::key)
+              .distinct()
+              .toList());
     }
 
     /** With {@code secret}, includes the fields that require the secret key. */
@@ -281,14 +280,11 @@ public final class OrderService {
     if (isPayment(step.apply(event))) {
       hooks.beforePayment(event, reference);
     }
-    return allowRejection(
-        () ->
-            dispatcher.retryWhileMoving(
-                () -> {
-                  EventMetadata current =
-                      findEvent(WorkspaceScope.of(event), event.key(), reference);
-                  return dispatcher.submit(current, new Request(step.apply(current), key));
-                }));
+    return allowRejection(() ->
+        dispatcher.retryWhileMoving(() -> {
+          EventMetadata current = findEvent(WorkspaceScope.of(event), event.key(), reference);
+          return dispatcher.submit(current, new Request(step.apply(current), key));
+        }));
   }
 
   /**
@@ -299,12 +295,11 @@ public final class OrderService {
     // Before feature version 24, only the time shows that a resale has ended an order.
     return !history.changesOf(TicketAction.END_BY_RESALE).isEmpty()
         || history.changesOf(TicketAction.RESELL).stream()
-            .anyMatch(
-                resale ->
-                    resale.corrections() == order.corrections().count() - 1
-                        && (order.state().isBooked()
-                            || (history.numberedLines().isEmpty()
-                                && resale.wallMillis() == order.changedWallMillis())));
+            .anyMatch(resale ->
+                resale.corrections() == order.corrections().count() - 1
+                    && (order.state().isBooked()
+                        || (history.numberedLines().isEmpty()
+                            && resale.wallMillis() == order.changedWallMillis())));
   }
 
   /** Whether a command confirms an order or records its payment. */

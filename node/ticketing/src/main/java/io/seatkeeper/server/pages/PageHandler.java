@@ -280,13 +280,12 @@ public final class PageHandler implements Handler<HttpServerRequest> {
 
   private void withAccess(HttpServerRequest request, String event, Consumer<Access> callback) {
     Future.fromCompletionStage(audience.accessOf(request, event), Vertx.currentContext())
-        .onComplete(
-            result -> {
-              if (result.failed() || result.result() == Access.PRIVATE) {
-                request.response().putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER);
-              }
-              callback.accept(result.succeeded() ? result.result() : Access.HIDDEN);
-            });
+        .onComplete(result -> {
+          if (result.failed() || result.result() == Access.PRIVATE) {
+            request.response().putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER);
+          }
+          callback.accept(result.succeeded() ? result.result() : Access.HIDDEN);
+        });
   }
 
   /**

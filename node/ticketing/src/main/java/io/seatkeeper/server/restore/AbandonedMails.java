@@ -147,10 +147,9 @@ public final class AbandonedMails implements MailHolds {
         restores
             .laterSales()
             .listPending(event.workspace())
-            .filter(
-                sale ->
-                    sale.places().stream()
-                        .anyMatch(place -> place.event() == event.number() && place.after() > 0))
+            .filter(sale ->
+                sale.places().stream()
+                    .anyMatch(place -> place.event() == event.number() && place.after() > 0))
             .map(LaterSale::reference);
     List<Buyer> misinformedBuyers = new ArrayList<>();
     for (List<String> batch :

@@ -336,10 +336,9 @@ record PendingEventChanges(
   private String delete(EventMetadata event) throws InterruptedException {
     if (laterSales
         .listPending(event.workspace())
-        .anyMatch(
-            sale ->
-                sale.event() == event.number()
-                    || sale.places().stream().anyMatch(place -> place.event() == event.number()))) {
+        .anyMatch(sale ->
+            sale.event() == event.number()
+                || sale.places().stream().anyMatch(place -> place.event() == event.number()))) {
       return "Apply or discard the event's later sales first.";
     }
     deletedDocuments.requireDeletable(event);

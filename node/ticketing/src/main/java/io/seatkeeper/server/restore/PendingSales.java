@@ -167,10 +167,9 @@ final class PendingSales {
     return Stream.of(EventChange.values())
         .filter(change -> change.apiName().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                Problems.invalidValue(
-                    "/changes", "Use date, venue, capacity, cancellation or deletion."));
+        .orElseThrow(() ->
+            Problems.invalidValue(
+                "/changes", "Use date, venue, capacity, cancellation or deletion."));
   }
 
   /** Returns the references both as typed and normalised. */

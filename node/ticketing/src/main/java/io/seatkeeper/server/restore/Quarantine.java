@@ -64,18 +64,17 @@ public final class Quarantine implements AutoCloseable {
   }
 
   private Route guardRoute(Route route) {
-    return route.withEndpoint(
-        exchange -> {
-          if (restores.isQuarantined()) {
-            throw Problem.of(
-                    ProblemCode.QUARANTINED,
-                    "This cluster was restored from a backup, and is read-only until an operator"
-                        + " promotes it. Nothing was changed.")
-                .retryAfter(30)
-                .toException();
-          }
-          route.endpoint().handle(exchange);
-        });
+    return route.withEndpoint(exchange -> {
+      if (restores.isQuarantined()) {
+        throw Problem.of(
+                ProblemCode.QUARANTINED,
+                "This cluster was restored from a backup, and is read-only until an operator"
+                    + " promotes it. Nothing was changed.")
+            .retryAfter(30)
+            .toException();
+      }
+      route.endpoint().handle(exchange);
+    });
   }
 
   @Override

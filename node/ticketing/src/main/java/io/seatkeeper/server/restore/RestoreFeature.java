@@ -77,9 +77,8 @@ public final class RestoreFeature extends ApiFeature {
                 + " discarded",
             () ->
                 context.catalogue().read(ShardView::workspaces).stream()
-                        .mapToLong(
-                            workspace ->
-                                restores.laterSales().listPending(workspace.workspace()).count())
+                        .mapToLong(workspace ->
+                            restores.laterSales().listPending(workspace.workspace()).count())
                         .sum()
                     + context.catalogue().read(LaterEventChanges::countIn));
     schedule(

@@ -91,10 +91,8 @@ record TicketHolderEndpoint(
           || order.wasCaptured()
           || (order.isFree() && order.state() == OrderState.CANCELLED)) {
         all.returned()
-            .forEach(
-                (number, place) ->
-                    toBody(place, number, ResaleStatus.NONE, null)
-                        .ifPresent(cancelledHolders::add));
+            .forEach((number, place) ->
+                toBody(place, number, ResaleStatus.NONE, null).ifPresent(cancelledHolders::add));
         List<TicketHolder> current = valid ? items : cancelledHolders;
         for (HeldTicket ticket : holders.ticketsOf(home, order)) {
           toBody(
@@ -162,9 +160,8 @@ record TicketHolderEndpoint(
       Map<PhoneScans.Ticket, List<TicketScan>> byTicket =
           scansByEvent.computeIfAbsent(event, this::readScans);
       return all.withPredecessors(place)
-          .map(
-              candidate ->
-                  new PhoneScans.Ticket(candidate.object(), candidate.ordinal(), orderNumber))
+          .map(candidate ->
+              new PhoneScans.Ticket(candidate.object(), candidate.ordinal(), orderNumber))
           .distinct()
           .flatMap(ticket -> byTicket.getOrDefault(ticket, List.of()).stream())
           .sorted(Comparator.comparing(TicketScan::at))

@@ -57,18 +57,15 @@ public final class PageTexts {
         NavigableMap<String, Map<String, String>> texts = readWithFallback(source, language);
         overrides
             .getOrDefault(language, Map.of())
-            .forEach(
-                (name, forms) ->
-                    texts.computeIfPresent(
-                        name, (_, defaults) -> overrideIfCompatible(defaults, forms)));
+            .forEach((name, forms) ->
+                texts.computeIfPresent(
+                    name, (_, defaults) -> overrideIfCompatible(defaults, forms)));
         byLanguage.put(language, texts);
         Map<String, String> parts = jsonByPart(texts);
         parts
             .keySet()
-            .forEach(
-                part ->
-                    files.put(
-                        path(language, part), buildModule(language, parts, List.of(part), "")));
+            .forEach(part ->
+                files.put(path(language, part), buildModule(language, parts, List.of(part), "")));
         for (PageTextBundles page : PageTextBundles.values()) {
           files.put(
               path(language, page.fileName()), buildModule(language, parts, page.parts(), FIRST));
@@ -86,13 +83,12 @@ public final class PageTexts {
     /** The JSON of each part, by part name. */
     private static Map<String, String> jsonByPart(NavigableMap<String, Map<String, String>> texts) {
       Map<String, NavigableMap<String, Map<String, String>>> parts = new HashMap<>();
-      texts.forEach(
-          (name, forms) -> {
-            int dot = name.indexOf('.');
-            parts
-                .computeIfAbsent(name.substring(0, dot), _ -> new TreeMap<>())
-                .put(name.substring(dot + 1), forms);
-          });
+      texts.forEach((name, forms) -> {
+        int dot = name.indexOf('.');
+        parts
+            .computeIfAbsent(name.substring(0, dot), _ -> new TreeMap<>())
+            .put(name.substring(dot + 1), forms);
+      });
       return parts.entrySet().stream()
           .collect(
               Collectors.toMap(

@@ -43,17 +43,16 @@ public final class ChangesFeature extends ApiFeature {
     if (!context.cells().directory().isPrimary()) {
       context.dispatcher().addListener((_, command) -> webhooks.beforeCopy(command));
     } else {
-      schedule(
-          scheduler ->
-              PeriodicTask.every(
-                  scheduler,
-                  RESEAL_MILLIS,
-                  "reseal-webhooks",
-                  () -> {
-                    if (context.catalogue().isLedHere()) {
-                      store.resealAll();
-                    }
-                  }));
+      schedule(scheduler ->
+          PeriodicTask.every(
+              scheduler,
+              RESEAL_MILLIS,
+              "reseal-webhooks",
+              () -> {
+                if (context.catalogue().isLedHere()) {
+                  store.resealAll();
+                }
+              }));
     }
     WebhookDispatcher dispatcher =
         new WebhookDispatcher(

@@ -79,14 +79,13 @@ final class WebhookDispatcher implements AutoCloseable, MoveParticipant {
     loops.values().removeIf(entry -> hooks.isEmpty() && entry.round.isDone());
     waiting =
         hooks.stream()
-            .mapToInt(
-                hook ->
-                    store
-                        .progress
-                        .get(hook.workspace(), hook.name())
-                        .record()
-                        .pendingDeliveries()
-                        .size())
+            .mapToInt(hook ->
+                store
+                    .progress
+                    .get(hook.workspace(), hook.name())
+                    .record()
+                    .pendingDeliveries()
+                    .size())
             .sum();
     lagSeconds =
         hooks.stream()

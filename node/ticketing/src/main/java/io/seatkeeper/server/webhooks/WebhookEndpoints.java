@@ -311,26 +311,24 @@ final class WebhookEndpoints {
   private static WebhookList mergeLists(List<WebhookList> lists) {
     return new WebhookList(
         lists.getFirst().items().stream()
-            .map(
-                hook ->
-                    new Webhook(
-                        hook.name(),
-                        hook.url(),
-                        hook.types(),
-                        hook.events(),
-                        hook.paused(),
-                        hook.secret(),
-                        hook.previousSecretExpiresAt(),
-                        lists.stream()
-                            .flatMap(list -> list.items().stream())
-                            .filter(webhook -> webhook.name().equals(hook.name()))
-                            .flatMap(webhook -> webhook.deliveries().stream())
-                            .sorted(
-                                Comparator.comparing(
-                                        (Delivery delivery) ->
-                                            Instant.parse(delivery.change().timestamp()))
-                                    .reversed())
-                            .toList()))
+            .map(hook ->
+                new Webhook(
+                    hook.name(),
+                    hook.url(),
+                    hook.types(),
+                    hook.events(),
+                    hook.paused(),
+                    hook.secret(),
+                    hook.previousSecretExpiresAt(),
+                    lists.stream()
+                        .flatMap(list -> list.items().stream())
+                        .filter(webhook -> webhook.name().equals(hook.name()))
+                        .flatMap(webhook -> webhook.deliveries().stream())
+                        .sorted(
+                            Comparator.comparing((Delivery delivery) ->
+                                    Instant.parse(delivery.change().timestamp()))
+                                .reversed())
+                        .toList()))
             .toList());
   }
 
@@ -338,9 +336,8 @@ final class WebhookEndpoints {
   private static CellRouting routeDelivery(Exchange exchange) {
     return exchange.body(Redelivery.class).change() == null
         ? CellRouting.Fixed.PRIMARY
-        : new CellRouting.Merged(
-            (_, responses) ->
-                ApiResponse.json(
-                    200, responses.parseOnly(Delivery.class, ProblemCode.WEBHOOK_UNKNOWN)));
+        : new CellRouting.Merged((_, responses) ->
+            ApiResponse.json(
+                200, responses.parseOnly(Delivery.class, ProblemCode.WEBHOOK_UNKNOWN)));
   }
 }

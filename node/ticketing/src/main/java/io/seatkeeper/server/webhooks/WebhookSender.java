@@ -124,25 +124,24 @@ final class WebhookSender {
     settledParcels.stream().filter(Parcel::throttled).forEach(throttledParcel::set);
     List<Callable<Boolean>> work = new ArrayList<>();
     for (List<Parcel> lane : lanes.values()) {
-      work.add(
-          () -> {
-            for (Parcel parcel : lane) {
-              Parcel cause = throttledParcel.get();
-              Parcel result =
-                  cause == null
-                      ? store.attemptDelivery(batch.hook, secret, parcel)
-                      : parcel.postponeAfter(cause);
-              results.put(parcel.change().id(), result);
-              failed.add(cause != null || result.isDelivered() ? 0 : 1);
-              if (cause == null && result.throttled()) {
-                throttledParcel.set(result);
-              }
-              if (!continues.test(result)) {
-                break;
-              }
-            }
-            return true;
-          });
+      work.add(() -> {
+        for (Parcel parcel : lane) {
+          Parcel cause = throttledParcel.get();
+          Parcel result =
+              cause == null
+                  ? store.attemptDelivery(batch.hook, secret, parcel)
+                  : parcel.postponeAfter(cause);
+          results.put(parcel.change().id(), result);
+          failed.add(cause != null || result.isDelivered() ? 0 : 1);
+          if (cause == null && result.throttled()) {
+            throttledParcel.set(result);
+          }
+          if (!continues.test(result)) {
+            break;
+          }
+        }
+        return true;
+      });
     }
     for (Future<Boolean> lane : threads.invokeAll(work)) {
       if (lane.state() != Future.State.SUCCESS) {

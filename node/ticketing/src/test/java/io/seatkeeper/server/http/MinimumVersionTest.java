@@ -156,11 +156,10 @@ class MinimumVersionTest {
       Future<?> gate;
       try (PeerPort _ = new PeerPort(address, null, oldBuild)) {
         gate =
-            starter.submit(
-                () -> {
-                  MinimumVersionGate.await(node, eu.node());
-                  return null;
-                });
+            starter.submit(() -> {
+              MinimumVersionGate.await(node, eu.node());
+              return null;
+            });
         twoAttempts.await();
 
         assertThat(versionOf(node.shard())).isEqualTo(OLD_WITH_CELLS);
@@ -189,12 +188,11 @@ class MinimumVersionTest {
     try (Node node = openOldNode(member("eu", List.of()), NodeIdentity.founder(1))) {
       CompletableFuture<Integer> firstServedVersion = new CompletableFuture<>();
       node.router()
-          .onEveryShard(
-              shard -> {
-                if (shard.name().equals("s1")) {
-                  firstServedVersion.complete(versionOf(shard));
-                }
-              });
+          .onEveryShard(shard -> {
+            if (shard.name().equals("s1")) {
+              firstServedVersion.complete(versionOf(shard));
+            }
+          });
       String voters = InitialVoters.fromCatalogue(node.replica("main"), node.identity()).text();
       new ClusterDocuments(node.shard()).create("log/shard.s1", voters);
       Until.holds(

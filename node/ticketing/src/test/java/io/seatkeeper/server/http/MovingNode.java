@@ -209,12 +209,9 @@ public final class MovingNode implements AutoCloseable {
   /** The shards of the two that sell the group's events. */
   public List<String> selling(String event) {
     return server.server().router().eventShards().stream()
-        .filter(
-            shard ->
-                shard.read(
-                    view ->
-                        view.eventByKey(event) != null
-                            && view.group(event).state() == GroupState.ACTIVE))
+        .filter(shard ->
+            shard.read(view ->
+                view.eventByKey(event) != null && view.group(event).state() == GroupState.ACTIVE))
         .map(Shard::name)
         .toList();
   }

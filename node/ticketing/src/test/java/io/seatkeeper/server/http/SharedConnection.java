@@ -72,12 +72,11 @@ public final class SharedConnection implements AutoCloseable {
     return done(
         request(HttpMethod.GET, path, headers)
             .send()
-            .map(
-                answer -> {
-                  answer.exceptionHandler(_ -> {});
-                  answer.pause();
-                  return answer;
-                }));
+            .map(answer -> {
+              answer.exceptionHandler(_ -> {});
+              answer.pause();
+              return answer;
+            }));
   }
 
   /** Somebody who reads an answer without an end, and counts what comes. */
@@ -86,11 +85,10 @@ public final class SharedConnection implements AutoCloseable {
     done(
         request(HttpMethod.GET, path, headers)
             .send()
-            .map(
-                answer -> {
-                  answer.exceptionHandler(_ -> {});
-                  return answer.handler((Buffer piece) -> bytes.addAndGet(piece.length()));
-                }));
+            .map(answer -> {
+              answer.exceptionHandler(_ -> {});
+              return answer.handler((Buffer piece) -> bytes.addAndGet(piece.length()));
+            }));
     return bytes;
   }
 

@@ -476,11 +476,10 @@ public final class TestServer implements AutoCloseable {
   }
 
   public void moveToCell(String group, String cell) {
-    admin(
-        setup -> {
-          setup.moveToCell(group, cell);
-          return true;
-        });
+    admin(setup -> {
+      setup.moveToCell(group, cell);
+      return true;
+    });
   }
 
   /** Without the network, which the test may cut meanwhile. */

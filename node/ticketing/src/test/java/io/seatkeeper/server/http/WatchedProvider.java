@@ -168,10 +168,9 @@ public final class WatchedProvider implements PaymentProvider {
 
   @Override
   public Listening listen(Consumer<OrderName> listener) {
-    return provider.listen(
-        name -> {
-          told.merge(name, 1, Integer::sum);
-          listener.accept(name);
-        });
+    return provider.listen(name -> {
+      told.merge(name, 1, Integer::sum);
+      listener.accept(name);
+    });
   }
 }

@@ -179,35 +179,33 @@ class LiveFeedLoadTest {
   }
 
   private void moveAll(FakeEvent event, String status) {
-    shard.apply(
-        () -> {
-          List<Change> changes = new ArrayList<>();
-          for (int seat = 0; seat < event.seats(); seat++) {
-            changes.add(event.move(seat, status));
-          }
-          return changes;
-        });
+    shard.apply(() -> {
+      List<Change> changes = new ArrayList<>();
+      for (int seat = 0; seat < event.seats(); seat++) {
+        changes.add(event.move(seat, status));
+      }
+      return changes;
+    });
   }
 
   private void sell(Random random, List<FakeEvent> events, int entries) {
     List<String> statuses = List.of("free", "held", "booked", "no-show", "vip", "late");
     for (int entry = 0; entry < entries; entry++) {
-      shard.apply(
-          () -> {
-            List<Change> changes = new ArrayList<>();
-            for (int change = random.nextInt(4); change > 0; change--) {
-              FakeEvent event = events.get(random.nextInt(events.size()));
-              int seat = random.nextInt(event.seats());
-              changes.add(
-                  switch (random.nextInt(8)) {
-                    case 0 -> event.fill(random.nextInt(100), random.nextInt(100));
-                    case 1 -> event.setForSale(seat, random.nextBoolean());
-                    case 2 -> event.block(seat, random.nextBoolean());
-                    default -> event.move(seat, statuses.get(random.nextInt(statuses.size())));
-                  });
-            }
-            return changes;
-          });
+      shard.apply(() -> {
+        List<Change> changes = new ArrayList<>();
+        for (int change = random.nextInt(4); change > 0; change--) {
+          FakeEvent event = events.get(random.nextInt(events.size()));
+          int seat = random.nextInt(event.seats());
+          changes.add(
+              switch (random.nextInt(8)) {
+                case 0 -> event.fill(random.nextInt(100), random.nextInt(100));
+                case 1 -> event.setForSale(seat, random.nextBoolean());
+                case 2 -> event.block(seat, random.nextBoolean());
+                default -> event.move(seat, statuses.get(random.nextInt(statuses.size())));
+              });
+        }
+        return changes;
+      });
       if (entry % 20 == 0) {
         LockSupport.parkNanos(1_000_000);
       }

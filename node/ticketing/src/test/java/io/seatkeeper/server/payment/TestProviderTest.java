@@ -92,14 +92,13 @@ class TestProviderTest {
     Charge charge = charge("a", "", 100);
     Thread buyer =
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  try {
-                    provider.authorise(charge, card(TestCard.LATE));
-                  } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                  }
-                });
+            .start(() -> {
+              try {
+                provider.authorise(charge, card(TestCard.LATE));
+              } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+              }
+            });
     Until.holds("it is pending", () -> provider.find(charge).equals(new Pending()));
     assertThat(provider.giveUp(charge)).isEqualTo(new Pending());
     buyer.interrupt();

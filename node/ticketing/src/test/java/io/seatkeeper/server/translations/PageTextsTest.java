@@ -81,11 +81,10 @@ class PageTextsTest {
             .forEach(ASKED::add);
       }
     }
-    SOURCES.forEach(
-        (module, source) -> {
-          IN_DOCUMENT.matcher(source).results().map(found -> found.group(1)).forEach(ASKED::add);
-          partsIn(module).forEach((variable, part) -> readCalls(module, source, variable, part));
-        });
+    SOURCES.forEach((module, source) -> {
+      IN_DOCUMENT.matcher(source).results().map(found -> found.group(1)).forEach(ASKED::add);
+      partsIn(module).forEach((variable, part) -> readCalls(module, source, variable, part));
+    });
   }
 
   /** The parts whose texts a module has, its own or another's, by its names for them. */
@@ -149,9 +148,8 @@ class PageTextsTest {
     assertThat(UNCLEAR).as("calls that do not name their text in quotation marks").isEmpty();
     assertThat(without(ASKED, names("en"))).as("asked for, and not in en.json").isEmpty();
     assertThat(FAMILIES)
-        .allSatisfy(
-            family ->
-                assertThat(names("en")).anySatisfy(name -> assertThat(name).startsWith(family)));
+        .allSatisfy(family ->
+            assertThat(names("en")).anySatisfy(name -> assertThat(name).startsWith(family)));
   }
 
   @Test
@@ -180,12 +178,11 @@ class PageTextsTest {
     listMissing(language, english, texts);
 
     assertThat(without(texts.keySet(), english.keySet())).as("in no English text").isEmpty();
-    texts.forEach(
-        (name, forms) -> {
-          Map<String, String> wanted = english.getOrDefault(name, Map.of());
-          assertThat(forms.keySet()).as(name).isEqualTo(wanted.keySet());
-          assertThat(places(forms)).as(name).isEqualTo(places(wanted));
-        });
+    texts.forEach((name, forms) -> {
+      Map<String, String> wanted = english.getOrDefault(name, Map.of());
+      assertThat(forms.keySet()).as(name).isEqualTo(wanted.keySet());
+      assertThat(places(forms)).as(name).isEqualTo(places(wanted));
+    });
   }
 
   /** Writes what a language lacks in English, for who translates it: pages do without. */
@@ -211,14 +208,13 @@ class PageTextsTest {
   @Test
   void shouldFallBackToEnglishForMissingTexts() {
     PageTexts texts =
-        new PageTexts(
-            language -> {
-              NavigableMap<String, Map<String, String>> all = TranslationFiles.read(language);
-              if (language.equals("de")) {
-                all.remove("line.room");
-              }
-              return all;
-            });
+        new PageTexts(language -> {
+          NavigableMap<String, Map<String, String>> all = TranslationFiles.read(language);
+          if (language.equals("de")) {
+            all.remove("line.room");
+          }
+          return all;
+        });
 
     assertThat(texts.text("de", "line.room")).isEqualTo("Waiting room");
     assertThat(texts.text("fr", "line.room")).isEqualTo("Salle d’attente");

@@ -119,10 +119,8 @@ final class AcknowledgedBookings {
   private void recordOrderEnd(OrderCommand command, ApplyResult result, ShardView view) {
     boolean wasBooked =
         result.changes().stream()
-            .anyMatch(
-                change ->
-                    change instanceof ObjectChanged object
-                        && object.order().equals(command.order()));
+            .anyMatch(change ->
+                change instanceof ObjectChanged object && object.order().equals(command.order()));
     if (wasBooked) {
       recordOrder(command, -1, view);
     }

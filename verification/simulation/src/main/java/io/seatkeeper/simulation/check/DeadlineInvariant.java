@@ -81,10 +81,8 @@ final class DeadlineInvariant {
           case Command.RestoreBookings restore ->
               restore.orders().stream()
                   .map(restoredOrder -> OrderCodec.decode(restoredOrder.order()))
-                  .anyMatch(
-                      order ->
-                          order.reference().equals(reference)
-                              && order.state() == OrderState.EXPIRED);
+                  .anyMatch(order ->
+                      order.reference().equals(reference) && order.state() == OrderState.EXPIRED);
           default -> false;
         };
   }
@@ -125,14 +123,13 @@ final class DeadlineInvariant {
     }
     Set<Long> expiredTokens = new LinkedHashSet<>();
     earliestDeadline = Long.MAX_VALUE;
-    tokens.forEach(
-        (token, deadline) -> {
-          if (deadline <= logMillis) {
-            expiredTokens.add(token);
-          } else {
-            earliestDeadline = Math.min(earliestDeadline, deadline);
-          }
-        });
+    tokens.forEach((token, deadline) -> {
+      if (deadline <= logMillis) {
+        expiredTokens.add(token);
+      } else {
+        earliestDeadline = Math.min(earliestDeadline, deadline);
+      }
+    });
     for (long token : expiredTokens) {
       Long deadline = tokens.remove(token);
       if (deadline != null && ended.remove(token)) {
@@ -274,12 +271,11 @@ final class DeadlineInvariant {
   /** Removes a group's open orders, and returns each with its remaining time. */
   Map<OpenOrderKey, Long> extractOrders(String group, long logMillis) {
     Map<OpenOrderKey, Long> result = new LinkedHashMap<>();
-    orders.forEach(
-        (order, deadline) -> {
-          if (order.group().equals(group)) {
-            result.put(order, deadline - logMillis);
-          }
-        });
+    orders.forEach((order, deadline) -> {
+      if (order.group().equals(group)) {
+        result.put(order, deadline - logMillis);
+      }
+    });
     orders.keySet().removeAll(result.keySet());
     return result;
   }
@@ -307,14 +303,13 @@ final class DeadlineInvariant {
     Map<Long, Long> latest = new LinkedHashMap<>(expiredTombstones);
     latest.putAll(tombstones());
     List<Tombstone> tombstones = new ArrayList<>();
-    latest.forEach(
-        (token, deadline) -> {
-          long frozenDeadline = atFreeze.getOrDefault(token, since);
-          if (deadline > since) {
-            long minMillis = frozenDeadline > logMillis ? frozenDeadline - since : 0;
-            tombstones.add(new Tombstone(token, minMillis, deadline - since));
-          }
-        });
+    latest.forEach((token, deadline) -> {
+      long frozenDeadline = atFreeze.getOrDefault(token, since);
+      if (deadline > since) {
+        long minMillis = frozenDeadline > logMillis ? frozenDeadline - since : 0;
+        tombstones.add(new Tombstone(token, minMillis, deadline - since));
+      }
+    });
     return tombstones;
   }
 

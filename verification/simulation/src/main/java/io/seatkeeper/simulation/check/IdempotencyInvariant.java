@@ -220,20 +220,17 @@ final class IdempotencyInvariant {
   /** A scheduled sale that opens during the request does not count as an update. */
   private static boolean eventChanged(ApplyResult result) {
     return result.changes().stream()
-        .anyMatch(
-            change ->
-                change instanceof Change.EventChanged event
-                    && (event.fact() == Change.EventFact.UPDATED
-                        || event.fact() == Change.EventFact.BROUGHT_BACK));
+        .anyMatch(change ->
+            change instanceof Change.EventChanged event
+                && (event.fact() == Change.EventFact.UPDATED
+                    || event.fact() == Change.EventFact.BROUGHT_BACK));
   }
 
   static boolean orderChanged(ApplyResult result) {
     return result.changes().stream()
-        .anyMatch(
-            change ->
-                change instanceof Change.OrderChanged order
-                    && (order.state() != OrderState.EXPIRED
-                        || order.action() != TicketAction.NONE));
+        .anyMatch(change ->
+            change instanceof Change.OrderChanged order
+                && (order.state() != OrderState.EXPIRED || order.action() != TicketAction.NONE));
   }
 
   /**
@@ -245,21 +242,20 @@ final class IdempotencyInvariant {
     List<Response> result = new ArrayList<>(uncertain.values());
     responses
         .entrySet()
-        .removeIf(
-            entry -> {
-              Response response = entry.getValue();
-              boolean leaves = response.group() == null || response.group().equals(group);
-              if (leaves || "".equals(response.group())) {
-                result.add(
-                    new Response(
-                        response.key(),
-                        TimeShift.shift(response.outcome(), -sinceLogMillis),
-                        sinceLogMillis - response.logMillis(),
-                        response.group(),
-                        response.evictable()));
-              }
-              return leaves;
-            });
+        .removeIf(entry -> {
+          Response response = entry.getValue();
+          boolean leaves = response.group() == null || response.group().equals(group);
+          if (leaves || "".equals(response.group())) {
+            result.add(
+                new Response(
+                    response.key(),
+                    TimeShift.shift(response.outcome(), -sinceLogMillis),
+                    sinceLogMillis - response.logMillis(),
+                    response.group(),
+                    response.evictable()));
+          }
+          return leaves;
+        });
     result.stream()
         .filter(response -> response.group() == null)
         .forEach(response -> uncertain.put(Identity.of(response.key()), response));

@@ -57,11 +57,10 @@ final class PaymentInvariant {
         && !result.repeated()) {
       boolean changed =
           result.changes().stream()
-              .anyMatch(
-                  change ->
-                      change instanceof OrderChanged order
-                          && order.state() != OrderState.EXPIRED
-                          && order.action() == TicketAction.NONE);
+              .anyMatch(change ->
+                  change instanceof OrderChanged order
+                      && order.state() != OrderState.EXPIRED
+                      && order.action() == TicketAction.NONE);
       recordResponse(command, success, changed);
       OrderView order = view.order(command.event(), command.order());
       if (order != null && changed) {

@@ -183,9 +183,8 @@ final class PurchaseLimitInvariant {
   }
 
   void checkAll(ShardView view, List<String> faults) {
-    quantities.forEach(
-        (number, counts) ->
-            counts.keySet().forEach(buyer -> compareBuyerCount(view, number, buyer, faults)));
+    quantities.forEach((number, counts) ->
+        counts.keySet().forEach(buyer -> compareBuyerCount(view, number, buyer, faults)));
   }
 
   private void compareBuyerCount(ShardView view, int number, String buyer, List<String> faults) {

@@ -36,16 +36,15 @@ final class ReceiptAndPromoInvariant {
                 new PromoCodeUsage(total.code(), total.orders() + 1, total.saved() + use.saved()));
       }
     }
-    receipts.forEach(
-        (series, numbers) -> {
-          boolean distinct = new TreeSet<>(numbers).size() == numbers.size();
-          boolean complete =
-              series == RestoreCommandGenerator.ABANDONED_SERIES
-                  || Collections.max(numbers) == numbers.size();
-          if (!distinct || !complete) {
-            faults.add("receipts of event " + event.event() + " have the numbers " + receipts);
-          }
-        });
+    receipts.forEach((series, numbers) -> {
+      boolean distinct = new TreeSet<>(numbers).size() == numbers.size();
+      boolean complete =
+          series == RestoreCommandGenerator.ABANDONED_SERIES
+              || Collections.max(numbers) == numbers.size();
+      if (!distinct || !complete) {
+        faults.add("receipts of event " + event.event() + " have the numbers " + receipts);
+      }
+    });
     if (!List.copyOf(codes.values()).equals(event.codesUsed())) {
       faults.add("codes of event " + event.event() + " are not used as in " + event.codesUsed());
     }

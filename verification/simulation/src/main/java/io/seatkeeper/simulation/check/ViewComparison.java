@@ -436,9 +436,8 @@ public final class ViewComparison {
       sums.merge(share, share.quantity(), Integer::sum);
     }
     List<AreaShareView> result = new ArrayList<>();
-    sums.forEach(
-        (share, sum) ->
-            result.add(new AreaShareView(share.channel(), share.token(), share.order(), sum)));
+    sums.forEach((share, sum) ->
+        result.add(new AreaShareView(share.channel(), share.token(), share.order(), sum)));
     return result;
   }
 }

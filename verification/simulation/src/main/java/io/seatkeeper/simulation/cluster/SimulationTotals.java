@@ -19,9 +19,8 @@ public final class SimulationTotals {
     failed |= !result.passed();
     result
         .happened()
-        .forEach(
-            (simulationEvent, times) ->
-                eventCounts.merge(simulationEvent, (long) times, Long::sum));
+        .forEach((simulationEvent, times) ->
+            eventCounts.merge(simulationEvent, (long) times, Long::sum));
   }
 
   /** Returns the number of finished runs. */

@@ -205,9 +205,8 @@ final class CatalogueRules {
   /** The versions of a chart, the oldest first. */
   List<ChartView> chartVersions(String workspace, String chart) {
     return charts.stream()
-        .filter(
-            storedChart ->
-                storedChart.workspace().equals(workspace) && storedChart.chart().equals(chart))
+        .filter(storedChart ->
+            storedChart.workspace().equals(workspace) && storedChart.chart().equals(chart))
         .toList();
   }
 

@@ -68,10 +68,9 @@ final class ChartChangeRules {
     String suffix = lostLabels.size() > 10 ? " and " + (lostLabels.size() - 10) + " more" : "";
     String names = String.join(", ", lostLabels.subList(0, Math.min(10, lostLabels.size())));
     ModelRejection.throwIf(!lostLabels.isEmpty(), Rejection.PLACES_IN_USE, names + suffix);
-    event.objects.forEach(
-        object ->
-            shard.ticketRules.checkLeavesReturns(
-                object, object.definition.capacity() - next.object(object.index).capacity()));
+    event.objects.forEach(object ->
+        shard.ticketRules.checkLeavesReturns(
+            object, object.definition.capacity() - next.object(object.index).capacity()));
     if (!event.prices.equals(Prices.FREE)) {
       SaleRules.checkPrices(event.prices, next);
     }
@@ -86,11 +85,10 @@ final class ChartChangeRules {
             && IntStream.range(0, next.objectCount())
                 .filter(index -> index != object.index)
                 .mapToObj(next::object)
-                .anyMatch(
-                    other ->
-                        !other.isRemoved()
-                            && other.kind() == old.kind()
-                            && other.label().equals(old.label()));
+                .anyMatch(other ->
+                    !other.isRemoved()
+                        && other.kind() == old.kind()
+                        && other.label().equals(old.label()));
     boolean moved = now.x() != old.x() || now.y() != old.y();
     boolean found = now.label().equals(old.label()) || (!old.isRemoved() && !moved);
     return now.kind() == old.kind() && !elsewhere && (now.isRemoved() || found);

@@ -133,11 +133,10 @@ final class DeletionRules {
   }
 
   private void purge(NaiveEvent event, EventFact fact) {
-    shard.orders.removeIf(
-        order ->
-            order.events().contains(event.number)
-                && order.events().stream()
-                    .noneMatch(other -> other != event.number && shard.events.containsKey(other)));
+    shard.orders.removeIf(order ->
+        order.events().contains(event.number)
+            && order.events().stream()
+                .noneMatch(other -> other != event.number && shard.events.containsKey(other)));
     for (NaiveToken token : shard.tokens) {
       token.held.removeIf(object -> object.event == event);
     }

@@ -320,11 +320,10 @@ public final class NaiveEvent implements EventView {
   @Override
   public boolean hasChannel(String name) {
     return IntStream.range(0, objects.size())
-        .anyMatch(
-            object ->
-                venue.areaOf(object) < 0
-                    ? channel(object).equals(name)
-                    : allotments(object).stream().anyMatch(part -> part.channel().equals(name)));
+        .anyMatch(object ->
+            venue.areaOf(object) < 0
+                ? channel(object).equals(name)
+                : allotments(object).stream().anyMatch(part -> part.channel().equals(name)));
   }
 
   @Override

@@ -139,9 +139,8 @@ public final class NaiveObject {
     String oldBuyer = buyer;
     List<Share> oldShares =
         shares.stream()
-            .map(
-                share ->
-                    new Share(share.channel, share.token, share.order, share.buyer, share.quantity))
+            .map(share ->
+                new Share(share.channel, share.token, share.order, share.buyer, share.quantity))
             .toList();
     return () -> {
       status = oldStatus;

@@ -145,9 +145,8 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
   @Override
   public List<StoredDocument> documents(String workspace, String prefix) {
     return documents.stream()
-        .filter(
-            document ->
-                document.workspace().equals(workspace) && document.name().startsWith(prefix))
+        .filter(document ->
+            document.workspace().equals(workspace) && document.name().startsWith(prefix))
         .sorted(Comparator.comparing(StoredDocument::name))
         .toList();
   }

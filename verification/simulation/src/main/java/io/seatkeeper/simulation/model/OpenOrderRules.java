@@ -141,10 +141,8 @@ final class OpenOrderRules {
     shard.orders.add(order);
     pricedOrder
         .claims()
-        .forEach(
-            offer ->
-                shard.ticketRules.assignBuyer(
-                    selectionRules.event(command.event()), offer, reference));
+        .forEach(offer ->
+            shard.ticketRules.assignBuyer(selectionRules.event(command.event()), offer, reference));
     shard.recordChange(selectionRules.event(lines.getFirst().event()).orderChanged(order));
     return toOutcome(order);
   }
@@ -157,18 +155,17 @@ final class OpenOrderRules {
 
   private List<OrderLine> withFees(OpenOrder command, List<OrderLine> pricedLines) {
     List<OrderLine> lines = new ArrayList<>(pricedLines);
-    lines.replaceAll(
-        line ->
-            hasFees(line.price()) && !command.withoutFees()
-                ? line
-                : new OrderLine(
-                    line.event(),
-                    line.object(),
-                    line.quantity(),
-                    line.ticketType(),
-                    line.price(),
-                    0,
-                    line.typeName()));
+    lines.replaceAll(line ->
+        hasFees(line.price()) && !command.withoutFees()
+            ? line
+            : new OrderLine(
+                line.event(),
+                line.object(),
+                line.quantity(),
+                line.ticketType(),
+                line.price(),
+                0,
+                line.typeName()));
     return lines;
   }
 

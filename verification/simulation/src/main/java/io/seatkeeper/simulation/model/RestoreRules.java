@@ -130,12 +130,11 @@ final class RestoreRules {
       claims(before).forEach(claim -> wanted.put(claim, 0));
     }
     claims(order)
-        .forEach(
-            claim ->
-                wanted.put(
-                    claim,
-                    order.quantityOf(claim.event, claim.object)
-                        - order.annotations().tickets().offeredCount(claim.event, claim.object)));
+        .forEach(claim ->
+            wanted.put(
+                claim,
+                order.quantityOf(claim.event, claim.object)
+                    - order.annotations().tickets().offeredCount(claim.event, claim.object)));
   }
 
   private boolean keepsReceipts(@Nullable OrderView before, OrderView order) {

@@ -314,9 +314,8 @@ final class SaleRules {
 
     static List<PresaleWindow> activePresales(NaiveEvent event, long wallMillis) {
       return event.sale.schedule().presales().stream()
-          .filter(
-              window ->
-                  wallMillis >= window.fromWallMillis() && wallMillis < window.untilWallMillis())
+          .filter(window ->
+              wallMillis >= window.fromWallMillis() && wallMillis < window.untilWallMillis())
           .toList();
     }
 

@@ -46,10 +46,9 @@ final class TicketRules {
   static List<Offer> offers(NaiveShard shard, int event) {
     return shard.orders.stream()
         .filter(order -> order.state().isBooked())
-        .flatMap(
-            order ->
-                order.annotations().tickets().offeredTickets().stream()
-                    .map(ticket -> new Offer(order.reference(), ticket)))
+        .flatMap(order ->
+            order.annotations().tickets().offeredTickets().stream()
+                .map(ticket -> new Offer(order.reference(), ticket)))
         .filter(offer -> offer.ticket().event() == event)
         .sorted(
             Comparator.comparingInt((Offer offer) -> offer.ticket().object())
@@ -114,20 +113,18 @@ final class TicketRules {
             : command.object();
     long tickets =
         order.lines().stream()
-            .filter(
-                line ->
-                    line.event() == event.number
-                        && line.object() == command.object()
-                        && line.ticketType().equals(command.ticketType()))
+            .filter(line ->
+                line.event() == event.number
+                    && line.object() == command.object()
+                    && line.ticketType().equals(command.ticketType()))
             .mapToInt(OrderLine::quantity)
             .sum();
     long offeredCount =
         history.offeredTickets().stream()
-            .filter(
-                offer ->
-                    offer.event() == event.number
-                        && offer.object() == command.object()
-                        && offer.ticketType().equals(command.ticketType()))
+            .filter(offer ->
+                offer.event() == event.number
+                    && offer.object() == command.object()
+                    && offer.ticketType().equals(command.ticketType()))
             .count();
     ModelRejection.throwIf(tickets <= offeredCount, Rejection.NOT_BOOKED_BY_ORDER, label);
     NaiveObject object = event.objects.get(command.object());
@@ -161,11 +158,10 @@ final class TicketRules {
             command.transfer(),
             "");
     List<TicketChange> keptChanges = new ArrayList<>(history.changes());
-    keptChanges.removeIf(
-        other ->
-            returning
-                && other.action() == TicketAction.EXPIRE_RETURN
-                && other.isForTicket(event.number, command.object(), command.ordinal()));
+    keptChanges.removeIf(other ->
+        returning
+            && other.action() == TicketAction.EXPIRE_RETURN
+            && other.isForTicket(event.number, command.object(), command.ordinal()));
     shard.replaceOrder(
         order,
         withHistory(order, new TicketHistory(keptChanges).withChange(change)),
@@ -254,10 +250,9 @@ final class TicketRules {
   /** The people whose offered tickets count towards a buyer's limit. */
   int quantityOfferedBy(NaiveEvent event, String buyer) {
     return event.returnOffers().stream()
-        .filter(
-            offer ->
-                shard.featureVersion >= 24
-                    && Objects.requireNonNull(order(event, offer.order())).buyer().equals(buyer))
+        .filter(offer ->
+            shard.featureVersion >= 24
+                && Objects.requireNonNull(order(event, offer.order())).buyer().equals(buyer))
         .map(offer -> event.objects.get(offer.ticket().object()))
         .mapToInt(object -> object.isArea() ? 1 : object.definition.capacity())
         .sum();
@@ -330,10 +325,9 @@ final class TicketRules {
 
   private static List<Offer> offers(NaiveObject object, boolean booked) {
     return object.event.returnOffers().stream()
-        .filter(
-            offer ->
-                offer.ticket().object() == object.index
-                    && offer.ticket().buyerOrder().isEmpty() != booked)
+        .filter(offer ->
+            offer.ticket().object() == object.index
+                && offer.ticket().buyerOrder().isEmpty() != booked)
         .toList();
   }
 

@@ -63,24 +63,22 @@ final class TierRules {
     for (OrderView seller : shard.orders) {
       if (seller.state().isBooked() && !seller.code().equals(COMPLIMENTARY)) {
         seller.annotations().tickets().offeredTickets().stream()
-            .filter(
-                ticket ->
-                    ticket.event() == event
-                        && ticket.ticketType().equals(type)
-                        && ticket.buyerOrder().equals(buyer.reference()))
+            .filter(ticket ->
+                ticket.event() == event
+                    && ticket.ticketType().equals(type)
+                    && ticket.buyerOrder().equals(buyer.reference()))
             .forEach(ticket -> claimedObjects.add(ticket.object()));
       }
     }
     return claimedObjects.stream()
         .distinct()
-        .mapToInt(
-            object ->
-                Math.min(
-                    Collections.frequency(claimedObjects, object),
-                    countInLines(
-                        buyer.lines().stream().filter(line -> line.object() == object).toList(),
-                        event,
-                        type)))
+        .mapToInt(object ->
+            Math.min(
+                Collections.frequency(claimedObjects, object),
+                countInLines(
+                    buyer.lines().stream().filter(line -> line.object() == object).toList(),
+                    event,
+                    type)))
         .sum();
   }
 
@@ -92,13 +90,11 @@ final class TierRules {
         shard.featureVersion < 24 ? List.<ReturnIndex.Offer>of() : shard.returnsClaimedBy(order)) {
       returnedLines.stream()
           .filter(offer.ticket()::matchesLine)
-          .filter(
-              line ->
-                  newPlaces.stream()
-                      .noneMatch(
-                          place ->
-                              place.item().event() == line.event()
-                                  && place.item().object() == line.object()))
+          .filter(line ->
+              newPlaces.stream()
+                  .noneMatch(place ->
+                      place.item().event() == line.event()
+                          && place.item().object() == line.object()))
           .findFirst()
           .ifPresent(line -> result.add(line.withQuantity(-1)));
     }
@@ -169,10 +165,8 @@ final class TierRules {
       boolean waits =
           before == 0
               && types(event).stream()
-                  .anyMatch(
-                      other ->
-                          other.key().equals(tier.after())
-                              && !isEndedOrSoldOut(event, other, items));
+                  .anyMatch(other ->
+                      other.key().equals(tier.after()) && !isEndedOrSoldOut(event, other, items));
       ModelRejection.throwIf(
           waits || shard.wallMillis < tier.fromWallMillis(),
           Rejection.TICKET_TYPE_NOT_ON_SALE,
@@ -211,9 +205,8 @@ final class TierRules {
             && types(item.event()).stream()
                 .anyMatch(other -> other.key().equals(type) && hasEnded(other.tier()))
             && types(item.event()).stream()
-                .anyMatch(
-                    each ->
-                        !hasEnded(each.tier()) && event.prices.price(category, each.key()) != null),
+                .anyMatch(each ->
+                    !hasEnded(each.tier()) && event.prices.price(category, each.key()) != null),
         Rejection.TICKET_TYPE_NOT_ON_SALE,
         type);
     return new NewPlace(new OrderItem(item.event(), item.object(), 1, type), place.price());

@@ -235,12 +235,11 @@ final class WaitingListOfferRules {
     Map<NaiveObject, Integer> places = new HashMap<>();
     List<NaiveObject> objects =
         event.objects.stream()
-            .filter(
-                object ->
-                    !object.definition.isRemoved()
-                        && freeCapacity(object) + object.heldBy(token) > 0
-                        && categories(event).get(object.definition.category()).equals(category)
-                        && isEligible(object))
+            .filter(object ->
+                !object.definition.isRemoved()
+                    && freeCapacity(object) + object.heldBy(token) > 0
+                    && categories(event).get(object.definition.category()).equals(category)
+                    && isEligible(object))
             .sorted(Comparator.comparingInt(object -> object.isArea() ? -1 : object.spot()))
             .toList();
     long left = unsoldCount;

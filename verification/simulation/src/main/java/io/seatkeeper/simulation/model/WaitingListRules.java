@@ -88,10 +88,9 @@ final class WaitingListRules {
         "categories");
     demand
         .categories()
-        .forEach(
-            key ->
-                ModelRejection.throwIf(
-                    !categories(event).contains(key), Rejection.CATEGORY_UNKNOWN, key));
+        .forEach(key ->
+            ModelRejection.throwIf(
+                !categories(event).contains(key), Rejection.CATEGORY_UNKNOWN, key));
     WaitingListEntry existingEntry = list.entry(command.entry());
     if (existingEntry != null && existingEntry.status().isActive()) {
       return;
@@ -154,11 +153,10 @@ final class WaitingListRules {
     WaitingListEntry entry = event.waitingList.offerOf(token);
     boolean withdrawn =
         offerRules.heldObjects(event, token).stream()
-            .anyMatch(
-                object ->
-                    !object.forSale
-                        || object.isBlocked()
-                        || new NaiveTierBudget(shard, event, 0).isOverdrawn(object.index));
+            .anyMatch(object ->
+                !object.forSale
+                    || object.isBlocked()
+                    || new NaiveTierBudget(shard, event, 0).isOverdrawn(object.index));
     if (entry == null || (entry.status() == Status.ALLOCATED && !withdrawn)) {
       return new Outcome.StatusChanged(0);
     }

@@ -55,14 +55,13 @@ public record EngineMutant(String name, String description, int seeds, List<Edit
     return all().stream()
         .filter(engine -> engine.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "There is no broken engine "
-                        + name
-                        + ": name one of "
-                        + String.join(", ", all().stream().map(EngineMutant::name).toList())
-                        + "."));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "There is no broken engine "
+                    + name
+                    + ": name one of "
+                    + String.join(", ", all().stream().map(EngineMutant::name).toList())
+                    + "."));
   }
 
   /**

@@ -35,10 +35,8 @@ public final class NaiveWaitingList implements WaitingListView {
   public List<WaitingListEntry> waitingFor(String category) {
     return entries.stream()
         .filter(entry -> entry.status() == Status.WAITING)
-        .filter(
-            entry ->
-                entry.demand().categories().isEmpty()
-                    || entry.demand().categories().contains(category))
+        .filter(entry ->
+            entry.demand().categories().isEmpty() || entry.demand().categories().contains(category))
         .toList();
   }
 
@@ -80,10 +78,9 @@ public final class NaiveWaitingList implements WaitingListView {
   public List<WaitingListEntry> queueHeads(String category) {
     Set<Demand> seenDemands = new HashSet<>();
     return waitingFor(category).stream()
-        .filter(
-            entry ->
-                seenDemands.add(
-                    new Demand(entry.demand().quantity(), List.of(), entry.demand().split())))
+        .filter(entry ->
+            seenDemands.add(
+                new Demand(entry.demand().quantity(), List.of(), entry.demand().split())))
         .toList();
   }
 

@@ -130,10 +130,9 @@ public record ClaimRules(
     for (Offer offer : claims) {
       List<OrderItem> candidates =
           others.reversed().stream()
-              .filter(
-                  item ->
-                      offer.ticket().event() == item.event()
-                          && offer.ticket().object() == item.object())
+              .filter(item ->
+                  offer.ticket().event() == item.event()
+                      && offer.ticket().object() == item.object())
               .sorted(Comparator.comparingLong(this::listPrice))
               .toList();
       OrderItem item =
@@ -186,31 +185,29 @@ public record ClaimRules(
 
   private List<Offer> claims(List<OrderItem> items, boolean beforeUnsold) {
     Map<List<Integer>, Integer> quantities = new LinkedHashMap<>();
-    items.forEach(
-        item ->
-            quantities.merge(List.of(item.event(), item.object()), item.quantity(), Integer::sum));
+    items.forEach(item ->
+        quantities.merge(List.of(item.event(), item.object()), item.quantity(), Integer::sum));
     List<Offer> claims = new ArrayList<>();
-    quantities.forEach(
-        (place, quantity) -> {
-          EventView event = event(place.getFirst());
-          int object = place.getLast();
-          List<Offer> left = new ArrayList<>(event.returnOffers(object, false));
-          int promisedCount =
-              beforeUnsold && isWaitingListOffer(items)
-                  ? 0
-                  : left.size()
-                      - new NaiveTierBudget(view, event, command.token()).availableReturns(object);
-          int max =
-              event.venue().areaOf(object) < 0
-                  ? 1
-                  : Math.min(quantity, event.heldInGeneral(object, command.token()));
-          for (int ticket = 0;
-              ticket < max
-                  && left.size() > promisedCount + (beforeUnsold ? 0 : event.freeToPublic(object));
-              ticket++) {
-            claims.add(left.removeFirst());
-          }
-        });
+    quantities.forEach((place, quantity) -> {
+      EventView event = event(place.getFirst());
+      int object = place.getLast();
+      List<Offer> left = new ArrayList<>(event.returnOffers(object, false));
+      int promisedCount =
+          beforeUnsold && isWaitingListOffer(items)
+              ? 0
+              : left.size()
+                  - new NaiveTierBudget(view, event, command.token()).availableReturns(object);
+      int max =
+          event.venue().areaOf(object) < 0
+              ? 1
+              : Math.min(quantity, event.heldInGeneral(object, command.token()));
+      for (int ticket = 0;
+          ticket < max
+              && left.size() > promisedCount + (beforeUnsold ? 0 : event.freeToPublic(object));
+          ticket++) {
+        claims.add(left.removeFirst());
+      }
+    });
     return claims;
   }
 

@@ -63,9 +63,8 @@ public record ExchangeRules(
 
   private List<OrderLine> priceTickets(List<Ticket> tickets) {
     List<OrderLine> typedLines = new ArrayList<>();
-    tickets.forEach(
-        entry ->
-            typedLines.add(new OrderLine(entry.place.item().event(), 0, 1, entry.type(), 0, 0)));
+    tickets.forEach(entry ->
+        typedLines.add(new OrderLine(entry.place.item().event(), 0, 1, entry.type(), 0, 0)));
     List<OrderLine> takenLines = new ArrayList<>();
     for (int i = 0; i < tickets.size(); i++) {
       Ticket ticket = tickets.get(i);

@@ -43,10 +43,9 @@ public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
     pools.add(pools.stream().flatMap(List::stream).distinct().toList());
     ModelRejection.throwIf(
         pools.stream()
-            .anyMatch(
-                pool ->
-                    pool.stream().anyMatch(other -> other.key().equals(type))
-                        && lacksTickets(pool, additions)),
+            .anyMatch(pool ->
+                pool.stream().anyMatch(other -> other.key().equals(type))
+                    && lacksTickets(pool, additions)),
         Rejection.TICKET_TYPE_SOLD_OUT,
         type);
   }
@@ -54,11 +53,10 @@ public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
   private boolean lacksTickets(List<TicketType> pool, ToIntFunction<String> additions) {
     return pool.stream().allMatch(type -> type.tier().quantity() > 0)
         && pool.stream()
-                .mapToLong(
-                    type ->
-                        type.tier().quantity()
-                            - event.ticketsOrdered(type.key())
-                            - additions.applyAsInt(type.key()))
+                .mapToLong(type ->
+                    type.tier().quantity()
+                        - event.ticketsOrdered(type.key())
+                        - additions.applyAsInt(type.key()))
                 .sum()
             < typesPerOfferedPlace().stream()
                 .filter(types -> !types.isEmpty() && pool.containsAll(types))
@@ -97,14 +95,12 @@ public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
 
   private int promisedTickets(int category) {
     return IntStream.range(0, event.venue().objectCount())
-        .filter(
-            object ->
-                quantityInOffers(object) > 0
-                    && typesOnSale(event.venue().object(object).category()).stream()
-                        .anyMatch(typesOnSale(category)::contains))
-        .map(
-            object ->
-                Math.max(0, quantityInOffers(object) - event.returnOffers(object, false).size()))
+        .filter(object ->
+            quantityInOffers(object) > 0
+                && typesOnSale(event.venue().object(object).category()).stream()
+                    .anyMatch(typesOnSale(category)::contains))
+        .map(object ->
+            Math.max(0, quantityInOffers(object) - event.returnOffers(object, false).size()))
         .sum();
   }
 

@@ -107,17 +107,15 @@ final class ResaleCommandGenerator {
     }
     List<Prices.TicketType> types =
         prices.ticketTypes().stream()
-            .map(
-                type ->
-                    new Prices.TicketType(
-                        type.key(),
-                        type.name(),
-                        new Prices.Tier(
-                            Math.max(
-                                1, event.ticketsOrdered(type.key()) + random.oneOf(0, 0, 1, 2, 8)),
-                            0,
-                            0,
-                            type.tier().after())))
+            .map(type ->
+                new Prices.TicketType(
+                    type.key(),
+                    type.name(),
+                    new Prices.Tier(
+                        Math.max(1, event.ticketsOrdered(type.key()) + random.oneOf(0, 0, 1, 2, 8)),
+                        0,
+                        0,
+                        type.tier().after())))
             .toList();
     return new Command.SetPrices(
         event.event(),
@@ -153,11 +151,10 @@ final class ResaleCommandGenerator {
             .toArray();
     int[] quantities =
         IntStream.of(objects)
-            .map(
-                object ->
-                    all || random.chance(30)
-                        ? freeCapacity(event, object)
-                        : Math.min(3, freeCapacity(event, object)))
+            .map(object ->
+                all || random.chance(30)
+                    ? freeCapacity(event, object)
+                    : Math.min(3, freeCapacity(event, object)))
             .toArray();
     List<Selection> selections =
         List.of(Selection.withQuantities(event.event(), objects, quantities));

@@ -85,15 +85,14 @@ final class SaleRuleCommandGenerator {
     event
         .venue()
         .categories()
-        .forEach(
-            category -> {
-              for (TicketType type : types) {
-                if (random.chance(90)) {
-                  long amount = random.chance(15) ? 0 : random.between(100, 20_000);
-                  prices.add(new Price(category.key(), type.key(), amount));
-                }
-              }
-            });
+        .forEach(category -> {
+          for (TicketType type : types) {
+            if (random.chance(90)) {
+              long amount = random.chance(15) ? 0 : random.between(100, 20_000);
+              prices.add(new Price(category.key(), type.key(), amount));
+            }
+          }
+        });
     if (random.onceIn(25)) {
       prices.add(new Price(random.oneOf("nowhere", "category0"), "adult", random.oneOf(-1L, 5L)));
     }

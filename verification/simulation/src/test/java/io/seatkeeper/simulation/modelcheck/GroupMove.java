@@ -162,11 +162,9 @@ final class GroupMove {
     ApplyResult applied =
         side.apply(time.index(), time.worldMillis(), time.wallMillis(), Request.unkeyed(command));
     assertThat(applied.changes())
-        .allMatch(
-            change ->
-                change instanceof EventChanged event
-                    && (event.fact() == EventFact.MOVED_AWAY
-                        || event.fact() == EventFact.MOVED_HERE));
+        .allMatch(change ->
+            change instanceof EventChanged event
+                && (event.fact() == EventFact.MOVED_AWAY || event.fact() == EventFact.MOVED_HERE));
     return applied;
   }
 }

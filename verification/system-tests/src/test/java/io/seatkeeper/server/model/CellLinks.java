@@ -74,12 +74,11 @@ final class CellLinks implements AutoCloseable {
     try (var _ =
         watched
             .shard()
-            .subscribe(
-                (_, _, _, _) -> {
-                  if (phaseIn(watched, group) == phase) {
-                    cutUnless(over);
-                  }
-                })) {
+            .subscribe((_, _, _, _) -> {
+              if (phaseIn(watched, group) == phase) {
+                cutUnless(over);
+              }
+            })) {
       source.moveToCellDirectly(group, Resharding.otherCell(run, event));
     } catch (PeerRejectedException e) {
       Fault.require(

@@ -55,10 +55,9 @@ class CellModelTest {
     Map<Long, String> faults = new ConcurrentSkipListMap<>();
     try (ExecutorService clusters = Executors.newFixedThreadPool(CLUSTERS_AT_ONCE)) {
       blocks.stream()
-          .map(
-              seeds ->
-                  CompletableFuture.runAsync(
-                      () -> play(new ArrayDeque<>(seeds), directory, faults), clusters))
+          .map(seeds ->
+              CompletableFuture.runAsync(
+                  () -> play(new ArrayDeque<>(seeds), directory, faults), clusters))
           .toList()
           .forEach(CompletableFuture::join);
     }

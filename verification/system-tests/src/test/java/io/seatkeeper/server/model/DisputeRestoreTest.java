@@ -32,11 +32,10 @@ class DisputeRestoreTest {
   void restoreAndPromote() throws Exception {
     cluster = new PaymentCluster(directory);
     TestShop.open(cluster.leader(), "gala");
-    cluster.interceptNotifications(
-        (_, body) -> {
-          notifications.add(new String(body, UTF_8));
-          return 200;
-        });
+    cluster.interceptNotifications((_, body) -> {
+      notifications.add(new String(body, UTF_8));
+      return 200;
+    });
     order = shop().order("Stalls-A-1");
     String token = cluster.stripe.token("card", PaymentCluster.METHODS, FakeStripeCard.DISPUTED);
     JsonObject card = JsonObject.of("number", token, "methods", PaymentCluster.METHODS);

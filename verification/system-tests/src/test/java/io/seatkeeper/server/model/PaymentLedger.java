@@ -99,11 +99,9 @@ final class PaymentLedger {
         cluster
             .leader()
             .shard()
-            .read(
-                view ->
-                    view.order(
-                        Objects.requireNonNull(view.eventByKey(event)).event(),
-                        checkout.reference));
+            .read(view ->
+                view.order(
+                    Objects.requireNonNull(view.eventByKey(event)).event(), checkout.reference));
     if (order != null && order.isPaid() && !checkout.cancelled) {
       Fault.require(
           "only a wanted, paid order gets tickets",
@@ -139,12 +137,11 @@ final class PaymentLedger {
     boolean late = !isOpen(checkout);
     List<Checkout> undecided =
         checkouts.stream()
-            .filter(
-                other ->
-                    other.bank == Bank.APPROVED
-                        && !other.hadTickets
-                        && isRival(checkout, other)
-                        && hasMoney(other))
+            .filter(other ->
+                other.bank == Bank.APPROVED
+                    && !other.hadTickets
+                    && isRival(checkout, other)
+                    && hasMoney(other))
             .toList();
     Due due =
         checkout.cancelled
@@ -248,10 +245,9 @@ final class PaymentLedger {
 
   private boolean wasToldOfRefund(Checkout checkout) {
     return cluster.post.emailsTo(checkout.buyer).stream()
-        .anyMatch(
-            mail ->
-                mail.subject().startsWith("Your payment arrived too late")
-                    && mail.text("text/plain").contains(checkout.reference));
+        .anyMatch(mail ->
+            mail.subject().startsWith("Your payment arrived too late")
+                && mail.text("text/plain").contains(checkout.reference));
   }
 
   private void checkTickets(Checkout checkout) {
@@ -302,12 +298,11 @@ final class PaymentLedger {
               each.metLeaderChange,
               "at the bank during a restore",
               each.metRestore)
-          .forEach(
-              (name, occurred) -> {
-                if (occurred) {
-                  all.add(name + ": " + end);
-                }
-              });
+          .forEach((name, occurred) -> {
+            if (occurred) {
+              all.add(name + ": " + end);
+            }
+          });
     }
     return all;
   }

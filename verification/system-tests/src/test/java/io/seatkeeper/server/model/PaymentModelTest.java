@@ -82,20 +82,17 @@ class PaymentModelTest {
   /** A refund names only its payment, whose earlier notifications have named the event. */
   private void routeNotifications(PaymentCluster cluster) {
     Map<String, String> events = new ConcurrentHashMap<>();
-    cluster.interceptNotifications(
-        (_, bytes) -> {
-          String body = new String(bytes, UTF_8);
-          JsonObject object = new JsonObject(body).getJsonObject("data").getJsonObject("object");
-          String event =
-              events.computeIfAbsent(
-                  object.getString("payment_intent", object.getString("id")),
-                  _ ->
-                      object
-                          .getJsonObject("metadata", new JsonObject())
-                          .getString("seatkeeper_event"));
-          PaymentScenario scenario = event == null ? null : playing.get(event);
-          return scenario == null ? 200 : scenario.receive(body);
-        });
+    cluster.interceptNotifications((_, bytes) -> {
+      String body = new String(bytes, UTF_8);
+      JsonObject object = new JsonObject(body).getJsonObject("data").getJsonObject("object");
+      String event =
+          events.computeIfAbsent(
+              object.getString("payment_intent", object.getString("id")),
+              _ ->
+                  object.getJsonObject("metadata", new JsonObject()).getString("seatkeeper_event"));
+      PaymentScenario scenario = event == null ? null : playing.get(event);
+      return scenario == null ? 200 : scenario.receive(body);
+    });
   }
 
   private void play(PaymentCluster cluster, Random random)
@@ -110,11 +107,10 @@ class PaymentModelTest {
     for (int next = 0; next < ROUNDS; next++) {
       int round = next;
       points.add(cluster.leader().restorePoint());
-      forEach(
-          scenario -> {
-            scenario.play(round);
-            scenario.log.add("-- " + plan.get(round));
-          });
+      forEach(scenario -> {
+        scenario.play(round);
+        scenario.log.add("-- " + plan.get(round));
+      });
       switch (plan.get(round)) {
         case SECONDS -> cluster.pass(Duration.ofSeconds(3 + random.nextInt(20)));
         case EXPIRY -> cluster.pass(EXPIRY);
@@ -124,11 +120,10 @@ class PaymentModelTest {
         }
         case RESTORE -> {
           int back = 1 + random.nextInt(Math.min(6, points.size()));
-          forEach(
-              scenario -> {
-                scenario.ledger.checkSeats();
-                scenario.log.add("   to " + back + " rounds before");
-              });
+          forEach(scenario -> {
+            scenario.ledger.checkSeats();
+            scenario.log.add("   to " + back + " rounds before");
+          });
           cluster.restore(points.get(points.size() - back));
           points.clear();
           endQuarantine(cluster, random);

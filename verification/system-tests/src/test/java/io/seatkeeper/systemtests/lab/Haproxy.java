@@ -92,10 +92,9 @@ public final class Haproxy implements AutoCloseable {
   private boolean hasCheckedAll() {
     String figures = figures();
     return Stream.of("n1", "n2", "n3")
-        .allMatch(
-            name ->
-                figures.contains(series("status", name, "UP"))
-                    && figures.contains(series("check_status", name, "L7OK")));
+        .allMatch(name ->
+            figures.contains(series("status", name, "UP"))
+                && figures.contains(series("check_status", name, "L7OK")));
   }
 
   /** Whether a node is in this state, such as {@code UP} or {@code DOWN}. */

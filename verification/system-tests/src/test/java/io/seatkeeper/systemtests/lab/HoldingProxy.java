@@ -66,12 +66,11 @@ public final class HoldingProxy implements AutoCloseable {
       answer
           .headers()
           .map()
-          .forEach(
-              (name, values) -> {
-                if (!isOwn(name)) {
-                  exchange.getResponseHeaders().put(name, List.copyOf(values));
-                }
-              });
+          .forEach((name, values) -> {
+            if (!isOwn(name)) {
+              exchange.getResponseHeaders().put(name, List.copyOf(values));
+            }
+          });
       byte[] body = answer.body();
       exchange.sendResponseHeaders(answer.statusCode(), body.length == 0 ? -1 : body.length);
       try (OutputStream out = exchange.getResponseBody()) {
@@ -91,12 +90,11 @@ public final class HoldingProxy implements AutoCloseable {
                 body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
     exchange
         .getRequestHeaders()
-        .forEach(
-            (name, values) -> {
-              if (!isOwn(name)) {
-                values.forEach(value -> request.header(name, value));
-              }
-            });
+        .forEach((name, values) -> {
+          if (!isOwn(name)) {
+            values.forEach(value -> request.header(name, value));
+          }
+        });
     return request.build();
   }
 

@@ -36,10 +36,9 @@ class AlertDocumentTest {
   @Test
   void shouldPointToItsRunbook() {
     assertThat(alerts)
-        .allSatisfy(
-            alert ->
-                assertThat(alert.annotations().getString("runbook_url"))
-                    .isEqualTo(PAGE + "#" + alert.name().toLowerCase(Locale.ROOT)));
+        .allSatisfy(alert ->
+            assertThat(alert.annotations().getString("runbook_url"))
+                .isEqualTo(PAGE + "#" + alert.name().toLowerCase(Locale.ROOT)));
   }
 
   @Test
@@ -53,23 +52,21 @@ class AlertDocumentTest {
   @Test
   void shouldDescribeTheProblemAndTheAction() {
     assertThat(alerts)
-        .allSatisfy(
-            alert -> {
-              assertThat(alert.severity()).as(alert.name()).isIn("page", "ticket");
-              assertThat(alert.annotations().getString("summary")).as(alert.name()).endsWith(".");
-              assertThat(alert.annotations().getString("action")).as(alert.name()).endsWith(".");
-            });
+        .allSatisfy(alert -> {
+          assertThat(alert.severity()).as(alert.name()).isIn("page", "ticket");
+          assertThat(alert.annotations().getString("summary")).as(alert.name()).endsWith(".");
+          assertThat(alert.annotations().getString("action")).as(alert.name()).endsWith(".");
+        });
   }
 
   @Test
   void shouldBeTestedBeforeItFiresWhileItFiresAndAfter() {
     assertThat(alerts)
         .hasSizeGreaterThan(15)
-        .allSatisfy(
-            alert ->
-                assertThat(tests())
-                    .as("%s, %s", alert.name(), alert.severity())
-                    .anyMatch(test -> isTested(alert, test)));
+        .allSatisfy(alert ->
+            assertThat(tests())
+                .as("%s, %s", alert.name(), alert.severity())
+                .anyMatch(test -> isTested(alert, test)));
   }
 
   /** Whether a test looks at an alert three times: not there, there, not there again. */
@@ -87,11 +84,8 @@ class AlertDocumentTest {
   private static boolean isExpected(AlertRule alert, JsonObject look) {
     return look.getJsonArray("exp_alerts").stream()
         .map(JsonObject.class::cast)
-        .anyMatch(
-            expected ->
-                alert
-                    .severity()
-                    .equals(expected.getJsonObject("exp_labels").getString("severity")));
+        .anyMatch(expected ->
+            alert.severity().equals(expected.getJsonObject("exp_labels").getString("severity")));
   }
 
   private static List<JsonObject> tests() {

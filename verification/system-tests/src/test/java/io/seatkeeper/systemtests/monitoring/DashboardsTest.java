@@ -39,11 +39,10 @@ class DashboardsTest {
 
     assertThat(dashboards).hasSize(3);
     assertThat(dashboards)
-        .allSatisfy(
-            dashboard ->
-                assertThat(schema.validate(dashboard.text(), InputFormat.JSON))
-                    .as(dashboard.name())
-                    .isEmpty());
+        .allSatisfy(dashboard ->
+            assertThat(schema.validate(dashboard.text(), InputFormat.JSON))
+                .as(dashboard.name())
+                .isEmpty());
   }
 
   @Test
@@ -61,50 +60,45 @@ class DashboardsTest {
   @Test
   void shouldQueryOnlyTheChosenDatasource() {
     assertThat(panels())
-        .allSatisfy(
-            panel ->
-                assertThat(panel.json().getJsonObject("datasource"))
-                    .as(panel.title())
-                    .isEqualTo(DATASOURCE));
+        .allSatisfy(panel ->
+            assertThat(panel.json().getJsonObject("datasource"))
+                .as(panel.title())
+                .isEqualTo(DATASOURCE));
   }
 
   @Test
   void shouldGiveEachPanelADescriptionAndAUnit() {
     assertThat(panels())
         .hasSizeGreaterThan(40)
-        .allSatisfy(
-            panel -> {
-              JsonObject defaults =
-                  panel.json().getJsonObject("fieldConfig").getJsonObject("defaults");
-              assertThat(panel.json().getString("description")).as(panel.title()).endsWith(".");
-              assertThat(defaults.getString("unit")).as(panel.title()).isNotBlank();
-              assertThat(defaults.getJsonObject("thresholds").getJsonArray("steps"))
-                  .as(panel.title())
-                  .isNotEmpty();
-              assertThat(panel.expressions()).as(panel.title()).isNotEmpty();
-            });
+        .allSatisfy(panel -> {
+          JsonObject defaults = panel.json().getJsonObject("fieldConfig").getJsonObject("defaults");
+          assertThat(panel.json().getString("description")).as(panel.title()).endsWith(".");
+          assertThat(defaults.getString("unit")).as(panel.title()).isNotBlank();
+          assertThat(defaults.getJsonObject("thresholds").getJsonArray("steps"))
+              .as(panel.title())
+              .isNotEmpty();
+          assertThat(panel.expressions()).as(panel.title()).isNotEmpty();
+        });
   }
 
   @Test
   void shouldUseTheVariablesItHasAndHaveThoseItUses() {
     assertThat(dashboards)
-        .allSatisfy(
-            dashboard -> {
-              Set<String> has = new HashSet<>();
-              dashboard.variables().forEach(each -> has.add(each.getString("name")));
-              assertThat(has).as(dashboard.name()).contains("datasource", "cluster");
-              assertThat(used(dashboard)).as(dashboard.name()).isEqualTo(has);
-            });
+        .allSatisfy(dashboard -> {
+          Set<String> has = new HashSet<>();
+          dashboard.variables().forEach(each -> has.add(each.getString("name")));
+          assertThat(has).as(dashboard.name()).contains("datasource", "cluster");
+          assertThat(used(dashboard)).as(dashboard.name()).isEqualTo(has);
+        });
   }
 
   @Test
   void shouldNotMergeShardsNodesOrEventsOfDifferentCells() {
     assertThat(panels())
         .flatExtracting(Panel::expressions)
-        .allSatisfy(
-            query ->
-                assertThat(query)
-                    .doesNotContainPattern("by \\((?!cell\\b)[^)]*(shard|instance|node|event)"));
+        .allSatisfy(query ->
+            assertThat(query)
+                .doesNotContainPattern("by \\((?!cell\\b)[^)]*(shard|instance|node|event)"));
   }
 
   @Test

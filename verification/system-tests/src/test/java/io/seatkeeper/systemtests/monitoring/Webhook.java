@@ -49,11 +49,10 @@ public final class Webhook implements AutoCloseable {
    */
   public boolean has(String status, String name, String node) {
     return alerts.stream()
-        .anyMatch(
-            alert ->
-                status.equals(alert.getString("status"))
-                    && name.equals(alert.getJsonObject("labels").getString("alertname"))
-                    && node.equals(alert.getJsonObject("labels").getString("node")));
+        .anyMatch(alert ->
+            status.equals(alert.getString("status"))
+                && name.equals(alert.getJsonObject("labels").getString("alertname"))
+                && node.equals(alert.getJsonObject("labels").getString("node")));
   }
 
   @Override

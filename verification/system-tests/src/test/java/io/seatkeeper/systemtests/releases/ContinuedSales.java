@@ -101,10 +101,9 @@ final class ContinuedSales {
         "the dispute is won",
         () ->
             Shop.objects(api.get("/v1/disputes").getJsonArray("items"))
-                .anyMatch(
-                    each ->
-                        each.getString("order").equals(order)
-                            && each.getString("state").equals("won")));
+                .anyMatch(each ->
+                    each.getString("order").equals(order)
+                        && each.getString("state").equals("won")));
   }
 
   private void finishOldResale() {

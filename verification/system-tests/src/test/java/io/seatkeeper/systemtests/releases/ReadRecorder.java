@@ -26,14 +26,13 @@ final class ReadRecorder {
     this.api = api;
     api.get("/openapi.json")
         .getJsonObject("paths")
-        .forEach(
-            route -> {
-              if (route.getKey().startsWith("/v1/")
-                  && ((JsonObject) route.getValue()).containsKey("get")
-                  && !LEFT_OUT.matcher(route.getKey()).matches()) {
-                routes.add(route.getKey());
-              }
-            });
+        .forEach(route -> {
+          if (route.getKey().startsWith("/v1/")
+              && ((JsonObject) route.getValue()).containsKey("get")
+              && !LEFT_OUT.matcher(route.getKey()).matches()) {
+            routes.add(route.getKey());
+          }
+        });
   }
 
   static List<Read> record(Shop shop, JsonObject held) {

@@ -236,10 +236,8 @@ final class ReleaseWriter implements AutoCloseable {
 
   private boolean hasArchivedEvent() {
     return nodes.values().stream()
-        .map(
-            node ->
-                Api.text(
-                    new Api(node.port(), held.getString("secretKey")).send("GET", "/metrics", "")))
+        .map(node ->
+            Api.text(new Api(node.port(), held.getString("secretKey")).send("GET", "/metrics", "")))
         .anyMatch(Pattern.compile("(?m)^seatkeeper_archived_events\\S* [1-9]").asPredicate());
   }
 

@@ -34,10 +34,9 @@ class SavedReleaseTest {
 
   static Stream<Saved> installations() {
     return Release.ALL.stream()
-        .flatMap(
-            release ->
-                Layout.savedAt(release.version()).stream()
-                    .map(layout -> new Saved(release.commit(), release.version(), layout)));
+        .flatMap(release ->
+            Layout.savedAt(release.version()).stream()
+                .map(layout -> new Saved(release.commit(), release.version(), layout)));
   }
 
   static Stream<Saved> withFullBackup() {

@@ -57,10 +57,9 @@ record Venue(Shop shop) {
         "seats",
         new JsonArray(
             IntStream.rangeClosed(1, seats)
-                .mapToObj(
-                    seat ->
-                        JsonObject.of(
-                            "label", "" + seat, "categoryKey", category, "x", seat * 20, "y", y))
+                .mapToObj(seat ->
+                    JsonObject.of(
+                        "label", "" + seat, "categoryKey", category, "x", seat * 20, "y", y))
                 .toList()));
   }
 

@@ -23,12 +23,11 @@ final class AbiChanges {
   /** Compares the same classes at two times. */
   void compare(Map<String, ClassAbi> before, Map<String, ClassAbi> after) {
     before.forEach((type, abi) -> compare(type, abi, after.get(type)));
-    after.forEach(
-        (type, abi) -> {
-          if (!before.containsKey(type) && !abi.ownOnly()) {
-            addTypeName(type);
-          }
-        });
+    after.forEach((type, abi) -> {
+      if (!before.containsKey(type) && !abi.ownOnly()) {
+        addTypeName(type);
+      }
+    });
   }
 
   private void compare(String type, ClassAbi before, @Nullable ClassAbi after) {
@@ -65,12 +64,11 @@ final class AbiChanges {
     for (int before = -1; before != types.size(); ) {
       before = types.size();
       for (Map<String, ClassAbi> folderAbis : abis) {
-        folderAbis.forEach(
-            (type, abi) -> {
-              if (abi.above().stream().anyMatch(types::contains)) {
-                types.add(type);
-              }
-            });
+        folderAbis.forEach((type, abi) -> {
+          if (abi.above().stream().anyMatch(types::contains)) {
+            types.add(type);
+          }
+        });
       }
     }
   }

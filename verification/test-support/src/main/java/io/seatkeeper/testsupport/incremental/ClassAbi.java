@@ -61,11 +61,10 @@ record ClassAbi(
     type.findAttribute(Attributes.permittedSubclasses())
         .ifPresent(attribute -> members.add("permits " + names(attribute.permittedSubclasses())));
     type.findAttribute(Attributes.record())
-        .ifPresent(
-            record ->
-                record
-                    .components()
-                    .forEach(part -> members.add(part.name() + " " + part.descriptor())));
+        .ifPresent(record ->
+            record
+                .components()
+                .forEach(part -> members.add(part.name() + " " + part.descriptor())));
     int nestedFlags =
         type.findAttribute(Attributes.innerClasses()).stream()
             .flatMap(inner -> inner.classes().stream())

@@ -105,13 +105,12 @@ final class IncrementalTestRunner {
       try (Stream<Path> files = Files.walk(folder)) {
         files
             .filter(file -> file.toString().endsWith("Test.java"))
-            .forEach(
-                file ->
-                    byName
-                        .computeIfAbsent(
-                            String.valueOf(file.getFileName()).replaceFirst("\\.java$", ""),
-                            _ -> new ArrayList<>())
-                        .add(new TestSelection(module, file, "")));
+            .forEach(file ->
+                byName
+                    .computeIfAbsent(
+                        String.valueOf(file.getFileName()).replaceFirst("\\.java$", ""),
+                        _ -> new ArrayList<>())
+                    .add(new TestSelection(module, file, "")));
       }
     }
     return byName;

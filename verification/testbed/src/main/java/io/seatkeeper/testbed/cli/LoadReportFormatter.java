@@ -80,22 +80,21 @@ public final class LoadReportFormatter {
 
   static String formatByEvent(Map<String, LoadReport> reports) {
     StringJoiner lines = new StringJoiner(System.lineSeparator());
-    reports.forEach(
-        (event, report) ->
-            lines.add(
-                String.format(
-                    Locale.ROOT,
-                    "  %s: %,d of %,d sold in %.1f s, %,.0f holds a second, p99 %.1f ms, %,d sold"
-                        + " twice, %,d lost: %s",
-                    event,
-                    report.sold(),
-                    report.seats(),
-                    report.seconds(),
-                    report.holdsPerSecond(),
-                    report.holdP99Millis(),
-                    report.doubleSold(),
-                    report.lostAcks(),
-                    verdict(report, "well"))));
+    reports.forEach((event, report) ->
+        lines.add(
+            String.format(
+                Locale.ROOT,
+                "  %s: %,d of %,d sold in %.1f s, %,.0f holds a second, p99 %.1f ms, %,d sold"
+                    + " twice, %,d lost: %s",
+                event,
+                report.sold(),
+                report.seats(),
+                report.seconds(),
+                report.holdsPerSecond(),
+                report.holdP99Millis(),
+                report.doubleSold(),
+                report.lostAcks(),
+                verdict(report, "well"))));
     return lines.toString();
   }
 

@@ -54,11 +54,10 @@ public final class ClusterStatusFormatter {
             .collect(Collectors.joining(", "));
     String leaders =
         status.shards().stream()
-            .map(
-                shard ->
-                    shard
-                        + " led by "
-                        + status.leader(shard).map(LocalClusterStatus.Member::name).orElse("none"))
+            .map(shard ->
+                shard
+                    + " led by "
+                    + status.leader(shard).map(LocalClusterStatus.Member::name).orElse("none"))
             .collect(Collectors.joining(", "));
     return leaders.isEmpty() ? states : states + "; " + leaders;
   }
@@ -66,9 +65,8 @@ public final class ClusterStatusFormatter {
   private static String formatIndex(LocalClusterStatus.Member member, String shard) {
     return member
         .replica(shard)
-        .map(
-            (ShardHealth replica) ->
-                replica.ready() ? String.valueOf(replica.index()) : replica.index() + "?")
+        .map((ShardHealth replica) ->
+            replica.ready() ? String.valueOf(replica.index()) : replica.index() + "?")
         .orElse("-");
   }
 

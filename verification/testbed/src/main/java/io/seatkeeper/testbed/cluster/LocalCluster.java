@@ -240,9 +240,8 @@ public final class LocalCluster implements ShutdownCleanup.Part {
             READY_MILLIS,
             now ->
                 targets.stream()
-                    .allMatch(
-                        node ->
-                            now.member(node.name()).filter(m -> m.health().ready()).isPresent()));
+                    .allMatch(node ->
+                        now.member(node.name()).filter(m -> m.health().ready()).isPresent()));
     if (!ready) {
       StringBuilder words = new StringBuilder();
       for (LocalClusterStatus.Member member : status().members()) {

@@ -44,10 +44,9 @@ public final class PostgresPool {
     List<Future<SqlConnection>> connections =
         Stream.generate(pool::getConnection).limit(size).toList();
     return Future.all(connections)
-        .compose(
-            _ ->
-                Future.all(
-                    connections.stream().map(connection -> connection.result().close()).toList()));
+        .compose(_ ->
+            Future.all(
+                connections.stream().map(connection -> connection.result().close()).toList()));
   }
 
   /** Runs a statement as one transaction. */

@@ -18,10 +18,9 @@ final class QueueDrawResponseFields {
 
   static List<JoinBatch> batches(JsonObject from, String field) {
     return items(from, field).stream()
-        .map(
-            batch ->
-                new JoinBatch(
-                    hash(batch, "root"), (int) number(batch, "people", Limits.JOINS_PER_BATCH)))
+        .map(batch ->
+            new JoinBatch(
+                hash(batch, "root"), (int) number(batch, "people", Limits.JOINS_PER_BATCH)))
         .toList();
   }
 

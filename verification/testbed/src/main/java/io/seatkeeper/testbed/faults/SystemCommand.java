@@ -36,14 +36,13 @@ final class SystemCommand {
         .map(folder -> Path.of(folder, program))
         .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new FaultUnavailableException(
-                    "the program "
-                        + program
-                        + " is not installed (Debian package "
-                        + debianPackage
-                        + ")"));
+        .orElseThrow(() ->
+            new FaultUnavailableException(
+                "the program "
+                    + program
+                    + " is not installed (Debian package "
+                    + debianPackage
+                    + ")"));
   }
 
   /** Returns the command's output; empty if it fails. */

@@ -49,17 +49,16 @@ public final class MessageSink implements ShutdownCleanup.Part {
   }
 
   private MessageSink start(Session session) {
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            while (true) {
-              Socket socket = server.accept();
-              Thread.startVirtualThread(() -> serve(socket, session));
-            }
-          } catch (IOException _) {
-            // It was closed.
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        while (true) {
+          Socket socket = server.accept();
+          Thread.startVirtualThread(() -> serve(socket, session));
+        }
+      } catch (IOException _) {
+        // It was closed.
+      }
+    });
     return this;
   }
 

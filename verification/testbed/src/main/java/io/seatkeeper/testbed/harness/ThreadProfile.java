@@ -31,11 +31,10 @@ public final class ThreadProfile {
    */
   public ThreadProfile(SequencedMap<String, Long> processes) {
     this.processes = processes;
-    processes.forEach(
-        (name, pid) -> {
-          threads.put(name, new ThreadStatistics(List.of(pid)));
-          totals.computeIfAbsent(name, _ -> new ProcessorTime(List.of(pid))).begin();
-        });
+    processes.forEach((name, pid) -> {
+      threads.put(name, new ThreadStatistics(List.of(pid)));
+      totals.computeIfAbsent(name, _ -> new ProcessorTime(List.of(pid))).begin();
+    });
   }
 
   /** A table of microseconds for each unit of work, the costliest threads first. */
@@ -53,13 +52,12 @@ public final class ThreadProfile {
         .filter(sum -> sum.getValue() >= MIN_SHARE * total)
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
         .map(Map.Entry::getKey)
-        .map(
-            name ->
-                row(
-                    name,
-                    columns.stream().map(times -> times.getOrDefault(name, 0L)).toList(),
-                    units,
-                    total))
+        .map(name ->
+            row(
+                name,
+                columns.stream().map(times -> times.getOrDefault(name, 0L)).toList(),
+                units,
+                total))
         .forEach(lines::add);
     lines.add(row("in all", columns.stream().map(ThreadProfile::sum).toList(), units, total));
     return String.join("\n", lines);

@@ -81,12 +81,11 @@ public final class ThreadStatistics {
    */
   public Map<String, Long> cpuByNameSince(ThreadStatistics before) {
     Map<String, Long> nanos = new HashMap<>();
-    threads.forEach(
-        (thread, now) ->
-            nanos.merge(
-                groupOf(now.name),
-                now.cpuNanos - before.threads.getOrDefault(thread, NONE).cpuNanos,
-                Long::sum));
+    threads.forEach((thread, now) ->
+        nanos.merge(
+            groupOf(now.name),
+            now.cpuNanos - before.threads.getOrDefault(thread, NONE).cpuNanos,
+            Long::sum));
     return nanos;
   }
 
@@ -99,10 +98,9 @@ public final class ThreadStatistics {
 
   private long sumIncreaseSince(ThreadStatistics before, ToLongFunction<Figures> figure) {
     return threads.entrySet().stream()
-        .mapToLong(
-            thread ->
-                figure.applyAsLong(thread.getValue())
-                    - figure.applyAsLong(before.threads.getOrDefault(thread.getKey(), NONE)))
+        .mapToLong(thread ->
+            figure.applyAsLong(thread.getValue())
+                - figure.applyAsLong(before.threads.getOrDefault(thread.getKey(), NONE)))
         .sum();
   }
 }

@@ -145,9 +145,8 @@ final class HistoryPartitioner {
       return;
     }
     Map<String, List<ObservedObject>> byLabel = groupByLabel(entry);
-    places.forEach(
-        (label, place) ->
-            place.addRead(entry, byLabel.getOrDefault(label, List.of()), true, file, orders));
+    places.forEach((label, place) ->
+        place.addRead(entry, byLabel.getOrDefault(label, List.of()), true, file, orders));
   }
 
   private static Map<String, List<ObservedObject>> groupByLabel(HistoryEntry entry) {

@@ -141,9 +141,8 @@ final class ObjectHistoryBuilder {
   ObjectHistory build(CausalDependencies causalDependencies) {
     Map<Integer, Integer> maxByToken = new HashMap<>();
     steps.forEach(step -> maxByToken.merge(step.token(), step.quantity(), Math::max));
-    tokens.forEach(
-        (token, number) ->
-            addTokenLifetime(token, number, Math.max(1, maxByToken.getOrDefault(number, 1))));
+    tokens.forEach((token, number) ->
+        addTokenLifetime(token, number, Math.max(1, maxByToken.getOrDefault(number, 1))));
     if (heldBefore > 0) {
       steps.add(
           tokenEndOperation(

@@ -80,12 +80,11 @@ final class TokenExpiryCheck {
   /** Repeating an order's booking succeeds even after the token has ended. */
   private static boolean isOnlyBooking(TokenLifetimes.Lifetime life, HistoryEntry booking) {
     return life.entries().stream()
-        .noneMatch(
-            entry ->
-                entry.line() != booking.line()
-                    && entry.action() == Action.BOOK
-                    && entry.ending() != Ending.REFUSED
-                    && entry.order().equals(booking.order()));
+        .noneMatch(entry ->
+            entry.line() != booking.line()
+                && entry.action() == Action.BOOK
+                && entry.ending() != Ending.REFUSED
+                && entry.order().equals(booking.order()));
   }
 
   private static @Nullable HistoryEntry latestExpiringHold(TokenLifetimes.Lifetime life) {

@@ -131,11 +131,10 @@ final class TokenProjection {
     for (int order = ObjectHistory.STRANGER + 1; order < place.orders(); order++) {
       addShare(shares, groupOf(order), new Share(true, order, objectObservation.bookedBy(order)));
     }
-    shares.forEach(
-        (group, groupShares) ->
-            groups
-                .computeIfAbsent(group, _ -> new ArrayList<>())
-                .add(read.withObservation(new ObjectObservation(-1, -1, groupShares))));
+    shares.forEach((group, groupShares) ->
+        groups
+            .computeIfAbsent(group, _ -> new ArrayList<>())
+            .add(read.withObservation(new ObjectObservation(-1, -1, groupShares))));
   }
 
   private static void addShare(Map<Integer, List<Share>> shares, int group, Share share) {

@@ -139,19 +139,18 @@ public record CardPaymentAudit(
       }
       after = "&after=" + page.getValue("next");
     } while (page.getValue("next") != null);
-    orders.forEach(
-        (reference, order) -> {
-          Map<String, Integer> bought = new HashMap<>();
-          for (Object item : order.getJsonArray("lines", new JsonArray())) {
-            JsonObject line = (JsonObject) item;
-            if (isPaid(order)) {
-              bought.merge(line.getString("label"), line.getInteger("quantity"), Integer::sum);
-            }
-          }
-          Map<String, Integer> places = bookings.getOrDefault(reference, Map.of());
-          if (!places.equals(bought) && faults.size() < MAX_FAULTS) {
-            faults.add("%s has paid for %s and has %s".formatted(reference, bought, places));
-          }
-        });
+    orders.forEach((reference, order) -> {
+      Map<String, Integer> bought = new HashMap<>();
+      for (Object item : order.getJsonArray("lines", new JsonArray())) {
+        JsonObject line = (JsonObject) item;
+        if (isPaid(order)) {
+          bought.merge(line.getString("label"), line.getInteger("quantity"), Integer::sum);
+        }
+      }
+      Map<String, Integer> places = bookings.getOrDefault(reference, Map.of());
+      if (!places.equals(bought) && faults.size() < MAX_FAULTS) {
+        faults.add("%s has paid for %s and has %s".formatted(reference, bought, places));
+      }
+    });
   }
 }

@@ -68,10 +68,8 @@ public final class MultiEventLoadRun implements AutoCloseable {
    */
   public Result run() throws OnSaleException, InterruptedException {
     Map<String, CompletableFuture<SaleResult>> runs = new LinkedHashMap<>();
-    sales.forEach(
-        (event, onSaleLoadRun) ->
-            runs.put(
-                event, BackgroundTask.start("sale of " + event, onSaleLoadRun::sellAndVerify)));
+    sales.forEach((event, onSaleLoadRun) ->
+        runs.put(event, BackgroundTask.start("sale of " + event, onSaleLoadRun::sellAndVerify)));
     List<SaleResult> endings = new ArrayList<>();
     Map<String, LoadReport> byEvent = new LinkedHashMap<>();
     for (Map.Entry<String, CompletableFuture<SaleResult>> entry : runs.entrySet()) {

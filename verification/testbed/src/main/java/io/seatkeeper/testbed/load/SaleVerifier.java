@@ -130,14 +130,13 @@ final class SaleVerifier {
         }
       }
     }
-    soldInArea.forEach(
-        (label, quantity) -> {
-          long excess = quantity - ownership.venue().capacity(ownership.venue().indexOf(label));
-          if (excess > 0) {
-            oversold += excess;
-            addFault("area " + label + " was acknowledged to " + excess + " people too many");
-          }
-        });
+    soldInArea.forEach((label, quantity) -> {
+      long excess = quantity - ownership.venue().capacity(ownership.venue().indexOf(label));
+      if (excess > 0) {
+        oversold += excess;
+        addFault("area " + label + " was acknowledged to " + excess + " people too many");
+      }
+    });
   }
 
   private long countLost() {
@@ -157,12 +156,11 @@ final class SaleVerifier {
 
   /** Every booking under a buyer's order must be one that was asked for and not rejected. */
   private void checkBookedOrders() {
-    bookedByOrder.forEach(
-        (order, bookings) -> {
-          if (order.startsWith(run + "-") || after.entries().containsKey(order)) {
-            checkBookedOrder(order, bookings);
-          }
-        });
+    bookedByOrder.forEach((order, bookings) -> {
+      if (order.startsWith(run + "-") || after.entries().containsKey(order)) {
+        checkBookedOrder(order, bookings);
+      }
+    });
   }
 
   private void checkBookedOrder(String order, Map<String, Integer> bookings) {
@@ -189,18 +187,17 @@ final class SaleVerifier {
     ownership
         .map()
         .areas()
-        .forEach(
-            (object, area) -> {
-              String label = ownership.venue().label(object);
-              long takenCount = (long) area.held() + area.booked();
-              if (area.capacity() != ownership.venue().capacity(object)) {
-                addFault("area " + label + " has another capacity than in the chart");
-              }
-              if (takenCount > area.capacity()) {
-                oversold += takenCount - area.capacity();
-                addFault("area " + label + " has more people than its capacity");
-              }
-            });
+        .forEach((object, area) -> {
+          String label = ownership.venue().label(object);
+          long takenCount = (long) area.held() + area.booked();
+          if (area.capacity() != ownership.venue().capacity(object)) {
+            addFault("area " + label + " has another capacity than in the chart");
+          }
+          if (takenCount > area.capacity()) {
+            oversold += takenCount - area.capacity();
+            addFault("area " + label + " has more people than its capacity");
+          }
+        });
   }
 
   private void compareWithMap() {

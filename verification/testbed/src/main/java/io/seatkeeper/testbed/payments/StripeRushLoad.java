@@ -108,17 +108,16 @@ final class StripeRushLoad {
   }
 
   private void spawn(ExecutorService threads, Errand errand) {
-    threads.execute(
-        () -> {
-          try {
-            errand.run();
-          } catch (OnSaleException e) {
-            failure.compareAndSet(null, e);
-            ending = true;
-          } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    threads.execute(() -> {
+      try {
+        errand.run();
+      } catch (OnSaleException e) {
+        failure.compareAndSet(null, e);
+        ending = true;
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   private void buy(EventSetup node) throws OnSaleException, InterruptedException {

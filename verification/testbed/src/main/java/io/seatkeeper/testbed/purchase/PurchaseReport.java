@@ -77,15 +77,14 @@ public final class PurchaseReport {
   }
 
   void addLatencies(PurchaseSystem system, Map<PurchaseStep, Histogram> micros) {
-    micros.forEach(
-        (step, samples) -> {
-          add(
-              new Key(system, step, Figure.P50_MILLIS),
-              samples.getValueAtPercentile(50) / MICROS_PER_MILLI);
-          add(
-              new Key(system, step, Figure.P99_MILLIS),
-              samples.getValueAtPercentile(99) / MICROS_PER_MILLI);
-        });
+    micros.forEach((step, samples) -> {
+      add(
+          new Key(system, step, Figure.P50_MILLIS),
+          samples.getValueAtPercentile(50) / MICROS_PER_MILLI);
+      add(
+          new Key(system, step, Figure.P99_MILLIS),
+          samples.getValueAtPercentile(99) / MICROS_PER_MILLI);
+    });
   }
 
   private void add(Key key, double value) {

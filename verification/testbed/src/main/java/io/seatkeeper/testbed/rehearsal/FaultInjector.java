@@ -277,13 +277,12 @@ final class FaultInjector {
         TornWriteInjector.tear(data, new SplittableRandom(fault.choice()));
     Thread.sleep(fault.lastsMillis());
     rehearsalTarget.start(node);
-    return torn.map(
-            tail ->
-                String.format(
-                    Locale.ROOT,
-                    "was killed while it wrote an entry, of whose %,d bytes %,d reached the disk",
-                    tail.length(),
-                    tail.written()))
+    return torn.map(tail ->
+            String.format(
+                Locale.ROOT,
+                "was killed while it wrote an entry, of whose %,d bytes %,d reached the disk",
+                tail.length(),
+                tail.written()))
         .orElse("was killed; its log had no end to tear");
   }
 

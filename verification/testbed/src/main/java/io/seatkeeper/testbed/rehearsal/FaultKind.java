@@ -52,14 +52,12 @@ public enum FaultKind {
     return Arrays.stream(values())
         .filter(kind -> kind.cliName().equals(word.strip()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "There is no kind of fault '"
-                        + word
-                        + "'. Choose from "
-                        + String.join(
-                            ", ", Arrays.stream(values()).map(FaultKind::cliName).toList())
-                        + "."));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "There is no kind of fault '"
+                    + word
+                    + "'. Choose from "
+                    + String.join(", ", Arrays.stream(values()).map(FaultKind::cliName).toList())
+                    + "."));
   }
 }

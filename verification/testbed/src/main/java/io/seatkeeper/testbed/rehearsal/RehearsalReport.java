@@ -138,16 +138,15 @@ public record RehearsalReport(
     faults.stream()
         .max(Comparator.comparingLong(InjectedFault::gapMillis))
         .filter(fault -> fault.gapMillis() > 0)
-        .ifPresent(
-            fault ->
-                lines.add(
-                    String.format(
-                        Locale.ROOT,
-                        "nothing sold for longest, %.1f s, while %s%s %s",
-                        fault.gapMillis() / 1000.0,
-                        fault.node(),
-                        fault.wasLeader() ? " (leader)" : "",
-                        fault.description())));
+        .ifPresent(fault ->
+            lines.add(
+                String.format(
+                    Locale.ROOT,
+                    "nothing sold for longest, %.1f s, while %s%s %s",
+                    fault.gapMillis() / 1000.0,
+                    fault.node(),
+                    fault.wasLeader() ? " (leader)" : "",
+                    fault.description())));
     lines.add(
         String.format(
             Locale.ROOT,

@@ -192,18 +192,14 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   private boolean hasFullMembership(PeerStatus node, List<PeerStatus> statuses) {
     Set<String> ids = statuses.stream().map(PeerStatus::node).collect(Collectors.toSet());
     return node.groups().stream()
-        .allMatch(
-            log -> {
-              List<String> voters =
-                  log.peers().stream()
-                      .filter(PeerStatus.Peer::voter)
-                      .map(PeerStatus.Peer::id)
-                      .toList();
-              return voters.size() == Math.min(MAX_VOTERS, nodes.size())
-                  && ids.containsAll(voters)
-                  && log.peers().stream().anyMatch(peer -> peer.id().equals(node.node()))
-                  && statuses.stream().filter(status -> isLeader(status, log.group())).count() == 1;
-            });
+        .allMatch(log -> {
+          List<String> voters =
+              log.peers().stream().filter(PeerStatus.Peer::voter).map(PeerStatus.Peer::id).toList();
+          return voters.size() == Math.min(MAX_VOTERS, nodes.size())
+              && ids.containsAll(voters)
+              && log.peers().stream().anyMatch(peer -> peer.id().equals(node.node()))
+              && statuses.stream().filter(status -> isLeader(status, log.group())).count() == 1;
+        });
   }
 
   private static boolean isLeader(PeerStatus node, String group) {
@@ -291,12 +287,11 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
     List<PeerStatus> statuses = peerStatuses();
     statuses.stream()
         .filter(status -> !hasFullMembership(status, statuses))
-        .forEach(
-            status ->
-                ill.add(
-                    status.name()
-                        + " does not see as many voters that live, and one leader, as there"
-                        + " should be"));
+        .forEach(status ->
+            ill.add(
+                status.name()
+                    + " does not see as many voters that live, and one leader, as there"
+                    + " should be"));
     return ill.isEmpty() ? "" : String.join("; ", ill) + ".";
   }
 

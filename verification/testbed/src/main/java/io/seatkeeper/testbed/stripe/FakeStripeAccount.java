@@ -296,14 +296,13 @@ final class FakeStripeAccount {
     for (FakePaymentIntent intent : paymentsOf(order)) {
       intent.refunds.stream()
           .filter(refund -> "succeeded".equals(refund.get("status")))
-          .forEach(
-              refund -> {
-                refund.put("status", "failed");
-                refund.put("failure_reason", "expired_or_canceled_card");
-                events.emit(
-                    "refund.updated", new LinkedHashMap<>(refund), Map.of("status", "succeeded"));
-                events.emit("refund.failed", new LinkedHashMap<>(refund), null);
-              });
+          .forEach(refund -> {
+            refund.put("status", "failed");
+            refund.put("failure_reason", "expired_or_canceled_card");
+            events.emit(
+                "refund.updated", new LinkedHashMap<>(refund), Map.of("status", "succeeded"));
+            events.emit("refund.failed", new LinkedHashMap<>(refund), null);
+          });
     }
   }
 
@@ -386,12 +385,10 @@ final class FakeStripeAccount {
     intent.refunds.forEach(refund -> items.addFirst(new LinkedHashMap<>(refund)));
     intent.refunds.stream()
         .filter(refund -> "pending".equals(refund.get("status")))
-        .forEach(
-            refund -> {
-              refund.put("status", "succeeded");
-              events.emit(
-                  "refund.updated", new LinkedHashMap<>(refund), Map.of("status", "pending"));
-            });
+        .forEach(refund -> {
+          refund.put("status", "succeeded");
+          events.emit("refund.updated", new LinkedHashMap<>(refund), Map.of("status", "pending"));
+        });
     return ok(listObject(items, "list"));
   }
 

@@ -66,10 +66,9 @@ public final class FakeStripeDashboard {
       return FakeStripeResponse.error(403, "invalid_request_error", "", null);
     }
     if (form.entrySet().stream()
-        .anyMatch(
-            field ->
-                field.getKey().startsWith("payment_method_types[")
-                    && unavailable.contains(field.getValue()))) {
+        .anyMatch(field ->
+            field.getKey().startsWith("payment_method_types[")
+                && unavailable.contains(field.getValue()))) {
       return FakeStripeResponse.invalidRequest("payment_intent_invalid_parameter");
     }
     if (path.startsWith(DOMAINS + "/pmd_") && path.endsWith("/validate")) {

@@ -121,25 +121,22 @@ public final class ThinService {
             ? start(key, fingerprint, event, json)
             : pay(key, fingerprint, Long.parseLong(order), json);
     execution
-        .recover(
-            failure ->
-                failure instanceof PgException rejection
-                        && UNIQUE_VIOLATION.equals(rejection.getSqlState())
-                    ? Future.succeededFuture("")
-                    : Future.failedFuture(failure))
-        .compose(
-            response ->
-                response.isEmpty()
-                    ? commit(ServiceStatements.REPLAY, key, fingerprint)
-                    : Future.succeededFuture(response))
-        .onSuccess(
-            response -> {
-              if (response.isEmpty()) {
-                reject(request, 409, "The seats, order or idempotency key cannot be used.");
-              } else {
-                respond(request, order == null ? 201 : 200, response);
-              }
-            })
+        .recover(failure ->
+            failure instanceof PgException rejection
+                    && UNIQUE_VIOLATION.equals(rejection.getSqlState())
+                ? Future.succeededFuture("")
+                : Future.failedFuture(failure))
+        .compose(response ->
+            response.isEmpty()
+                ? commit(ServiceStatements.REPLAY, key, fingerprint)
+                : Future.succeededFuture(response))
+        .onSuccess(response -> {
+          if (response.isEmpty()) {
+            reject(request, 409, "The seats, order or idempotency key cannot be used.");
+          } else {
+            respond(request, order == null ? 201 : 200, response);
+          }
+        })
         .onFailure(failure -> reject(request, 500, failure.toString()));
   }
 

@@ -80,12 +80,11 @@ public final class WaitsBenchCommand implements Callable<Integer> {
     String headings = String.format(FIGURES, "first", "its CPU", "median", "its CPU");
     System.out.printf(ROW, "", title(size / FACTOR), title(size), "");
     System.out.printf(ROW, "Milliseconds", headings, headings, "growth");
-    smallTimings.forEach(
-        (name, ofSmall) -> {
-          Timing ofLarge = Objects.requireNonNull(largeTimings.get(name));
-          double growth = ofLarge.median().cpu() / ofSmall.median().cpu();
-          System.out.printf(ROW, name, figures(ofSmall), figures(ofLarge), format(growth));
-        });
+    smallTimings.forEach((name, ofSmall) -> {
+      Timing ofLarge = Objects.requireNonNull(largeTimings.get(name));
+      double growth = ofLarge.median().cpu() / ofSmall.median().cpu();
+      System.out.printf(ROW, name, figures(ofSmall), figures(ofLarge), format(growth));
+    });
     System.out.println(
         "CPU time is the node's, without its JIT compilers. Growth is that of the median CPU time,"
             + " for ten times the data.");

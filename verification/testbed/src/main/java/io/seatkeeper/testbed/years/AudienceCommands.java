@@ -180,15 +180,14 @@ final class AudienceCommands {
     BusinessRate rate = plan.rate();
     // One selection of all sold seats, since a view must not outlive the read.
     Selection selection =
-        shard.read(
-            view -> {
-              EventView eventView = Objects.requireNonNull(view.eventByKey(event.key()));
-              return Selection.of(
-                  eventView.event(),
-                  IntStream.range(0, rate.tickets())
-                      .map(seat -> eventView.venue().indexOf(OrganiserRequests.seatLabel(seat)))
-                      .toArray());
-            });
+        shard.read(view -> {
+          EventView eventView = Objects.requireNonNull(view.eventByKey(event.key()));
+          return Selection.of(
+              eventView.event(),
+              IntStream.range(0, rate.tickets())
+                  .map(seat -> eventView.venue().indexOf(OrganiserRequests.seatLabel(seat)))
+                  .toArray());
+        });
     for (int position = 0; position < rate.orders(); position++) {
       RequestKey key;
       OrderIds ids;

@@ -162,11 +162,9 @@ final class HistoryWriter {
 
   private static long countOpenSales(ShardView view, Set<String> keys) {
     return view.residentEvents().stream()
-        .filter(
-            event ->
-                keys.contains(event.key())
-                    && (event.sale().state() != SaleState.CLOSED
-                        || !event.returnOffers().isEmpty()))
+        .filter(event ->
+            keys.contains(event.key())
+                && (event.sale().state() != SaleState.CLOSED || !event.returnOffers().isEmpty()))
         .count();
   }
 

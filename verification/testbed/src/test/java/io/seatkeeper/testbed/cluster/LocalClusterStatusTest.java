@@ -76,17 +76,16 @@ class LocalClusterStatusTest {
   void shouldExpectAnOutageOnlyWhileAMajorityIsKilled(int down, int crashes, boolean expected) {
     List<Member> members =
         IntStream.range(0, 3)
-            .mapToObj(
-                at ->
-                    new Member(
-                        "n" + at,
-                        URI.create("http://127.0.0.1"),
-                        at < down
-                            ? new ProcessSupervisor.Status(
-                                ProcessSupervisor.State.STARTING, 0, 1, crashes, "")
-                            : new ProcessSupervisor.Status(
-                                ProcessSupervisor.State.RUNNING, 7, 0, 0, ""),
-                        NodeReadiness.UNREACHABLE))
+            .mapToObj(at ->
+                new Member(
+                    "n" + at,
+                    URI.create("http://127.0.0.1"),
+                    at < down
+                        ? new ProcessSupervisor.Status(
+                            ProcessSupervisor.State.STARTING, 0, 1, crashes, "")
+                        : new ProcessSupervisor.Status(
+                            ProcessSupervisor.State.RUNNING, 7, 0, 0, ""),
+                    NodeReadiness.UNREACHABLE))
             .toList();
 
     assertThat(new LocalClusterStatus(members).isMajorityKilled()).isEqualTo(expected);

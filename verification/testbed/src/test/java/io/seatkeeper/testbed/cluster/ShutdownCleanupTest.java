@@ -28,10 +28,9 @@ class ShutdownCleanupTest {
     List<String> ended = new ArrayList<>();
     ShutdownCleanup cleanup = ShutdownCleanup.atExit();
     cleanup.add(() -> ended.add("database"));
-    cleanup.add(
-        () -> {
-          throw new IllegalStateException("the folder is in use");
-        });
+    cleanup.add(() -> {
+      throw new IllegalStateException("the folder is in use");
+    });
 
     assertThatIllegalStateException().isThrownBy(cleanup::close).withMessageContaining("in use");
 

@@ -74,11 +74,10 @@ class CheckDrawTest {
     return new CommandLine(new VerifyQueueDrawCommand())
         .setOut(new PrintWriter(output, true))
         .setErr(writer)
-        .setExecutionExceptionHandler(
-            (failure, _, _) -> {
-              writer.println(failure.getMessage());
-              return failure instanceof CommandException known ? known.exitCode() : -1;
-            })
+        .setExecutionExceptionHandler((failure, _, _) -> {
+          writer.println(failure.getMessage());
+          return failure instanceof CommandException known ? known.exitCode() : -1;
+        })
         .execute(arguments);
   }
 

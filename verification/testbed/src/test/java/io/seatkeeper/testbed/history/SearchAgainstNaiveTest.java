@@ -65,13 +65,10 @@ class SearchAgainstNaiveTest {
   private static ObjectHistoryCheck.Kind decide(HistoryFile file) {
     List<ObjectHistory> places = HistoryPartitioner.partition(file, new TokenLifetimes(file));
     return places.stream()
-        .map(
-            place ->
-                new ObjectHistoryCheck(
-                        place,
-                        LinearizationSearch.Bounds.DEFAULT,
-                        new ViolationFormatter(file, false))
-                    .findViolation())
+        .map(place ->
+            new ObjectHistoryCheck(
+                    place, LinearizationSearch.Bounds.DEFAULT, new ViolationFormatter(file, false))
+                .findViolation())
         .map(ObjectHistoryCheck.Finding::kind)
         .findFirst()
         .orElse(ObjectHistoryCheck.Kind.WELL);

@@ -152,16 +152,15 @@ class BuyerPacerTest {
     List<Thread> threads = new ArrayList<>();
     for (int fan = 0; fan < fans; fan++) {
       threads.add(
-          Thread.startVirtualThread(
-              () -> {
-                try {
-                  if (buyerPacer.awaitAdmission()) {
-                    entered.incrementAndGet();
-                  }
-                } catch (InterruptedException _) {
-                  Thread.currentThread().interrupt();
-                }
-              }));
+          Thread.startVirtualThread(() -> {
+            try {
+              if (buyerPacer.awaitAdmission()) {
+                entered.incrementAndGet();
+              }
+            } catch (InterruptedException _) {
+              Thread.currentThread().interrupt();
+            }
+          }));
     }
     // Everybody has either got in or waits: nobody else opens the turnstile.
     long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);

@@ -163,13 +163,12 @@ class OnSaleLoadRunTest {
       assertThat(rest)
           .filteredOn(line -> line.getString("operation").equals("book") && ok(line))
           .hasSize((int) report.bookings())
-          .allSatisfy(
-              line -> {
-                assertThat(line.getLong("endMicros"))
-                    .isGreaterThanOrEqualTo(line.getLong("startMicros"));
-                assertThat(line.getJsonArray("saw")).isEqualTo(line.getJsonArray("asked"));
-                assertThat(line.getString("subject")).contains("-o");
-              });
+          .allSatisfy(line -> {
+            assertThat(line.getLong("endMicros"))
+                .isGreaterThanOrEqualTo(line.getLong("startMicros"));
+            assertThat(line.getJsonArray("saw")).isEqualTo(line.getJsonArray("asked"));
+            assertThat(line.getString("subject")).contains("-o");
+          });
     }
   }
 

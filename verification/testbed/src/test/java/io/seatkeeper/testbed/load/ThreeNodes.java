@@ -73,9 +73,8 @@ final class ThreeNodes implements AutoCloseable {
             return nodes.size() == NODES
                 && nodes.stream()
                     .flatMap(node -> node.groups().stream())
-                    .allMatch(
-                        log ->
-                            Set.of(ReplicaRole.LEADER, ReplicaRole.FOLLOWER).contains(log.role()));
+                    .allMatch(log ->
+                        Set.of(ReplicaRole.LEADER, ReplicaRole.FOLLOWER).contains(log.role()));
           });
     }
   }

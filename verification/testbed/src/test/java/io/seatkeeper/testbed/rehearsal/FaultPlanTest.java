@@ -55,10 +55,9 @@ class FaultPlanTest {
   @Test
   void shouldKeepToTheLengthsOfEachWay() {
     assertThat(faults(11, ALL, 200))
-        .allSatisfy(
-            fault ->
-                assertThat(fault.lastsMillis())
-                    .isBetween(fault.variant().minMillis(), fault.variant().maxMillis()));
+        .allSatisfy(fault ->
+            assertThat(fault.lastsMillis())
+                .isBetween(fault.variant().minMillis(), fault.variant().maxMillis()));
   }
 
   private static List<RehearsedFault> faults(

@@ -44,10 +44,8 @@ class StripeStatementTest {
           StripeStatement.paymentsSince(settings, Instant.now(), TimeSource.SYSTEM);
 
       assertThat(payments)
-          .map(
-              each ->
-                  List.of(
-                      each.order().reference(), each.currency(), each.amount(), each.refunded()))
+          .map(each ->
+              List.of(each.order().reference(), each.currency(), each.amount(), each.refunded()))
           .containsExactly(
               List.of("LAST", "EUR", 4500L, 0L), List.of("FIRST", "EUR", 4500L, 1500L));
     }
@@ -56,9 +54,8 @@ class StripeStatementTest {
   @Test
   void shouldFailWithoutShowingARejectedKey() throws IOException {
     try (FakeStripeServer stripe = new FakeStripeServer("sk_test_another")) {
-      assertThatThrownBy(
-              () ->
-                  StripeStatement.paymentsSince(settings(stripe), Instant.now(), TimeSource.SYSTEM))
+      assertThatThrownBy(() ->
+              StripeStatement.paymentsSince(settings(stripe), Instant.now(), TimeSource.SYSTEM))
           .hasMessage("Stripe responded with status 401")
           .hasNoCause();
     }

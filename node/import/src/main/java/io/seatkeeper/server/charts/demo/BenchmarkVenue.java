@@ -41,10 +41,9 @@ public final class BenchmarkVenue {
 
   private static String seats(int row) {
     return IntStream.rangeClosed(1, SEATS_A_ROW)
-        .mapToObj(
-            seat ->
-                "{\"label\":\"%d\",\"categoryKey\":1,\"x\":%d,\"y\":%d}"
-                    .formatted(seat, seat * DISTANCE, row * DISTANCE))
+        .mapToObj(seat ->
+            "{\"label\":\"%d\",\"categoryKey\":1,\"x\":%d,\"y\":%d}"
+                .formatted(seat, seat * DISTANCE, row * DISTANCE))
         .collect(Collectors.joining(","));
   }
 }

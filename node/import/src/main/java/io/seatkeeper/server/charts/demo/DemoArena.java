@@ -56,14 +56,13 @@ public final class DemoArena {
   }
 
   private void write() {
-    out.object(
-        () -> {
-          out.field("name", "Lantern Arena");
-          out.field("venueType", "ZONES");
-          out.objectField("categories", () -> out.list("list", this::writeCategories));
-          out.objectField("zones", () -> out.list("list", this::writeZones));
-          out.objectField("subChart", this::writeSubChart);
-        });
+    out.object(() -> {
+      out.field("name", "Lantern Arena");
+      out.field("venueType", "ZONES");
+      out.objectField("categories", () -> out.list("list", this::writeCategories));
+      out.objectField("zones", () -> out.list("list", this::writeZones));
+      out.objectField("subChart", this::writeSubChart);
+    });
   }
 
   private void writeCategories() {
@@ -75,13 +74,12 @@ public final class DemoArena {
   }
 
   private void writeCategory(String key, String label, String color) {
-    out.object(
-        () -> {
-          out.field("key", key);
-          out.field("label", label);
-          out.field("color", color);
-          out.field("accessible", false);
-        });
+    out.object(() -> {
+      out.field("key", key);
+      out.field("label", label);
+      out.field("color", color);
+      out.field("accessible", false);
+    });
   }
 
   private void writeZones() {
@@ -91,11 +89,10 @@ public final class DemoArena {
   }
 
   private void writeZone(String key, String label) {
-    out.object(
-        () -> {
-          out.field("key", key);
-          out.field("label", label);
-        });
+    out.object(() -> {
+      out.field("key", key);
+      out.field("label", label);
+    });
   }
 
   private void writeSubChart() {
@@ -122,13 +119,12 @@ public final class DemoArena {
   }
 
   private void writeRectangle(String label, Position center, double width, double height) {
-    out.object(
-        () -> {
-          out.field("label", label);
-          out.point("center", center);
-          out.field("width", width);
-          out.field("height", height);
-        });
+    out.object(() -> {
+      out.field("label", label);
+      out.point("center", center);
+      out.field("width", width);
+      out.field("height", height);
+    });
   }
 
   private void writeStandingAreas() {
@@ -173,13 +169,12 @@ public final class DemoArena {
   }
 
   private void writeArea(String label, String category, int capacity, List<Position> points) {
-    out.object(
-        () -> {
-          out.field("label", label);
-          out.field("categoryKey", category);
-          out.field("capacity", capacity);
-          out.points("points", points);
-        });
+    out.object(() -> {
+      out.field("label", label);
+      out.field("categoryKey", category);
+      out.field("capacity", capacity);
+      out.points("points", points);
+    });
   }
 
   /** Three blocks of seats on the floor, their rows bent towards the stage. */
@@ -246,20 +241,19 @@ public final class DemoArena {
   private void writeWheelchairRow(DemoArenaBlock block) {
     int pairs = (int) (block.rowLength(PLATFORM_DEPTH) / (4 * SEAT_PITCH));
     int seats = 2 * pairs;
-    out.object(
-        () -> {
-          out.field("label", "W");
-          out.list(
-              "seats",
-              () -> {
-                for (int seat = 0; seat < seats; seat++) {
-                  double offset = (seat - (seats - 1) / 2.0) * SEAT_PITCH * 1.8;
-                  Position at = block.point(-offset, PLATFORM_DEPTH);
-                  String mark = seat % 2 == 0 ? "accessible" : "companionSeat";
-                  out.seat(String.valueOf(seat + 1), "", at, mark);
-                }
-              });
-        });
+    out.object(() -> {
+      out.field("label", "W");
+      out.list(
+          "seats",
+          () -> {
+            for (int seat = 0; seat < seats; seat++) {
+              double offset = (seat - (seats - 1) / 2.0) * SEAT_PITCH * 1.8;
+              Position at = block.point(-offset, PLATFORM_DEPTH);
+              String mark = seat % 2 == 0 ? "accessible" : "companionSeat";
+              out.seat(String.valueOf(seat + 1), "", at, mark);
+            }
+          });
+    });
   }
 
   private void writeUpperTier() {
@@ -315,33 +309,30 @@ public final class DemoArena {
   }
 
   private void writeBooth(int number, Position center) {
-    out.object(
-        () -> {
-          out.field("label", String.valueOf(number));
-          out.point("center", center);
-          out.field("width", 32);
-          out.field("height", 32);
-        });
+    out.object(() -> {
+      out.field("label", String.valueOf(number));
+      out.point("center", center);
+      out.field("width", 32);
+      out.field("height", 32);
+    });
   }
 
   private void writeTable(int number, boolean whole, Position center, int chairs) {
-    out.object(
-        () -> {
-          out.field("label", String.valueOf(number));
-          out.field("bookAsAWhole", whole);
-          out.point("center", center);
-          out.field("radius", whole ? 16 : 10);
-          out.list(
-              "seats",
-              () -> {
-                for (int chair = 0; chair < chairs; chair++) {
-                  double angle = 2 * Math.PI * (chair + 0.5) / chairs;
-                  Position at =
-                      center.plus(new Position(16 * Math.cos(angle), 16 * Math.sin(angle)));
-                  out.seat(String.valueOf(chair + 1), "", at);
-                }
-              });
-        });
+    out.object(() -> {
+      out.field("label", String.valueOf(number));
+      out.field("bookAsAWhole", whole);
+      out.point("center", center);
+      out.field("radius", whole ? 16 : 10);
+      out.list(
+          "seats",
+          () -> {
+            for (int chair = 0; chair < chairs; chair++) {
+              double angle = 2 * Math.PI * (chair + 0.5) / chairs;
+              Position at = center.plus(new Position(16 * Math.cos(angle), 16 * Math.sin(angle)));
+              out.seat(String.valueOf(chair + 1), "", at);
+            }
+          });
+    });
   }
 
   private void writeSection(
@@ -350,14 +341,13 @@ public final class DemoArena {
       String category,
       String list,
       SeatsioDrawingWriter.Content content) {
-    out.object(
-        () -> {
-          out.field("label", label);
-          out.field("zone", zone);
-          out.field("entrance", "Gate " + (zone.equals("floor") ? "A" : label.substring(0, 1)));
-          out.field("categoryKey", category);
-          out.objectField("subChart", () -> out.list(list, content));
-        });
+    out.object(() -> {
+      out.field("label", label);
+      out.field("zone", zone);
+      out.field("entrance", "Gate " + (zone.equals("floor") ? "A" : label.substring(0, 1)));
+      out.field("categoryKey", category);
+      out.objectField("subChart", () -> out.list(list, content));
+    });
   }
 
   /** Maps a seat's index in its row, from 0, to its position. */
@@ -371,17 +361,16 @@ public final class DemoArena {
   }
 
   private void writeRow(int row, int seats, String category, SeatPlace place) {
-    out.object(
-        () -> {
-          out.field("label", String.valueOf((char) ('A' + row)));
-          out.list(
-              "seats",
-              () -> {
-                for (int seat = 0; seat < seats; seat++) {
-                  out.seat(String.valueOf(seat + 1), category, place.positionOf(seat));
-                }
-              });
-        });
+    out.object(() -> {
+      out.field("label", String.valueOf((char) ('A' + row)));
+      out.list(
+          "seats",
+          () -> {
+            for (int seat = 0; seat < seats; seat++) {
+              out.seat(String.valueOf(seat + 1), category, place.positionOf(seat));
+            }
+          });
+    });
   }
 
   /** A row of the bowl, numbered from the left as one faces the stage. */

@@ -366,11 +366,10 @@ public final class VenueAssembler {
     }
     List<Outline.Point> points =
         scenery.shape().corners().stream()
-            .map(
-                at ->
-                    new Outline.Point(
-                        DrawingObjectPositioner.toTenths(at.x()),
-                        DrawingObjectPositioner.toTenths(at.y())))
+            .map(at ->
+                new Outline.Point(
+                    DrawingObjectPositioner.toTenths(at.x()),
+                    DrawingObjectPositioner.toTenths(at.y())))
             .toList();
     Extent extent = new Extent();
     extent.include(
@@ -436,10 +435,9 @@ public final class VenueAssembler {
     private boolean matchesCorners(List<Outline.Point> corners) {
       return corners.size() == 4
           && corners.stream()
-              .allMatch(
-                  corner ->
-                      (corner.x() == left || corner.x() == right)
-                          && (corner.y() == upper || corner.y() == lower))
+              .allMatch(corner ->
+                  (corner.x() == left || corner.x() == right)
+                      && (corner.y() == upper || corner.y() == lower))
           && (left == right || upper == lower || Set.copyOf(corners).size() == 4);
     }
 

@@ -65,13 +65,12 @@ public final class VenueFloors {
         objects.computeIfAbsent(zone, _ -> IntStream.builder()).add(object);
       }
     }
-    objects.forEach(
-        (zone, inIt) -> {
-          Position focus = FocalPointFinder.findFor(venue, inIt.build().toArray());
-          if (focus != null) {
-            zones.put(zone, focus);
-          }
-        });
+    objects.forEach((zone, inIt) -> {
+      Position focus = FocalPointFinder.findFor(venue, inIt.build().toArray());
+      if (focus != null) {
+        zones.put(zone, focus);
+      }
+    });
   }
 
   private String zoneOf(int object) {

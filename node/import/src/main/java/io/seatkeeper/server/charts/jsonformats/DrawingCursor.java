@@ -231,14 +231,13 @@ final class DrawingCursor {
       return Position.UNKNOWN;
     }
     double[] at = {Double.NaN, Double.NaN};
-    readObject(
-        name -> {
-          switch (name) {
-            case "x" -> at[0] = number();
-            case "y" -> at[1] = number();
-            default -> {}
-          }
-        });
+    readObject(name -> {
+      switch (name) {
+        case "x" -> at[0] = number();
+        case "y" -> at[1] = number();
+        default -> {}
+      }
+    });
     return new Position(at[0], at[1]);
   }
 

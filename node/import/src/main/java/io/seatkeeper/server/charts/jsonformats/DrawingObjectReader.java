@@ -165,17 +165,16 @@ final class DrawingObjectReader {
     List<Integer> aisles = new ArrayList<>();
     boolean[] hasAisles = {false};
     String at = cursor.jsonPath();
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "seats" -> cursor.readArray(() -> inRow.add(seat(at, inRow.size())));
-            case "aisles" -> {
-              hasAisles[0] = !cursor.isNull();
-              cursor.readArray(() -> aisles.add((int) cursor.number()));
-            }
-            default -> row.readField(field);
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "seats" -> cursor.readArray(() -> inRow.add(seat(at, inRow.size())));
+        case "aisles" -> {
+          hasAisles[0] = !cursor.isNull();
+          cursor.readArray(() -> aisles.add((int) cursor.number()));
+        }
+        default -> row.readField(field);
+      }
+    });
     return new Row(
         at, row.name(), row.displayedName(), Position.ORIGIN, inRow, hasAisles[0] ? aisles : null);
   }
@@ -191,18 +190,17 @@ final class DrawingObjectReader {
           boolean restrictedView;
         };
     NameFields seat = new NameFields(cursor);
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "category" -> fields.category = cursor.text();
-            case "x" -> fields.x = cursor.number();
-            case "y" -> fields.y = cursor.number();
-            case "wheelchair" -> fields.wheelchair = cursor.flag();
-            case "companion" -> fields.companion = cursor.flag();
-            case "restrictedView" -> fields.restrictedView = cursor.flag();
-            default -> seat.readField(field);
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "category" -> fields.category = cursor.text();
+        case "x" -> fields.x = cursor.number();
+        case "y" -> fields.y = cursor.number();
+        case "wheelchair" -> fields.wheelchair = cursor.flag();
+        case "companion" -> fields.companion = cursor.flag();
+        case "restrictedView" -> fields.restrictedView = cursor.flag();
+        default -> seat.readField(field);
+      }
+    });
     return new Seat(
         parent,
         order,
@@ -220,15 +218,14 @@ final class DrawingObjectReader {
   private List<Row> rotatedRows() {
     return geometry.isRotated()
         ? rows.stream()
-            .map(
-                row ->
-                    new Row(
-                        row.place(),
-                        row.label(),
-                        row.displayed(),
-                        row.offset(),
-                        rotateSeats(row.seats()),
-                        row.aisles()))
+            .map(row ->
+                new Row(
+                    row.place(),
+                    row.label(),
+                    row.displayed(),
+                    row.offset(),
+                    rotateSeats(row.seats()),
+                    row.aisles()))
             .toList()
         : rows;
   }

@@ -78,19 +78,18 @@ final class DrawingObjectWriter {
     List<VenueObject> seats = rows.stream().flatMap(row -> row.seats().stream()).toList();
     Position at = centreOf(seats);
     int category = commonestCategory(seats);
-    json.object(
-        () -> {
-          json.requiredText("type", "block");
-          writePositionAndSection(section, at);
-          json.text("category", venue.categories().get(category).key());
-          json.list(
-              "rows",
-              () -> {
-                for (Line row : rows) {
-                  json.object(() -> row(section, row, category, at));
-                }
-              });
-        });
+    json.object(() -> {
+      json.requiredText("type", "block");
+      writePositionAndSection(section, at);
+      json.text("category", venue.categories().get(category).key());
+      json.list(
+          "rows",
+          () -> {
+            for (Line row : rows) {
+              json.object(() -> row(section, row, category, at));
+            }
+          });
+    });
     return next;
   }
 
@@ -116,18 +115,17 @@ final class DrawingObjectWriter {
         "seats",
         () -> {
           for (VenueObject seat : row.seats()) {
-            json.object(
-                () -> {
-                  writeNames(SeatLabelParts.of(section, row.group(), seat));
-                  json.number("x", seat.x() / 10.0 - at.x());
-                  json.number("y", seat.y() / 10.0 - at.y());
-                  if (seat.category() != category) {
-                    json.text("category", venue.categories().get(seat.category()).key());
-                  }
-                  json.flag("wheelchair", isMarkedAccessible(seat));
-                  json.flag("companion", seat.companion());
-                  json.flag("restrictedView", seat.restrictedView());
-                });
+            json.object(() -> {
+              writeNames(SeatLabelParts.of(section, row.group(), seat));
+              json.number("x", seat.x() / 10.0 - at.x());
+              json.number("y", seat.y() / 10.0 - at.y());
+              if (seat.category() != category) {
+                json.text("category", venue.categories().get(seat.category()).key());
+              }
+              json.flag("wheelchair", isMarkedAccessible(seat));
+              json.flag("companion", seat.companion());
+              json.flag("restrictedView", seat.restrictedView());
+            });
           }
         });
   }
@@ -155,20 +153,19 @@ final class DrawingObjectWriter {
             .mapToDouble(chair -> Math.hypot(chair.x() / 10.0 - at.x(), chair.y() / 10.0 - at.y()))
             .min()
             .orElse(0);
-    json.object(
-        () -> {
-          json.requiredText("type", "table");
-          json.requiredText("name", table.name());
-          json.text("shown", table.shown());
-          writePositionAndSection(section, at);
-          json.text("category", venue.categories().get(category).key());
-          if (reach >= 1) {
-            json.requiredText("shape", "round");
-            json.number("width", Math.rint(reach));
-            json.number("height", Math.rint(reach));
-          }
-          seats(section, new Line(table, chairs, List.of()), category, at);
-        });
+    json.object(() -> {
+      json.requiredText("type", "table");
+      json.requiredText("name", table.name());
+      json.text("shown", table.shown());
+      writePositionAndSection(section, at);
+      json.text("category", venue.categories().get(category).key());
+      if (reach >= 1) {
+        json.requiredText("shape", "round");
+        json.number("width", Math.rint(reach));
+        json.number("height", Math.rint(reach));
+      }
+      seats(section, new Line(table, chairs, List.of()), category, at);
+    });
     return next;
   }
 
@@ -180,27 +177,26 @@ final class DrawingObjectWriter {
         object.kind() == ObjectKind.TABLE
             && (object.capacity() <= MAX_CHAIRS || isMarkedAccessible(object));
     boolean area = !table && object.kind() != ObjectKind.BOOTH;
-    json.object(
-        () -> {
-          json.requiredText("type", table ? "table" : area ? "area" : "booth");
-          writeNames(SeatLabelParts.of(section, Group.NONE, object));
-          writePositionAndSection(section, at);
-          json.text("category", venue.categories().get(object.category()).key());
-          json.flag("whole", object.kind() == ObjectKind.TABLE);
-          if (area) {
-            json.number("capacity", object.capacity());
-          }
-          Outline outline = outlines.get(index);
-          if (outline != null) {
-            outline(outline, at, !area);
-          }
-          if (table) {
-            json.list("seats", () -> writeChairsAround(object, outline));
-          } else {
-            json.flag("wheelchair", isMarkedAccessible(object));
-            json.flag("restrictedView", object.restrictedView());
-          }
-        });
+    json.object(() -> {
+      json.requiredText("type", table ? "table" : area ? "area" : "booth");
+      writeNames(SeatLabelParts.of(section, Group.NONE, object));
+      writePositionAndSection(section, at);
+      json.text("category", venue.categories().get(object.category()).key());
+      json.flag("whole", object.kind() == ObjectKind.TABLE);
+      if (area) {
+        json.number("capacity", object.capacity());
+      }
+      Outline outline = outlines.get(index);
+      if (outline != null) {
+        outline(outline, at, !area);
+      }
+      if (table) {
+        json.list("seats", () -> writeChairsAround(object, outline));
+      } else {
+        json.flag("wheelchair", isMarkedAccessible(object));
+        json.flag("restrictedView", object.restrictedView());
+      }
+    });
   }
 
   /** Writes a width and height if they yield exactly the same corners, otherwise the corners. */
@@ -249,14 +245,13 @@ final class DrawingObjectWriter {
       String name = Integer.toString(chair + 1);
       double x = Math.rint(width * Math.sin(angle));
       double y = Math.rint(-height * Math.cos(angle));
-      json.object(
-          () -> {
-            json.text("name", name);
-            json.number("x", x);
-            json.number("y", y);
-            json.flag("wheelchair", first && isMarkedAccessible(table));
-            json.flag("restrictedView", table.restrictedView());
-          });
+      json.object(() -> {
+        json.text("name", name);
+        json.number("x", x);
+        json.number("y", y);
+        json.flag("wheelchair", first && isMarkedAccessible(table));
+        json.flag("restrictedView", table.restrictedView());
+      });
     }
   }
 

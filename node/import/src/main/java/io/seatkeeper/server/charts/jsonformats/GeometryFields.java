@@ -37,12 +37,11 @@ final class GeometryFields {
       case "height" -> height = cursor.number();
       case "shape" -> round = cursor.text().equals("round");
       case "outline" ->
-          cursor.readArray(
-              () -> {
-                if (outline.size() < MAX_CORNERS) {
-                  outline.add(cursor.coordinatePair());
-                }
-              });
+          cursor.readArray(() -> {
+            if (outline.size() < MAX_CORNERS) {
+              outline.add(cursor.coordinatePair());
+            }
+          });
       default -> {}
     }
   }

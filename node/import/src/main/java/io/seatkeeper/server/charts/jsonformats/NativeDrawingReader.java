@@ -39,18 +39,17 @@ final class NativeDrawingReader {
 
   Drawing read() throws IOException {
     Set<String> fields = new HashSet<>();
-    cursor.readObject(
-        field -> {
-          fields.add(field);
-          switch (field) {
-            case VERSION_FIELD -> readVersion();
-            case "name" -> name = cursor.text();
-            case "categories" -> cursor.readArray(() -> categories.add(category()));
-            case "zones" -> cursor.readArray(() -> zones.add(zone()));
-            case "floors" -> cursor.readArray(() -> floors.add(floor()));
-            default -> {}
-          }
-        });
+    cursor.readObject(field -> {
+      fields.add(field);
+      switch (field) {
+        case VERSION_FIELD -> readVersion();
+        case "name" -> name = cursor.text();
+        case "categories" -> cursor.readArray(() -> categories.add(category()));
+        case "zones" -> cursor.readArray(() -> zones.add(zone()));
+        case "floors" -> cursor.readArray(() -> floors.add(floor()));
+        default -> {}
+      }
+    });
     for (String requiredField : List.of("name", "categories", "floors")) {
       requireField(fields.contains(requiredField), "", requiredField, "The drawing");
     }
@@ -84,19 +83,18 @@ final class NativeDrawingReader {
           boolean wheelchair;
         };
     String place = cursor.jsonPath();
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "key" -> fields.key = cursor.text();
-            case "name" -> {
-              fields.named = !cursor.isNull();
-              fields.name = cursor.text();
-            }
-            case "color" -> fields.color = cursor.truncatedText();
-            case "wheelchair" -> fields.wheelchair = cursor.flag();
-            default -> {}
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "key" -> fields.key = cursor.text();
+        case "name" -> {
+          fields.named = !cursor.isNull();
+          fields.name = cursor.text();
+        }
+        case "color" -> fields.color = cursor.truncatedText();
+        case "wheelchair" -> fields.wheelchair = cursor.flag();
+        default -> {}
+      }
+    });
     requireField(fields.named, place, "name", "This category");
     return new DrawnCategory(place, fields.key, fields.name, fields.color, fields.wheelchair);
   }
@@ -109,15 +107,14 @@ final class NativeDrawingReader {
           @Nullable Position focus;
         };
     String place = cursor.jsonPath();
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "key" -> fields.key = cursor.text();
-            case "name" -> fields.name = cursor.text();
-            case "focus" -> fields.focus = readFocalPoint();
-            default -> {}
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "key" -> fields.key = cursor.text();
+        case "name" -> fields.name = cursor.text();
+        case "focus" -> fields.focus = readFocalPoint();
+        default -> {}
+      }
+    });
     return new DrawnZone(place, fields.key, fields.name, fields.focus);
   }
 
@@ -129,17 +126,16 @@ final class NativeDrawingReader {
         };
     FloorContent content = new FloorContent();
     String place = cursor.jsonPath();
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "focus" -> fields.focus = readFocalPoint();
-            case "things" -> {
-              fields.filled = !cursor.isNull();
-              cursor.readArray(() -> new DrawingObjectReader(cursor, errors).readInto(content));
-            }
-            default -> {}
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "focus" -> fields.focus = readFocalPoint();
+        case "things" -> {
+          fields.filled = !cursor.isNull();
+          cursor.readArray(() -> new DrawingObjectReader(cursor, errors).readInto(content));
+        }
+        default -> {}
+      }
+    });
     requireField(fields.filled, place, "things", "This floor");
     Position focus = fields.focus == null ? content.defaultFocalPoint() : fields.focus;
     return new Floor(place, focus, content.parts(), content.scenery());
@@ -182,18 +178,15 @@ final class NativeDrawingReader {
       }
     }
     return floors.stream()
-        .map(
-            floor ->
-                new Floor(
-                    floor.place(),
-                    floor.focalPoint(),
-                    floor.parts().stream()
-                        .map(
-                            part ->
-                                fillMissingFields(
-                                    part, bySection.getOrDefault(part.section(), part)))
-                        .toList(),
-                    floor.scenery()))
+        .map(floor ->
+            new Floor(
+                floor.place(),
+                floor.focalPoint(),
+                floor.parts().stream()
+                    .map(part ->
+                        fillMissingFields(part, bySection.getOrDefault(part.section(), part)))
+                    .toList(),
+                floor.scenery()))
         .toList();
   }
 

@@ -52,41 +52,38 @@ public final class NativeDrawingWriter {
   }
 
   private void write() throws IOException {
-    json.object(
-        () -> {
-          json.number(NativeDrawingReader.VERSION_FIELD, NativeDrawingReader.VERSION);
-          json.requiredText("name", venue.name());
-          json.list("categories", this::categories);
-          if (!venue.zones().isEmpty()) {
-            json.list("zones", this::zones);
-          }
-          json.list("floors", this::floors);
-        });
+    json.object(() -> {
+      json.number(NativeDrawingReader.VERSION_FIELD, NativeDrawingReader.VERSION);
+      json.requiredText("name", venue.name());
+      json.list("categories", this::categories);
+      if (!venue.zones().isEmpty()) {
+        json.list("zones", this::zones);
+      }
+      json.list("floors", this::floors);
+    });
   }
 
   private void categories() throws IOException {
     for (Category category : venue.categories()) {
-      json.object(
-          () -> {
-            json.requiredText("key", category.key());
-            json.requiredText("name", category.label());
-            json.text("color", category.color());
-            json.flag("wheelchair", category.accessible());
-          });
+      json.object(() -> {
+        json.requiredText("key", category.key());
+        json.requiredText("name", category.label());
+        json.text("color", category.color());
+        json.flag("wheelchair", category.accessible());
+      });
     }
   }
 
   private void zones() throws IOException {
     for (Zone zone : venue.zones()) {
-      json.object(
-          () -> {
-            json.requiredText("key", zone.key());
-            json.text("name", zone.label());
-            Position focus = venueFloors.focusOfZone(zone.key());
-            if (focus != null) {
-              json.object("focus", () -> json.writePosition(focus));
-            }
-          });
+      json.object(() -> {
+        json.requiredText("key", zone.key());
+        json.text("name", zone.label());
+        Position focus = venueFloors.focusOfZone(zone.key());
+        if (focus != null) {
+          json.object("focus", () -> json.writePosition(focus));
+        }
+      });
     }
   }
 
@@ -98,19 +95,18 @@ public final class NativeDrawingWriter {
       boolean last = number == floors.size() - 1;
       int end = last ? venue.objectCount() : floors.get(number + 1).start();
       int lower = last ? Integer.MAX_VALUE : floors.get(number + 1).upper();
-      json.object(
-          () -> {
-            Position focus = floor.focus();
-            if (focus != null) {
-              json.object("focus", () -> json.writePosition(focus));
-            }
-            json.list(
-                "things",
-                () -> {
-                  scenery(lower);
-                  things.write(floor.start(), end);
-                });
-          });
+      json.object(() -> {
+        Position focus = floor.focus();
+        if (focus != null) {
+          json.object("focus", () -> json.writePosition(focus));
+        }
+        json.list(
+            "things",
+            () -> {
+              scenery(lower);
+              things.write(floor.start(), end);
+            });
+      });
     }
   }
 

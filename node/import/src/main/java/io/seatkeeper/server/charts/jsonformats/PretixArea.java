@@ -29,28 +29,27 @@ record PretixArea(
         };
     String place = cursor.jsonPath();
     ShapeReader shape = new ShapeReader(cursor);
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "color" -> fields.color = cursor.truncatedText();
-            case "text" ->
-                fields.text = cursor.isObject() ? nestedText(cursor) : cursor.truncatedText();
-            case "name" -> fields.name = cursor.truncatedText();
-            case "category" -> fields.category = cursor.truncatedText();
-            case "capacity" -> fields.capacity = cursor.number();
-            case "position",
-                "rotation",
-                "rectangle",
-                "circle",
-                "ellipse",
-                "polygon",
-                "width",
-                "height",
-                "radius" ->
-                shape.pretixField(field);
-            default -> onUnknownField.accept(field);
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "color" -> fields.color = cursor.truncatedText();
+        case "text" ->
+            fields.text = cursor.isObject() ? nestedText(cursor) : cursor.truncatedText();
+        case "name" -> fields.name = cursor.truncatedText();
+        case "category" -> fields.category = cursor.truncatedText();
+        case "capacity" -> fields.capacity = cursor.number();
+        case "position",
+            "rotation",
+            "rectangle",
+            "circle",
+            "ellipse",
+            "polygon",
+            "width",
+            "height",
+            "radius" ->
+            shape.pretixField(field);
+        default -> onUnknownField.accept(field);
+      }
+    });
     String text = fields.text.isEmpty() ? fields.name : fields.text;
     return new PretixArea(
         place, text, fields.color, shape.shape(), fields.capacity, fields.category);
@@ -58,12 +57,11 @@ record PretixArea(
 
   private static String nestedText(DrawingCursor cursor) throws IOException {
     String[] text = {""};
-    cursor.readObject(
-        field -> {
-          if (field.equals("text")) {
-            text[0] = cursor.truncatedText();
-          }
-        });
+    cursor.readObject(field -> {
+      if (field.equals("text")) {
+        text[0] = cursor.truncatedText();
+      }
+    });
     return text[0];
   }
 

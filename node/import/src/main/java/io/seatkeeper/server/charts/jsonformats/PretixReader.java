@@ -56,20 +56,19 @@ final class PretixReader {
   }
 
   Drawing read() throws IOException {
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "name" -> name = cursor.text();
-            case "categories" -> {
-              hasCategories = true;
-              cursor.readArray(() -> categories.add(category()));
-            }
-            case "zones" -> cursor.readArray(this::zone);
-            // No field of pretix, but venues add it.
-            case "standing", "standing_areas" -> readStandingAreas(field);
-            default -> recordIgnoredField(field);
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "name" -> name = cursor.text();
+        case "categories" -> {
+          hasCategories = true;
+          cursor.readArray(() -> categories.add(category()));
+        }
+        case "zones" -> cursor.readArray(this::zone);
+        // No field of pretix, but venues add it.
+        case "standing", "standing_areas" -> readStandingAreas(field);
+        default -> recordIgnoredField(field);
+      }
+    });
     requireField(!name.isEmpty(), "", "name");
     requireField(hasCategories, "", "categories");
     if (!unread.isEmpty()) {
@@ -120,12 +119,8 @@ final class PretixReader {
         categories.add(
             new DrawnCategory(area.place(), area.name(), area.name(), area.color(), false));
       }
-      examples.add(
-          () ->
-              ExampleCollector.truncate(area.name())
-                  + " ("
-                  + Math.round(area.capacity())
-                  + " people)");
+      examples.add(() ->
+          ExampleCollector.truncate(area.name()) + " (" + Math.round(area.capacity()) + " people)");
     }
     cursor.countObjects(soldAreas.size());
     examples.report(errors::addNote, "These areas are for sale as standing places");
@@ -168,14 +163,13 @@ final class PretixReader {
   private DrawnCategory category() throws IOException {
     String[] category = {"", ""};
     String place = cursor.jsonPath();
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "name" -> category[0] = cursor.text();
-            case "color" -> category[1] = cursor.truncatedText();
-            default -> {}
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "name" -> category[0] = cursor.text();
+        case "color" -> category[1] = cursor.truncatedText();
+        default -> {}
+      }
+    });
     return new DrawnCategory(place, category[0], category[0], category[1], false);
   }
 
@@ -190,22 +184,21 @@ final class PretixReader {
     List<Row> rows = new ArrayList<>();
     List<PretixArea> zoneAreas = new ArrayList<>();
     String place = cursor.jsonPath();
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "name" -> fields.name = cursor.text();
-            case "zone_id" -> fields.id = cursor.text();
-            case "position" -> fields.at = cursor.position();
-            case "rows" -> {
-              fields.hasRows = true;
-              cursor.readArray(() -> rows.add(row()));
-            }
-            case "areas" ->
-                cursor.readArray(
-                    () -> zoneAreas.add(PretixArea.read(cursor, this::recordIgnoredField)));
-            default -> recordIgnoredField(field);
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "name" -> fields.name = cursor.text();
+        case "zone_id" -> fields.id = cursor.text();
+        case "position" -> fields.at = cursor.position();
+        case "rows" -> {
+          fields.hasRows = true;
+          cursor.readArray(() -> rows.add(row()));
+        }
+        case "areas" ->
+            cursor.readArray(
+                () -> zoneAreas.add(PretixArea.read(cursor, this::recordIgnoredField)));
+        default -> recordIgnoredField(field);
+      }
+    });
     requireField(fields.at.isDrawable(), place, "position");
     requireField(fields.hasRows, place, "rows");
     Position at = fields.at.isDrawable() ? fields.at : Position.ORIGIN;
@@ -225,21 +218,20 @@ final class PretixReader {
         };
     List<Seat> seats = new ArrayList<>();
     String place = cursor.jsonPath();
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "row_number" -> {
-              fields.hasNumber = !cursor.isNull();
-              fields.number = cursor.text();
-            }
-            case "position" -> fields.at = cursor.isNull() ? Position.ORIGIN : cursor.position();
-            case "seats" -> {
-              fields.hasSeats = true;
-              cursor.readArray(() -> seats.add(seat(place, seats.size())));
-            }
-            default -> recordIgnoredField(field);
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "row_number" -> {
+          fields.hasNumber = !cursor.isNull();
+          fields.number = cursor.text();
+        }
+        case "position" -> fields.at = cursor.isNull() ? Position.ORIGIN : cursor.position();
+        case "seats" -> {
+          fields.hasSeats = true;
+          cursor.readArray(() -> seats.add(seat(place, seats.size())));
+        }
+        default -> recordIgnoredField(field);
+      }
+    });
     requireField(fields.hasNumber, place, "row_number");
     requireField(fields.hasSeats, place, "seats");
     cursor.countObjects(seats.size());
@@ -270,21 +262,20 @@ final class PretixReader {
           String category = "";
           Position at = Position.UNKNOWN;
         };
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "seat_guid" -> fields.guid = cursor.text();
-            case "seat_number" -> {
-              fields.hasNumber = !cursor.isNull();
-              fields.number = cursor.text();
-            }
-            case "category" -> fields.category = cursor.text();
-            // No field of pretix, but venues add it.
-            case "wheelchair", "accessible" -> fields.accessible |= cursor.isTrue();
-            case "position" -> fields.at = cursor.position();
-            default -> recordIgnoredField(field);
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "seat_guid" -> fields.guid = cursor.text();
+        case "seat_number" -> {
+          fields.hasNumber = !cursor.isNull();
+          fields.number = cursor.text();
+        }
+        case "category" -> fields.category = cursor.text();
+        // No field of pretix, but venues add it.
+        case "wheelchair", "accessible" -> fields.accessible |= cursor.isTrue();
+        case "position" -> fields.at = cursor.position();
+        default -> recordIgnoredField(field);
+      }
+    });
     Seat seat =
         new Seat(
             parent,

@@ -112,17 +112,16 @@ public final class SeatsioDrawingWriter {
    * @param mark the name of a field that is true, empty for none
    */
   public void seat(String label, String category, Position at, String mark) {
-    object(
-        () -> {
-          field("label", label);
-          coordinates(at);
-          if (!category.isEmpty()) {
-            field("categoryKey", category);
-          }
-          if (!mark.isEmpty()) {
-            field(mark, true);
-          }
-        });
+    object(() -> {
+      field("label", label);
+      coordinates(at);
+      if (!category.isEmpty()) {
+        field("categoryKey", category);
+      }
+      if (!mark.isEmpty()) {
+        field(mark, true);
+      }
+    });
   }
 
   private void coordinates(Position at) {

@@ -45,21 +45,20 @@ final class SeatsioReader {
 
   Drawing read() throws IOException {
     List<Floor> singleFloor = new ArrayList<>();
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "name" -> name = cursor.text();
-            case "categories" -> readWrappedList(() -> categories.add(category()));
-            case "zones" -> readWrappedList(() -> zones.add(zone()));
-            case "subChart" -> {
-              if (cursor.isObject()) {
-                singleFloor.add(floor(false));
-              }
-            }
-            case "subChartFloors" -> cursor.readArray(() -> floors.add(floor(true)));
-            default -> {}
+    cursor.readObject(field -> {
+      switch (field) {
+        case "name" -> name = cursor.text();
+        case "categories" -> readWrappedList(() -> categories.add(category()));
+        case "zones" -> readWrappedList(() -> zones.add(zone()));
+        case "subChart" -> {
+          if (cursor.isObject()) {
+            singleFloor.add(floor(false));
           }
-        });
+        }
+        case "subChartFloors" -> cursor.readArray(() -> floors.add(floor(true)));
+        default -> {}
+      }
+    });
     features.report(errors);
     List<Floor> drawnFloors = floors.isEmpty() ? singleFloor : floors;
     return new Drawing(name, categories, zones, drawnFloors, features.details(drawnFloors));
@@ -67,12 +66,11 @@ final class SeatsioReader {
 
   /** Reads the elements of {@code {"list": [...]}}. */
   private void readWrappedList(DrawingCursor.Reader element) throws IOException {
-    cursor.readObject(
-        field -> {
-          if (field.equals("list")) {
-            cursor.readArray(element);
-          }
-        });
+    cursor.readObject(field -> {
+      if (field.equals("list")) {
+        cursor.readArray(element);
+      }
+    });
   }
 
   private DrawnCategory category() throws IOException {
@@ -84,16 +82,15 @@ final class SeatsioReader {
           boolean accessible;
         };
     String place = cursor.jsonPath();
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "key" -> fields.key = cursor.text();
-            case "label" -> fields.label = cursor.text();
-            case "color" -> fields.color = cursor.truncatedText();
-            case "accessible" -> fields.accessible = cursor.flag();
-            default -> {}
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "key" -> fields.key = cursor.text();
+        case "label" -> fields.label = cursor.text();
+        case "color" -> fields.color = cursor.truncatedText();
+        case "accessible" -> fields.accessible = cursor.flag();
+        default -> {}
+      }
+    });
     return new DrawnCategory(place, fields.key, fields.label, fields.color, fields.accessible);
   }
 
@@ -105,15 +102,14 @@ final class SeatsioReader {
           @Nullable Position focalPoint;
         };
     String place = cursor.jsonPath();
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "key" -> fields.key = cursor.text();
-            case "label" -> fields.label = cursor.text();
-            case "focalPoint" -> fields.focalPoint = cursor.isNull() ? null : cursor.position();
-            default -> {}
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "key" -> fields.key = cursor.text();
+        case "label" -> fields.label = cursor.text();
+        case "focalPoint" -> fields.focalPoint = cursor.isNull() ? null : cursor.position();
+        default -> {}
+      }
+    });
     return new DrawnZone(place, fields.key, fields.label, fields.focalPoint);
   }
 
@@ -139,17 +135,16 @@ final class SeatsioReader {
     parts.add(
         partOutsideSections(
             place, "", "", subChart.rows, subChart.tables, subChart.booths, subChart.areas));
-    subChart.rowsOfSections.forEach(
-        (section, rows) ->
-            parts.add(
-                partOutsideSections(
-                    place,
-                    section,
-                    subChart.displayedSections.getOrDefault(section, ""),
-                    rows,
-                    List.of(),
-                    List.of(),
-                    List.of())));
+    subChart.rowsOfSections.forEach((section, rows) ->
+        parts.add(
+            partOutsideSections(
+                place,
+                section,
+                subChart.displayedSections.getOrDefault(section, ""),
+                rows,
+                List.of(),
+                List.of(),
+                List.of())));
     parts.addAll(subChart.sections);
     Floor floor = new Floor(place, subChart.focalPoint, parts, subChart.scenery);
     if (oneOfSeveral) {
@@ -184,31 +179,29 @@ final class SeatsioReader {
 
   private SubChart subChart(boolean withSections) throws IOException {
     SubChart subChart = new SubChart();
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "focalPoint" -> subChart.focalPoint = cursor.isNull() ? null : cursor.position();
-            case "floorName" -> subChart.floorName = cursor.truncatedText();
-            case "floorDisplayName" -> subChart.floorDisplayName = cursor.truncatedText();
-            case "rows" -> cursor.readArray(() -> row(subChart, withSections));
-            case "tables" -> cursor.readArray(() -> subChart.tables.add(table()));
-            case "booths" -> cursor.readArray(() -> subChart.booths.add(booth()));
-            case "generalAdmissionAreas" -> cursor.readArray(() -> subChart.areas.add(area()));
-            case "shapes", "texts" -> cursor.readArray(() -> subChart.scenery.add(scenery()));
-            case "sections" ->
-                cursor.readArray(
-                    () -> {
-                      if (withSections) {
-                        subChart.sections.add(section());
-                      } else {
-                        cursor.reportError(
-                            ImportError.Code.NESTED_SECTION,
-                            "A section is nested in another one: draw them side by side.");
-                      }
-                    });
-            default -> features.recordChartField(field);
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "focalPoint" -> subChart.focalPoint = cursor.isNull() ? null : cursor.position();
+        case "floorName" -> subChart.floorName = cursor.truncatedText();
+        case "floorDisplayName" -> subChart.floorDisplayName = cursor.truncatedText();
+        case "rows" -> cursor.readArray(() -> row(subChart, withSections));
+        case "tables" -> cursor.readArray(() -> subChart.tables.add(table()));
+        case "booths" -> cursor.readArray(() -> subChart.booths.add(booth()));
+        case "generalAdmissionAreas" -> cursor.readArray(() -> subChart.areas.add(area()));
+        case "shapes", "texts" -> cursor.readArray(() -> subChart.scenery.add(scenery()));
+        case "sections" ->
+            cursor.readArray(() -> {
+              if (withSections) {
+                subChart.sections.add(section());
+              } else {
+                cursor.reportError(
+                    ImportError.Code.NESTED_SECTION,
+                    "A section is nested in another one: draw them side by side.");
+              }
+            });
+        default -> features.recordChartField(field);
+      }
+    });
     return subChart;
   }
 
@@ -224,20 +217,18 @@ final class SeatsioReader {
           SubChart subChart = new SubChart();
         };
     String place = cursor.jsonPath();
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "label" -> fields.label = cursor.text();
-            case "displayLabel" -> fields.displayed = cursor.text();
-            case "zone" -> fields.zone = cursor.text();
-            case "entrance" -> fields.entrance = cursor.text();
-            case "categoryKey" -> fields.category = cursor.text();
-            case "topLeft" ->
-                fields.topLeft = cursor.isNull() ? Position.ORIGIN : cursor.position();
-            case "subChart" -> fields.subChart = subChart(false);
-            default -> {}
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "label" -> fields.label = cursor.text();
+        case "displayLabel" -> fields.displayed = cursor.text();
+        case "zone" -> fields.zone = cursor.text();
+        case "entrance" -> fields.entrance = cursor.text();
+        case "categoryKey" -> fields.category = cursor.text();
+        case "topLeft" -> fields.topLeft = cursor.isNull() ? Position.ORIGIN : cursor.position();
+        case "subChart" -> fields.subChart = subChart(false);
+        default -> {}
+      }
+    });
     return new Part(
         place,
         fields.label,
@@ -263,17 +254,16 @@ final class SeatsioReader {
         };
     List<Seat> seats = new ArrayList<>();
     String place = cursor.jsonPath();
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "label" -> fields.label = cursor.text();
-            case "displayLabel" -> fields.displayed = cursor.text();
-            case "sectionLabel" -> fields.section = cursor.text();
-            case "sectionDisplayedLabel" -> fields.displayedSection = cursor.text();
-            case "seats" -> cursor.readArray(() -> seats.add(seat(place, seats.size())));
-            default -> {}
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "label" -> fields.label = cursor.text();
+        case "displayLabel" -> fields.displayed = cursor.text();
+        case "sectionLabel" -> fields.section = cursor.text();
+        case "sectionDisplayedLabel" -> fields.displayedSection = cursor.text();
+        case "seats" -> cursor.readArray(() -> seats.add(seat(place, seats.size())));
+        default -> {}
+      }
+    });
     cursor.countObjects(seats.size());
     List<Row> rows = chart.rows;
     if (mayNameSection && !fields.section.isEmpty()) {
@@ -298,20 +288,19 @@ final class SeatsioReader {
           boolean companion;
           boolean restrictedView;
         };
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "label" -> fields.label = cursor.text();
-            case "displayLabel" -> fields.displayed = cursor.text();
-            case "categoryKey" -> fields.category = cursor.text();
-            case "x" -> fields.x = cursor.number();
-            case "y" -> fields.y = cursor.number();
-            case "accessible" -> fields.accessible = cursor.flag();
-            case "companionSeat" -> fields.companion = cursor.flag();
-            case "restrictedView" -> fields.restrictedView = cursor.flag();
-            default -> features.recordSeatField(field, marks);
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "label" -> fields.label = cursor.text();
+        case "displayLabel" -> fields.displayed = cursor.text();
+        case "categoryKey" -> fields.category = cursor.text();
+        case "x" -> fields.x = cursor.number();
+        case "y" -> fields.y = cursor.number();
+        case "accessible" -> fields.accessible = cursor.flag();
+        case "companionSeat" -> fields.companion = cursor.flag();
+        case "restrictedView" -> fields.restrictedView = cursor.flag();
+        default -> features.recordSeatField(field, marks);
+      }
+    });
     Seat seat =
         new Seat(
             parent,
@@ -355,14 +344,13 @@ final class SeatsioReader {
     boolean[] isWhole = {false};
     List<Seat> chairs = new ArrayList<>();
     CommonFields fields = new CommonFields();
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "bookAsAWhole" -> isWhole[0] = cursor.flag();
-            case "seats" -> cursor.readArray(() -> chairs.add(seat(fields.place, chairs.size())));
-            default -> fields.readField(field);
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "bookAsAWhole" -> isWhole[0] = cursor.flag();
+        case "seats" -> cursor.readArray(() -> chairs.add(seat(fields.place, chairs.size())));
+        default -> fields.readField(field);
+      }
+    });
     cursor.countObjects(isWhole[0] ? 1 : chairs.size());
     Shape shape = fields.shape.shape();
     return new Table(
@@ -379,14 +367,13 @@ final class SeatsioReader {
   private Booth booth() throws IOException {
     boolean[] isAccessible = {false};
     CommonFields fields = new CommonFields();
-    cursor.readObject(
-        field -> {
-          if (field.equals("accessible")) {
-            isAccessible[0] = cursor.flag();
-          } else {
-            fields.readField(field);
-          }
-        });
+    cursor.readObject(field -> {
+      if (field.equals("accessible")) {
+        isAccessible[0] = cursor.flag();
+      } else {
+        fields.readField(field);
+      }
+    });
     cursor.countObjects(1);
     return new Booth(
         fields.place,
@@ -405,17 +392,16 @@ final class SeatsioReader {
     boolean[] variable = {false};
     double[] occupancy = {Double.NaN, Double.NaN};
     CommonFields fields = new CommonFields();
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "bookAsAWhole" -> isWhole[0] = cursor.flag();
-            case "capacity" -> capacity[0] = cursor.number();
-            case "variableOccupancy" -> variable[0] = cursor.flag();
-            case "minOccupancy" -> occupancy[0] = cursor.number();
-            case "maxOccupancy" -> occupancy[1] = cursor.number();
-            default -> fields.readField(field);
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "bookAsAWhole" -> isWhole[0] = cursor.flag();
+        case "capacity" -> capacity[0] = cursor.number();
+        case "variableOccupancy" -> variable[0] = cursor.flag();
+        case "minOccupancy" -> occupancy[0] = cursor.number();
+        case "maxOccupancy" -> occupancy[1] = cursor.number();
+        default -> fields.readField(field);
+      }
+    });
     cursor.countObjects(1);
     Shape shape = fields.shape.shape();
     Area area =
@@ -444,16 +430,15 @@ final class SeatsioReader {
           String ofText = "";
         };
     ShapeReader shape = new ShapeReader(cursor);
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "text", "label" -> fields.text = cursor.truncatedText();
-            case "icon" -> fields.icon = cursor.isObject() ? "" : cursor.truncatedText();
-            case "fillColor" -> fields.fill = cursor.truncatedText();
-            case "textColor" -> fields.ofText = cursor.truncatedText();
-            default -> shape.seatsioField(field);
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "text", "label" -> fields.text = cursor.truncatedText();
+        case "icon" -> fields.icon = cursor.isObject() ? "" : cursor.truncatedText();
+        case "fillColor" -> fields.fill = cursor.truncatedText();
+        case "textColor" -> fields.ofText = cursor.truncatedText();
+        default -> shape.seatsioField(field);
+      }
+    });
     return new Scenery(
         fields.text.isEmpty() ? fields.icon : fields.text,
         fields.fill.isEmpty() ? fields.ofText : fields.fill,

@@ -63,12 +63,11 @@ final class ShapeReader {
         cursor.readObject(this::sizeField);
       }
       case "polygon" ->
-          cursor.readObject(
-              field -> {
-                if (field.equals("points")) {
-                  points();
-                }
-              });
+          cursor.readObject(field -> {
+            if (field.equals("points")) {
+              points();
+            }
+          });
       default -> sizeField(name);
     }
   }
@@ -88,13 +87,12 @@ final class ShapeReader {
   }
 
   private void points() throws IOException {
-    cursor.readArray(
-        () -> {
-          Position point = cursor.position();
-          if (points.size() < MAX_POINTS) {
-            points.add(point);
-          }
-        });
+    cursor.readArray(() -> {
+      Position point = cursor.position();
+      if (points.size() < MAX_POINTS) {
+        points.add(point);
+      }
+    });
   }
 
   Shape shape() throws IOException {

@@ -141,12 +141,11 @@ final class UnsupportedSeatsioFeatures {
       List<Chair> chairs = new ArrayList<>();
       table
           .chairs()
-          .forEach(
-              chair ->
-                  chairs.add(
-                      new Chair(
-                          seat.apply(label, chair),
-                          chair.categoryKey().isEmpty() ? category : chair.categoryKey())));
+          .forEach(chair ->
+              chairs.add(
+                  new Chair(
+                      seat.apply(label, chair),
+                      chair.categoryKey().isEmpty() ? category : chair.categoryKey())));
       details.tables().add(new DrawnTable(label, category, chairs));
     }
     part.booths().forEach(booth -> labels.accept(joinLabel(part.prefix(), booth.label())));
@@ -184,12 +183,11 @@ final class UnsupportedSeatsioFeatures {
   private void readBackgroundImage() throws IOException {
     boolean[] isShown = {cursor.isObject()};
     if (isShown[0]) {
-      cursor.readObject(
-          field -> {
-            if (field.equals("showOnRenderedCharts")) {
-              isShown[0] = cursor.flag();
-            }
-          });
+      cursor.readObject(field -> {
+        if (field.equals("showOnRenderedCharts")) {
+          isShown[0] = cursor.flag();
+        }
+      });
     }
     hasPictures |= isShown[0];
   }
@@ -210,9 +208,8 @@ final class UnsupportedSeatsioFeatures {
     if (!counts.isEmpty()) {
       errors.addNote(
           counts.entrySet().stream()
-              .map(
-                  count ->
-                      ExampleCollector.truncate(count.getKey()) + " (" + count.getValue() + ")")
+              .map(count ->
+                  ExampleCollector.truncate(count.getKey()) + " (" + count.getValue() + ")")
               .collect(Collectors.joining(", ", subject + ": ", ".")));
     }
   }

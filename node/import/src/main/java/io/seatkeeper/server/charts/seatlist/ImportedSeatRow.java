@@ -61,11 +61,10 @@ final class ImportedSeatRow {
     } else if (order == Order.SIDES) {
       from.sort(
           Comparator.comparing((Integer seat) -> !numbers.isOdd(seat))
-              .thenComparing(
-                  (first, other) ->
-                      numbers.isOdd(first)
-                          ? byLabel.compare(other, first)
-                          : byLabel.compare(first, other)));
+              .thenComparing((first, other) ->
+                  numbers.isOdd(first)
+                      ? byLabel.compare(other, first)
+                      : byLabel.compare(first, other)));
     }
     List<Integer> places = new ArrayList<>(List.of(0));
     List<Integer> aisles = new ArrayList<>();

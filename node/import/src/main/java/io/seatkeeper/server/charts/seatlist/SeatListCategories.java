@@ -91,13 +91,12 @@ final class SeatListCategories {
   /** The price of each category that has exactly one, as it is written first. */
   Map<String, String> prices() {
     Map<String, String> singlePrices = new LinkedHashMap<>();
-    prices.forEach(
-        (key, amounts) -> {
-          String first = amounts.iterator().next();
-          if (CellPrice.isPrice(first) && isOneAmount(amounts)) {
-            singlePrices.put(key, first);
-          }
-        });
+    prices.forEach((key, amounts) -> {
+      String first = amounts.iterator().next();
+      if (CellPrice.isPrice(first) && isOneAmount(amounts)) {
+        singlePrices.put(key, first);
+      }
+    });
     return singlePrices;
   }
 
@@ -114,12 +113,11 @@ final class SeatListCategories {
               + " became a category.");
     }
     ExampleCollector mixedPrices = new ExampleCollector();
-    prices.forEach(
-        (key, amounts) -> {
-          if (!isOneAmount(amounts)) {
-            mixedPrices.add(() -> ExampleCollector.truncate(key));
-          }
-        });
+    prices.forEach((key, amounts) -> {
+      if (!isOneAmount(amounts)) {
+        mixedPrices.add(() -> ExampleCollector.truncate(key));
+      }
+    });
     mixedPrices.report(
         errors::addNote, "These categories have several prices in the list, but only one was used");
   }

@@ -92,49 +92,33 @@ final class SeatListDrawingBuilder {
     Map<String, Position> corners =
         SeatListAutoLayout.placeBlocks(
             sections.entrySet().stream()
-                .map(
-                    entry ->
-                        new SeatListAutoLayout.Block(
-                            entry.getKey(), width(entry.getValue()), entry.getValue().height()))
+                .map(entry ->
+                    new SeatListAutoLayout.Block(
+                        entry.getKey(), width(entry.getValue()), entry.getValue().height()))
                 .toList());
     boolean placed = resolver == null;
     UnaryOperator<Position> scale = placed ? scaleToSeatPitch() : gridToCentimetres(corners);
     List<Part> parts = new ArrayList<>();
-    sections.forEach(
-        (name, section) -> {
-          Position corner =
-              placed ? Position.ORIGIN : scale.apply(corners.getOrDefault(name, Position.ORIGIN));
-          int width = width(section);
-          List<Row> rows = new ArrayList<>();
-          section.rows.forEach(
-              (row, seats) ->
-                  rows.add(
-                      resolver == null
-                          ? placedRow(row, seats, scale)
-                          : autoLayoutRow(
-                              width, rows.size(), row, resolver.layoutOf(seats), scale)));
-          List<Area> areas = areas(section, width, section.areas, 0, scale);
-          parts.add(
-              new Part("", name, "", name, "", "", "", corner, rows, List.of(), List.of(), areas));
-          if (!section.whole.isEmpty()) {
-            List<Area> wholeAreas =
-                areas(section, width, section.whole, section.areas.size(), scale);
-            parts.add(
-                new Part(
-                    "",
-                    name,
-                    "",
-                    "",
-                    "",
-                    "",
-                    "",
-                    corner,
-                    List.of(),
-                    List.of(),
-                    List.of(),
-                    wholeAreas));
-          }
-        });
+    sections.forEach((name, section) -> {
+      Position corner =
+          placed ? Position.ORIGIN : scale.apply(corners.getOrDefault(name, Position.ORIGIN));
+      int width = width(section);
+      List<Row> rows = new ArrayList<>();
+      section.rows.forEach((row, seats) ->
+          rows.add(
+              resolver == null
+                  ? placedRow(row, seats, scale)
+                  : autoLayoutRow(width, rows.size(), row, resolver.layoutOf(seats), scale)));
+      List<Area> areas = areas(section, width, section.areas, 0, scale);
+      parts.add(
+          new Part("", name, "", name, "", "", "", corner, rows, List.of(), List.of(), areas));
+      if (!section.whole.isEmpty()) {
+        List<Area> wholeAreas = areas(section, width, section.whole, section.areas.size(), scale);
+        parts.add(
+            new Part(
+                "", name, "", "", "", "", "", corner, List.of(), List.of(), List.of(), wholeAreas));
+      }
+    });
     Position focus = stage == null ? null : scale.apply(stage);
     return new Drawing(
         title,
@@ -170,13 +154,12 @@ final class SeatListDrawingBuilder {
     UnaryOperator<Position> scale = at -> new Position(at.x() * scaleX, at.y() * scaleY);
     boolean fits =
         sections.entrySet().stream()
-            .allMatch(
-                entry -> {
-                  Position corner = corners.getOrDefault(entry.getKey(), Position.ORIGIN);
-                  Position end =
-                      corner.plus(gridPosition(width(entry.getValue()), entry.getValue().height()));
-                  return scale.apply(corner).isDrawable() && scale.apply(end).isDrawable();
-                });
+            .allMatch(entry -> {
+              Position corner = corners.getOrDefault(entry.getKey(), Position.ORIGIN);
+              Position end =
+                  corner.plus(gridPosition(width(entry.getValue()), entry.getValue().height()));
+              return scale.apply(corner).isDrawable() && scale.apply(end).isDrawable();
+            });
     return fits ? scale : at -> at;
   }
 
@@ -229,11 +212,10 @@ final class SeatListDrawingBuilder {
         new ArrayList<>(
             AisleDetector.find(
                 seats.stream()
-                    .map(
-                        seat ->
-                            new Outline.Point(
-                                DrawingObjectPositioner.toTenths(seat.at().x()),
-                                DrawingObjectPositioner.toTenths(seat.at().y())))
+                    .map(seat ->
+                        new Outline.Point(
+                            DrawingObjectPositioner.toTenths(seat.at().x()),
+                            DrawingObjectPositioner.toTenths(seat.at().y())))
                     .toList()));
     IntStream.range(1, order.size())
         .filter(i -> row.hasAisleAfter(Math.min(order.get(i - 1), order.get(i))))
@@ -250,11 +232,10 @@ final class SeatListDrawingBuilder {
     double left = (width - row.width()) / 2.0;
     List<Seat> seats = new ArrayList<>();
     row.seats()
-        .forEach(
-            seat ->
-                seats.add(
-                    seat.withPosition(
-                        scale.apply(gridPosition(left + row.places().get(seats.size()), number)))));
+        .forEach(seat ->
+            seats.add(
+                seat.withPosition(
+                    scale.apply(gridPosition(left + row.places().get(seats.size()), number)))));
     return new Row("", name, "", Position.ORIGIN, seats, row.aisles());
   }
 

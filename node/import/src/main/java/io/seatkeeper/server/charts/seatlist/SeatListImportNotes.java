@@ -112,12 +112,11 @@ final class SeatListImportNotes {
     strange.report(errors::addNote, "Each of these was read as the name of one seat");
     unread.entrySet().stream()
         .limit(MAX_LISTED_COLUMNS)
-        .forEach(
-            column ->
-                errors.addNote(
-                    column.getKey()
-                        + " was not read."
-                        + describeMarkings(column.getKey(), column.getValue())));
+        .forEach(column ->
+            errors.addNote(
+                column.getKey()
+                    + " was not read."
+                    + describeMarkings(column.getKey(), column.getValue())));
     if (unread.size() > MAX_LISTED_COLUMNS) {
       errors.addNote(
           "Further columns that were not read: " + (unread.size() - MAX_LISTED_COLUMNS) + ".");

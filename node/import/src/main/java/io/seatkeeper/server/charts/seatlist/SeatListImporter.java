@@ -159,11 +159,10 @@ public final class SeatListImporter {
   private static TableFile withHiddenRowsInColumn(TableFile file) {
     return new TableFile(
         file.sheets().stream()
-            .map(
-                sheet ->
-                    sheet.hidden().isEmpty() || SpreadsheetSeatPlanReader.isPlan(sheet.lines())
-                        ? sheet
-                        : withHiddenRowsInColumn(sheet))
+            .map(sheet ->
+                sheet.hidden().isEmpty() || SpreadsheetSeatPlanReader.isPlan(sheet.lines())
+                    ? sheet
+                    : withHiddenRowsInColumn(sheet))
             .toList(),
         file.isBook(),
         file.guessed());
@@ -172,10 +171,9 @@ public final class SeatListImporter {
   private static NamedSheet withHiddenRowsInColumn(NamedSheet sheet) {
     int first = SeatListHeaderRow.find(sheet.lines());
     int headerIndex = first < 0 ? SeatListHeaderRow.guessHeaderIndex(sheet.lines()) : first;
-    return sheet.withHiddenRowsInColumn(
-        row ->
-            SeatListColumnMapping.of(row) != null
-                || (headerIndex >= 0 && row.equals(sheet.lines().get(headerIndex))));
+    return sheet.withHiddenRowsInColumn(row ->
+        SeatListColumnMapping.of(row) != null
+            || (headerIndex >= 0 && row.equals(sheet.lines().get(headerIndex))));
   }
 
   private static void reportHiddenRows(

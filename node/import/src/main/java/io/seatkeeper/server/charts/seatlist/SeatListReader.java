@@ -129,10 +129,9 @@ final class SeatListReader {
     List<String> words = columns.optionValues(sheetRow.width());
     blockColumn =
         IntStream.range(0, sheetRow.width())
-            .filter(
-                i ->
-                    words.get(i).isEmpty()
-                        && SeatListColumnMapping.meaningOf(sheetRow.cell(i)) == Column.SECTION)
+            .filter(i ->
+                words.get(i).isEmpty()
+                    && SeatListColumnMapping.meaningOf(sheetRow.cell(i)) == Column.SECTION)
             .findFirst()
             .orElse(-1);
     return columns;

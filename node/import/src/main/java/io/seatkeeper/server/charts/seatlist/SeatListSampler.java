@@ -38,14 +38,10 @@ public final class SeatListSampler {
     return new ListSample(
         words.apply(width),
         first.stream()
-            .map(
-                line ->
-                    new Line(
-                        line.number(),
-                        line.cells().stream()
-                            .limit(width)
-                            .map(SeatListSampler::previewText)
-                            .toList()))
+            .map(line ->
+                new Line(
+                    line.number(),
+                    line.cells().stream().limit(width).map(SeatListSampler::previewText).toList()))
             .toList(),
         null,
         null);

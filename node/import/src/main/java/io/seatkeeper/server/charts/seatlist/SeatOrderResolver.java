@@ -45,15 +45,11 @@ final class SeatOrderResolver {
   SeatOrderResolver(
       Map<String, SeatListDrawingBuilder.Section> sections, @Nullable Order requestedOrder) {
     this.requestedOrder = requestedOrder == Order.TOTALLED ? Order.LISTED : requestedOrder;
-    sections.forEach(
-        (section, content) ->
-            content.rows.forEach(
-                (name, row) -> {
-                  SeatOrder numbers = row.numbers();
-                  rows.put(
-                      row,
-                      new RowInfo((section + " " + name).strip(), row, numbers, numbers.kind()));
-                }));
+    sections.forEach((section, content) ->
+        content.rows.forEach((name, row) -> {
+          SeatOrder numbers = row.numbers();
+          rows.put(row, new RowInfo((section + " " + name).strip(), row, numbers, numbers.kind()));
+        }));
     List<RowInfo> sampleRows =
         rows.values().stream()
             .filter(info -> info.row().seats.size() >= MIN_SEATS_FOR_ORDER)

@@ -39,15 +39,14 @@ final class SheetSelector {
           .filter(sheet -> sheet.name().equals(options.sheet()))
           .findFirst()
           .map(NamedSheet::lines)
-          .orElseGet(
-              () -> {
-                errors.add(
-                    "",
-                    "",
-                    ImportError.Code.MISSING_FIELD,
-                    "The workbook has no sheet with this name, or the sheet is empty.");
-                return List.of();
-              });
+          .orElseGet(() -> {
+            errors.add(
+                "",
+                "",
+                ImportError.Code.MISSING_FIELD,
+                "The workbook has no sheet with this name, or the sheet is empty.");
+            return List.of();
+          });
     }
     if (lists.size() > 1) {
       errors.add(

@@ -76,12 +76,11 @@ final class SpreadsheetSeatPlanReader {
         new PlanColourLegend(markedLines, fills, asks, options.order() == Order.TOTALLED);
     legend
         .meanings()
-        .forEach(
-            (colour, meaning) -> {
-              if (!asks || !isTaken(meaning)) {
-                categories.addColour(colour, meaning);
-              }
-            });
+        .forEach((colour, meaning) -> {
+          if (!asks || !isTaken(meaning)) {
+            categories.addColour(colour, meaning);
+          }
+        });
     SpreadsheetSeatPlan plan = legend.plan();
     List<Place> places = plan.places();
     SeatListReader.checkPlaceLimit(places.size(), lines.getLast());
@@ -97,10 +96,8 @@ final class SpreadsheetSeatPlanReader {
     List<String> forWheelchairs =
         legend.meanings().values().stream()
             .map(PlanColourLegend.Meaning::name)
-            .filter(
-                name ->
-                    SeatListColumnMapping.meaningOf(name)
-                        == SeatListColumnMapping.Column.ACCESSIBLE)
+            .filter(name ->
+                SeatListColumnMapping.meaningOf(name) == SeatListColumnMapping.Column.ACCESSIBLE)
             .toList();
     SeatListImportNotes notes = new SeatListImportNotes();
     ExampleCollector leftOut = new ExampleCollector();
@@ -193,12 +190,11 @@ final class SpreadsheetSeatPlanReader {
   /** The least step from cell to cell: some leave a narrow one empty between all seats or rows. */
   private static int minCellStep(List<Place> places, boolean across) {
     return IntStream.range(1, places.size())
-        .map(
-            i -> {
-              int lines = places.get(i).line() - places.get(i - 1).line();
-              int columns = places.get(i).column() - places.get(i - 1).column();
-              return !across ? lines : lines == 0 ? columns : 0;
-            })
+        .map(i -> {
+          int lines = places.get(i).line() - places.get(i - 1).line();
+          int columns = places.get(i).column() - places.get(i - 1).column();
+          return !across ? lines : lines == 0 ? columns : 0;
+        })
         .filter(step -> step > 0)
         .min()
         .orElse(1);
@@ -210,10 +206,9 @@ final class SpreadsheetSeatPlanReader {
     ExampleCollector others = new ExampleCollector();
     legend.meanings().values().stream()
         .filter(colour -> !asks || !isTaken(colour))
-        .forEach(
-            colour ->
-                (colour.isInKey() ? examples : others)
-                    .add(() -> ExampleCollector.truncate(colour.name())));
+        .forEach(colour ->
+            (colour.isInKey() ? examples : others)
+                .add(() -> ExampleCollector.truncate(colour.name())));
     examples.report(
         errors::addNote, "The colours in the plan's key are categories, all of them for sale");
     others.report(errors::addNote, "These colours are not in a key, so each became a category");

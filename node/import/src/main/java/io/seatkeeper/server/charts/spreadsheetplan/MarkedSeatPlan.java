@@ -110,12 +110,11 @@ public final class MarkedSeatPlan {
     return IntStream.range(2, cells.size())
         .mapToObj(i -> cells.subList(i - 2, i + 1))
         .filter(triple -> triple.stream().allMatch(cell -> cell.isNumbered() && !cell.isSeat()))
-        .anyMatch(
-            three ->
-                three.get(0).continues(three.get(1))
-                    && three.get(0).touches(three.get(1))
-                    && three.get(1).touches(three.get(2))
-                    && 2 * three.get(1).number() == three.get(0).number() + three.get(2).number());
+        .anyMatch(three ->
+            three.get(0).continues(three.get(1))
+                && three.get(0).touches(three.get(1))
+                && three.get(1).touches(three.get(2))
+                && 2 * three.get(1).number() == three.get(0).number() + three.get(2).number());
   }
 
   private static boolean startsWithRowLabel(SpreadsheetSeatPlanRow line) {
@@ -174,12 +173,10 @@ public final class MarkedSeatPlan {
 
   private void markSeats(SpreadsheetSeatPlanRow line) {
     line.filled()
-        .replaceAll(
-            cell ->
-                isMark(cell)
-                    ? new Cell(
-                        cell.column(), cell.text(), "", -1, "", isWheelchair(cell), Role.MARK)
-                    : cell);
+        .replaceAll(cell ->
+            isMark(cell)
+                ? new Cell(cell.column(), cell.text(), "", -1, "", isWheelchair(cell), Role.MARK)
+                : cell);
   }
 
   /** Tells a row with a single mark from a legend, which has text where seats would be. */
@@ -190,12 +187,11 @@ public final class MarkedSeatPlan {
     return !isHeading
         && innerCells.stream().anyMatch(this::isMark)
         && innerCells.stream()
-            .allMatch(
-                cell ->
-                    isMark(cell)
-                        || (cell.equals(line.filled().getFirst())
-                            && line.filled().size() == 2
-                            && PlanWords.isRowName(cell.text())));
+            .allMatch(cell ->
+                isMark(cell)
+                    || (cell.equals(line.filled().getFirst())
+                        && line.filled().size() == 2
+                        && PlanWords.isRowName(cell.text())));
   }
 
   /** Row 1 and row X look like marks, but continue the labels above or below them. */
@@ -238,9 +234,8 @@ public final class MarkedSeatPlan {
       // On the label's other side is the row that is not named like the mark.
       boolean hasOwnLabel =
           texts.stream()
-              .anyMatch(
-                  text ->
-                      !text.equalsIgnoreCase(mark) && PlanWords.distance(text, label.text()) == 1);
+              .anyMatch(text ->
+                  !text.equalsIgnoreCase(mark) && PlanWords.distance(text, label.text()) == 1);
       int surplus = balance.getOrDefault(label.column(), 0);
       if (surplus < 0 || (!hasOwnLabel && surplus <= 1 && (i > 0 || surplus == 0))) {
         labels.add(label.column());

@@ -154,13 +154,12 @@ public final class PlanColourLegend {
   /** Each colour is a category of its own, though two may both be blue. */
   private void numberDuplicateNames() {
     Map<String, Integer> counts = new HashMap<>();
-    meanings.replaceAll(
-        (_, meaning) -> {
-          int count = counts.merge(meaning.name(), 1, Integer::sum);
-          return count == 1
-              ? meaning
-              : new Meaning(meaning.name() + " " + count, meaning.price(), meaning.isInKey());
-        });
+    meanings.replaceAll((_, meaning) -> {
+      int count = counts.merge(meaning.name(), 1, Integer::sum);
+      return count == 1
+          ? meaning
+          : new Meaning(meaning.name() + " " + count, meaning.price(), meaning.isInKey());
+    });
   }
 
   /** The plan without its key. */

@@ -30,12 +30,11 @@ final class PlanInlineNumbers {
         }
       }
       if (numberedRows.size() > 1 && 4 * numberedRows.size() >= 3 * rows.size()) {
-        numberedRows.forEach(
-            (row, cells) -> {
-              row.filled().clear();
-              row.filled().addAll(cells);
-              findings.addInferredSeats(row.number());
-            });
+        numberedRows.forEach((row, cells) -> {
+          row.filled().clear();
+          row.filled().addAll(cells);
+          findings.addInferredSeats(row.number());
+        });
         return;
       }
     }
@@ -47,10 +46,8 @@ final class PlanInlineNumbers {
     List<SpreadsheetSeatPlanRow> rows = lines.stream().filter(line -> line.has(Role.MARK)).toList();
     if (rows.size() < 2
         || lines.stream()
-            .anyMatch(
-                line ->
-                    line.numberedCells().stream().filter(cell -> cell.role() != Role.MARK).count()
-                        > 1)
+            .anyMatch(line ->
+                line.numberedCells().stream().filter(cell -> cell.role() != Role.MARK).count() > 1)
         || !rows.stream().allMatch(row -> startsWithNameAndNumber(row.filled(), headedColumns))) {
       return;
     }
@@ -71,11 +68,10 @@ final class PlanInlineNumbers {
       int[] next = {row.filled().get(1).number()};
       row.setRole(1, Role.SKIPPED);
       row.filled()
-          .replaceAll(
-              cell ->
-                  cell.role() == Role.MARK
-                      ? cell.labelledAs(Cell.of(0, Integer.toString(next[0]++)))
-                      : cell);
+          .replaceAll(cell ->
+              cell.role() == Role.MARK
+                  ? cell.labelledAs(Cell.of(0, Integer.toString(next[0]++)))
+                  : cell);
       findings.addInferredSeats(row.number());
     }
   }

@@ -189,11 +189,10 @@ final class PlanLabelSeries {
     List<Candidate> firsts = new ArrayList<>();
     List<Candidate> lasts = new ArrayList<>();
     for (List<Candidate> row : rows) {
-      row.forEach(
-          candidate ->
-              columns
-                  .computeIfAbsent(candidate.cell().column(), _ -> new ArrayList<>())
-                  .add(candidate));
+      row.forEach(candidate ->
+          columns
+              .computeIfAbsent(candidate.cell().column(), _ -> new ArrayList<>())
+              .add(candidate));
       if (!row.isEmpty() && isOutermost(row.getFirst(), -1)) {
         firsts.add(row.getFirst());
       }
@@ -204,10 +203,9 @@ final class PlanLabelSeries {
     for (List<Candidate> column : columns.values()) {
       if (isSeries(column)) {
         IntStream.range(0, column.size())
-            .filter(
-                i ->
-                    !column.get(i).fits()
-                        || (!column.get(i).hasRival() && countSequenceNeighbours(column, i) > 0))
+            .filter(i ->
+                !column.get(i).fits()
+                    || (!column.get(i).hasRival() && countSequenceNeighbours(column, i) > 0))
             .forEach(i -> accept(column.get(i)));
       }
     }

@@ -112,10 +112,8 @@ final class PlanNumberLines {
         && !PlanWords.isSideHeading(nameOf(first))
         && rows.stream()
             .skip(1)
-            .allMatch(
-                row ->
-                    PlanWords.rowName(nameOf(row)).length() <= MAX_ROW_NAME_LENGTH
-                        && first.spans(row));
+            .allMatch(row ->
+                PlanWords.rowName(nameOf(row)).length() <= MAX_ROW_NAME_LENGTH && first.spans(row));
   }
 
   /** Whether a line has single numbers far apart, as in sections 101 and 102. */
@@ -151,10 +149,9 @@ final class PlanNumberLines {
     return !isMissingName
         && line.filled().getFirst().role() != Role.TEXT
         && neighbours.stream()
-            .anyMatch(
-                row ->
-                    line.spans(row)
-                        && row.seats().stream().anyMatch(seat -> numbers.contains(seat.number())));
+            .anyMatch(row ->
+                line.spans(row)
+                    && row.seats().stream().anyMatch(seat -> numbers.contains(seat.number())));
   }
 
   private static String nameOf(SpreadsheetSeatPlanRow row) {
@@ -164,8 +161,7 @@ final class PlanNumberLines {
   private static boolean isOneMissing(String upper, String lower) {
     return PlanWords.distance(upper, lower) == 2
         && OFTEN_SKIPPED.stream()
-            .noneMatch(
-                name ->
-                    PlanWords.distance(upper, name) == 1 && PlanWords.distance(lower, name) == 1);
+            .noneMatch(name ->
+                PlanWords.distance(upper, name) == 1 && PlanWords.distance(lower, name) == 1);
   }
 }

@@ -140,11 +140,8 @@ final class PlanRowLabels {
             Stream.of(first).filter(cell -> cell.role() == Role.TEXT && !cell.isNumbered()))
         .map(Cell::text)
         .filter(text -> text.codePoints().anyMatch(Character::isLetterOrDigit))
-        .filter(
-            text ->
-                !PlanWords.isCaption(text)
-                    && !PlanWords.isPassage(text)
-                    && !PlanWords.isStage(text))
+        .filter(text ->
+            !PlanWords.isCaption(text) && !PlanWords.isPassage(text) && !PlanWords.isStage(text))
         .findFirst()
         .orElse("");
   }

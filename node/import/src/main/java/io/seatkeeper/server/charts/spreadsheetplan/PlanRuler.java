@@ -73,10 +73,9 @@ final class PlanRuler {
     List<Integer> at = List.copyOf(ruler.labels.keySet());
     long stepCount =
         IntStream.range(1, at.size())
-            .filter(
-                next ->
-                    columns.seatsBetween(at.get(next - 1), at.get(next)) == 1
-                        || ruler.step(at.get(next - 1), at.get(next)) != 0)
+            .filter(next ->
+                columns.seatsBetween(at.get(next - 1), at.get(next)) == 1
+                    || ruler.step(at.get(next - 1), at.get(next)) != 0)
             .count();
     return stepCount > 0 && 2 * stepCount >= at.size() - 1 ? ruler : null;
   }
@@ -147,10 +146,9 @@ final class PlanRuler {
   /** Whether another ruler prints all of this one's labels, too. */
   boolean isPartOf(PlanRuler other) {
     return labels.entrySet().stream()
-        .allMatch(
-            entry -> {
-              Cell label = other.printedAt(entry.getKey());
-              return label != null && label.text().equals(entry.getValue().text());
-            });
+        .allMatch(entry -> {
+          Cell label = other.printedAt(entry.getKey());
+          return label != null && label.text().equals(entry.getValue().text());
+        });
   }
 }

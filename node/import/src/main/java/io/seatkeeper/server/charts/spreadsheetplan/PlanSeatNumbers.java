@@ -113,12 +113,11 @@ final class PlanSeatNumbers {
         Part choice = takesAfter ? after : before;
         Part other = takesAfter ? before : isSpare ? after : null;
         rows.rows()
-            .forEach(
-                row ->
-                    label(
-                        row,
-                        choice == null ? null : choice.ruler(),
-                        other == null ? null : other.ruler()));
+            .forEach(row ->
+                label(
+                    row,
+                    choice == null ? null : choice.ruler(),
+                    other == null ? null : other.ruler()));
       }
       i = end;
     }

@@ -135,15 +135,14 @@ final class PlanSideColumns {
       }
     }
     Set<Integer> strayColumns = new HashSet<>();
-    tallies.forEach(
-        (column, tally) -> {
-          boolean named =
-              headedColumns.contains(column)
-                  && (tally.outOfSequence > 0 || !tallies.containsKey(column + 1));
-          if (named || tally.isStray()) {
-            strayColumns.add(column);
-          }
-        });
+    tallies.forEach((column, tally) -> {
+      boolean named =
+          headedColumns.contains(column)
+              && (tally.outOfSequence > 0 || !tallies.containsKey(column + 1));
+      if (named || tally.isStray()) {
+        strayColumns.add(column);
+      }
+    });
     return strayColumns;
   }
 

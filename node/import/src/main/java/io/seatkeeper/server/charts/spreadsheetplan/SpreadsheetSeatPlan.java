@@ -183,10 +183,8 @@ public final class SpreadsheetSeatPlan {
     }
     boolean hasRowCaption =
         cells.stream()
-            .anyMatch(
-                cell ->
-                    SeatListColumnMapping.meaningOf(cell.text())
-                        == SeatListColumnMapping.Column.ROW);
+            .anyMatch(cell ->
+                SeatListColumnMapping.meaningOf(cell.text()) == SeatListColumnMapping.Column.ROW);
     List<Cell> texts = new ArrayList<>();
     boolean isStage = false;
     for (Cell cell : cells) {

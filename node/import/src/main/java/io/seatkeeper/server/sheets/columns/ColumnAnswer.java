@@ -190,14 +190,12 @@ public record ColumnAnswer(String meaning, Map<String, Boolean> values) {
   /** The form that is remembered: a bounded number of answers, without the text of any value. */
   public String formatHashed() {
     Map<String, Boolean> result = new LinkedHashMap<>();
-    values.forEach(
-        (key, isYes) -> {
-          if (result.size() < MAX_REMEMBERED_VALUES) {
-            result.putIfAbsent(
-                key.equals(OTHERS) ? OTHERS_BUT_WORDS : isSpecialKey(key) ? key : hashOf(key),
-                isYes);
-          }
-        });
+    values.forEach((key, isYes) -> {
+      if (result.size() < MAX_REMEMBERED_VALUES) {
+        result.putIfAbsent(
+            key.equals(OTHERS) ? OTHERS_BUT_WORDS : isSpecialKey(key) ? key : hashOf(key), isYes);
+      }
+    });
     return new ColumnAnswer(meaning, result).format();
   }
 }

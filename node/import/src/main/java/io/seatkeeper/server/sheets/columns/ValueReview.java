@@ -41,12 +41,11 @@ final class ValueReview {
     List<Value> others = column.values().stream().filter(value -> !values.contains(value)).toList();
     others.stream()
         .min(Comparator.comparing(value -> read(value.text()) != null))
-        .ifPresent(
-            example ->
-                add(
-                    ColumnAnswer.OTHERS,
-                    example.text(),
-                    others.stream().mapToInt(Value::rows).sum() + column.untrackedRows()));
+        .ifPresent(example ->
+            add(
+                ColumnAnswer.OTHERS,
+                example.text(),
+                others.stream().mapToInt(Value::rows).sum() + column.untrackedRows()));
     if (column.emptyRows() > 0) {
       add("", "", column.emptyRows());
     }
@@ -155,13 +154,12 @@ final class ValueReview {
   static String examples(List<ColumnValue> values) {
     return values.stream()
             .limit(MAX_EXAMPLES)
-            .map(
-                value ->
-                    (value.key().equals(ColumnAnswer.OTHERS) ? "others such as " : "")
-                        + (value.text().isEmpty() ? "empty" : value.text())
-                        + " ("
-                        + value.rows()
-                        + (value.rows() == 1 ? " row)" : " rows)"))
+            .map(value ->
+                (value.key().equals(ColumnAnswer.OTHERS) ? "others such as " : "")
+                    + (value.text().isEmpty() ? "empty" : value.text())
+                    + " ("
+                    + value.rows()
+                    + (value.rows() == 1 ? " row)" : " rows)"))
             .collect(Collectors.joining(", "))
         + (values.size() > MAX_EXAMPLES ? " and more" : "");
   }

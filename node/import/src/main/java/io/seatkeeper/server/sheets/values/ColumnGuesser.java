@@ -134,10 +134,9 @@ public final class ColumnGuesser {
               Column.ROW,
               freeColumns,
               freeColumns.stream()
-                  .filter(
-                      stats ->
-                          stats.isShort()
-                              && (hasRanges || !stats.isAllDistinct() || stats.hasLetters()))
+                  .filter(stats ->
+                      stats.isShort()
+                          && (hasRanges || !stats.isAllDistinct() || stats.hasLetters()))
                   .sorted(Comparator.comparingInt(ColumnStats::changes).reversed())
                   .toList());
     }

@@ -256,28 +256,26 @@ public final class SeatListColumnMapping {
   /** Returns each column's meaning, as named in the {@code columns} option. */
   public List<String> optionValues(int width) {
     List<String> words = new ArrayList<>(Collections.nCopies(width, ""));
-    columns.forEach(
-        (column, places) -> {
-          for (int at : places) {
-            while (words.size() <= at) {
-              words.add("");
-            }
-            words.set(at, column.optionValue());
-          }
-        });
+    columns.forEach((column, places) -> {
+      for (int at : places) {
+        while (words.size() <= at) {
+          words.add("");
+        }
+        words.set(at, column.optionValue());
+      }
+    });
     return words;
   }
 
   /** The same with another meaning of some columns; null for none. */
   public SeatListColumnMapping withColumn(@Nullable Column column, List<Integer> places) {
     Map<Column, List<Integer>> newColumns = new EnumMap<>(Column.class);
-    columns.forEach(
-        (kind, at) -> {
-          List<Integer> left = at.stream().filter(place -> !places.contains(place)).toList();
-          if (!left.isEmpty()) {
-            newColumns.put(kind, left);
-          }
-        });
+    columns.forEach((kind, at) -> {
+      List<Integer> left = at.stream().filter(place -> !places.contains(place)).toList();
+      if (!left.isEmpty()) {
+        newColumns.put(kind, left);
+      }
+    });
     if (column != null) {
       Set<Integer> indexes = new TreeSet<>(newColumns.getOrDefault(column, List.of()));
       indexes.addAll(places);

@@ -91,11 +91,10 @@ class HostileDrawingTest {
 
     assertThat(((Failure) result).faults())
         .singleElement()
-        .satisfies(
-            error -> {
-              assertThat(error.code()).isEqualTo(ImportError.Code.TOO_LARGE);
-              assertThat(error.message()).contains("256 MiB");
-            });
+        .satisfies(error -> {
+          assertThat(error.code()).isEqualTo(ImportError.Code.TOO_LARGE);
+          assertThat(error.message()).contains("256 MiB");
+        });
   }
 
   private static InputStream endlessBlanks() {

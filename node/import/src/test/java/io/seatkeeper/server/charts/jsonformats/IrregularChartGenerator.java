@@ -25,44 +25,41 @@ final class IrregularChartGenerator {
   }
 
   private byte[] draw() {
-    json.object(
-        () -> {
-          json.field("name", name());
-          json.objectField(
-              "categories",
-              () ->
-                  json.list(
-                      "list",
-                      () -> {
-                        category("1", "One", false);
-                        category("two", "", true);
-                      }));
-          json.objectField("zones", () -> json.list("list", this::zones));
-          json.list("subChartFloors", this::floors);
-        });
+    json.object(() -> {
+      json.field("name", name());
+      json.objectField(
+          "categories",
+          () ->
+              json.list(
+                  "list",
+                  () -> {
+                    category("1", "One", false);
+                    category("two", "", true);
+                  }));
+      json.objectField("zones", () -> json.list("list", this::zones));
+      json.list("subChartFloors", this::floors);
+    });
     return json.bytes();
   }
 
   private void category(String key, String label, boolean accessible) {
-    json.object(
-        () -> {
-          json.field("key", key);
-          json.field("label", label);
-          json.field("color", "#3d7de0");
-          json.field("accessible", accessible);
-        });
+    json.object(() -> {
+      json.field("key", key);
+      json.field("label", label);
+      json.field("color", "#3d7de0");
+      json.field("accessible", accessible);
+    });
   }
 
   private void zones() {
     for (String key : ZONES) {
-      json.object(
-          () -> {
-            json.field("key", key);
-            json.field("label", name());
-            if (random.nextBoolean()) {
-              json.point("focalPoint", at(900));
-            }
-          });
+      json.object(() -> {
+        json.field("key", key);
+        json.field("label", name());
+        if (random.nextBoolean()) {
+          json.point("focalPoint", at(900));
+        }
+      });
     }
   }
 
@@ -70,30 +67,28 @@ final class IrregularChartGenerator {
   private void floors() {
     for (int floor = random.nextInt(3); floor >= 0; floor--) {
       String zone = random.nextBoolean() ? ZONES.get(floor) : "";
-      json.object(
-          () -> {
-            if (random.nextBoolean()) {
-              json.point("focalPoint", at(900));
-            }
-            things();
-            json.list("sections", () -> sections(zone));
-            json.list("shapes", this::shapes);
-          });
+      json.object(() -> {
+        if (random.nextBoolean()) {
+          json.point("focalPoint", at(900));
+        }
+        things();
+        json.list("sections", () -> sections(zone));
+        json.list("shapes", this::shapes);
+      });
     }
   }
 
   private void sections(String zone) {
     for (int section = random.nextInt(3); section > 0; section--) {
-      json.object(
-          () -> {
-            json.field("label", name());
-            json.field("displayLabel", sometimes());
-            json.field("zone", zone);
-            json.field("entrance", sometimes());
-            json.field("categoryKey", "1");
-            json.point("topLeft", at(500));
-            json.objectField("subChart", this::things);
-          });
+      json.object(() -> {
+        json.field("label", name());
+        json.field("displayLabel", sometimes());
+        json.field("zone", zone);
+        json.field("entrance", sometimes());
+        json.field("categoryKey", "1");
+        json.point("topLeft", at(500));
+        json.objectField("subChart", this::things);
+      });
     }
   }
 
@@ -140,16 +135,15 @@ final class IrregularChartGenerator {
     for (int seat = 0; seat < count; seat++) {
       x += random.nextInt(4) == 0 ? 10 + random.nextInt(50) : 20.3;
       Position at = new Position(x, y + random.nextInt(3));
-      json.object(
-          () -> {
-            json.field("label", name());
-            json.field("displayLabel", sometimes());
-            json.field("categoryKey", "1");
-            json.field("x", at.x());
-            json.field("y", at.y());
-            json.field("accessible", random.nextInt(5) == 0);
-            json.field("companionSeat", random.nextInt(5) == 0);
-          });
+      json.object(() -> {
+        json.field("label", name());
+        json.field("displayLabel", sometimes());
+        json.field("categoryKey", "1");
+        json.field("x", at.x());
+        json.field("y", at.y());
+        json.field("accessible", random.nextInt(5) == 0);
+        json.field("companionSeat", random.nextInt(5) == 0);
+      });
     }
   }
 

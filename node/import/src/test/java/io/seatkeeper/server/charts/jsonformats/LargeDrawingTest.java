@@ -38,11 +38,10 @@ class LargeDrawingTest {
 
     assertThat(faults("{'subChart':{},'unknown':[{" + fields + "}]}"))
         .singleElement()
-        .satisfies(
-            fault -> {
-              assertThat(fault.code()).isEqualTo(ImportError.Code.BEYOND_LIMITS);
-              assertThat(fault.message()).contains("fields in an object");
-            });
+        .satisfies(fault -> {
+          assertThat(fault.code()).isEqualTo(ImportError.Code.BEYOND_LIMITS);
+          assertThat(fault.message()).contains("fields in an object");
+        });
   }
 
   @Test
@@ -91,11 +90,10 @@ class LargeDrawingTest {
 
     assertThat(faults)
         .singleElement()
-        .satisfies(
-            fault -> {
-              assertThat(fault.code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
-              assertThat(fault.message()).contains("characters in its names");
-            });
+        .satisfies(fault -> {
+          assertThat(fault.code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
+          assertThat(fault.message()).contains("characters in its names");
+        });
   }
 
   @Test
@@ -114,19 +112,17 @@ class LargeDrawingTest {
     String row = row("A", list(40, number -> seat(Integer.toString(number), number, 0))) + ",";
     List<Endless> opened = new ArrayList<>();
     ImportResult result =
-        DrawingImporter.read(
-            () -> {
-              opened.add(new Endless(json(head), json(row)));
-              return opened.getLast();
-            });
+        DrawingImporter.read(() -> {
+          opened.add(new Endless(json(head), json(row)));
+          return opened.getLast();
+        });
 
     assertThat(((Failure) result).faults())
         .singleElement()
-        .satisfies(
-            fault -> {
-              assertThat(fault.code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
-              assertThat(fault.message()).contains(DrawingLimits.MAX_OBJECTS + " objects");
-            });
+        .satisfies(fault -> {
+          assertThat(fault.code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
+          assertThat(fault.message()).contains(DrawingLimits.MAX_OBJECTS + " objects");
+        });
     assertThat(opened.getLast().rows).isBetween(5_000, 5_500);
   }
 

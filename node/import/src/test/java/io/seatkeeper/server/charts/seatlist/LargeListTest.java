@@ -47,13 +47,12 @@ class LargeListTest {
   @Test
   void shouldRejectFormatsFarToTheRightInThousandsOfLines() throws IOException {
     byte[] formatted =
-        book(
-            sheet -> {
-              for (int line = 0; line < 13_000; line++) {
-                sheet.style(line, LAST_COLUMN_OF_EXCEL).bold().set();
-                sheet.flush();
-              }
-            });
+        book(sheet -> {
+          for (int line = 0; line < 13_000; line++) {
+            sheet.style(line, LAST_COLUMN_OF_EXCEL).bold().set();
+            sheet.flush();
+          }
+        });
 
     assertThat(rejected(formatted).message()).contains("formatting far to the right");
   }
@@ -151,12 +150,11 @@ class LargeListTest {
   @Test
   void shouldCountTheLinesOfAWorkbookBeforeItReadsThem() throws IOException {
     byte[] endless =
-        book(
-            sheet -> {
-              for (int line = 0; line <= RowCollector.MAX_LINES; line++) {
-                sheet.value(line, 0, line);
-              }
-            });
+        book(sheet -> {
+          for (int line = 0; line <= RowCollector.MAX_LINES; line++) {
+            sheet.value(line, 0, line);
+          }
+        });
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadAllocatedBytes();
 
@@ -189,17 +187,16 @@ class LargeListTest {
 
   /** A row of seats, each in a line with something more. */
   private static byte[] seats(int seats, ObjIntConsumer<Worksheet> more) throws IOException {
-    return book(
-        sheet -> {
-          sheet.value(0, 0, "Row");
-          sheet.value(0, 1, "Seat");
-          for (int line = 1; line <= seats; line++) {
-            sheet.value(line, 0, "A");
-            sheet.value(line, 1, line);
-            more.accept(sheet, line);
-            sheet.flush();
-          }
-        });
+    return book(sheet -> {
+      sheet.value(0, 0, "Row");
+      sheet.value(0, 1, "Seat");
+      for (int line = 1; line <= seats; line++) {
+        sheet.value(line, 0, "A");
+        sheet.value(line, 1, line);
+        more.accept(sheet, line);
+        sheet.flush();
+      }
+    });
   }
 
   /** Wide sheets flush each line: the writer would keep and measure all 16,384 cells of each. */

@@ -52,23 +52,21 @@ public final class Lists {
   /** The labels of each run of neighbours. */
   public static List<List<String>> runs(Venue venue) {
     return IntStream.range(0, venue.runCount())
-        .mapToObj(
-            run ->
-                IntStream.range(venue.runStart(run), venue.runEnd(run))
-                    .mapToObj(spot -> venue.objectAtSpot(spot).label())
-                    .toList())
+        .mapToObj(run ->
+            IntStream.range(venue.runStart(run), venue.runEnd(run))
+                .mapToObj(spot -> venue.objectAtSpot(spot).label())
+                .toList())
         .toList();
   }
 
   /** As in {@code A 1 2 | A 3 4}. */
   public static String neighbours(Success imported) {
     return runs(imported.venue()).stream()
-        .map(
-            run ->
-                run.getFirst().replaceFirst("-?[^-]*$", "")
-                    + run.stream()
-                        .map(label -> label.replaceFirst("^(.*-)?", " "))
-                        .collect(Collectors.joining()))
+        .map(run ->
+            run.getFirst().replaceFirst("-?[^-]*$", "")
+                + run.stream()
+                    .map(label -> label.replaceFirst("^(.*-)?", " "))
+                    .collect(Collectors.joining()))
         .collect(Collectors.joining(" | "));
   }
 

@@ -76,14 +76,12 @@ final class RandomHall {
   /** The labels of each run of neighbours. */
   List<List<String>> runs() {
     return rows.stream()
-        .flatMap(
-            row ->
-                row.runs().stream()
-                    .map(
-                        run ->
-                            run.stream()
-                                .map(seat -> row.section() + "-" + row.name() + "-" + seat)
-                                .toList()))
+        .flatMap(row ->
+            row.runs().stream()
+                .map(run ->
+                    run.stream()
+                        .map(seat -> row.section() + "-" + row.name() + "-" + seat)
+                        .toList()))
         .toList();
   }
 

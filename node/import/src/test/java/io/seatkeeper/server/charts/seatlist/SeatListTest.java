@@ -91,16 +91,15 @@ class SeatListTest {
         "Seat,Category,Section,Row\n10,Gold,Größe,A\n1,Gold,Größe,A\n2,Gold,Größe,A\n1,Silver,Größe,B\n"
             .getBytes(UTF_8),
         "Bloc;Rang;Place;Catégorie\nGröße;A;1-2;Gold\n;;10;\n;B;1;Silver\n".getBytes(UTF_8),
-        book(
-            sheet -> {
-              row(sheet, 0, "Unser Saal");
-              row(sheet, 2, "Bereich", "Reihe", "Platz", "Kategorie");
-              row(sheet, 3, "Größe", "A", 1, "Gold");
-              row(sheet, 4, "", "", 2, "");
-              row(sheet, 5, "", "", 10, "");
-              row(sheet, 6, "", "B", 1, "Silver");
-              sheet.range(3, 0, 6, 0).merge();
-            }));
+        book(sheet -> {
+          row(sheet, 0, "Unser Saal");
+          row(sheet, 2, "Bereich", "Reihe", "Platz", "Kategorie");
+          row(sheet, 3, "Größe", "A", 1, "Gold");
+          row(sheet, 4, "", "", 2, "");
+          row(sheet, 5, "", "", 10, "");
+          row(sheet, 6, "", "B", 1, "Silver");
+          sheet.range(3, 0, 6, 0).merge();
+        }));
   }
 
   @ParameterizedTest
@@ -141,12 +140,11 @@ class SeatListTest {
 
     assertThat(rejected.faults())
         .singleElement()
-        .satisfies(
-            fault -> {
-              assertThat(fault.place()).isEqualTo("line 6");
-              assertThat(fault.code()).isEqualTo(ImportError.Code.DUPLICATE_LABEL);
-              assertThat(fault.message()).contains("line 3");
-            });
+        .satisfies(fault -> {
+          assertThat(fault.place()).isEqualTo("line 6");
+          assertThat(fault.code()).isEqualTo(ImportError.Code.DUPLICATE_LABEL);
+          assertThat(fault.message()).contains("line 3");
+        });
   }
 
   @Test
@@ -166,13 +164,12 @@ class SeatListTest {
   @Test
   void shouldNotLoseSeatsWithADateInAnotherColumn() throws IOException {
     byte[] list =
-        book(
-            sheet -> {
-              row(sheet, 0, "Row", "Seat", "Repaired");
-              row(sheet, 1, "A", 1, 46_000);
-              row(sheet, 2, "A", 2);
-              sheet.style(1, 2).format("d. mmm").set();
-            });
+        book(sheet -> {
+          row(sheet, 0, "Row", "Seat", "Repaired");
+          row(sheet, 1, "A", 1, 46_000);
+          row(sheet, 2, "A", 2);
+          sheet.style(1, 2).format("d. mmm").set();
+        });
 
     assertThat(labels(imported(list).venue())).containsExactly("A-1", "A-2");
   }
@@ -195,12 +192,11 @@ class SeatListTest {
   @Test
   void shouldReportThatExcelHasMadeADateOfASeat() throws IOException {
     byte[] list =
-        book(
-            sheet -> {
-              row(sheet, 0, "Row", "Seat");
-              row(sheet, 1, "A", 46_000);
-              sheet.style(1, 1).format("d. mmm").set();
-            });
+        book(sheet -> {
+          row(sheet, 0, "Row", "Seat");
+          row(sheet, 1, "A", 46_000);
+          sheet.style(1, 1).format("d. mmm").set();
+        });
 
     assertThat(((Failure) read(list)).faults().getFirst().message())
         .contains("turned this line's seat into a date");
@@ -227,11 +223,10 @@ class SeatListTest {
         .isNotNull()
         .satisfies(
             question -> assertThat(question.code()).isEqualTo(SeatListImportQuestion.Code.SHEET))
-        .satisfies(
-            question ->
-                assertThat(question.choices())
-                    .extracting(SeatListImportQuestion.Choice::value)
-                    .containsExactly("*", "Stalls", "Balcony"));
+        .satisfies(question ->
+            assertThat(question.choices())
+                .extracting(SeatListImportQuestion.Choice::value)
+                .containsExactly("*", "Stalls", "Balcony"));
     assertThat(labels(ofSheet(list, "*")))
         .containsExactly("Stalls-A-1", "Stalls-A-2", "Balcony-A-1");
     assertThat(labels(ofSheet(list, "Balcony"))).containsExactly("A-1");

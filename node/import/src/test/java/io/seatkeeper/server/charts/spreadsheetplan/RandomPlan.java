@@ -179,11 +179,10 @@ final class RandomPlan {
 
   String csv() {
     return lines.stream()
-        .map(
-            line ->
-                IntStream.rangeClosed(0, end + 4)
-                    .mapToObj(column -> line.getOrDefault(column, ""))
-                    .collect(Collectors.joining(",")))
+        .map(line ->
+            IntStream.rangeClosed(0, end + 4)
+                .mapToObj(column -> line.getOrDefault(column, ""))
+                .collect(Collectors.joining(",")))
         .collect(Collectors.joining("\n"));
   }
 }

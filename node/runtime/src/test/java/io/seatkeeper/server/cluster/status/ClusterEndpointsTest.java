@@ -134,15 +134,13 @@ class ClusterEndpointsTest {
           // It begins a moment later than those that sell.
           .filteredOn(shard -> !"people".equals(shard.get("shard")))
           .hasSize(3)
-          .allSatisfy(
-              shard ->
-                  assertThat((List<?>) shard.get("replicas"))
-                      .hasSize(2)
-                      .allSatisfy(
-                          replica ->
-                              assertThat(replica.toString())
-                                  .contains("appliedIndex", "committedIndex", "stateHash", "term")
-                                  .contains("queuedCommands", "lagEntries", "heard=true")));
+          .allSatisfy(shard ->
+              assertThat((List<?>) shard.get("replicas"))
+                  .hasSize(2)
+                  .allSatisfy(replica ->
+                      assertThat(replica.toString())
+                          .contains("appliedIndex", "committedIndex", "stateHash", "term")
+                          .contains("queuedCommands", "lagEntries", "heard=true")));
     }
   }
 
@@ -175,9 +173,8 @@ class ClusterEndpointsTest {
   void shouldReportItsFullStatusToAnOperatorCommand() {
     try (ClusterSetup operator = first.operator()) {
       assertThat(operator.fetchReport(operator.hellos(), ClusterEndpoints.CLUSTER_SUBJECT))
-          .hasValueSatisfying(
-              report ->
-                  assertThat(new String(report, UTF_8)).contains("\"silentMillis\"", "lossesLeft"));
+          .hasValueSatisfying(report ->
+              assertThat(new String(report, UTF_8)).contains("\"silentMillis\"", "lossesLeft"));
       assertThat(operator.fetchReport(operator.hellos(), "the weather")).isEmpty();
     }
   }

@@ -52,10 +52,9 @@ public final class OrderChargeReplay {
       OrderView order, List<OrderRevision> history, IntFunction<TaxRates> rates, boolean included) {
     return itemisedChanges(order, history, rates, included).stream()
         .filter(change -> !change.taxes().isEmpty())
-        .map(
-            change ->
-                new ReceiptAmounts(
-                    change.wallMillis(), mergeEqualCharges(change.charges()), change.taxes()))
+        .map(change ->
+            new ReceiptAmounts(
+                change.wallMillis(), mergeEqualCharges(change.charges()), change.taxes()))
         .toList();
   }
 
@@ -133,16 +132,15 @@ public final class OrderChargeReplay {
         .sorted(BY_PLACE)
         .forEach(line -> quantities.merge(line.withQuantity(1), line.quantity(), Integer::sum));
     List<TaxedPriceComponent> result = new ArrayList<>();
-    quantities.forEach(
-        (line, quantity) -> {
-          TaxRate rate = rates.apply(line.event()).ticketRate(line.ticketType());
-          result.add(new TaxedPriceComponent(Kind.TICKET, line, rate, line.price(), quantity));
-          if (line.fee() > 0) {
-            result.add(
-                new TaxedPriceComponent(
-                    Kind.FEE, null, line, feeRate(line.event()), line.fee(), quantity));
-          }
-        });
+    quantities.forEach((line, quantity) -> {
+      TaxRate rate = rates.apply(line.event()).ticketRate(line.ticketType());
+      result.add(new TaxedPriceComponent(Kind.TICKET, line, rate, line.price(), quantity));
+      if (line.fee() > 0) {
+        result.add(
+            new TaxedPriceComponent(
+                Kind.FEE, null, line, feeRate(line.event()), line.fee(), quantity));
+      }
+    });
     return result;
   }
 
@@ -210,13 +208,11 @@ public final class OrderChargeReplay {
       items.merge(item, charge.quantity(), Integer::sum);
     }
     List<TaxedPriceComponent> result = new ArrayList<>();
-    items.forEach(
-        (item, quantity) -> {
-          if (quantity != 0) {
-            result.add(
-                new TaxedPriceComponent(item.kind, item.line, item.rate, item.each, quantity));
-          }
-        });
+    items.forEach((item, quantity) -> {
+      if (quantity != 0) {
+        result.add(new TaxedPriceComponent(item.kind, item.line, item.rate, item.each, quantity));
+      }
+    });
     result.sort(Comparator.comparing(TaxedPriceComponent::kind));
     return result;
   }

@@ -153,24 +153,22 @@ public final class PaidOrders {
     ReceiptBuilder builder = service.newBuilder(workspace, source.home());
     OrderMapper mapper = new OrderMapper(archive, source.home());
     IntFunction<ReceiptEventDetails> shows = builder::eventDetails;
-    byPrice.forEach(
-        (isFree, orders) -> {
-          Map<String, List<OrderRevision>> revisions =
-              (isFree ? freeOrderHistory : service.orderHistory()).revisionsOf(orders);
-          for (OrderView order : orders) {
-            List<OrderRevision> orderRevisions =
-                revisions.getOrDefault(order.reference(), List.of());
-            if (!orderRevisions.isEmpty()) {
-              listener.accept(
-                  new Account(
-                      order,
-                      builder.chargeHistory(order, orderRevisions),
-                      shows,
-                      line -> mapper.mapLines(List.of(line)).getFirst(),
-                      wallMillis -> builder.receiptDate(order, wallMillis)));
-            }
-          }
-        });
+    byPrice.forEach((isFree, orders) -> {
+      Map<String, List<OrderRevision>> revisions =
+          (isFree ? freeOrderHistory : service.orderHistory()).revisionsOf(orders);
+      for (OrderView order : orders) {
+        List<OrderRevision> orderRevisions = revisions.getOrDefault(order.reference(), List.of());
+        if (!orderRevisions.isEmpty()) {
+          listener.accept(
+              new Account(
+                  order,
+                  builder.chargeHistory(order, orderRevisions),
+                  shows,
+                  line -> mapper.mapLines(List.of(line)).getFirst(),
+                  wallMillis -> builder.receiptDate(order, wallMillis)));
+        }
+      }
+    });
   }
 
   static boolean mayCountAsSale(OrderView order) {
@@ -227,11 +225,10 @@ public final class PaidOrders {
     Period period = Period.coveringDays(month.atDay(1), month.atEndOfMonth());
     Set<Integer> activeEvents = Set.copyOf(periods.eventsInPeriod(workspace, period));
     return sourcesForWorkspace(workspace).stream()
-        .map(
-            source ->
-                activeEvents.contains(source.event())
-                    ? source
-                    : new Source(source.event(), source.home(), Set.of(), Stream::empty))
+        .map(source ->
+            activeEvents.contains(source.event())
+                ? source
+                : new Source(source.event(), source.home(), Set.of(), Stream::empty))
         .toList();
   }
 }

@@ -222,10 +222,9 @@ final class ReceiptBuilder {
 
   private static List<ReceiptTax> taxSums(ReceiptAmounts receiptAmounts) {
     return receiptAmounts.taxes().stream()
-        .map(
-            sum ->
-                new ReceiptTax(
-                    sum.rate().percent(), sum.rate().reason(), sum.net(), sum.tax(), sum.gross()))
+        .map(sum ->
+            new ReceiptTax(
+                sum.rate().percent(), sum.rate().reason(), sum.net(), sum.tax(), sum.gross()))
         .toList();
   }
 }

@@ -93,14 +93,13 @@ record ReceiptRows(ReceiptService service, Function<OrderView, String> paidBy) {
     ReceiptBuilder builder = service.newBuilder(workspace, source.home);
     Map<String, List<OrderRevision>> revisions = service.orderHistory().revisionsOf(paidOrders);
     return paidOrders.stream()
-        .map(
-            order ->
-                builder
-                    .buildReceipts(order, revisions.getOrDefault(order.reference(), List.of()))
-                    .stream()
-                    .filter(receipt -> receipt.date().startsWith(month))
-                    .map(receipt -> toRow(source, builder, order, receipt))
-                    .toList())
+        .map(order ->
+            builder
+                .buildReceipts(order, revisions.getOrDefault(order.reference(), List.of()))
+                .stream()
+                .filter(receipt -> receipt.date().startsWith(month))
+                .map(receipt -> toRow(source, builder, order, receipt))
+                .toList())
         .iterator();
   }
 

@@ -152,9 +152,8 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
     List<Shard> shards = shardRouter.eventShards();
     boolean sold =
         shards.stream()
-                .anyMatch(
-                    shard ->
-                        shard.read(view -> view.orderCount() + view.archiveTotals().orders()) > 0)
+                .anyMatch(shard ->
+                    shard.read(view -> view.orderCount() + view.archiveTotals().orders()) > 0)
             || !archive.listDeleted(workspace).isEmpty();
     if (sold) {
       ReceiptSeller seller = currentSeller(workspace);

@@ -97,11 +97,10 @@ public record WordingHistory(
       return versions;
     }
     return versions.stream()
-        .map(
-            version ->
-                version.lacksSeller() && after < version.untilWallMillis
-                    ? new WordingVersion(after, version.event, version.seller)
-                    : version)
+        .map(version ->
+            version.lacksSeller() && after < version.untilWallMillis
+                ? new WordingVersion(after, version.event, version.seller)
+                : version)
         .toList();
   }
 

@@ -87,9 +87,8 @@ final class SettlementEndpoints {
             .handle(request -> jsonResponse(dateRangeSettlement(request))),
         Route.read(OF_DAYS + ".xlsx", WORKSPACE, SECRET)
             .routedTo(
-                new CellRouting.Merged(
-                    (exchange, responses) ->
-                        dateRangeWorkbook(exchange, merge(responses.parse(Books.class)))))
+                new CellRouting.Merged((exchange, responses) ->
+                    dateRangeWorkbook(exchange, merge(responses.parse(Books.class)))))
             .allowing(READER, BOX_OFFICE)
             .requiredQuery(FROM, UNTIL)
             .query(ZONE, LANGUAGE)
@@ -131,13 +130,11 @@ final class SettlementEndpoints {
 
   private Books eventSettlement(Exchange exchange) {
     Map<String, SettlementTotals> counts = new TreeMap<>();
-    runWithPermit(
-        () ->
-            paidOrders.forEachInEvent(
-                exchange.param("event"),
-                exchange.credential(),
-                number ->
-                    account -> addOrder(counts, account, _ -> true, event -> event == number)));
+    runWithPermit(() ->
+        paidOrders.forEachInEvent(
+            exchange.param("event"),
+            exchange.credential(),
+            number -> account -> addOrder(counts, account, _ -> true, event -> event == number)));
     return new Books(toSheets(counts), List.of());
   }
 
@@ -240,9 +237,8 @@ final class SettlementEndpoints {
     Map<String, SettlementTotals> counts = new TreeMap<>();
     parts.stream()
         .flatMap(part -> part.sheets().stream())
-        .forEach(
-            sheet ->
-                counts.computeIfAbsent(sheet.currency(), SettlementTotals::new).addSheet(sheet));
+        .forEach(sheet ->
+            counts.computeIfAbsent(sheet.currency(), SettlementTotals::new).addSheet(sheet));
     return new Books(
         toSheets(counts), parts.stream().flatMap(part -> part.tills().stream()).toList());
   }

@@ -166,15 +166,14 @@ final class SqlSnapshot {
   private @Nullable EventWithOrders readEvent(int number, LatestOrders latest) {
     for (Shard shard : shards.shardsToSearch(number).toList()) {
       EventWithOrders eventOrders =
-          shard.read(
-              view -> {
-                EventView event = view.event(number);
-                return event == null
-                    ? null
-                    : new EventWithOrders(
-                        Event.of(event, event.deleted() ? Status.DELETED : Status.ACTIVE),
-                        view.orders(number).stream());
-              });
+          shard.read(view -> {
+            EventView event = view.event(number);
+            return event == null
+                ? null
+                : new EventWithOrders(
+                    Event.of(event, event.deleted() ? Status.DELETED : Status.ACTIVE),
+                    view.orders(number).stream());
+          });
       if (eventOrders != null) {
         return eventOrders;
       }

@@ -45,15 +45,14 @@ public final class TaxRateIndex {
   public List<BigDecimal> ratesOf(String workspace, Set<Integer> events) {
     // The text of a list of numbers is a JSON array.
     String numbers = List.copyOf(events).toString();
-    return index.query(
-        sql ->
-            sql.list(
-                """
-                SELECT DISTINCT percent FROM tax_rates
-                WHERE workspace = ? AND event IN (SELECT value FROM json_each(?))
-                """,
-                row -> new BigDecimal(row.getString(1)),
-                workspace,
-                numbers));
+    return index.query(sql ->
+        sql.list(
+            """
+            SELECT DISTINCT percent FROM tax_rates
+            WHERE workspace = ? AND event IN (SELECT value FROM json_each(?))
+            """,
+            row -> new BigDecimal(row.getString(1)),
+            workspace,
+            numbers));
   }
 }

@@ -32,25 +32,22 @@ public final class RushThrottle implements AutoCloseable {
 
   public Route wrapRoute(Route route) {
     if (route.beginsPurchase()) {
-      return route.withEndpoint(
-          exchange -> {
-            long sinceNanos = time.nanos() - exchange.progress().queuedNanos();
-            exchange.interceptResponse(
-                response -> {
-                  budget.recordWait(1, time.nanos() - sinceNanos);
-                  exchange.respond(response);
-                });
-            route.endpoint().handle(exchange);
-          });
+      return route.withEndpoint(exchange -> {
+        long sinceNanos = time.nanos() - exchange.progress().queuedNanos();
+        exchange.interceptResponse(response -> {
+          budget.recordWait(1, time.nanos() - sinceNanos);
+          exchange.respond(response);
+        });
+        route.endpoint().handle(exchange);
+      });
     }
     if (!route.has(RouteTrait.BACKGROUND)) {
       return route;
     }
-    return route.withEndpoint(
-        exchange -> {
-          exchange.useBackgroundBudget(reports);
-          route.endpoint().handle(exchange);
-        });
+    return route.withEndpoint(exchange -> {
+      exchange.useBackgroundBudget(reports);
+      route.endpoint().handle(exchange);
+    });
   }
 
   @Override

@@ -135,26 +135,23 @@ public final class IdempotencyCache {
   /** The routes with the cache in front of those that use it. */
   public List<Route> wrapRoutes(List<Route> routes) {
     return routes.stream()
-        .map(
-            route ->
-                switch (route.replay()) {
-                  case BY_ENDPOINT -> route;
-                  case CACHED ->
-                      wrapRoute(route, (exchange, first) -> exchange.respond(markReplayed(first)));
-                  case CURRENT_STATE -> {
-                    Endpoint getEndpoint = findGetEndpoint(route, routes);
-                    yield wrapRoute(
-                        route, (exchange, _) -> replayCurrentState(exchange, getEndpoint));
-                  }
-                })
+        .map(route ->
+            switch (route.replay()) {
+              case BY_ENDPOINT -> route;
+              case CACHED ->
+                  wrapRoute(route, (exchange, first) -> exchange.respond(markReplayed(first)));
+              case CURRENT_STATE -> {
+                Endpoint getEndpoint = findGetEndpoint(route, routes);
+                yield wrapRoute(route, (exchange, _) -> replayCurrentState(exchange, getEndpoint));
+              }
+            })
         .toList();
   }
 
   private static Endpoint findGetEndpoint(Route change, List<Route> routes) {
     return routes.stream()
-        .filter(
-            other ->
-                other.method().equals(HttpMethod.GET) && other.template().equals(change.template()))
+        .filter(other ->
+            other.method().equals(HttpMethod.GET) && other.template().equals(change.template()))
         .findFirst()
         .orElseThrow()
         .endpoint();
@@ -166,35 +163,32 @@ public final class IdempotencyCache {
   }
 
   private Route wrapRoute(Route route, BiConsumer<Exchange, ApiResponse> replay) {
-    return route.withEndpoint(
-        exchange -> {
-          Credential caller = exchange.credentialOrNull();
-          // Browsers share one public key, so their idempotency keys are no names of requests.
-          if (caller == null || !caller.secret() || exchange.header("idempotency-key") == null) {
+    return route.withEndpoint(exchange -> {
+      Credential caller = exchange.credentialOrNull();
+      // Browsers share one public key, so their idempotency keys are no names of requests.
+      if (caller == null || !caller.secret() || exchange.header("idempotency-key") == null) {
+        route.endpoint().handle(exchange);
+        return;
+      }
+      exchange.offload(
+          // A body that cannot be digested is for the endpoint to reject.
+          () ->
+              exchange.body().isReadable(route.maxBodyBytes())
+                  ? lookUp(exchange, caller, route)
+                  : Lookup.BYPASS,
+          lookup -> {
+            if (lookup.first != null) {
+              replay.accept(exchange, lookup.first);
+              return;
+            }
+            Slot slot = lookup.slot;
+            if (slot != null) {
+              exchange.interceptResponse(response ->
+                  exchange.offloadUnlimited(() -> store(slot, route, response), exchange::respond));
+            }
             route.endpoint().handle(exchange);
-            return;
-          }
-          exchange.offload(
-              // A body that cannot be digested is for the endpoint to reject.
-              () ->
-                  exchange.body().isReadable(route.maxBodyBytes())
-                      ? lookUp(exchange, caller, route)
-                      : Lookup.BYPASS,
-              lookup -> {
-                if (lookup.first != null) {
-                  replay.accept(exchange, lookup.first);
-                  return;
-                }
-                Slot slot = lookup.slot;
-                if (slot != null) {
-                  exchange.interceptResponse(
-                      response ->
-                          exchange.offloadUnlimited(
-                              () -> store(slot, route, response), exchange::respond));
-                }
-                route.endpoint().handle(exchange);
-              });
-        });
+          });
+    });
   }
 
   private Shard shardFor(Exchange exchange, Route route) {
@@ -250,9 +244,8 @@ public final class IdempotencyCache {
     // A response stays where it is when its event moves to another shard.
     StoredDocument document =
         shards.shards().stream()
-            .flatMap(
-                shard ->
-                    shard.read(view -> Stream.ofNullable(view.document(slot.workspace, slot.name))))
+            .flatMap(shard ->
+                shard.read(view -> Stream.ofNullable(view.document(slot.workspace, slot.name))))
             .max(Comparator.comparingLong(StoredDocument::storedWallMillis))
             .orElse(null);
     byte[] ciphertext =
@@ -328,9 +321,8 @@ public final class IdempotencyCache {
             .toList()) {
       // What fails is still there in the next round.
       batch.stream()
-          .map(
-              document ->
-                  new RemoveDocument(document.workspace(), document.name(), document.revision()))
+          .map(document ->
+              new RemoveDocument(document.workspace(), document.name(), document.revision()))
           .map(remove -> shard.submit(Request.unkeyed(remove)).handle((_, _) -> true))
           .toList()
           .forEach(CompletableFuture::join);

@@ -125,10 +125,9 @@ public final class ClusterEndpoints implements AutoCloseable {
     return metricRegistry
         .scrape()
         .lines()
-        .filter(
-            line ->
-                line.startsWith("process_start_time_seconds")
-                    || line.startsWith("seatkeeper_http_requests_seconds_count"))
+        .filter(line ->
+            line.startsWith("process_start_time_seconds")
+                || line.startsWith("seatkeeper_http_requests_seconds_count"))
         .collect(Collectors.joining("\n"))
         .getBytes(StandardCharsets.UTF_8);
   }

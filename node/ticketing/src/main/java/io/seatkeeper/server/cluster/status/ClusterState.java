@@ -136,15 +136,14 @@ final class ClusterState {
     Map<String, NodeReport> reports = new HashMap<>();
     others
         .fetchReports(SUBJECT, 0, DEADLINE_MILLIS)
-        .forEach(
-            (node, report) -> {
-              try {
-                reports.put(node, REPORT.fromJson(report));
-              } catch (JsonException | IllegalStateException e) {
-                // An incompatible format from another build: show its peer status instead.
-                reports.remove(node);
-              }
-            });
+        .forEach((node, report) -> {
+          try {
+            reports.put(node, REPORT.fromJson(report));
+          } catch (JsonException | IllegalStateException e) {
+            // An incompatible format from another build: show its peer status instead.
+            reports.remove(node);
+          }
+        });
     return reports;
   }
 

@@ -52,9 +52,8 @@ public record Readiness(boolean serving, String reason) {
     return node.shards().stream()
         .filter(shard -> readiness.ready() && !shard.hasCaughtUp())
         .findFirst()
-        .map(
-            shard ->
-                new Readiness(true, shard.name() + " has had no leader since this node started."))
+        .map(shard ->
+            new Readiness(true, shard.name() + " has had no leader since this node started."))
         .orElseGet(() -> readiness.ready() ? ofPersonalData(node) : readiness);
   }
 

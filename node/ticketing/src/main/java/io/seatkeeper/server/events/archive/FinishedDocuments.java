@@ -62,14 +62,13 @@ final class FinishedDocuments {
         moves.all().stream().anyMatch(move -> move.phase() == CellMove.Phase.INCOMING);
     Set<String> inUse = residentSubjects();
     long changedBefore = now.minus(delays.afterChange()).toEpochMilli();
-    lastChanges.forEach(
-        (subject, millis) -> {
-          if (!incoming && millis < changedBefore && !inUse.contains(subject.name())) {
-            commands.add(
-                new ArchiveDocuments(
-                    subject.workspace(), subject.name(), prefixesOf(subject.name()), 0));
-          }
-        });
+    lastChanges.forEach((subject, millis) -> {
+      if (!incoming && millis < changedBefore && !inUse.contains(subject.name())) {
+        commands.add(
+            new ArchiveDocuments(
+                subject.workspace(), subject.name(), prefixesOf(subject.name()), 0));
+      }
+    });
     return commands;
   }
 
@@ -99,11 +98,10 @@ final class FinishedDocuments {
     Set<String> subjects = new HashSet<>();
     for (Shard shard : shards.eventShards()) {
       subjects.addAll(
-          shard.<List<String>>read(
-              view ->
-                  Stream.concat(view.residentEvents().stream(), view.deletedEvents().stream())
-                      .flatMap(event -> Stream.of(event.key(), Integer.toString(event.event())))
-                      .toList()));
+          shard.<List<String>>read(view ->
+              Stream.concat(view.residentEvents().stream(), view.deletedEvents().stream())
+                  .flatMap(event -> Stream.of(event.key(), Integer.toString(event.event())))
+                  .toList()));
     }
     return subjects;
   }

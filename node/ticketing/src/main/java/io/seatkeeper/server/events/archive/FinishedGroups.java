@@ -69,14 +69,12 @@ final class FinishedGroups {
     Instant endedBefore = now.minus(delays.afterEnd());
     Instant changedBefore = now.minus(delays.afterChange());
     List<Drop> commands = new ArrayList<>();
-    groups.forEach(
-        (group, groupEvents) -> {
-          if (groupEvents.stream()
-                  .allMatch(event -> endTime(event, lastChange).isBefore(endedBefore))
-              && groupEvents.stream().map(lastChange).allMatch(changedBefore::isAfter)) {
-            commands.add(new ArchiveCommand.ArchiveGroup(group, 0));
-          }
-        });
+    groups.forEach((group, groupEvents) -> {
+      if (groupEvents.stream().allMatch(event -> endTime(event, lastChange).isBefore(endedBefore))
+          && groupEvents.stream().map(lastChange).allMatch(changedBefore::isAfter)) {
+        commands.add(new ArchiveCommand.ArchiveGroup(group, 0));
+      }
+    });
     return commands;
   }
 

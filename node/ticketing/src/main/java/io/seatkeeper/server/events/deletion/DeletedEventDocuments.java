@@ -188,11 +188,10 @@ public final class DeletedEventDocuments {
   private @Nullable String keyOf(int event) {
     for (Shard shard : shards.eventShards()) {
       String key =
-          shard.read(
-              view -> {
-                EventView eventView = view.event(event);
-                return eventView == null ? null : eventView.key();
-              });
+          shard.read(view -> {
+            EventView eventView = view.event(event);
+            return eventView == null ? null : eventView.key();
+          });
       if (key != null) {
         return key;
       }

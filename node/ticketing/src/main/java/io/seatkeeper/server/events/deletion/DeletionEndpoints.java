@@ -100,14 +100,13 @@ public final class DeletionEndpoints {
 
   private ApiResponse delete(Exchange exchange) throws InterruptedException {
     boolean over = parseOver(exchange.query("over"));
-    return dispatcher.retryWhileMoving(
-        () -> {
-          EventMetadata event = events.find(exchange);
-          documents.requireDeletable(event);
-          Reply reply = deleter.delete(event, over);
-          cleanUpUnlessMoving(() -> documents.releaseKey(event));
-          return CommandDispatcher.withCausalToken(ApiResponse.empty(204), reply);
-        });
+    return dispatcher.retryWhileMoving(() -> {
+      EventMetadata event = events.find(exchange);
+      documents.requireDeletable(event);
+      Reply reply = deleter.delete(event, over);
+      cleanUpUnlessMoving(() -> documents.releaseKey(event));
+      return CommandDispatcher.withCausalToken(ApiResponse.empty(204), reply);
+    });
   }
 
   private static boolean parseOver(@Nullable String value) {
@@ -129,9 +128,8 @@ public final class DeletionEndpoints {
     for (Shard shard : shards.eventShards()) {
       shard
           .read(view -> deletedEvents(view, workspace))
-          .forEach(
-              (number, event) ->
-                  deletedEvents.add(event.withStartOf(eventDetails.getDeleted(workspace, number))));
+          .forEach((number, event) ->
+              deletedEvents.add(event.withStartOf(eventDetails.getDeleted(workspace, number))));
     }
     return ApiResponse.json(200, latestFirst(deletedEvents.stream()));
   }
@@ -165,46 +163,43 @@ public final class DeletionEndpoints {
 
   private ApiResponse undelete(Exchange exchange) throws InterruptedException {
     boolean stays = exchange.body(Deletion.class).deleted();
-    return dispatcher.retryWhileMoving(
-        () -> {
-          EventMetadata event = findDeleted(exchange);
-          if (event != null && stays) {
-            return CommandDispatcher.withCausalToken(
-                ApiResponse.empty(204), event.shard().status().token());
-          }
-          if (event == null) {
-            // A retry finds the event already restored.
-            EventMetadata undeletedEvent =
-                events.find(
-                    WorkspaceScope.of(exchange), EventDirectory.keyOf(exchange.param("event")));
-            if (!EventDirectory.matchesName(
-                exchange.param("event"), undeletedEvent.key(), undeletedEvent.number())) {
-              throw Problems.eventUnknown(exchange.param("event")).toException();
-            }
-            documents.restore(undeletedEvent);
-            undeleteListener.afterUndelete(undeletedEvent);
-            return CommandDispatcher.withCausalToken(
-                ApiResponse.empty(204), undeletedEvent.shard().status().token());
-          }
-          Reply reply = submit(event, new BringEventBack(event.number()));
-          documents.restore(event);
-          undeleteListener.afterUndelete(event);
-          return CommandDispatcher.withCausalToken(ApiResponse.empty(204), reply);
-        });
+    return dispatcher.retryWhileMoving(() -> {
+      EventMetadata event = findDeleted(exchange);
+      if (event != null && stays) {
+        return CommandDispatcher.withCausalToken(
+            ApiResponse.empty(204), event.shard().status().token());
+      }
+      if (event == null) {
+        // A retry finds the event already restored.
+        EventMetadata undeletedEvent =
+            events.find(WorkspaceScope.of(exchange), EventDirectory.keyOf(exchange.param("event")));
+        if (!EventDirectory.matchesName(
+            exchange.param("event"), undeletedEvent.key(), undeletedEvent.number())) {
+          throw Problems.eventUnknown(exchange.param("event")).toException();
+        }
+        documents.restore(undeletedEvent);
+        undeleteListener.afterUndelete(undeletedEvent);
+        return CommandDispatcher.withCausalToken(
+            ApiResponse.empty(204), undeletedEvent.shard().status().token());
+      }
+      Reply reply = submit(event, new BringEventBack(event.number()));
+      documents.restore(event);
+      undeleteListener.afterUndelete(event);
+      return CommandDispatcher.withCausalToken(ApiResponse.empty(204), reply);
+    });
   }
 
   private ApiResponse purge(Exchange exchange) throws InterruptedException {
-    return dispatcher.retryWhileMoving(
-        () -> {
-          EventMetadata event = findDeleted(exchange);
-          if (event == null) {
-            throw Problems.eventUnknown(exchange.param("event")).toException();
-          }
-          documents.beforePurge(event);
-          Reply reply = submit(event, new ForgetEvent(event.number()));
-          cleanUpUnlessMoving(() -> documents.afterPurge(event));
-          return CommandDispatcher.withCausalToken(ApiResponse.empty(204), reply);
-        });
+    return dispatcher.retryWhileMoving(() -> {
+      EventMetadata event = findDeleted(exchange);
+      if (event == null) {
+        throw Problems.eventUnknown(exchange.param("event")).toException();
+      }
+      documents.beforePurge(event);
+      Reply reply = submit(event, new ForgetEvent(event.number()));
+      cleanUpUnlessMoving(() -> documents.afterPurge(event));
+      return CommandDispatcher.withCausalToken(ApiResponse.empty(204), reply);
+    });
   }
 
   /** The deleted event that a path names; null when there is none. */

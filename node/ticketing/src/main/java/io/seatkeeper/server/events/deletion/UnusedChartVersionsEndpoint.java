@@ -126,14 +126,12 @@ public final class UnusedChartVersionsEndpoint {
     Set<Integer> usedVersions = new HashSet<>();
     for (Shard shard : shards.eventShards()) {
       usedVersions.addAll(
-          shard.<List<Integer>>read(
-              view ->
-                  Stream.concat(view.events().stream(), view.deletedEvents().stream())
-                      .filter(
-                          event ->
-                              event.workspace().equals(workspace) && event.chart().equals(chart))
-                      .map(EventView::chartVersion)
-                      .toList()));
+          shard.<List<Integer>>read(view ->
+              Stream.concat(view.events().stream(), view.deletedEvents().stream())
+                  .filter(
+                      event -> event.workspace().equals(workspace) && event.chart().equals(chart))
+                  .map(EventView::chartVersion)
+                  .toList()));
     }
     ShardReads.catchUp(List.of(shards.catalogue()), CATCH_UP);
     usedVersions.addAll(wordingArchive.chartVersionsInUse(workspace, chart));

@@ -26,12 +26,11 @@ public record RunSchedule(
     Set<String> keys = new TreeSet<>();
     for (Shard shard : shards.eventShards()) {
       List<String> candidates =
-          shard.read(
-              view ->
-                  view.indexes().eventsWithPrefix(run).stream()
-                      .filter(other -> other.workspace().equals(workspace) && !other.deleted())
-                      .map(EventView::key)
-                      .toList());
+          shard.read(view ->
+              view.indexes().eventsWithPrefix(run).stream()
+                  .filter(other -> other.workspace().equals(workspace) && !other.deleted())
+                  .map(EventView::key)
+                  .toList());
       candidates.stream()
           .filter(other -> RunKeys.of(other).equals(run) && shards.hasEvent(other))
           .forEach(keys::add);

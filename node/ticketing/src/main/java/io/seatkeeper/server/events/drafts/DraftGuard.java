@@ -72,18 +72,16 @@ public record DraftGuard(
     if (route.access() == RouteAccess.SECRET || !route.template().contains("{event}")) {
       return route;
     }
-    return route.withEndpoint(
-        exchange -> {
-          String key = exchange.param("event");
-          EventMetadata metadata = events.findCached(WorkspaceScope.any(), key);
-          if (metadata != null && (!metadata.draft() || isSaleByStaff(route, exchange, metadata))) {
-            route.endpoint().handle(exchange);
-            return;
-          }
-          Caller caller = Caller.of(exchange.request(), key);
-          exchange.offload(
-              () -> judge(route, key, caller), verdict -> serve(route, exchange, verdict));
-        });
+    return route.withEndpoint(exchange -> {
+      String key = exchange.param("event");
+      EventMetadata metadata = events.findCached(WorkspaceScope.any(), key);
+      if (metadata != null && (!metadata.draft() || isSaleByStaff(route, exchange, metadata))) {
+        route.endpoint().handle(exchange);
+        return;
+      }
+      Caller caller = Caller.of(exchange.request(), key);
+      exchange.offload(() -> judge(route, key, caller), verdict -> serve(route, exchange, verdict));
+    });
   }
 
   private void guardPicture(Route route, Exchange exchange) {
@@ -145,17 +143,15 @@ public record DraftGuard(
       case Verdict.Private _ ->
           exchange.interceptResponse(response -> exchange.respond(uncached(response)));
       case Verdict.IfLinkIsValid(String cookie) -> {
-        exchange.translateProblems(
-            problem ->
-                problem.status() == 403 || problem.status() == 404
-                    ? Problems.eventUnknown(exchange.param("event"))
-                    : problem);
+        exchange.translateProblems(problem ->
+            problem.status() == 403 || problem.status() == 404
+                ? Problems.eventUnknown(exchange.param("event"))
+                : problem);
         if (route.method().equals(HttpMethod.GET)) {
           String secure = SessionCookie.isHttps(exchange.request()) ? "; Secure" : "";
           // The holder of a ticket needs the event's name and date, too.
-          exchange.interceptResponse(
-              response ->
-                  exchange.respond(uncached(response).withHeader("set-cookie", cookie + secure)));
+          exchange.interceptResponse(response ->
+              exchange.respond(uncached(response).withHeader("set-cookie", cookie + secure)));
         }
       }
     }
@@ -171,12 +167,11 @@ public record DraftGuard(
     Caller caller = Caller.of(request, key);
     return events
         .findAsync(WorkspaceScope.any(), key)
-        .thenCompose(
-            event ->
-                event.isEmpty() || !event.get().draft()
-                    ? CompletableFuture.completedStage(PageAudience.Access.PUBLIC)
-                    : CompletableFuture.supplyAsync(
-                        () -> pageAccess(caller, event.get()), Thread::startVirtualThread));
+        .thenCompose(event ->
+            event.isEmpty() || !event.get().draft()
+                ? CompletableFuture.completedStage(PageAudience.Access.PUBLIC)
+                : CompletableFuture.supplyAsync(
+                    () -> pageAccess(caller, event.get()), Thread::startVirtualThread));
   }
 
   private PageAudience.Access pageAccess(Caller caller, EventMetadata event) {

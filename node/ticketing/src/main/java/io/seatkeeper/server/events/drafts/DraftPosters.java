@@ -81,20 +81,16 @@ public final class DraftPosters {
   private boolean isBranding(String picture) {
     return catalogue.read(ShardView::workspaces).stream()
         .map(WorkspaceView::workspace)
-        .anyMatch(
-            workspace ->
-                picture.equals(profiles.profile(workspace).logo())
-                    || picture.equals(profiles.appearance(workspace).headerImage()));
+        .anyMatch(workspace ->
+            picture.equals(profiles.profile(workspace).logo())
+                || picture.equals(profiles.appearance(workspace).headerImage()));
   }
 
   private boolean isStored(String picture) {
-    return catalogue.read(
-        view ->
-            view.workspaces().stream()
-                .anyMatch(
-                    workspace ->
-                        PictureStore.listNames(view, workspace.workspace(), picture)
-                            .contains(picture)));
+    return catalogue.read(view ->
+        view.workspaces().stream()
+            .anyMatch(workspace ->
+                PictureStore.listNames(view, workspace.workspace(), picture).contains(picture)));
   }
 
   private PosterUses usesInCell(PosterName name) {
@@ -114,12 +110,11 @@ public final class DraftPosters {
   /** {@code UnusedPictureTask} fills this table. Empty while the read model is unavailable. */
   private List<String> eventsShowing(String picture) {
     try {
-      return index.query(
-          sql ->
-              sql.list(
-                  "SELECT name FROM posters JOIN documents ON id = document_id WHERE picture = ?",
-                  row -> EventDetailsStore.KIND.stripPrefix(row.getString(1)),
-                  picture));
+      return index.query(sql ->
+          sql.list(
+              "SELECT name FROM posters JOIN documents ON id = document_id WHERE picture = ?",
+              row -> EventDetailsStore.KIND.stripPrefix(row.getString(1)),
+              picture));
     } catch (ProblemException | ShardException _) {
       return List.of();
     }

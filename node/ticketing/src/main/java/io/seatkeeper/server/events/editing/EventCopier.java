@@ -265,10 +265,9 @@ public final class EventCopier {
       RequestKey first = exchange.keys().requestKey(group, null, next);
       return event
           .shard()
-          .read(
-              view ->
-                  view.outcomeOf(first) instanceof EventCreated creation
-                      && creation.event() == event.number());
+          .read(view ->
+              view.outcomeOf(first) instanceof EventCreated creation
+                  && creation.event() == event.number());
     }
 
     @Override

@@ -156,11 +156,10 @@ public final class EventDetailsEndpoints {
     String name =
         metadata
             .shard()
-            .read(
-                view -> {
-                  EventView eventView = view.event(metadata.number());
-                  return eventView == null ? null : eventView.name();
-                });
+            .read(view -> {
+              EventView eventView = view.event(metadata.number());
+              return eventView == null ? null : eventView.name();
+            });
     Letterhead letterhead = profiles.letterhead(metadata.workspace());
     Seller seller = sellers.sellerOf(metadata.workspace());
     boolean ticketList =

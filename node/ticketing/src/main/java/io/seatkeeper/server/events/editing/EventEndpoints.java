@@ -186,9 +186,8 @@ public final class EventEndpoints {
     WorkspaceScope scope = WorkspaceScope.of(caller);
     // A moving event is briefly on two shards; the target has the higher version.
     return shards.eventShards().stream()
-        .flatMap(
-            shard ->
-                Stream.ofNullable(shard.read(view -> EventSnapshot.of(scope.findEvent(view, key)))))
+        .flatMap(shard ->
+            Stream.ofNullable(shard.read(view -> EventSnapshot.of(scope.findEvent(view, key)))))
         .reduce(EventSnapshot::newerOf)
         .filter(_ -> shards.hasEvent(key))
         .map(snapshot -> toResponse(snapshot, caller.workspace(), caller.mode()));

@@ -126,15 +126,13 @@ public final class EventShardAssigner {
   /** Archived events cause no load. Placements break ties, because they precede their events. */
   private synchronized String pickLeastLoadedShard(String key) {
     long now = shards.catalogue().logMillis();
-    assigned.removeIf(
-        assignment ->
-            now - assignment.logMillis > CREATION_MILLIS
-                || ShardRouter.isActiveOn(assignment.shard, assignment.key));
+    assigned.removeIf(assignment ->
+        now - assignment.logMillis > CREATION_MILLIS
+            || ShardRouter.isActiveOn(assignment.shard, assignment.key));
     Comparator<Shard> load =
         Comparator.comparingLong(this::eventCountOn)
-            .thenComparingInt(
-                shard ->
-                    shards.catalogue().read(view -> view.indexes().placementsOn(shard.name())));
+            .thenComparingInt(shard ->
+                shards.catalogue().read(view -> view.indexes().placementsOn(shard.name())));
     Shard emptiest = Collections.min(AddedShards.acceptingEvents(shards), load);
     assigned.add(new Assignment(key, emptiest, now));
     return emptiest.name();

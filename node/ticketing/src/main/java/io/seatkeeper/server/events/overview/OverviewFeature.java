@@ -57,12 +57,10 @@ public final class OverviewFeature extends ApiFeature {
         Route.read(EVENT_PATH + "/link", RouteScope.EVENT, RouteAccess.SECRET)
             .allowing(KeyRole.READER, KeyRole.BOX_OFFICE)
             .returning(200, EventLink.class)
-            .handle(
-                exchange ->
-                    ApiResponse.json(
-                        200,
-                        EventLink.of(
-                            exchange.buyersOrigin() + "/e/" + events.find(exchange).key()))));
+            .handle(exchange ->
+                ApiResponse.json(
+                    200,
+                    EventLink.of(exchange.buyersOrigin() + "/e/" + events.find(exchange).key()))));
   }
 
   private static Endpoint.Blocking publicHandler(List<Route> routes, String name) {

@@ -160,17 +160,16 @@ public final class PictureStore {
   public @Nullable Bytes readBytes(String picture) {
     StoredDocument storedDocument =
         NAME.matcher(picture).matches()
-            ? catalogue.read(
-                view -> {
-                  for (WorkspaceView workspace : view.workspaces()) {
-                    StoredDocument document =
-                        view.document(workspace.workspace(), KIND.prefix() + picture);
-                    if (document != null) {
-                      return document;
-                    }
-                  }
-                  return null;
-                })
+            ? catalogue.read(view -> {
+              for (WorkspaceView workspace : view.workspaces()) {
+                StoredDocument document =
+                    view.document(workspace.workspace(), KIND.prefix() + picture);
+                if (document != null) {
+                  return document;
+                }
+              }
+              return null;
+            })
             : null;
     return storedDocument == null ? null : storedDocument.bytes();
   }

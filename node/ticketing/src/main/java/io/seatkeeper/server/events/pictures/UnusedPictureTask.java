@@ -148,12 +148,11 @@ final class UnusedPictureTask {
   private Pictures usedInCell(String workspace) {
     Set<String> usedNames =
         new HashSet<>(
-            index.query(
-                sql ->
-                    sql.list(
-                        "SELECT DISTINCT picture FROM posters WHERE workspace = ?",
-                        row -> row.getString(1),
-                        workspace)));
+            index.query(sql ->
+                sql.list(
+                    "SELECT DISTINCT picture FROM posters WHERE workspace = ?",
+                    row -> row.getString(1),
+                    workspace)));
     catalogue.read(view -> view.indexes().residentDocuments(workspace, "")).stream()
         .filter(document -> binaryKinds.stream().noneMatch(kind -> kind.matches(document.name())))
         .flatMap(UnusedPictureTask::picturesIn)
@@ -177,10 +176,8 @@ final class UnusedPictureTask {
     try {
       List<Pictures> responses = usage.onAll(new Workspace(workspace));
       return pictures.stream()
-          .filter(
-              picture ->
-                  responses.stream()
-                      .anyMatch(cell -> !cell.complete || cell.used.contains(picture)))
+          .filter(picture ->
+              responses.stream().anyMatch(cell -> !cell.complete || cell.used.contains(picture)))
           .collect(Collectors.toSet());
     } catch (ProblemException _) {
       return pictures;

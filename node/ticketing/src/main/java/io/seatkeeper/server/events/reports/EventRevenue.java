@@ -49,12 +49,11 @@ public final class EventRevenue {
     }
     List<Money> money = new ArrayList<>();
     money.add(toMoney(currency, revenues.getOrDefault(currency, EventRevenueView.NONE)));
-    revenues.forEach(
-        (other, amounts) -> {
-          if (!other.equals(currency)) {
-            money.add(toMoney(other, amounts));
-          }
-        });
+    revenues.forEach((other, amounts) -> {
+      if (!other.equals(currency)) {
+        money.add(toMoney(other, amounts));
+      }
+    });
     return money;
   }
 

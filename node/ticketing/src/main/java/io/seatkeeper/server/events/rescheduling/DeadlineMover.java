@@ -180,14 +180,13 @@ record DeadlineMover(
     List<String> keys =
         event
             .shard()
-            .read(
-                view ->
-                    reservation.order().lines().stream()
-                        .filter(line -> line.event() != event.number())
-                        .flatMap(line -> Stream.ofNullable(view.event(line.event())))
-                        .map(EventView::key)
-                        .distinct()
-                        .toList());
+            .read(view ->
+                reservation.order().lines().stream()
+                    .filter(line -> line.event() != event.number())
+                    .flatMap(line -> Stream.ofNullable(view.event(line.event())))
+                    .map(EventView::key)
+                    .distinct()
+                    .toList());
     return keys.stream()
         .map(key -> ShowTimeParser.of(eventDetails.get(event.workspace(), key).record()))
         .flatMap(times -> Stream.ofNullable(times.starts()))

@@ -45,19 +45,18 @@ public final class ReschedulingFeature extends ApiFeature {
                 context.time()),
             mails.notifications(),
             context.time());
-    schedule(
-        scheduler ->
-            EventWatcher.onPersonalDataLeader(
-                    "rescheduling",
-                    context.shards(),
-                    context.personalData(),
-                    context.time(),
-                    Triggers.of(PendingFollowUp.KIND, EventDetailsStore.KIND),
-                    (visit, _) -> {
-                      task.visit(visit);
-                      return null;
-                    })
-                .start(scheduler));
+    schedule(scheduler ->
+        EventWatcher.onPersonalDataLeader(
+                "rescheduling",
+                context.shards(),
+                context.personalData(),
+                context.time(),
+                Triggers.of(PendingFollowUp.KIND, EventDetailsStore.KIND),
+                (visit, _) -> {
+                  task.visit(visit);
+                  return null;
+                })
+            .start(scheduler));
   }
 
   public EventRescheduler rescheduler() {

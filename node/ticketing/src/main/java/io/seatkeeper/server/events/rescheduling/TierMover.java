@@ -133,11 +133,10 @@ record TierMover(CommandDispatcher dispatcher, TimeSource time) {
   private static TicketType move(TicketType type, List<TierMove> moves) {
     Tier tier = type.tier();
     return moves.stream()
-        .filter(
-            move ->
-                move.ticketType().equals(type.key())
-                    && move.from() == tier.fromWallMillis()
-                    && move.until() == tier.untilWallMillis())
+        .filter(move ->
+            move.ticketType().equals(type.key())
+                && move.from() == tier.fromWallMillis()
+                && move.until() == tier.untilWallMillis())
         .findFirst()
         .map(move -> new Tier(tier.quantity(), move.newFrom(), move.newUntil(), tier.after()))
         .map(newTier -> new TicketType(type.key(), type.name(), newTier))

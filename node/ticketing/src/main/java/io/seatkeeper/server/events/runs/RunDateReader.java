@@ -154,14 +154,13 @@ final class RunDateReader {
           .forEach((currency, revenue) -> totals.put(currency, revenue.captured()));
     }
     List<PaidAmount> amounts = totals.entrySet().stream().map(PaidAmount::of).toList();
-    return event.read(
-        (_, view) ->
-            new Figures(
-                header,
-                view.venue().seatCount(),
-                view.counts(),
-                PublicSaleInventory.of(view).free(),
-                amounts,
-                PriceRange.of(prices)));
+    return event.read((_, view) ->
+        new Figures(
+            header,
+            view.venue().seatCount(),
+            view.counts(),
+            PublicSaleInventory.of(view).free(),
+            amounts,
+            PriceRange.of(prices)));
   }
 }

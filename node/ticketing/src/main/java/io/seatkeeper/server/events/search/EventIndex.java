@@ -181,15 +181,14 @@ public final class EventIndex implements Mirror {
 
   /** Returns a page of distinct keys: a moving event is briefly on two shards. */
   List<String> keysAfter(String workspace, String after, int limit) {
-    return database.query(
-        sql ->
-            sql.list(
-                "SELECT DISTINCT key FROM events WHERE workspace = ? AND key > ?"
-                    + " ORDER BY key LIMIT ?",
-                row -> row.getString(1),
-                workspace,
-                after,
-                limit));
+    return database.query(sql ->
+        sql.list(
+            "SELECT DISTINCT key FROM events WHERE workspace = ? AND key > ?"
+                + " ORDER BY key LIMIT ?",
+            row -> row.getString(1),
+            workspace,
+            after,
+            limit));
   }
 
   /**
@@ -203,57 +202,54 @@ public final class EventIndex implements Mirror {
 
   List<Position> find(Search search, Instant now, int limit) {
     List<SearchText> words = SearchText.words(search.text);
-    return database.query(
-        sql -> {
-          Position from =
-              startOfPage(
-                  search.past, search.after, now, firstCurrentStart(sql, search.workspace, now));
-          Set<Position> positions = new LinkedHashSet<>();
-          sql.scan(
-              search.past ? BY_START.formatted("<", "DESC") : BY_START.formatted(">", "ASC"),
-              row -> {
-                if (words.stream()
-                    .allMatch(new SearchText(row.getString(3), row.getString(4))::contains)) {
-                  positions.add(new Position(row.getLong(1), row.getString(2)));
-                }
-                return positions.size() < limit;
-              },
-              search.workspace,
-              from.startsAtMillis,
-              from.key,
-              now.toEpochMilli(),
-              search.past ? 1 : 0);
-          return List.copyOf(positions);
-        });
+    return database.query(sql -> {
+      Position from =
+          startOfPage(
+              search.past, search.after, now, firstCurrentStart(sql, search.workspace, now));
+      Set<Position> positions = new LinkedHashSet<>();
+      sql.scan(
+          search.past ? BY_START.formatted("<", "DESC") : BY_START.formatted(">", "ASC"),
+          row -> {
+            if (words.stream()
+                .allMatch(new SearchText(row.getString(3), row.getString(4))::contains)) {
+              positions.add(new Position(row.getLong(1), row.getString(2)));
+            }
+            return positions.size() < limit;
+          },
+          search.workspace,
+          from.startsAtMillis,
+          from.key,
+          now.toEpochMilli(),
+          search.past ? 1 : 0);
+      return List.copyOf(positions);
+    });
   }
 
   /** Returns one date of each run. A run is past once all its dates are. */
   public List<Position> findRuns(
       String workspace, boolean past, @Nullable Position after, Instant now, int limit) {
-    return database.query(
-        sql -> {
-          long firstCurrent = firstCurrentStart(sql, workspace, now);
-          Position from = startOfPage(past, after, now, firstCurrent);
-          return sql.list(
-              past ? PAST_RUNS : UPCOMING_RUNS,
-              row -> new Position(row.getLong(1), row.getString(2)),
-              workspace,
-              from.startsAtMillis,
-              from.key,
-              firstCurrent,
-              now.toEpochMilli(),
-              limit);
-        });
+    return database.query(sql -> {
+      long firstCurrent = firstCurrentStart(sql, workspace, now);
+      Position from = startOfPage(past, after, now, firstCurrent);
+      return sql.list(
+          past ? PAST_RUNS : UPCOMING_RUNS,
+          row -> new Position(row.getLong(1), row.getString(2)),
+          workspace,
+          from.startsAtMillis,
+          from.key,
+          firstCurrent,
+          now.toEpochMilli(),
+          limit);
+    });
   }
 
   public List<String> keysOfRun(String workspace, String run) {
-    return database.query(
-        sql ->
-            sql.list(
-                "SELECT DISTINCT key FROM events INDEXED BY by_run WHERE workspace = ? AND run = ?",
-                row -> row.getString(1),
-                workspace,
-                run));
+    return database.query(sql ->
+        sql.list(
+            "SELECT DISTINCT key FROM events INDEXED BY by_run WHERE workspace = ? AND run = ?",
+            row -> row.getString(1),
+            workspace,
+            run));
   }
 
   /** The earliest start of the events that are not past, so that searches can skip history. */
@@ -301,11 +297,10 @@ public final class EventIndex implements Mirror {
   private static Set<Integer> findStaleEvents(Sql sql, Shard shard) throws SQLException {
     Set<Row> missingRows =
         new HashSet<>(
-            shard.<List<Row>>read(
-                view ->
-                    view.events().stream()
-                        .flatMap(event -> Stream.ofNullable(Row.of(event)))
-                        .toList()));
+            shard.<List<Row>>read(view ->
+                view.events().stream()
+                    .flatMap(event -> Stream.ofNullable(Row.of(event)))
+                    .toList()));
     Set<Integer> numbers = new TreeSet<>();
     for (Row storedRow :
         sql.list(

@@ -156,15 +156,13 @@ public final class ChartEndpoints {
             ImportLimiter.timeoutMillis(0),
             ImportLimiter.estimateMemory(DraftDrawingReader.MAX_BYTES, false))) {
       List<Bytes> pieces =
-          ImportLimiter.runOnOwnThread(
-              () -> {
-                ImportResult result =
-                    DrawingImporter.read(
-                        () ->
-                            new GZIPInputStream(new ByteArrayInputStream(draft.bytes().toArray())));
-                return splitIntoChunks(
-                    VenueCodec.encode(ImportProblems.requireImported(result).venue()));
-              });
+          ImportLimiter.runOnOwnThread(() -> {
+            ImportResult result =
+                DrawingImporter.read(
+                    () -> new GZIPInputStream(new ByteArrayInputStream(draft.bytes().toArray())));
+            return splitIntoChunks(
+                VenueCodec.encode(ImportProblems.requireImported(result).venue()));
+          });
       submitChunks(exchange, chart, pieces);
       return true;
     }
@@ -191,12 +189,9 @@ public final class ChartEndpoints {
         VenueSummary.of(success.venue()),
         success.notes(),
         success.prices().entrySet().stream()
-            .map(
-                price ->
-                    new ChartResponses.ListedPrice(
-                        price.getKey(),
-                        CellPrice.normaliseAmount(price.getValue()),
-                        price.getValue()))
+            .map(price ->
+                new ChartResponses.ListedPrice(
+                    price.getKey(), CellPrice.normaliseAmount(price.getValue()), price.getValue()))
             .toList(),
         success.details(),
         success.openQuestions(),

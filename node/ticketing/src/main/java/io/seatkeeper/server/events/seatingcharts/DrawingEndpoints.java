@@ -117,11 +117,10 @@ public final class DrawingEndpoints {
     ChartView chartView =
         shards
             .catalogue()
-            .read(
-                view ->
-                    version == 0
-                        ? view.chart(workspace, chart)
-                        : view.chart(workspace, chart, version));
+            .read(view ->
+                version == 0
+                    ? view.chart(workspace, chart)
+                    : view.chart(workspace, chart, version));
     if (chartView == null) {
       throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
     }

@@ -99,10 +99,9 @@ public final class EventChartUpdater {
     try {
       ShardReads.catchUp(List.of(shards.catalogue(), metadata.shard()), CATCH_UP);
       return change.apply(
-          metadata.read(
-              (_, event) ->
-                  new ChartView(
-                      event.workspace(), event.chart(), event.chartVersion(), event.venue())));
+          metadata.read((_, event) ->
+              new ChartView(
+                  event.workspace(), event.chart(), event.chartVersion(), event.venue())));
     } finally {
       lock.unlock();
     }

@@ -27,10 +27,9 @@ final class ImportProblems {
       List<ImportError> faults, @Nullable SeatListImportQuestion question) {
     List<DrawingFault> drawingFaults =
         faults.stream()
-            .map(
-                fault ->
-                    new DrawingFault(
-                        fault.place(), fault.label(), fault.message(), fault.code().name()))
+            .map(fault ->
+                new DrawingFault(
+                    fault.place(), fault.label(), fault.message(), fault.code().name()))
             .toList();
     ImportError first = faults.getFirst();
     return switch (first.code()) {

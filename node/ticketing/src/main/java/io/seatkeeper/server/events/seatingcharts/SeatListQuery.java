@@ -76,10 +76,9 @@ public final class SeatListQuery {
         : Stream.of(SeatListImportOptions.Order.values())
             .filter(order -> order.optionValue().equalsIgnoreCase(value))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    Problems.invalidQuery(
-                        ORDER, "Use order=listed, order=counted, order=sides or order=totalled."));
+            .orElseThrow(() ->
+                Problems.invalidQuery(
+                    ORDER, "Use order=listed, order=counted, order=sides or order=totalled."));
   }
 
   /** Parses the parameter {@code columns} of any kind of list; empty if it is absent. */

@@ -12,10 +12,9 @@ record WithheldPlaces(List<Integer> objects) {
     return new WithheldPlaces(
         IntStream.range(0, venue.objectCount())
             .filter(object -> exists(venue, object))
-            .filter(
-                object ->
-                    event.freeToPublic(object)
-                        < (venue.areaOf(object) < 0 ? 1 : venue.object(object).capacity()))
+            .filter(object ->
+                event.freeToPublic(object)
+                    < (venue.areaOf(object) < 0 ? 1 : venue.object(object).capacity()))
             .boxed()
             .toList());
   }

@@ -75,11 +75,10 @@ public final class PdfPage {
     add("BT /" + FONT).add("Tf", fontSize).add("Tr", stroked ? 2 : 0).add("Td", x, y);
     content.append('<');
     text.codePoints()
-        .forEach(
-            codePoint -> {
-              codePoints.set(codePoint);
-              content.append(HEX.toHexDigits((short) EmbeddedFont.INSTANCE.glyph(codePoint)));
-            });
+        .forEach(codePoint -> {
+          codePoints.set(codePoint);
+          content.append(HEX.toHexDigits((short) EmbeddedFont.INSTANCE.glyph(codePoint)));
+        });
     add("> Tj ET");
   }
 

@@ -186,11 +186,10 @@ public final class XlsxTable implements TableExport {
 
   @Override
   public byte[] finish() {
-    writeSheet(
-        last -> {
-          last.finish();
-          workbook.finish();
-        });
+    writeSheet(last -> {
+      last.finish();
+      workbook.finish();
+    });
     return drainBuffer();
   }
 

@@ -241,12 +241,11 @@ final class GuestBooker {
     for (ImportedOrder.Correction correction : importedOrder.corrections()) {
       OrderService.LoadedOrder order = orders.find(event, importedOrder.order.reference());
       Problem rejection =
-          rejectionOf(
-              () ->
-                  correction.taken().isEmpty()
-                      ? operations.removePlaces(order, correction.returned())
-                      : operations.exchangeFreeTickets(
-                          order, correction.returned(), correction.taken()));
+          rejectionOf(() ->
+              correction.taken().isEmpty()
+                  ? operations.removePlaces(order, correction.returned())
+                  : operations.exchangeFreeTickets(
+                      order, correction.returned(), correction.taken()));
       if (rejection != null) {
         return rejection;
       }

@@ -100,10 +100,9 @@ final class GuestListDifference {
   private List<ImportedOrder> ordersByIdentity(GuestParty party) {
     Map<Set<Integer>, Integer> twins = new HashMap<>();
     return party.split(options.maxPeople).stream()
-        .map(
-            part ->
-                booker.findOrder(
-                    event, part, twins.merge(part.quantityByObject().keySet(), 1, Integer::sum)))
+        .map(part ->
+            booker.findOrder(
+                event, part, twins.merge(part.quantityByObject().keySet(), 1, Integer::sum)))
         .flatMap(match -> Stream.ofNullable(imported.find(match.naming().reference())))
         .toList();
   }
@@ -114,11 +113,9 @@ final class GuestListDifference {
     return !entry.orders.isEmpty()
         ? List.of()
         : candidates.apply(entry.party).stream()
-            .filter(
-                order ->
-                    order.party == null
-                        && entry.open.stream()
-                            .anyMatch(place -> order.hasUnclaimed(place.object())))
+            .filter(order ->
+                order.party == null
+                    && entry.open.stream().anyMatch(place -> order.hasUnclaimed(place.object())))
             .limit(1)
             .toList();
   }
@@ -130,10 +127,9 @@ final class GuestListDifference {
       List<ImportedOrder> similar = firstUnmatchedOrder(entry, imported::similarMatches);
       boolean sameSeat =
           similar.stream()
-              .anyMatch(
-                  order ->
-                      entry.open.stream()
-                          .anyMatch(place -> !isArea(place) && order.hasUnclaimed(place.object())));
+              .anyMatch(order ->
+                  entry.open.stream()
+                      .anyMatch(place -> !isArea(place) && order.hasUnclaimed(place.object())));
       if (sameSeat || options.similar.equals("same")) {
         confirmedSame.addAll(sameSeat ? List.of() : similar);
         claimPlaces(entry, similar);

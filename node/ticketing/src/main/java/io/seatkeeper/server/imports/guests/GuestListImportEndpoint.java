@@ -308,10 +308,9 @@ final class GuestListImportEndpoint {
                 maxPerOrder));
     difference.compare(result.parties(), list);
     Map<Integer, Integer> demand = new HashMap<>();
-    difference.corrected.forEach(
-        order ->
-            order.unclaimed.forEach(
-                line -> demand.merge(line.object(), -line.quantity(), Integer::sum)));
+    difference.corrected.forEach(order ->
+        order.unclaimed.forEach(
+            line -> demand.merge(line.object(), -line.quantity(), Integer::sum)));
     difference.missing.stream()
         .filter(partyOrder -> partyOrder.state() == null)
         .flatMap(partyOrder -> partyOrder.party().places().stream())

@@ -340,13 +340,12 @@ final class GuestListReader {
         ? ""
         : Languages.SUPPORTED.stream()
             .map(Locale::of)
-            .filter(
-                locale ->
-                    Stream.of(
-                            locale.getLanguage(),
-                            locale.getDisplayLanguage(locale),
-                            locale.getDisplayLanguage(Locale.ENGLISH))
-                        .anyMatch(text.split("[-_]", 2)[0]::equalsIgnoreCase))
+            .filter(locale ->
+                Stream.of(
+                        locale.getLanguage(),
+                        locale.getDisplayLanguage(locale),
+                        locale.getDisplayLanguage(Locale.ENGLISH))
+                    .anyMatch(text.split("[-_]", 2)[0]::equalsIgnoreCase))
             .map(Locale::getLanguage)
             .findFirst()
             .orElse("");

@@ -83,10 +83,9 @@ record GuestParty(
   /** Rows with the same area and ticket type become one item. */
   List<OrderItem> orderItems(int event) {
     Map<Map.Entry<Integer, String>, Integer> counts = new LinkedHashMap<>();
-    places.forEach(
-        place ->
-            counts.merge(
-                Map.entry(place.object(), place.ticketType()), place.quantity(), Integer::sum));
+    places.forEach(place ->
+        counts.merge(
+            Map.entry(place.object(), place.ticketType()), place.quantity(), Integer::sum));
     List<OrderItem> items = new ArrayList<>();
     counts.forEach(
         (kind, count) -> items.add(new OrderItem(event, kind.getKey(), count, kind.getValue())));

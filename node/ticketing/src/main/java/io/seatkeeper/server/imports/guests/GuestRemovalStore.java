@@ -106,11 +106,10 @@ public final class GuestRemovalStore {
   /** Replaces the removals of some orders. */
   void store(EventMetadata event, Map<String, List<Removal>> byOrder) throws InterruptedException {
     Map<Integer, Map<String, List<String>>> parts = new HashMap<>();
-    byOrder.forEach(
-        (order, removals) ->
-            parts
-                .computeIfAbsent(partOf(order), _ -> new HashMap<>())
-                .put(order, removals.stream().map(Removal::encode).toList()));
+    byOrder.forEach((order, removals) ->
+        parts
+            .computeIfAbsent(partOf(order), _ -> new HashMap<>())
+            .put(order, removals.stream().map(Removal::encode).toList()));
     for (Map.Entry<Integer, Map<String, List<String>>> part : parts.entrySet()) {
       documents.update(
           event.workspace(),

@@ -49,10 +49,8 @@ final class GuestSeatChooser {
     List<Integer> keptSeats =
         earlierSeats
             .distinct()
-            .filter(
-                object ->
-                    !assigned.get(object)
-                        && Collections.binarySearch(spots, venue.spotOf(object)) >= 0)
+            .filter(object ->
+                !assigned.get(object) && Collections.binarySearch(spots, venue.spotOf(object)) >= 0)
             .limit(quantity)
             .toList();
     keptSeats.forEach(this::assign);
@@ -116,13 +114,12 @@ final class GuestSeatChooser {
     }
     // A list may say 5 for Ballroom-Table 5, unless another table or row ends like that too.
     Map<String, List<Integer>> bySuffix = new HashMap<>();
-    rows.forEach(
-        (words, spots) -> {
-          scopes.putIfAbsent(words, spots);
-          for (int i = words.indexOf(' '); i >= 0; i = words.indexOf(' ', i + 1)) {
-            bySuffix.merge(words.substring(i + 1), spots, (_, _) -> List.of());
-          }
-        });
+    rows.forEach((words, spots) -> {
+      scopes.putIfAbsent(words, spots);
+      for (int i = words.indexOf(' '); i >= 0; i = words.indexOf(' ', i + 1)) {
+        bySuffix.merge(words.substring(i + 1), spots, (_, _) -> List.of());
+      }
+    });
     bySuffix.forEach(scopes::putIfAbsent);
     scopes.put("", allSpots);
   }
@@ -135,20 +132,18 @@ final class GuestSeatChooser {
 
   private void findFreeSpots() {
     freeSpots.or(
-        event.read(
-            (view, eventView) -> {
-              BitSet result = new BitSet();
-              for (int spot = 0; spot < venue.spotCount(); spot++) {
-                result.set(spot, eventView.freeToPublic(venue.objectAt(spot)) > 0);
-              }
-              // The parties of an interrupted import then get the same seats, and their orders.
-              view.orders(event.number()).stream()
-                  .filter(
-                      order -> order.state() == OrderState.OPEN && ImportedOrders.isImported(order))
-                  .flatMap(order -> order.lines().stream())
-                  .forEach(line -> result.set(venue.spotOf(line.object())));
-              return result;
-            }));
+        event.read((view, eventView) -> {
+          BitSet result = new BitSet();
+          for (int spot = 0; spot < venue.spotCount(); spot++) {
+            result.set(spot, eventView.freeToPublic(venue.objectAt(spot)) > 0);
+          }
+          // The parties of an interrupted import then get the same seats, and their orders.
+          view.orders(event.number()).stream()
+              .filter(order -> order.state() == OrderState.OPEN && ImportedOrders.isImported(order))
+              .flatMap(order -> order.lines().stream())
+              .forEach(line -> result.set(venue.spotOf(line.object())));
+          return result;
+        }));
     for (int spot = 0; spot < venue.spotCount(); spot++) {
       VenueObject seat = venue.objectAtSpot(spot);
       if (seat.accessible() || seat.companion() || !hasPrice(seat)) {

@@ -65,14 +65,10 @@ final class GuestShowFilter {
               .toList());
     }
     List<SheetRow> showRows = Objects.requireNonNull(shows.remove(matches.getFirst()));
-    shows.forEach(
-        (name, otherRows) ->
-            otherRows.forEach(
-                row ->
-                    report.addSkippedRow(
-                        row,
-                        list.personName(row),
-                        "Another event: " + ExampleCollector.truncate(name))));
+    shows.forEach((name, otherRows) ->
+        otherRows.forEach(row ->
+            report.addSkippedRow(
+                row, list.personName(row), "Another event: " + ExampleCollector.truncate(name))));
     report.addNote("Only the rows for " + ExampleCollector.truncate(show) + " were read.");
     return showRows;
   }

@@ -32,15 +32,13 @@ final class ImportedOrders {
   static List<OrderView> listOrders(EventMetadata event) {
     return event
         .shard()
-        .read(
-            view ->
-                view.orders(event.number()).stream()
-                    .filter(
-                        order ->
-                            isImported(order)
-                                && order.state() != OrderState.OPEN
-                                && order.state() != OrderState.EXPIRED)
-                    .toList());
+        .read(view ->
+            view.orders(event.number()).stream()
+                .filter(order ->
+                    isImported(order)
+                        && order.state() != OrderState.OPEN
+                        && order.state() != OrderState.EXPIRED)
+                .toList());
   }
 
   /** Complimentary tickets from the counter have the same code, but a hold token as their buyer. */

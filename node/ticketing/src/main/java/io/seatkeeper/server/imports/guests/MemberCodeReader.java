@@ -166,13 +166,10 @@ final class MemberCodeReader {
       } else {
         list.doubtfulStatuses(row).stream()
             .limit(1)
-            .forEach(
-                status ->
-                    unclear.add(
-                        () ->
-                            "line %d (%s)"
-                                .formatted(
-                                    row.number(), ExampleCollector.truncate(status.text()))));
+            .forEach(status ->
+                unclear.add(() ->
+                    "line %d (%s)"
+                        .formatted(row.number(), ExampleCollector.truncate(status.text()))));
         addCode(row, code);
       }
     }

@@ -206,10 +206,9 @@ final class PlaceColumnHints {
     return lines.size() > 1
         && ListCells.parseWhole(lines.getFirst().cell(column)) >= 0
         && IntStream.range(1, lines.size())
-            .allMatch(
-                i ->
-                    ListCells.parseWhole(lines.get(i).cell(column))
-                        > ListCells.parseWhole(lines.get(i - 1).cell(column)));
+            .allMatch(i ->
+                ListCells.parseWhole(lines.get(i).cell(column))
+                    > ListCells.parseWhole(lines.get(i - 1).cell(column)));
   }
 
   /**
@@ -221,11 +220,10 @@ final class PlaceColumnHints {
     List<SheetRow> lines = review.lines();
     return trial.columns().keySet().stream()
         .filter(ascends::test)
-        .anyMatch(
-            column ->
-                (column == 0 && lines.getFirst().cell(column).equals("1"))
-                    || (trial.columns().get(column) != SEAT && lines.size() > MAX_UNSHARED_ROWS)
-                    || (trial.standsApart(column) && !hasOnlyOnes(review, column - 1)));
+        .anyMatch(column ->
+            (column == 0 && lines.getFirst().cell(column).equals("1"))
+                || (trial.columns().get(column) != SEAT && lines.size() > MAX_UNSHARED_ROWS)
+                || (trial.standsApart(column) && !hasOnlyOnes(review, column - 1)));
   }
 
   /** A section can take two columns, such as Balcony and Left, so it is always looked for. */
@@ -252,13 +250,12 @@ final class PlaceColumnHints {
   private static Map<ImportColumnKind, List<Integer>> nearest(
       Map<ImportColumnKind, List<Integer>> candidates, Set<Integer> readColumns) {
     Map<ImportColumnKind, List<Integer>> result = new EnumMap<>(candidates);
-    result.replaceAll(
-        (_, columns) ->
-            columns.stream()
-                .sorted(Comparator.comparingInt(column -> distance(column, readColumns)))
-                .limit(MAX_CANDIDATES)
-                .sorted()
-                .toList());
+    result.replaceAll((_, columns) ->
+        columns.stream()
+            .sorted(Comparator.comparingInt(column -> distance(column, readColumns)))
+            .limit(MAX_CANDIDATES)
+            .sorted()
+            .toList());
     return result;
   }
 
@@ -267,16 +264,15 @@ final class PlaceColumnHints {
       SortedMap<Integer, ImportColumnKind> readKinds,
       Map<ImportColumnKind, List<Integer>> candidates) {
     return candidates.getOrDefault(SEAT, List.of()).stream()
-        .flatMap(
-            seat -> {
-              Map<ImportColumnKind, List<Integer>> nearColumns =
-                  Map.of(
-                      SECTION, within(candidates.getOrDefault(SECTION, List.of()), seat - 2, seat),
-                      ROW, within(candidates.getOrDefault(ROW, List.of()), seat - 1, seat),
-                      SEAT, List.of(seat));
-              return combinations(readKinds, nearColumns).stream()
-                  .filter(columns -> columns.get(seat) == SEAT);
-            });
+        .flatMap(seat -> {
+          Map<ImportColumnKind, List<Integer>> nearColumns =
+              Map.of(
+                  SECTION, within(candidates.getOrDefault(SECTION, List.of()), seat - 2, seat),
+                  ROW, within(candidates.getOrDefault(ROW, List.of()), seat - 1, seat),
+                  SEAT, List.of(seat));
+          return combinations(readKinds, nearColumns).stream()
+              .filter(columns -> columns.get(seat) == SEAT);
+        });
   }
 
   private static List<Integer> within(List<Integer> columns, int from, int before) {

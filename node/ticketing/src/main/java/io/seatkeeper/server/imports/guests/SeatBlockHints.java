@@ -51,13 +51,12 @@ final class SeatBlockHints {
     return candidates.stream()
         .filter(column -> !single.columns().containsKey(column))
         .filter(column -> !PlaceColumnHints.isEntrance(review, column) && !isLineNumber(column))
-        .filter(
-            column ->
-                read.containsValue(FIRST_SEAT)
-                    || (single.columns().get(column - 1) == SEAT
-                        && !read.containsValue(SEAT)
-                        && !single.hasRanges()
-                        && (beginAlike || !review.profile(column).isConstant())))
+        .filter(column ->
+            read.containsValue(FIRST_SEAT)
+                || (single.columns().get(column - 1) == SEAT
+                    && !read.containsValue(SEAT)
+                    && !single.hasRanges()
+                    && (beginAlike || !review.profile(column).isConstant())))
         .map(column -> sample.trial(PlaceColumnHints.with(single.columns(), column, LAST_SEAT)))
         .filter(blocks -> fitsNearlyAsWell(blocks, single))
         .filter(blocks -> !blocks.places().equals(single.places()))
@@ -105,11 +104,10 @@ final class SeatBlockHints {
         .filter(column -> !PlaceColumnHints.ascends(review.lines(), column))
         .limit(PlaceColumnHints.MAX_CANDIDATES)
         .boxed()
-        .filter(
-            column -> {
-              PlaceTrial blocks = withQuantity(single, column);
-              return blocks.hasRanges() && fitsNearlyAsWell(blocks, single);
-            })
+        .filter(column -> {
+          PlaceTrial blocks = withQuantity(single, column);
+          return blocks.hasRanges() && fitsNearlyAsWell(blocks, single);
+        })
         .findFirst();
   }
 
@@ -134,13 +132,12 @@ final class SeatBlockHints {
         .map(review::profile)
         .filter(column -> column.isConstant() && !column.values().isEmpty())
         .filter(QuantityHints::isQuantity)
-        .forEach(
-            column ->
-                review.addDoubt(
-                    new ColumnReview.Doubt(
-                        Code.UNKNOWN_COLUMN,
-                        List.of(column.column()),
-                        "The values in %s may be a quantity, or a first or last seat."
-                            .formatted(column.describe()))));
+        .forEach(column ->
+            review.addDoubt(
+                new ColumnReview.Doubt(
+                    Code.UNKNOWN_COLUMN,
+                    List.of(column.column()),
+                    "The values in %s may be a quantity, or a first or last seat."
+                        .formatted(column.describe()))));
   }
 }

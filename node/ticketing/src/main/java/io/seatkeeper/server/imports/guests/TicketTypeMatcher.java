@@ -37,9 +37,8 @@ record TicketTypeMatcher(List<TicketType> types) {
   private @Nullable TicketType only(Predicate<String> matches) {
     List<TicketType> candidates =
         types.stream()
-            .filter(
-                type ->
-                    Stream.of(type.key(), type.name()).map(CellWords::normalise).anyMatch(matches))
+            .filter(type ->
+                Stream.of(type.key(), type.name()).map(CellWords::normalise).anyMatch(matches))
             .toList();
     return candidates.size() == 1 ? candidates.getFirst() : null;
   }

@@ -225,12 +225,11 @@ public final class ColumnDetector {
 
   private boolean columnsDiffer(int column, int other) {
     return lines.stream()
-        .anyMatch(
-            row -> {
-              String first = cellText(row, column);
-              String second = cellText(row, other);
-              return !first.isEmpty() && !second.isEmpty() && !first.equalsIgnoreCase(second);
-            });
+        .anyMatch(row -> {
+          String first = cellText(row, column);
+          String second = cellText(row, other);
+          return !first.isEmpty() && !second.isEmpty() && !first.equalsIgnoreCase(second);
+        });
   }
 
   /** The likely kind of an unmapped column; null if it cannot affect the import. */
@@ -282,14 +281,12 @@ public final class ColumnDetector {
   private boolean splitsAnEvent(int column) {
     Map<List<List<String>>, String> seenValues = new HashMap<>();
     return lines.stream()
-        .anyMatch(
-            row -> {
-              String cell = cellText(row, column);
-              return !cell.isEmpty()
-                  && !seenValues
-                      .computeIfAbsent(
-                          List.of(cellsOf(row, SHOW), cellsOf(row, SHOW_DATE)), _ -> cell)
-                      .equals(cell);
-            });
+        .anyMatch(row -> {
+          String cell = cellText(row, column);
+          return !cell.isEmpty()
+              && !seenValues
+                  .computeIfAbsent(List.of(cellsOf(row, SHOW), cellsOf(row, SHOW_DATE)), _ -> cell)
+                  .equals(cell);
+        });
   }
 }

@@ -141,9 +141,8 @@ enum ExportFormat {
     Set<String> words =
         headers.cells().stream().map(CellWords::normalise).collect(Collectors.toSet());
     return Stream.of(values())
-        .filter(
-            format ->
-                format != OTHER && words.containsAll(List.of(format.signature.split(" ", -1))))
+        .filter(format ->
+            format != OTHER && words.containsAll(List.of(format.signature.split(" ", -1))))
         .findFirst()
         .orElse(OTHER);
   }
@@ -169,11 +168,8 @@ enum ExportFormat {
             .map(row -> row.cell(order))
             .collect(Collectors.toSet());
     return lines.stream()
-        .map(
-            row ->
-                unpaidOrders.contains(row.cell(order))
-                    ? row.withCell(state, "awaiting payment")
-                    : row)
+        .map(row ->
+            unpaidOrders.contains(row.cell(order)) ? row.withCell(state, "awaiting payment") : row)
         .toList();
   }
 

@@ -78,11 +78,10 @@ final class ImportColumns {
   /** The kinds of the first columns, as named in the query parameter {@code columns}. */
   List<String> kindNames(int width) {
     List<String> words = new ArrayList<>(Collections.nCopies(width, ""));
-    columns.forEach(
-        (kind, indexes) ->
-            indexes.stream()
-                .filter(column -> column < width)
-                .forEach(column -> words.set(column, kind.parameterName())));
+    columns.forEach((kind, indexes) ->
+        indexes.stream()
+            .filter(column -> column < width)
+            .forEach(column -> words.set(column, kind.parameterName())));
     return words;
   }
 }

@@ -175,16 +175,14 @@ public final class ListCells {
   /** Whether a row says itself that it is cancelled, rather than through an answer. */
   public boolean saysCancelled(SheetRow row) {
     return Stream.of(STATUS, CANCELLED, ImportColumnKind.ACTIVE)
-        .anyMatch(
-            kind ->
-                columns.indexesOf(kind).stream()
-                    .anyMatch(
-                        column ->
-                            kind == CANCELLED
-                                ? statusOf(displayText(text(row, column, kind)), column, kind)
-                                    == RowStatus.ENDED
-                                : statuses.read(kind, headers.cell(column), text(row, column, kind))
-                                    == RowStatus.ENDED));
+        .anyMatch(kind ->
+            columns.indexesOf(kind).stream()
+                .anyMatch(column ->
+                    kind == CANCELLED
+                        ? statusOf(displayText(text(row, column, kind)), column, kind)
+                            == RowStatus.ENDED
+                        : statuses.read(kind, headers.cell(column), text(row, column, kind))
+                            == RowStatus.ENDED));
   }
 
   /** A status that is neither valid nor ended, and that has not been answered. */

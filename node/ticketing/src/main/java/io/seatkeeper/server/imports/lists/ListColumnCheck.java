@@ -51,9 +51,8 @@ final class ListColumnCheck {
     List<ColumnAnswer> left = new ArrayList<>(answers);
     for (int other : totals.stream().skip(1).toList()) {
       if (lines.stream()
-          .allMatch(
-              row ->
-                  !isFilled(row, other) || row.cell(other).equals(row.cell(totals.getFirst())))) {
+          .allMatch(row ->
+              !isFilled(row, other) || row.cell(other).equals(row.cell(totals.getFirst())))) {
         left.set(other, ColumnAnswer.IGNORED);
       }
     }

@@ -63,10 +63,9 @@ final class ListHeadings {
             .toList();
     return IntStream.range(0, row.width())
             .filter(column -> !row.cell(column).isEmpty())
-            .anyMatch(
-                column ->
-                    rowsBelow.stream()
-                        .anyMatch(other -> areAlike(row.cell(column), other.cell(column))))
+            .anyMatch(column ->
+                rowsBelow.stream()
+                    .anyMatch(other -> areAlike(row.cell(column), other.cell(column))))
         || (rowsBelow.isEmpty() && row.cells().stream().anyMatch(ListHeadings::hasDigitOrAt))
         || row.cells().stream().anyMatch(cell -> ValueShape.of(cell) == ValueShape.CONTACT);
   }

@@ -118,11 +118,10 @@ final class ListVocabulary implements ColumnVocabulary {
             || DECIDES
                 .matcher(ColumnHeaderNormalizer.wordsOf(column.heading()).getLast())
                 .lookingAt()
-            || column.anyMatch(
-                text ->
-                    isValidWord(text)
-                        || RowStatus.isWarning(text)
-                        || CellWords.isYesOrNo(AGREES.matcher(text).replaceFirst("$1"))));
+            || column.anyMatch(text ->
+                isValidWord(text)
+                    || RowStatus.isWarning(text)
+                    || CellWords.isYesOrNo(AGREES.matcher(text).replaceFirst("$1"))));
   }
 
   /** A bare 0 under a heading such as Paid may be an amount, or mean no. */
@@ -169,10 +168,9 @@ final class ListVocabulary implements ColumnVocabulary {
     if (text.isEmpty()
         && kind != CANCELLED
         && (column.saysNone()
-            || column.anyMatch(
-                other ->
-                    List.of(RowStatus.VALID, RowStatus.UNKNOWN)
-                        .contains(statuses.read(kind, column.heading(), other))))) {
+            || column.anyMatch(other ->
+                List.of(RowStatus.VALID, RowStatus.UNKNOWN)
+                    .contains(statuses.read(kind, column.heading(), other))))) {
       return null;
     }
     if (kind != CANCELLED

@@ -122,14 +122,13 @@ public final class UploadedSpreadsheetRows {
   /** The parameter {@code unpaid} answers those, once the rows of other events are left out. */
   private boolean hasOnlyUnclearStatuses(StatusKeywords statuses) {
     return review.doubts().stream()
-        .allMatch(
-            doubt -> {
-              int column = doubt.about().getFirst();
-              return doubt.code() == Code.STATUS
-                  && review.answers().get(column).meaning().equals(ColumnVocabulary.STATUS)
-                  && review.openValues(column).stream()
-                      .allMatch(value -> statuses.isUnpaidOrUnknown(value.text()));
-            });
+        .allMatch(doubt -> {
+          int column = doubt.about().getFirst();
+          return doubt.code() == Code.STATUS
+              && review.answers().get(column).meaning().equals(ColumnVocabulary.STATUS)
+              && review.openValues(column).stream()
+                  .allMatch(value -> statuses.isUnpaidOrUnknown(value.text()));
+        });
   }
 
   private RuntimeException columnsRequired(SheetRow first) {

@@ -225,9 +225,8 @@ final class MessageDeliveryTask {
           before ->
               new Stored(
                   before.messages().stream()
-                      .map(
-                          other ->
-                              other.id().equals(message.id()) ? other.withResult(delivery) : other)
+                      .map(other ->
+                          other.id().equals(message.id()) ? other.withResult(delivery) : other)
                       .toList()));
     }
     boolean allQueued = audience.mails(message.mailKind()).count() == audience.size();
@@ -247,9 +246,8 @@ final class MessageDeliveryTask {
   private static LongSummaryStatistics recentMails(Audience audience, Message message, long now) {
     return audience
         .mails(message.mailKind())
-        .mapToLong(
-            mail ->
-                mail.state() == MailState.WAITING ? now : Instant.parse(mail.at()).toEpochMilli())
+        .mapToLong(mail ->
+            mail.state() == MailState.WAITING ? now : Instant.parse(mail.at()).toEpochMilli())
         .filter(at -> at > now - HOUR_MILLIS)
         .summaryStatistics();
   }

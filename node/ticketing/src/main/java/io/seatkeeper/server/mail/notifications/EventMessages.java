@@ -123,14 +123,13 @@ public final class EventMessages {
     return store.get(workspace, event.event()).record().messages().stream()
         .filter(message -> message.mailKind().equals(kind))
         .findFirst()
-        .map(
-            message ->
-                new ContactMails.Draft(
-                    to,
-                    words,
-                    message.subject,
-                    composeBody(event.name(), message.text, "", link, words),
-                    null))
+        .map(message ->
+            new ContactMails.Draft(
+                to,
+                words,
+                message.subject,
+                composeBody(event.name(), message.text, "", link, words),
+                null))
         .orElse(null);
   }
 

@@ -369,15 +369,13 @@ public final class NotificationService {
       EventMetadata event, List<OrderView> eventOrders, long wallMillis) {
     List<OrderView> movedOrders =
         eventOrders.stream()
-            .filter(
-                order ->
-                    order.changedWallMillis() >= wallMillis
-                        && order.lines().stream().noneMatch(line -> line.event() == event.number()))
+            .filter(order ->
+                order.changedWallMillis() >= wallMillis
+                    && order.lines().stream().noneMatch(line -> line.event() == event.number()))
             .toList();
     return places.placesOf(event.shard(), movedOrders).entrySet().stream()
-        .filter(
-            entry ->
-                entry.getValue().returnedWallMillis(event.number()).orElse(wallMillis) < wallMillis)
+        .filter(entry ->
+            entry.getValue().returnedWallMillis(event.number()).orElse(wallMillis) < wallMillis)
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
   }

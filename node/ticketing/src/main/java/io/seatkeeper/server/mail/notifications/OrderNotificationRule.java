@@ -214,10 +214,9 @@ final class OrderNotificationRule {
   static NotifiedState notifiedStateOf(OrderView order) {
     String places =
         order.lines().stream()
-            .map(
-                line ->
-                    "%d/%d/%s/%d"
-                        .formatted(line.event(), line.object(), line.ticketType(), line.quantity()))
+            .map(line ->
+                "%d/%d/%s/%d"
+                    .formatted(line.event(), line.object(), line.ticketType(), line.quantity()))
             .collect(Collectors.joining(" "));
     long extendedUntil = order.annotations().extendedUntilWallMillis();
     String terms =

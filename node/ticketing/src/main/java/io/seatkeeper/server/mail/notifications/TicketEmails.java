@@ -319,10 +319,9 @@ final class TicketEmails {
     @Nullable EmailDraft draftNotice(String kind) {
       List<OrderLine> lines = new ArrayList<>();
       OrderNotificationRule.changesForNotice(found.order(), kind)
-          .forEach(
-              change ->
-                  new OrderLine(change.event(), change.object(), 1, change.ticketType(), 0, 0)
-                      .appendTo(lines));
+          .forEach(change ->
+              new OrderLine(change.event(), change.object(), 1, change.ticketType(), 0, 0)
+                  .appendTo(lines));
       ResaleTexts resale = new ResaleTexts(words, orderTickets.eventName());
       boolean transferred = kind.equals(NotificationService.TRANSFERRED);
       body.paragraph(transferred ? resale.transferAccepted() : resale.notResold())

@@ -123,10 +123,9 @@ final class UnticketedEmails {
   private static String formatPlaces(Order order, EventDescription show, EmailTexts texts) {
     return order.lines().stream()
         .filter(line -> line.event().equals(show.event()))
-        .map(
-            line ->
-                formatPlace(line, texts)
-                    + texts.accessibilitySuffix(show.accessibilityOf(line.label())))
+        .map(line ->
+            formatPlace(line, texts)
+                + texts.accessibilitySuffix(show.accessibilityOf(line.label())))
         .collect(Collectors.joining("\n"));
   }
 

@@ -75,10 +75,8 @@ public final class FailedMailEndpoints {
       Buyer buyer = record.buyer();
       buyer
           .failedMails()
-          .forEach(
-              mail ->
-                  failedMails.add(
-                      new FailedMail(buyer.event(), buyer.order(), buyer.mail(), mail)));
+          .forEach(mail ->
+              failedMails.add(new FailedMail(buyer.event(), buyer.order(), buyer.mail(), mail)));
     }
     List<UndeliveredMails.Failure> others = outbox.undelivered().all(workspace);
     // Outsiders can cause these, and must not push buyers off the list.
@@ -130,11 +128,10 @@ public final class FailedMailEndpoints {
     while (!outbox.requeueFailed(workspace, current)) {
       current =
           current.stream()
-              .flatMap(
-                  storedBuyer ->
-                      Stream.ofNullable(
-                          personalData.buyer(
-                              workspace, storedBuyer.group(), storedBuyer.buyer().order())))
+              .flatMap(storedBuyer ->
+                  Stream.ofNullable(
+                      personalData.buyer(
+                          workspace, storedBuyer.group(), storedBuyer.buyer().order())))
               .toList();
     }
   }

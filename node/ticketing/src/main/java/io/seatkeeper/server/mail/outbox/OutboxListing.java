@@ -78,14 +78,13 @@ public final class OutboxListing {
     List<Waiting> mails = new ArrayList<>();
     List<Waiting> acceptedMails = new ArrayList<>();
     try (SlicedWork work = budget.beginSliced(BackgroundBudget.MAX_PAUSE, () -> false)) {
-      outbox.forEachOrdered(
-          mail -> {
-            work.checkpoint();
-            mails.add(mail);
-            if (!backoff.isDeferred(mail)) {
-              acceptedMails.add(mail);
-            }
-          });
+      outbox.forEachOrdered(mail -> {
+        work.checkpoint();
+        mails.add(mail);
+        if (!backoff.isDeferred(mail)) {
+          acceptedMails.add(mail);
+        }
+      });
       mails.sort(SENDING_ORDER);
       backoff.evictUnqueued(mails);
     }

@@ -183,30 +183,29 @@ public final class OutboxSender implements AutoCloseable {
     Delay before = backoff.beginAttempt(mail);
     Thread.ofVirtual()
         .name("mail")
-        .start(
-            () -> {
-              Delay after = before.afterFailure(time.nanos());
-              try {
-                after = send(mail, before, connection);
-                if (listing.undispatchedMails().isEmpty()) {
-                  results.flush();
-                } else {
-                  results.flushIfFull();
-                }
-              } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-              } catch (ShardException | ProblemException e) {
-                LOG.debug("Could not send an email; will retry: {}", e.getMessage());
-              } catch (RuntimeException e) {
-                // Without its text, which may have an address in it.
-                LOG.warn("Could not send an email; will retry: {}", e.getClass().getSimpleName());
-              } finally {
-                if (after != null) {
-                  backoff.endAttempt(mail, after);
-                }
-                idleConnections.addFirst(connection);
-              }
-            });
+        .start(() -> {
+          Delay after = before.afterFailure(time.nanos());
+          try {
+            after = send(mail, before, connection);
+            if (listing.undispatchedMails().isEmpty()) {
+              results.flush();
+            } else {
+              results.flushIfFull();
+            }
+          } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+          } catch (ShardException | ProblemException e) {
+            LOG.debug("Could not send an email; will retry: {}", e.getMessage());
+          } catch (RuntimeException e) {
+            // Without its text, which may have an address in it.
+            LOG.warn("Could not send an email; will retry: {}", e.getClass().getSimpleName());
+          } finally {
+            if (after != null) {
+              backoff.endAttempt(mail, after);
+            }
+            idleConnections.addFirst(connection);
+          }
+        });
   }
 
   private void onResultRecorded(Result result) {

@@ -121,9 +121,7 @@ public final class GreetingName {
   private static String addSpaceAfterDots(String name) {
     return JOINED
         .matcher(name)
-        .replaceAll(
-            match ->
-                Matcher.quoteReplacement(
-                    match.group(1) + (match.group(2).length() == 1 ? "." : ". ")));
+        .replaceAll(match ->
+            Matcher.quoteReplacement(match.group(1) + (match.group(2).length() == 1 ? "." : ". ")));
   }
 }

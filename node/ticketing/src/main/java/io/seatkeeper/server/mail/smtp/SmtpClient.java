@@ -236,12 +236,11 @@ public final class SmtpClient implements AutoCloseable {
     }
     List<MailAttachment> images =
         email.body().images().stream()
-            .map(
-                image ->
-                    AttachmentStream.attachmentOf(Buffer.buffer(image.content().toArray()))
-                        .setContentType(image.contentType())
-                        .setContentId("<" + image.contentId() + ">")
-                        .setDisposition("inline"))
+            .map(image ->
+                AttachmentStream.attachmentOf(Buffer.buffer(image.content().toArray()))
+                    .setContentType(image.contentType())
+                    .setContentId("<" + image.contentId() + ">")
+                    .setDisposition("inline"))
             .toList();
     if (!images.isEmpty()) {
       message.setInlineAttachment(images);

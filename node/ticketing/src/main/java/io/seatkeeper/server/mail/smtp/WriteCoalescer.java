@@ -57,16 +57,15 @@ final class WriteCoalescer extends ChannelOutboundHandlerAdapter {
     stillWriting = false;
     context
         .executor()
-        .execute(
-            () -> {
-              if (stillWriting) {
-                flushWhenQuiet(context);
-              } else {
-                flushScheduled = false;
-                passOn(context);
-                context.flush();
-              }
-            });
+        .execute(() -> {
+          if (stillWriting) {
+            flushWhenQuiet(context);
+          } else {
+            flushScheduled = false;
+            passOn(context);
+            context.flush();
+          }
+        });
   }
 
   @Override

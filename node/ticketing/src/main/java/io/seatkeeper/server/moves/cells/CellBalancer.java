@@ -128,10 +128,9 @@ public final class CellBalancer implements CellOperations.Moves {
     return Stream.concat(
             Stream.of(summary),
             left.stream()
-                .flatMap(
-                    group ->
-                        Stream.ofNullable(failures.get(group))
-                            .map(failure -> group + ": " + failure.problem.detail())))
+                .flatMap(group ->
+                    Stream.ofNullable(failures.get(group))
+                        .map(failure -> group + ": " + failure.problem.detail())))
         .toList();
   }
 
@@ -178,11 +177,10 @@ public final class CellBalancer implements CellOperations.Moves {
     Set<String> balancedCells = documents.read(BALANCED).keySet();
     List<Cell> candidates =
         neighbours().stream()
-            .filter(
-                cell ->
-                    retiring
-                        || (cell.number() > cells.directory().self()
-                            && !balancedCells.contains(Integer.toString(cell.number()))))
+            .filter(cell ->
+                retiring
+                    || (cell.number() > cells.directory().self()
+                        && !balancedCells.contains(Integer.toString(cell.number()))))
             .toList();
     if (candidates.isEmpty() || !isStable()) {
       return;
@@ -225,15 +223,13 @@ public final class CellBalancer implements CellOperations.Moves {
   private List<String> groupsToShare(int surplus) {
     return node.router().eventShards().stream()
         .sorted(Comparator.comparingInt(shard -> -shard.read(ShardView::eventCount)))
-        .flatMap(
-            shard ->
-                GroupActivity.readFrom(shard, time.millis()).stream()
-                    .filter(
-                        group ->
-                            group.events() < surplus
-                                && !group.expectsBuyers()
-                                && mayShare(group.name())
-                                && group.isSmall(shard)))
+        .flatMap(shard ->
+            GroupActivity.readFrom(shard, time.millis()).stream()
+                .filter(group ->
+                    group.events() < surplus
+                        && !group.expectsBuyers()
+                        && mayShare(group.name())
+                        && group.isSmall(shard)))
         .map(GroupActivity::name)
         .toList();
   }

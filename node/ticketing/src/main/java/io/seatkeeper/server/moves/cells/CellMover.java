@@ -105,10 +105,8 @@ public final class CellMover {
         cells.directory().active().stream()
             .filter(cell -> cell.name().equals(cellName))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new PeerRejectedException(
-                        "There is no cell " + cellName + ". See 'admin cells'."));
+            .orElseThrow(() ->
+                new PeerRejectedException("There is no cell " + cellName + ". See 'admin cells'."));
     ShardPlacementView placement = log.placement(group);
     if (placement == null && cells.directory().isPrimary()) {
       throw new PeerRejectedException(

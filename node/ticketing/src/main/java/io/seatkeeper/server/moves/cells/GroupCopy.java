@@ -105,14 +105,11 @@ final class GroupCopy {
         group,
         group
             .shard()
-            .read(
-                view ->
-                    MovingGroup.eventsIn(view, group.name())
-                        .map(
-                            event ->
-                                new Chart(event.workspace(), event.chart(), event.chartVersion()))
-                        .distinct()
-                        .toList()),
+            .read(view ->
+                MovingGroup.eventsIn(view, group.name())
+                    .map(event -> new Chart(event.workspace(), event.chart(), event.chartVersion()))
+                    .distinct()
+                    .toList()),
         feedCursor);
     return batches - before;
   }
@@ -124,11 +121,10 @@ final class GroupCopy {
               ? lastAuditedVersion(event)
               : group
                   .shard()
-                  .read(
-                      view ->
-                          Optional.ofNullable(view.event(event.number()))
-                              .map(EventView::version)
-                              .orElse(0L));
+                  .read(view ->
+                      Optional.ofNullable(view.event(event.number()))
+                          .map(EventView::version)
+                          .orElse(0L));
       long sentVersion = Objects.requireNonNullElse(sentVersions.put(event.number(), version), 0L);
       for (int chunk = ImportedHistory.chunkOf(sentVersion + 1);
           sentVersion < version && chunk <= ImportedHistory.chunkOf(version);

@@ -48,13 +48,11 @@ record GroupDocuments(DataKinds kinds, CellMoves moves) implements CommandDispat
   }
 
   private static List<StoredDocument> named(Shard shard, String name) {
-    return shard.read(
-        view ->
-            view.workspaces().stream()
-                .flatMap(
-                    workspace ->
-                        MovingGroup.documentsNamed(view, workspace.workspace(), name).stream())
-                .toList());
+    return shard.read(view ->
+        view.workspaces().stream()
+            .flatMap(
+                workspace -> MovingGroup.documentsNamed(view, workspace.workspace(), name).stream())
+            .toList());
   }
 
   @Override

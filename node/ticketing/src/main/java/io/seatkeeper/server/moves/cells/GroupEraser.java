@@ -81,10 +81,9 @@ record GroupEraser(
     log.requireCurrent(move);
     for (List<PersonalDataChange> batch :
         records.stream()
-            .map(
-                record ->
-                    PersonalDataChange.erase(
-                        record.workspace(), record.kind(), record.key(), record.revision()))
+            .map(record ->
+                PersonalDataChange.erase(
+                    record.workspace(), record.kind(), record.key(), record.revision()))
             .gather(Gatherers.windowFixed(BATCH))
             .toList()) {
       if (!fences.replace(move.group(), Optional::isPresent, fence, batch)) {
@@ -98,10 +97,8 @@ record GroupEraser(
       log.sendAll(
           shard,
           groupDocuments.stream()
-              .map(
-                  document ->
-                      new RemoveDocument(
-                          document.workspace(), document.name(), document.revision()))
+              .map(document ->
+                  new RemoveDocument(document.workspace(), document.name(), document.revision()))
               .toList());
     }
   }

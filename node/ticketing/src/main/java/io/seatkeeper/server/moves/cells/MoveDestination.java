@@ -153,15 +153,14 @@ final class MoveDestination {
     log.sendAll(log.catalogue(), writes);
     List<PersonalDataChange> changes =
         request.records().stream()
-            .map(
-                item ->
-                    new PersonalDataChange(
-                        item.workspace(),
-                        item.kind(),
-                        item.name(),
-                        PersonalDataChange.ANY_REVISION,
-                        item.wallMillis(),
-                        item.bytes()))
+            .map(item ->
+                new PersonalDataChange(
+                    item.workspace(),
+                    item.kind(),
+                    item.name(),
+                    PersonalDataChange.ANY_REVISION,
+                    item.wallMillis(),
+                    item.bytes()))
             .toList();
     Fence expected =
         new Fence(move.batch() == 0 ? State.GONE : State.INCOMING, move.epoch(), move.batch());

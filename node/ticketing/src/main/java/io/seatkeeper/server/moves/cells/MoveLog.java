@@ -82,11 +82,10 @@ record MoveLog(ShardRouter shards, CellMoves moves) implements IdempotentCommand
   CellMove advance(@Nullable CellMove expected, CellMove next) throws InterruptedException {
     Command command =
         catalogue()
-            .read(
-                view ->
-                    Objects.equals(CellMove.readFrom(view, next.group()), expected)
-                        ? next.storeCommand(view)
-                        : null);
+            .read(view ->
+                Objects.equals(CellMove.readFrom(view, next.group()), expected)
+                    ? next.storeCommand(view)
+                    : null);
     if (command == null) {
       throw superseded();
     }

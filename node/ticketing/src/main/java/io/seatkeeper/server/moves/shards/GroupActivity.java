@@ -27,17 +27,15 @@ public record GroupActivity(
 
   /** The newest groups first, because they have the most left to sell. */
   public static List<GroupActivity> readFrom(Shard shard, long now) {
-    return shard.read(
-        view ->
-            view.residentEvents().reversed().stream()
-                .filter(event -> view.group(event.group()).state() == GroupState.ACTIVE)
-                .collect(
-                    Collectors.groupingBy(
-                        EventView::group, LinkedHashMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .map(events -> of(events, now))
-                .toList());
+    return shard.read(view ->
+        view.residentEvents().reversed().stream()
+            .filter(event -> view.group(event.group()).state() == GroupState.ACTIVE)
+            .collect(
+                Collectors.groupingBy(EventView::group, LinkedHashMap::new, Collectors.toList()))
+            .values()
+            .stream()
+            .map(events -> of(events, now))
+            .toList());
   }
 
   private static GroupActivity of(List<EventView> events, long now) {

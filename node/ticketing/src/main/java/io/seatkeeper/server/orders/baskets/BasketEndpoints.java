@@ -55,9 +55,8 @@ record BasketEndpoints(
             .routedTo(CellRouting.anyCell())
             .allowing(READER, BOX_OFFICE)
             .returning(200, Basket.class)
-            .handle(
-                exchange ->
-                    basketResponse(200, dispatcher.retryWhileMoving(() -> findOrders(exchange)))),
+            .handle(exchange ->
+                basketResponse(200, dispatcher.retryWhileMoving(() -> findOrders(exchange)))),
         stepRoute(
             "confirmation",
             BasketPayment.class,
@@ -90,13 +89,12 @@ record BasketEndpoints(
         .allowing(BOX_OFFICE)
         .accepting(type)
         .returning(200, Basket.class)
-        .handle(
-            exchange -> {
-              T body = exchange.body(type);
-              step.apply(findOrders(exchange), body, exchange);
-              return basketResponse(
-                  200, baskets.findCurrent(Requester.of(exchange), exchange.param("basket")));
-            });
+        .handle(exchange -> {
+          T body = exchange.body(type);
+          step.apply(findOrders(exchange), body, exchange);
+          return basketResponse(
+              200, baskets.findCurrent(Requester.of(exchange), exchange.param("basket")));
+        });
   }
 
   private List<Member> findOrders(Exchange exchange) throws InterruptedException {
@@ -115,9 +113,8 @@ record BasketEndpoints(
     Order first = orders.getFirst();
     boolean alike =
         orders.stream()
-            .allMatch(
-                order ->
-                    order.state() == first.state() || (order.total() == 0 && first.total() > 0));
+            .allMatch(order ->
+                order.state() == first.state() || (order.total() == 0 && first.total() > 0));
     return ApiResponse.json(
         status,
         new Basket(

@@ -147,34 +147,32 @@ record LocalBasketOrders(
             opening.token(), resolvedItems.items, null, null, false, false, body.payMillis(), note);
     return opening
         .requester()
-        .call(
-            () -> {
-              opener.openAsOrganiser(
-                  resolvedItems.event,
-                  spec,
-                  opening.key().toRequestKey(),
-                  opening.seed().toRequestKey());
-              return new Empty();
-            });
+        .call(() -> {
+          opener.openAsOrganiser(
+              resolvedItems.event,
+              spec,
+              opening.key().toRequestKey(),
+              opening.seed().toRequestKey());
+          return new Empty();
+        });
   }
 
   Empty apply(Change change) throws InterruptedException {
     LoadedOrder order = load(change);
     return change
         .requester()
-        .call(
-            () -> {
-              switch (change.action()) {
-                case CONFIRM ->
-                    operations.confirm(order, order.order().isFree() ? "" : change.payment(), null);
-                case CAPTURE -> operations.capture(order, change.payment(), 0, null);
-                case ROLL_BACK -> rollBack(orders.findLatest(order.event(), change.order()));
-                case CANCEL -> operations.cancel(order, null);
-                case REFUND ->
-                    operations.refund(order, change.refund(), change.payment(), 0, keyOf(change));
-              }
-              return new Empty();
-            });
+        .call(() -> {
+          switch (change.action()) {
+            case CONFIRM ->
+                operations.confirm(order, order.order().isFree() ? "" : change.payment(), null);
+            case CAPTURE -> operations.capture(order, change.payment(), 0, null);
+            case ROLL_BACK -> rollBack(orders.findLatest(order.event(), change.order()));
+            case CANCEL -> operations.cancel(order, null);
+            case REFUND ->
+                operations.refund(order, change.refund(), change.payment(), 0, keyOf(change));
+          }
+          return new Empty();
+        });
   }
 
   private void rollBack(LoadedOrder loadedOrder) throws InterruptedException {

@@ -68,11 +68,10 @@ public final class AddressLimit {
     int orderedIn(OrderView order) {
       return order.lines().stream()
           .filter(line -> line.event() == number)
-          .mapToInt(
-              line ->
-                  venue.areaOf(line.object()) < 0
-                      ? venue.object(line.object()).capacity()
-                      : line.quantity())
+          .mapToInt(line ->
+              venue.areaOf(line.object()) < 0
+                  ? venue.object(line.object()).capacity()
+                  : line.quantity())
           .sum();
     }
   }
@@ -92,10 +91,9 @@ public final class AddressLimit {
     return events.stream()
         .flatMap(number -> Stream.ofNullable(view.event(number)))
         .filter(event -> event.settings().purchaseLimit() > 0)
-        .map(
-            event ->
-                new LimitedEvent(
-                    event.event(), event.key(), event.settings().purchaseLimit(), event.venue()))
+        .map(event ->
+            new LimitedEvent(
+                event.event(), event.key(), event.settings().purchaseLimit(), event.venue()))
         .toList();
   }
 
@@ -290,10 +288,9 @@ public final class AddressLimit {
   /** A restore can remove an order. */
   private int totalQuantity(List<PersonalDataRecord> records, LimitedEvent event) {
     return records.stream()
-        .flatMap(
-            record ->
-                Stream.ofNullable(
-                    orders.findOrNull(record.workspace(), event.key, orderReference(record))))
+        .flatMap(record ->
+            Stream.ofNullable(
+                orders.findOrNull(record.workspace(), event.key, orderReference(record))))
         .mapToInt(order -> event.quantityIn(order.order()))
         .sum();
   }

@@ -162,13 +162,12 @@ final class AttendeeEndpoints {
                   LinkedHashMap::new,
                   Collectors.toList()))
           .values()
-          .forEach(
-              tickets ->
-                  writeRow(
-                      order,
-                      buyer,
-                      tickets.getFirst().line().withQuantity(tickets.size()),
-                      tickets.getFirst().transferred() ? tickets.getFirst() : null));
+          .forEach(tickets ->
+              writeRow(
+                  order,
+                  buyer,
+                  tickets.getFirst().line().withQuantity(tickets.size()),
+                  tickets.getFirst().transferred() ? tickets.getFirst() : null));
     }
 
     /**

@@ -77,9 +77,8 @@ public final class CheckoutFeature extends ApiFeature {
     orders
         .service()
         .hooks()
-        .onExchange(
-            (event, reference) ->
-                checkoutGuard.recountOrder(orders.service().find(event, reference)));
+        .onExchange((event, reference) ->
+            checkoutGuard.recountOrder(orders.service().find(event, reference)));
   }
 
   public CheckoutForm checkoutForm() {

@@ -55,13 +55,8 @@ public final class CheckoutForm {
     List<CheckoutQuestion> questions =
         Stream.concat(Stream.of(order.event().key()), order.eventKeys().stream())
             .distinct()
-            .flatMap(
-                event ->
-                    settings
-                        .get(order.event().workspace(), event)
-                        .record()
-                        .questionsAsked()
-                        .stream())
+            .flatMap(event ->
+                settings.get(order.event().workspace(), event).record().questionsAsked().stream())
             .filter(question -> keys.add(question.key()))
             .toList();
     for (String key : inputs.keySet()) {

@@ -50,9 +50,8 @@ public record LateBookingRule(
         .filter(buyer -> order.eventKeys().contains(buyer.event()))
         .flatMap(
             buyer -> Stream.ofNullable(orders.findOrNull(workspace, buyer.event(), buyer.order())))
-        .anyMatch(
-            other ->
-                other.order().changedWallMillis() > order.order().openedWallMillis()
-                    && OrderOperations.hasPlaces(other.order(), other.event().number()));
+        .anyMatch(other ->
+            other.order().changedWallMillis() > order.order().openedWallMillis()
+                && OrderOperations.hasPlaces(other.order(), other.event().number()));
   }
 }

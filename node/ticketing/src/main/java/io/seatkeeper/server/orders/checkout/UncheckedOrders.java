@@ -36,16 +36,15 @@ record UncheckedOrders(
   void beforePayment(EventMetadata home, String reference) throws InterruptedException {
     OrderView order =
         home.shard()
-            .read(
-                view -> {
-                  OrderView orderView = view.order(home.number(), reference);
-                  return orderView == null
-                          || orderView.state() != OrderState.OPEN
-                          || ExternallyPaidOrders.includes(orderView)
-                          || AddressLimit.limitedEvents(view, orderView.events()).isEmpty()
-                      ? null
-                      : orderView;
-                });
+            .read(view -> {
+              OrderView orderView = view.order(home.number(), reference);
+              return orderView == null
+                      || orderView.state() != OrderState.OPEN
+                      || ExternallyPaidOrders.includes(orderView)
+                      || AddressLimit.limitedEvents(view, orderView.events()).isEmpty()
+                  ? null
+                  : orderView;
+            });
     if (order != null && personalData.isOpen()) {
       for (LimitedEvent event : AddressLimit.limitedEvents(home, order.events())) {
         limit.countMissing(home, event, List.of(order));
@@ -74,11 +73,10 @@ record UncheckedOrders(
   private @Nullable EventMetadata findEvent(Shard shard, int number) {
     record Name(String workspace, String key) {}
     Name name =
-        shard.read(
-            view -> {
-              EventView event = view.event(number);
-              return event == null ? null : new Name(event.workspace(), event.key());
-            });
+        shard.read(view -> {
+          EventView event = view.event(number);
+          return event == null ? null : new Name(event.workspace(), event.key());
+        });
     return name == null ? null : events.findOrNull(WorkspaceScope.of(name.workspace()), name.key());
   }
 
@@ -88,9 +86,8 @@ record UncheckedOrders(
    */
   @Nullable Boolean visit(EventVisit visit, @Nullable Boolean counted) throws InterruptedException {
     if (visit.isArchived()
-        || !visit.matches(
-            (_, event) ->
-                event.settings().purchaseLimit() > 0 && event.sale().state() != SaleState.CLOSED)) {
+        || !visit.matches((_, event) ->
+            event.settings().purchaseLimit() > 0 && event.sale().state() != SaleState.CLOSED)) {
       return null;
     }
     List<OrderView> orders =

@@ -169,14 +169,13 @@ public final class OrderLists {
     for (Shard shard : shards.eventShards()) {
       Set<String> left = shards.groupsThatLeft(shard);
       List<OrderView> dueOrders =
-          shard.read(
-              view ->
-                  view.refundsDue(workspace).stream()
-                      .filter(order -> after == null || cursorOf(order).compareTo(after) > 0)
-                      .filter(order -> !left.contains(order.group()))
-                      .sorted((first, other) -> cursorOf(first).compareTo(cursorOf(other)))
-                      .limit(limit + 1L)
-                      .toList());
+          shard.read(view ->
+              view.refundsDue(workspace).stream()
+                  .filter(order -> after == null || cursorOf(order).compareTo(after) > 0)
+                  .filter(order -> !left.contains(order.group()))
+                  .sorted((first, other) -> cursorOf(first).compareTo(cursorOf(other)))
+                  .limit(limit + 1L)
+                  .toList());
       OrderMapper mapper = orderService.mapper(shard);
       long now = shard.logMillis();
       for (OrderView order : dueOrders) {

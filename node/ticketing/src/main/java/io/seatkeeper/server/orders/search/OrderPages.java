@@ -81,14 +81,13 @@ public final class OrderPages {
     OrderMapper mapper = orderService.mapper(null);
     List<Order> items =
         page.values().stream()
-            .map(
-                locatedOrder ->
-                    mapper.toBody(
-                        locatedOrder.order(),
-                        keys,
-                        locatedOrder.shard().logMillis(),
-                        true,
-                        exchange.buyersOrigin()))
+            .map(locatedOrder ->
+                mapper.toBody(
+                    locatedOrder.order(),
+                    keys,
+                    locatedOrder.shard().logMillis(),
+                    true,
+                    exchange.buyersOrigin()))
             .toList();
     return toResponse(
         exchange,
@@ -109,13 +108,11 @@ public final class OrderPages {
     }
     List<BuyerName> names =
         orders.stream()
-            .flatMap(
-                order ->
-                    Stream.ofNullable(
-                        personalData.buyer(order.workspace(), order.group(), order.reference())))
-            .map(
-                storedBuyer ->
-                    new BuyerName(storedBuyer.buyer().order(), storedBuyer.buyer().name()))
+            .flatMap(order ->
+                Stream.ofNullable(
+                    personalData.buyer(order.workspace(), order.group(), order.reference())))
+            .map(storedBuyer ->
+                new BuyerName(storedBuyer.buyer().order(), storedBuyer.buyer().name()))
             .filter(buyer -> !buyer.name().isEmpty())
             .toList();
     return names.isEmpty() ? null : names;

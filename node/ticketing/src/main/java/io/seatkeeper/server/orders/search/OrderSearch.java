@@ -122,10 +122,9 @@ public final class OrderSearch implements OrderProjection {
             .handle(this::list),
         Route.read("/v1/orders/{order}", WORKSPACE, SECRET)
             .routedTo(
-                new CellRouting.Merged(
-                    (_, responses) ->
-                        OrderPages.merge(
-                            responses.ignoring(Rejection.ORDER_UNKNOWN), Integer.MAX_VALUE)))
+                new CellRouting.Merged((_, responses) ->
+                    OrderPages.merge(
+                        responses.ignoring(Rejection.ORDER_UNKNOWN), Integer.MAX_VALUE)))
             .allowing(READER, BOX_OFFICE)
             .returning(200, OrderPage.class)
             .handle(this::findByReference));
@@ -135,14 +134,13 @@ public final class OrderSearch implements OrderProjection {
     String reference = OrderKeys.normaliseReference(exchange.param("order"));
     String workspace = exchange.credential().workspace();
     List<Row> rows =
-        index.query(
-            sql ->
-                sql.list(
-                    "SELECT placement_group, reference, placement_group AS position FROM orders"
-                        + " INDEXED BY by_reference WHERE reference = ? AND workspace = ?",
-                    Row::of,
-                    reference,
-                    workspace));
+        index.query(sql ->
+            sql.list(
+                "SELECT placement_group, reference, placement_group AS position FROM orders"
+                    + " INDEXED BY by_reference WHERE reference = ? AND workspace = ?",
+                Row::of,
+                reference,
+                workspace));
     if (rows.isEmpty()) {
       throw Problem.of(Rejection.ORDER_UNKNOWN, reference).toException();
     }
@@ -224,21 +222,20 @@ public final class OrderSearch implements OrderProjection {
     Map.Entry<String, String> metadata = filter.metadata;
     String matchesJson =
         metadata == null ? "[]" : metadataStore.findOrders(filter.workspace, metadata);
-    return index.query(
-        sql ->
-            sql.list(
-                buildSql(filter.mostSelectiveIndex()),
-                Row::of,
-                filter.workspace,
-                since.length() == TIME_DIGITS && since.compareTo(after) > 0 ? since : after,
-                filter.sinceMillis,
-                filter.state == null ? null : filter.state.name(),
-                filter.shopReference,
-                metadata == null ? null : metadata.getKey(),
-                metadata == null ? null : metadata.getValue(),
-                filter.events.toString(),
-                limit,
-                matchesJson));
+    return index.query(sql ->
+        sql.list(
+            buildSql(filter.mostSelectiveIndex()),
+            Row::of,
+            filter.workspace,
+            since.length() == TIME_DIGITS && since.compareTo(after) > 0 ? since : after,
+            filter.sinceMillis,
+            filter.state == null ? null : filter.state.name(),
+            filter.shopReference,
+            metadata == null ? null : metadata.getKey(),
+            metadata == null ? null : metadata.getValue(),
+            filter.events.toString(),
+            limit,
+            matchesJson));
   }
 
   /**

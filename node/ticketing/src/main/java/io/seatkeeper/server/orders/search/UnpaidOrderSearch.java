@@ -105,15 +105,14 @@ public final class UnpaidOrderSearch implements OrderProjection {
   /** The orders awaiting payment whose deadline is between two times. */
   public List<OrderKey> dueBetween(String workspace, long fromMillis, long untilMillis) {
     return index
-        .query(
-            sql ->
-                sql.list(
-                    DUE,
-                    Row::of,
-                    workspace,
-                    Long.toString(fromMillis / 1000),
-                    Integer.MAX_VALUE,
-                    Long.toString(untilMillis / 1000)))
+        .query(sql ->
+            sql.list(
+                DUE,
+                Row::of,
+                workspace,
+                Long.toString(fromMillis / 1000),
+                Integer.MAX_VALUE,
+                Long.toString(untilMillis / 1000)))
         .stream()
         .map(Row::key)
         .toList();
@@ -142,17 +141,16 @@ public final class UnpaidOrderSearch implements OrderProjection {
     String letters = normaliseReference(search);
     List<BigDecimal> amounts = AmountInput.parseCandidates(search);
     List<Row> rows =
-        index.query(
-            sql ->
-                sql.list(
-                    MATCHING,
-                    Row::of,
-                    workspace,
-                    after,
-                    limit + 1,
-                    letters.length() < MIN_LETTERS ? null : letters,
-                    amounts.isEmpty() ? null : canonicalAmount(amounts.getFirst()),
-                    amounts.isEmpty() ? null : canonicalAmount(amounts.getLast())));
+        index.query(sql ->
+            sql.list(
+                MATCHING,
+                Row::of,
+                workspace,
+                after,
+                limit + 1,
+                letters.length() < MIN_LETTERS ? null : letters,
+                amounts.isEmpty() ? null : canonicalAmount(amounts.getFirst()),
+                amounts.isEmpty() ? null : canonicalAmount(amounts.getLast())));
     return pages.pageResponse(exchange, rows, limit, UnpaidOrderSearch::sortKey);
   }
 

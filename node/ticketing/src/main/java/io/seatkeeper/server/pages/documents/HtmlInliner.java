@@ -49,16 +49,15 @@ record HtmlInliner(HtmlTemplate template, Map<String, String> inlined, String po
     template =
         STYLES
             .matcher(template)
-            .replaceFirst(
-                links -> {
-                  inlinedFiles.put(
-                      "style",
-                      FILE.matcher(links.group())
-                          .results()
-                          .map(link -> reader.apply(link.group()))
-                          .collect(Collectors.joining()));
-                  return "<style>{{{style}}}</style>\n";
-                });
+            .replaceFirst(links -> {
+              inlinedFiles.put(
+                  "style",
+                  FILE.matcher(links.group())
+                      .results()
+                      .map(link -> reader.apply(link.group()))
+                      .collect(Collectors.joining()));
+              return "<style>{{{style}}}</style>\n";
+            });
     template =
         FILE.matcher(template)
             .replaceAll(file -> folder + file.group().substring(StaticFiles.PAGE.length()))

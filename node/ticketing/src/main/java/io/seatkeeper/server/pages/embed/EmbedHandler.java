@@ -124,19 +124,17 @@ public final class EmbedHandler implements Handler<HttpServerRequest> {
     return Content.notice(
         403,
         words.text("shows.embedDenied"),
-        site.map(
-                website ->
-                    words.text("shows.embedDeniedHint").replace("{site}", website.canonical()))
+        site.map(website ->
+                words.text("shows.embedDeniedHint").replace("{site}", website.canonical()))
             .orElseGet(() -> words.text("shows.embedNoSiteHint")));
   }
 
   private static Content card(Optional<PricedListing> event, EventListingTexts words) {
     return event
         .map(listing -> new Content(200, Map.of("card", EventCard.of(listing, words))))
-        .orElseGet(
-            () ->
-                Content.notice(
-                    404, words.text("shows.embedUnknown"), words.text("shows.embedUnknownHint")));
+        .orElseGet(() ->
+            Content.notice(
+                404, words.text("shows.embedUnknown"), words.text("shows.embedUnknownHint")));
   }
 
   private static Content list(

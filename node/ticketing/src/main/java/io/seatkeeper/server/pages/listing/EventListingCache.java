@@ -243,26 +243,18 @@ public final class EventListingCache implements EventListingSource {
     boolean closed = onlineSale.isClosed(event);
     return event
         .shard()
-        .read(
-            view -> {
-              EventView eventView = view.event(event.number());
-              if (eventView == null || eventView.sale().isUnannounced()) {
-                return null;
-              }
-              Prices prices =
-                  TierAvailability.of(eventView, time.millis()).advertisedPrices(hiddenTypes);
-              return new PricedListing(
-                  toListing(
-                      eventView,
-                      details,
-                      cancellation,
-                      closed,
-                      prices,
-                      listed,
-                      letterhead,
-                      legalPages),
-                  prices);
-            });
+        .read(view -> {
+          EventView eventView = view.event(event.number());
+          if (eventView == null || eventView.sale().isUnannounced()) {
+            return null;
+          }
+          Prices prices =
+              TierAvailability.of(eventView, time.millis()).advertisedPrices(hiddenTypes);
+          return new PricedListing(
+              toListing(
+                  eventView, details, cancellation, closed, prices, listed, letterhead, legalPages),
+              prices);
+        });
   }
 
   private static PublicEventListing toListing(

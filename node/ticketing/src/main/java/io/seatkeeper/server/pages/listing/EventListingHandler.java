@@ -124,11 +124,10 @@ public final class EventListingHandler {
     withListings(
         source
             .listings()
-            .thenCompose(
-                localListings ->
-                    localListings.isEmpty()
-                        ? source.listingsOfAllCells()
-                        : CompletableFuture.completedStage(localListings)),
+            .thenCompose(localListings ->
+                localListings.isEmpty()
+                    ? source.listingsOfAllCells()
+                    : CompletableFuture.completedStage(localListings)),
         shows ->
             then.accept(
                 shows.isEmpty()

@@ -188,11 +188,10 @@ public final class EventListingPage {
     PublicEventListing show = bestDate(dates);
     PublicEventListing cheapest =
         dates.stream()
-            .filter(
-                date ->
-                    date.sale() == show.sale()
-                        && date.currency().equals(show.currency())
-                        && date.minAmount() >= 0)
+            .filter(date ->
+                date.sale() == show.sale()
+                    && date.currency().equals(show.currency())
+                    && date.minAmount() >= 0)
             .min(Comparator.comparingLong(PublicEventListing::minAmount))
             .orElse(show);
     return new ProductionCard(
@@ -211,15 +210,14 @@ public final class EventListingPage {
   private static PublicEventListing bestDate(List<PublicEventListing> dates) {
     return Collections.min(
         dates,
-        Comparator.comparingInt(
-            date ->
-                switch (date.sale()) {
-                  case ON_SALE -> 0;
-                  case ANNOUNCED, NOT_YET, PAUSED -> 1;
-                  case SOLD_OUT -> 2;
-                  case OVER -> 3;
-                  case CALLED_OFF -> 4;
-                }));
+        Comparator.comparingInt(date ->
+            switch (date.sale()) {
+              case ON_SALE -> 0;
+              case ANNOUNCED, NOT_YET, PAUSED -> 1;
+              case SOLD_OUT -> 2;
+              case OVER -> 3;
+              case CALLED_OFF -> 4;
+            }));
   }
 
   private static List<DateLink> dateLinks(

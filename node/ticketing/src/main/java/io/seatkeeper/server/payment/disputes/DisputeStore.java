@@ -129,11 +129,10 @@ public final class DisputeStore implements DisputeSink {
     List<DisputedPayment> items =
         documents.list(exchange.credential().workspace()).entrySet().stream()
             // A group that is moving has its documents in two cells.
-            .filter(
-                document ->
-                    moves
-                        .phaseOf(EventDirectory.groupOf(document.getValue().record().event()))
-                        .isWritable())
+            .filter(document ->
+                moves
+                    .phaseOf(EventDirectory.groupOf(document.getValue().record().event()))
+                    .isWritable())
             .map(document -> toBody(document.getKey(), document.getValue().record()))
             .sorted(URGENT_FIRST)
             .toList();
@@ -169,14 +168,13 @@ public final class DisputeStore implements DisputeSink {
   /** The last time at which an order had an undecided dispute, which may be now; 0 for never. */
   public long lastDisputedWallMillis(String workspace, String group, String order) {
     return index.disputesOf(workspace, group, order).stream()
-        .mapToLong(
-            dispute -> {
-              String closedAt = dispute.closedAt();
-              if (!dispute.isClosed()) {
-                return time.millis();
-              }
-              return closedAt == null ? 0 : Instant.parse(closedAt).toEpochMilli();
-            })
+        .mapToLong(dispute -> {
+          String closedAt = dispute.closedAt();
+          if (!dispute.isClosed()) {
+            return time.millis();
+          }
+          return closedAt == null ? 0 : Instant.parse(closedAt).toEpochMilli();
+        })
         .max()
         .orElse(0);
   }

@@ -57,14 +57,12 @@ public final class LimitSharing {
         continue;
       }
       Map<String, Double> shares = new HashMap<>();
-      demand.forEach(
-          (key, ownDemand) -> {
-            if (key.startsWith(prefix(mode))) {
-              List<Double> rest =
-                  others.stream().map(other -> other.getOrDefault(key, 0.0)).toList();
-              shares.put(key.substring(prefix(mode).length()), share(ownDemand, rest, capacity));
-            }
-          });
+      demand.forEach((key, ownDemand) -> {
+        if (key.startsWith(prefix(mode))) {
+          List<Double> rest = others.stream().map(other -> other.getOrDefault(key, 0.0)).toList();
+          shares.put(key.substring(prefix(mode).length()), share(ownDemand, rest, capacity));
+        }
+      });
       limit.assign(shares, capacity / (others.size() + 1));
     }
   }

@@ -145,11 +145,10 @@ public final class PaymentMethods {
     }
     String currency = currencyOf(event);
     return Stream.of(PaymentMethod.values())
-        .filter(
-            method ->
-                enabledMethods.offers(method, provider.merchantAccount())
-                    && provider.supports(method)
-                    && method.acceptsIn(enabledMethods.country(), currency))
+        .filter(method ->
+            enabledMethods.offers(method, provider.merchantAccount())
+                && provider.supports(method)
+                && method.acceptsIn(enabledMethods.country(), currency))
         .toList();
   }
 
@@ -158,10 +157,8 @@ public final class PaymentMethods {
       EventMetadata event, OrderView order, List<String> names) {
     List<PaymentMethod> methods =
         onlineMethods(event).stream()
-            .filter(
-                method ->
-                    names.contains(method.apiName())
-                        && method.accepts(order.currency(), order.total()))
+            .filter(method ->
+                names.contains(method.apiName()) && method.accepts(order.currency(), order.total()))
             .toList();
     if (methods.size() != names.size()) {
       throw Problems.invalidValue(

@@ -143,13 +143,12 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
     }
     shard
         .read(view -> withApproval(view, Set.copyOf(refs)))
-        .forEach(
-            (ref, order) -> {
-              if (isComplete(order.state()) && hasOtherAttempt(order)) {
-                scheduleIfAbsent(ref, order.state(), 0);
-              }
-              scheduleFinalCheck(ref, order);
-            });
+        .forEach((ref, order) -> {
+          if (isComplete(order.state()) && hasOtherAttempt(order)) {
+            scheduleIfAbsent(ref, order.state(), 0);
+          }
+          scheduleFinalCheck(ref, order);
+        });
     refs.forEach(_ -> unread.remove());
   }
 
@@ -198,14 +197,13 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
 
   /** Returns null if the order no longer needs reconciling. */
   @Nullable OrderName orderNameOf(DueCheck check) {
-    return shard.read(
-        view -> {
-          EventView event = view.event(check.event);
-          OrderView order = view.order(check.event, check.reference);
-          return event == null || order == null || !needsCheck(order)
-              ? null
-              : new OrderName(event.key(), check.reference);
-        });
+    return shard.read(view -> {
+      EventView event = view.event(check.event);
+      OrderView order = view.order(check.event, check.reference);
+      return event == null || order == null || !needsCheck(order)
+          ? null
+          : new OrderName(event.key(), check.reference);
+    });
   }
 
   private static boolean needsCheck(OrderView order) {
@@ -314,13 +312,12 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   @Override
   void loadOrders() {
     List<Integer> events =
-        shard.read(
-            view -> {
-              List<Integer> eventNumbers = new ArrayList<>();
-              view.residentEvents().forEach(event -> eventNumbers.add(event.event()));
-              view.deletedEvents().forEach(event -> eventNumbers.add(event.event()));
-              return eventNumbers;
-            });
+        shard.read(view -> {
+          List<Integer> eventNumbers = new ArrayList<>();
+          view.residentEvents().forEach(event -> eventNumbers.add(event.event()));
+          view.deletedEvents().forEach(event -> eventNumbers.add(event.event()));
+          return eventNumbers;
+        });
     for (int event : events) {
       for (OrderView order : shard.read(view -> unsettledOrders(view, event))) {
         scheduleIfAbsent(
@@ -347,10 +344,9 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   private static List<OrderView> unsettledOrders(ShardView view, int event) {
     return view.orders(event).stream()
         .filter(order -> !order.isFree() && needsCheck(order) && event == eventOf(view, order))
-        .filter(
-            order ->
-                order.isUnsettled()
-                    || view.wallMillis() - order.changedWallMillis() < lookbackMillis(order))
+        .filter(order ->
+            order.isUnsettled()
+                || view.wallMillis() - order.changedWallMillis() < lookbackMillis(order))
         .toList();
   }
 

@@ -207,10 +207,9 @@ final class Refunds {
 
   private static long unrecordedAmount(OrderView order, List<MadeRefund> refunds) {
     return refunds.stream()
-        .filter(
-            refund ->
-                refund.state() != MadeRefund.State.FAILED
-                    && !RefundCheck.isRecorded(order, refund.refund()))
+        .filter(refund ->
+            refund.state() != MadeRefund.State.FAILED
+                && !RefundCheck.isRecorded(order, refund.refund()))
         .mapToLong(MadeRefund::amount)
         .sum();
   }

@@ -56,11 +56,10 @@ public final class PaymentMetrics {
   }
 
   private static long countFailedRefunds(Shard shard) {
-    return shard.read(
-        view ->
-            view.workspaces().stream()
-                .mapToLong(workspace -> countFailedRefunds(view, workspace))
-                .sum());
+    return shard.read(view ->
+        view.workspaces().stream()
+            .mapToLong(workspace -> countFailedRefunds(view, workspace))
+            .sum());
   }
 
   private static long countFailedRefunds(ShardView view, WorkspaceView workspace) {

@@ -353,10 +353,9 @@ final class StripeApiClient {
     List<PaymentIntent> plainIntents = listPayments(from, to, List.of());
     boolean needed =
         plainIntents.stream()
-            .anyMatch(
-                intent ->
-                    StaleAuthorisationSweep.orderNameOf(intent) != null
-                        && intent.getPaymentMethodTypes().size() > 1);
+            .anyMatch(intent ->
+                StaleAuthorisationSweep.orderNameOf(intent) != null
+                    && intent.getPaymentMethodTypes().size() > 1);
     return needed ? listPayments(from, to, List.of("data." + METHOD)) : plainIntents;
   }
 

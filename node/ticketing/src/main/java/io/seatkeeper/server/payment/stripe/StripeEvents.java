@@ -81,21 +81,20 @@ final class StripeEvents {
     }
     Thread.ofVirtual()
         .name("stripe-event")
-        .start(
-            () -> {
-              try {
-                handle(event);
-              } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-              } catch (StripeException | RuntimeException e) {
-                LOG.info(
-                    "Could not process Stripe event {}; will retry: {}",
-                    event.text("id"),
-                    e.toString());
-              } finally {
-                slots.release();
-              }
-            });
+        .start(() -> {
+          try {
+            handle(event);
+          } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+          } catch (StripeException | RuntimeException e) {
+            LOG.info(
+                "Could not process Stripe event {}; will retry: {}",
+                event.text("id"),
+                e.toString());
+          } finally {
+            slots.release();
+          }
+        });
   }
 
   /** Handles an event. An exception means that it must be retried. */

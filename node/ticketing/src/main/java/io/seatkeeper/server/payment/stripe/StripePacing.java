@@ -105,8 +105,7 @@ final class StripePacing implements SharedLimit {
   @Override
   public void assign(Map<String, Double> shares, double otherEvenShare) {
     evenShare = otherEvenShare;
-    limiters.forEach(
-        (endpoint, limiter) ->
-            limiter.setShare(shares.getOrDefault(endpoint.name(), otherEvenShare)));
+    limiters.forEach((endpoint, limiter) ->
+        limiter.setShare(shares.getOrDefault(endpoint.name(), otherEvenShare)));
   }
 }

@@ -51,10 +51,9 @@ final class StripeRefunds {
     List<Refund> before = client.listRefunds(charge.payment());
     Refund refund =
         before.stream()
-            .filter(
-                candidate ->
-                    !hasStatus(candidate, "failed", "canceled")
-                        && !knownRefunds.contains(candidate.getId()))
+            .filter(candidate ->
+                !hasStatus(candidate, "failed", "canceled")
+                    && !knownRefunds.contains(candidate.getId()))
             .findFirst()
             .orElse(null);
     if (refund == null) {

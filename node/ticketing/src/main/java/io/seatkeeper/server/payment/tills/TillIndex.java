@@ -52,35 +52,33 @@ final class TillIndex {
    * @param after a {@link #sortKey}; null to begin with the latest
    */
   List<String> listPage(String workspace, boolean open, @Nullable String after, int limit) {
-    return index.query(
-        sql ->
-            sql.list(
-                """
-                SELECT till FROM tills INDEXED BY tills_by_state
-                WHERE workspace = ? AND (closed_at IS NULL) = ? AND position < ?
-                ORDER BY position DESC LIMIT ?
-                """,
-                row -> row.getString(1),
-                workspace,
-                open,
-                // Sorts after every time.
-                Objects.requireNonNullElse(after, "~"),
-                limit));
+    return index.query(sql ->
+        sql.list(
+            """
+            SELECT till FROM tills INDEXED BY tills_by_state
+            WHERE workspace = ? AND (closed_at IS NULL) = ? AND position < ?
+            ORDER BY position DESC LIMIT ?
+            """,
+            row -> row.getString(1),
+            workspace,
+            open,
+            // Sorts after every time.
+            Objects.requireNonNullElse(after, "~"),
+            limit));
   }
 
   /** The ids of the tills that were open at some time between two others, the earliest first. */
   List<String> openBetween(String workspace, Instant from, Instant until) {
-    return index.query(
-        sql ->
-            sql.list(
-                """
-                SELECT till FROM tills INDEXED BY tills_by_time
-                WHERE workspace = ? AND opened_at <= ? AND (closed_at IS NULL OR closed_at >= ?)
-                ORDER BY opened_at, till DESC
-                """,
-                row -> row.getString(1),
-                workspace,
-                until.getEpochSecond(),
-                from.getEpochSecond()));
+    return index.query(sql ->
+        sql.list(
+            """
+            SELECT till FROM tills INDEXED BY tills_by_time
+            WHERE workspace = ? AND opened_at <= ? AND (closed_at IS NULL OR closed_at >= ?)
+            ORDER BY opened_at, till DESC
+            """,
+            row -> row.getString(1),
+            workspace,
+            until.getEpochSecond(),
+            from.getEpochSecond()));
   }
 }

@@ -156,14 +156,12 @@ public final class TillStore {
                 .map(Versioned::name)
                 .toList());
     return records.stream()
-        .map(
-            each ->
-                toBody(
-                    each.name(),
-                    each.record(),
-                    Objects.requireNonNullElse(
-                        each.record().sums(),
-                        runningSums.getOrDefault(each.name(), TillSums.NONE))))
+        .map(each ->
+            toBody(
+                each.name(),
+                each.record(),
+                Objects.requireNonNullElse(
+                    each.record().sums(), runningSums.getOrDefault(each.name(), TillSums.NONE))))
         .toList();
   }
 

@@ -341,11 +341,10 @@ public final class BuyerEndpoints {
     List<KeptBuyer> items =
         matches.stream()
             .limit(MAX_FOUND)
-            .map(
-                match ->
-                    match.recipient()
-                        ? toRecipientBody(match.person())
-                        : toBuyerBody(exchange.credential().workspace(), match.person(), true))
+            .map(match ->
+                match.recipient()
+                    ? toRecipientBody(match.person())
+                    : toBuyerBody(exchange.credential().workspace(), match.person(), true))
             .distinct()
             .toList();
     FoundBuyers buyers = new FoundBuyers(items, matches.size() > MAX_FOUND ? true : null);

@@ -297,11 +297,10 @@ public final class BuyerRetentionTask {
         ? List.of()
         : event
             .shard()
-            .read(
-                view ->
-                    view.indexes().eventsWithPrefix(event.group()).size() < 2
-                        ? List.<OrderView>of()
-                        : view.orders(event.number()))
+            .read(view ->
+                view.indexes().eventsWithPrefix(event.group()).size() < 2
+                    ? List.<OrderView>of()
+                    : view.orders(event.number()))
             .stream()
             .filter(order -> order.events().size() > 1)
             .map(OrderView::reference)

@@ -15,10 +15,9 @@ public final class ErasedRecords {
   public static List<PersonalDataRecord> among(
       Collection<PersonalDataRecord> records, Set<Name> erasedNames) {
     return records.stream()
-        .filter(
-            record ->
-                erasedNames.contains(Erasure.nameOf(record))
-                    || erasedNames.contains(confirmedName(record)))
+        .filter(record ->
+            erasedNames.contains(Erasure.nameOf(record))
+                || erasedNames.contains(confirmedName(record)))
         .toList();
   }
 

@@ -62,21 +62,20 @@ record EventRecordRetention(
     return kinds.stream()
         .flatMap(kind -> personalData.scan(workspace, kind, "").stream())
         .filter(record -> !personalData.fences().isFenced(record))
-        .flatMap(
-            record -> {
-              String event = PersonalDataStore.subjectOf(record).event();
-              Period period =
-                  event == null
-                      ? Period.UNKNOWN
-                      : periods.computeIfAbsent(event, _ -> periodOf(workspace, event));
-              long storedEnd = record.endsWallMillis();
-              long end = retention.withGrace(period.end, storedEnd, period.changedWallMillis);
-              boolean mayExtend =
-                  period.dated && EXTENDED.stream().anyMatch(kind -> kind.matches(record));
-              return end < storedEnd || (end > storedEnd && mayExtend)
-                  ? Stream.of(record.retainUntil(end))
-                  : Stream.empty();
-            });
+        .flatMap(record -> {
+          String event = PersonalDataStore.subjectOf(record).event();
+          Period period =
+              event == null
+                  ? Period.UNKNOWN
+                  : periods.computeIfAbsent(event, _ -> periodOf(workspace, event));
+          long storedEnd = record.endsWallMillis();
+          long end = retention.withGrace(period.end, storedEnd, period.changedWallMillis);
+          boolean mayExtend =
+              period.dated && EXTENDED.stream().anyMatch(kind -> kind.matches(record));
+          return end < storedEnd || (end > storedEnd && mayExtend)
+              ? Stream.of(record.retainUntil(end))
+              : Stream.empty();
+        });
   }
 
   /**

@@ -48,20 +48,17 @@ public record InvoiceRetention(
     KeptRecipient recipient = recipientRecord.recipient();
     return findOrder(workspace, recipientRecord)
         .filter(order -> order.wasCaptured() && order.totalPaid() > 0)
-        .map(
-            order ->
-                Instant.ofEpochMilli(order.changedWallMillis()).atZone(ZoneOffset.UTC).getYear())
-        .map(
-            year ->
-                new KeptInvoice(recipient.name(), recipient.address(), recipient.vatNumber(), year))
-        .map(
-            invoice ->
-                KeptInvoice.KIND.put(
-                    workspace,
-                    record.key(),
-                    PersonalDataChange.ANY_REVISION,
-                    invoice.endWallMillis(years),
-                    invoice));
+        .map(order ->
+            Instant.ofEpochMilli(order.changedWallMillis()).atZone(ZoneOffset.UTC).getYear())
+        .map(year ->
+            new KeptInvoice(recipient.name(), recipient.address(), recipient.vatNumber(), year))
+        .map(invoice ->
+            KeptInvoice.KIND.put(
+                workspace,
+                record.key(),
+                PersonalDataChange.ANY_REVISION,
+                invoice.endWallMillis(years),
+                invoice));
   }
 
   private Optional<OrderView> findOrder(String workspace, RecipientRecord recipient) {
@@ -69,13 +66,12 @@ public record InvoiceRetention(
     return orders.read(List.of(new OrderKey(recipient.group(), reference))).stream()
         .map(LocatedOrder::order)
         .findFirst()
-        .or(
-            () ->
-                archive
-                    .findDeleted(WorkspaceScope.of(workspace), recipient.recipient().event())
-                    .stream()
-                    .flatMap(event -> Stream.ofNullable(event.order(reference)))
-                    .findFirst());
+        .or(() ->
+            archive
+                .findDeleted(WorkspaceScope.of(workspace), recipient.recipient().event())
+                .stream()
+                .flatMap(event -> Stream.ofNullable(event.order(reference)))
+                .findFirst());
   }
 
   /** The changes that apply the workspace's period to the invoices that are kept already. */
@@ -83,16 +79,15 @@ public record InvoiceRetention(
     int years = retention.invoiceYears(workspace);
     long changedMillis = retention.ruleChangedWallMillis(workspace);
     return personalData.scan(workspace, KeptInvoice.KIND, "").stream()
-        .flatMap(
-            record -> {
-              long end =
-                  retention.withGrace(
-                      KeptInvoice.KIND.parse(record).endWallMillis(years),
-                      record.endsWallMillis(),
-                      changedMillis);
-              return end == record.endsWallMillis() || personalData.fences().isFenced(record)
-                  ? Stream.empty()
-                  : Stream.of(record.retainUntil(end));
-            });
+        .flatMap(record -> {
+          long end =
+              retention.withGrace(
+                  KeptInvoice.KIND.parse(record).endWallMillis(years),
+                  record.endsWallMillis(),
+                  changedMillis);
+          return end == record.endsWallMillis() || personalData.fences().isFenced(record)
+              ? Stream.empty()
+              : Stream.of(record.retainUntil(end));
+        });
   }
 }

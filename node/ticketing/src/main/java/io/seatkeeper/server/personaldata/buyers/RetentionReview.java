@@ -150,10 +150,9 @@ final class RetentionReview {
     }
     return Stream.concat(
             Stream.concat(records.stream(), purchasesOf(dueOrder, records.getFirst()).stream())
-                .map(
-                    record ->
-                        PersonalDataChange.erase(
-                            dueOrder.workspace, record.kind(), record.key(), record.revision())),
+                .map(record ->
+                    PersonalDataChange.erase(
+                        dueOrder.workspace, record.kind(), record.key(), record.revision())),
             invoices.keepAmong(records).stream())
         .toList();
   }

@@ -103,11 +103,10 @@ public record Buyer(
   Buyer withMailResult(BuyerMail other, @Nullable NotifiedState news) {
     List<BuyerMail> others =
         mails.stream().filter(entry -> !entry.kind().equals(other.kind())).toList();
-    return copyWith(
-        copy -> {
-          copy.mails = Stream.concat(others.stream(), Stream.of(other)).toList();
-          copy.told = notifiedAfter(other, news);
-        });
+    return copyWith(copy -> {
+      copy.mails = Stream.concat(others.stream(), Stream.of(other)).toList();
+      copy.told = notifiedAfter(other, news);
+    });
   }
 
   private @Nullable NotifiedState notifiedAfter(BuyerMail sentMail, @Nullable NotifiedState news) {
@@ -123,11 +122,10 @@ public record Buyer(
   /** A copy without some emails, and with the given notified state. */
   Buyer withoutMails(List<BuyerMail> removedMails, @Nullable NotifiedState state) {
     List<BuyerMail> left = mails.stream().filter(entry -> !removedMails.contains(entry)).toList();
-    return copyWith(
-        copy -> {
-          copy.mails = left;
-          copy.told = state;
-        });
+    return copyWith(copy -> {
+      copy.mails = left;
+      copy.told = state;
+    });
   }
 
   public Buyer withEvent(String other) {
@@ -135,11 +133,10 @@ public record Buyer(
   }
 
   public Buyer withContact(String otherName, String otherMail) {
-    return copyWith(
-        copy -> {
-          copy.name = otherName;
-          copy.mail = otherMail;
-        });
+    return copyWith(copy -> {
+      copy.name = otherName;
+      copy.mail = otherMail;
+    });
   }
 
   public Buyer withLanguage(String otherLanguage) {

@@ -89,12 +89,11 @@ public final class GroupFences {
   /** An erasure is incomplete while records are on their way here. */
   public void requireNoneIncoming() {
     all()
-        .forEach(
-            (group, fence) -> {
-              if (fence.state == State.INCOMING) {
-                throw CellMoves.moving(group);
-              }
-            });
+        .forEach((group, fence) -> {
+          if (fence.state == State.INCOMING) {
+            throw CellMoves.moving(group);
+          }
+        });
   }
 
   @Nullable String groupOf(PersonalDataRecord record) {

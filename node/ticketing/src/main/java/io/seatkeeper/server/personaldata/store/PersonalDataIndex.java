@@ -135,20 +135,19 @@ public final class PersonalDataIndex {
         ownRecords.stream().filter(PersonalDataStore.ORDER::matches).map(PersonalDataRecord::key);
     // SQLite changes the case of ASCII letters only, so it selects by the at sign.
     List<String> mentioning =
-        query(
-            sql -> {
-              List<String> keys = new ArrayList<>();
-              sql.scan(
-                  "SELECT key, value FROM metadata WHERE workspace = ? AND instr(value, '@')",
-                  row -> {
-                    if (PersonalDataStore.normaliseAddress(row.getString(2)).contains(address)) {
-                      keys.add(row.getString(1));
-                    }
-                    return true;
-                  },
-                  workspace);
-              return keys;
-            });
+        query(sql -> {
+          List<String> keys = new ArrayList<>();
+          sql.scan(
+              "SELECT key, value FROM metadata WHERE workspace = ? AND instr(value, '@')",
+              row -> {
+                if (PersonalDataStore.normaliseAddress(row.getString(2)).contains(address)) {
+                  keys.add(row.getString(1));
+                }
+                return true;
+              },
+              workspace);
+          return keys;
+        });
     Stream<PersonalDataRecord> metadata =
         Stream.concat(
             loadMetadata(workspace, orders),
@@ -164,15 +163,14 @@ public final class PersonalDataIndex {
 
   /** The {@link PersonalDataStore#key keys} of the orders whose metadata has a value. */
   public List<String> ordersWithMetadata(String workspace, String name, String value) {
-    return query(
-        sql ->
-            sql.list(
-                "SELECT key FROM metadata INDEXED BY by_value"
-                    + " WHERE workspace = ? AND name = ? AND value = ?",
-                row -> row.getString(1),
-                workspace,
-                name,
-                value));
+    return query(sql ->
+        sql.list(
+            "SELECT key FROM metadata INDEXED BY by_value"
+                + " WHERE workspace = ? AND name = ? AND value = ?",
+            row -> row.getString(1),
+            workspace,
+            name,
+            value));
   }
 
   /** The buyers with an email address. */
@@ -196,12 +194,11 @@ public final class PersonalDataIndex {
 
   /** The number of emails that did not reach their buyers. */
   public long failedMailCount(String workspace) {
-    return query(
-        sql ->
-            sql.queryLong(
-                "SELECT sum(failed_mails) FROM records INDEXED BY failed"
-                    + " WHERE workspace = ? AND failed_mails > 0",
-                workspace));
+    return query(sql ->
+        sql.queryLong(
+            "SELECT sum(failed_mails) FROM records INDEXED BY failed"
+                + " WHERE workspace = ? AND failed_mails > 0",
+            workspace));
   }
 
   /** The buyers with an unconfirmed address who were sent an email since a time. */
@@ -213,14 +210,13 @@ public final class PersonalDataIndex {
 
   /** The keys of the events whose buyers or recipients were stored after a revision. */
   public List<String> eventsStoredAfter(String workspace, long revision) {
-    return query(
-        sql ->
-            sql.list(
-                "SELECT DISTINCT event FROM records INDEXED BY by_revision"
-                    + " WHERE workspace = ? AND revision > ? AND event IS NOT NULL",
-                row -> row.getString(1),
-                workspace,
-                revision));
+    return query(sql ->
+        sql.list(
+            "SELECT DISTINCT event FROM records INDEXED BY by_revision"
+                + " WHERE workspace = ? AND revision > ? AND event IS NOT NULL",
+            row -> row.getString(1),
+            workspace,
+            revision));
   }
 
   /** The buyers and recipients of an event whose retention ends outside a range of wall time. */
@@ -250,12 +246,11 @@ public final class PersonalDataIndex {
   private List<PersonalDataRecord> selectRecords(
       String workspace, String selection, Object... values) {
     List<Name> names =
-        query(
-            sql ->
-                sql.list(
-                    "SELECT kind, key FROM records INDEXED BY " + selection,
-                    row -> new Name(workspace, row.getString(1), row.getString(2)),
-                    Stream.concat(Stream.of(workspace), Stream.of(values)).toArray()));
+        query(sql ->
+            sql.list(
+                "SELECT kind, key FROM records INDEXED BY " + selection,
+                row -> new Name(workspace, row.getString(1), row.getString(2)),
+                Stream.concat(Stream.of(workspace), Stream.of(values)).toArray()));
     return names.stream().flatMap(name -> Stream.ofNullable(store.record(name))).toList();
   }
 

@@ -102,10 +102,8 @@ final class PersonalDataMirror implements Mirror {
   @Override
   public void catchUp(Sql sql) throws SQLException {
     LogState state =
-        log.read(
-            view ->
-                new LogState(
-                    view.changedSince(cursor), view.contentHash(), view.purgeBeforeIndex()));
+        log.read(view ->
+            new LogState(view.changedSince(cursor), view.contentHash(), view.purgeBeforeIndex()));
     List<Name> changedNames = state.changes.keys();
     if (changedNames != null && changedNames.isEmpty() && state.cleanFrom == cleanFrom) {
       return;

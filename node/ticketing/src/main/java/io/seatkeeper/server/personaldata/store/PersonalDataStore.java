@@ -127,16 +127,15 @@ public final class PersonalDataStore {
   /** Returns buyers' names by order reference, omitting orders without a stored buyer. */
   public Map<String, String> buyerNames(String workspace, String group, Collection<String> orders) {
     List<PersonalDataRecord> records = new ArrayList<>();
-    read(
-        view -> {
-          for (String order : orders) {
-            PersonalDataRecord record = view.record(workspace, ORDER.name(), key(group, order));
-            if (record != null) {
-              records.add(record);
-            }
-          }
-          return records;
-        });
+    read(view -> {
+      for (String order : orders) {
+        PersonalDataRecord record = view.record(workspace, ORDER.name(), key(group, order));
+        if (record != null) {
+          records.add(record);
+        }
+      }
+      return records;
+    });
     Map<String, String> names = new HashMap<>();
     for (PersonalDataRecord record : records) {
       Buyer buyer = parseBuyer(record).buyer();
@@ -190,14 +189,13 @@ public final class PersonalDataStore {
     apply(
         Stream.concat(
                 records.stream()
-                    .flatMap(
-                        record ->
-                            Erasure.changesFor(
-                                record,
-                                fences.groupOf(record),
-                                ReceiptRecipientStore.KIND.matches(record)
-                                    && invoices.contains(record.key()),
-                                now)),
+                    .flatMap(record ->
+                        Erasure.changesFor(
+                            record,
+                            fences.groupOf(record),
+                            ReceiptRecipientStore.KIND.matches(record)
+                                && invoices.contains(record.key()),
+                            now)),
                 others.stream())
             .toList());
   }

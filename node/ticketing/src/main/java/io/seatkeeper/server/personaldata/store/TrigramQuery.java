@@ -43,13 +43,12 @@ final class TrigramQuery {
 
     String query(long minRarity) {
       return spellings.stream()
-          .map(
-              trigrams ->
-                  trigrams.stream()
-                      .filter(trigram -> trigram.rarity >= minRarity)
-                      .limit(PER_WORD)
-                      .map(Trigram::quoted)
-                      .collect(Collectors.joining(" AND ", "(", ")")))
+          .map(trigrams ->
+              trigrams.stream()
+                  .filter(trigram -> trigram.rarity >= minRarity)
+                  .limit(PER_WORD)
+                  .map(Trigram::quoted)
+                  .collect(Collectors.joining(" AND ", "(", ")")))
           .collect(Collectors.joining(" OR ", "(", ")"));
     }
   }

@@ -218,11 +218,10 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
     return run.stream()
         .filter(other -> starts != null && other.event() != event.event())
         .filter(other -> read(catalogue, EventCancellationStore.KIND, other) == null)
-        .filter(
-            other -> {
-              Show show = read(catalogue, EventDetailsStore.KIND, other);
-              return show != null && Objects.equals(starts, ShowTimeParser.of(show).starts());
-            })
+        .filter(other -> {
+          Show show = read(catalogue, EventDetailsStore.KIND, other);
+          return show != null && Objects.equals(starts, ShowTimeParser.of(show).starts());
+        })
         .map(EventView::key)
         .toList();
   }
@@ -243,12 +242,11 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
         messagesIn(cluster.catalogue(), event).map(EventMessages.Message::id).toList();
     messagesIn(later, event)
         .filter(message -> !knownMessages.contains(message.id()))
-        .forEach(
-            message ->
-                addNotice(
-                    event,
-                    "had the message '%s' sent to its buyers after the restore point. Those who have not received it yet will not"
-                        .formatted(message.subject())));
+        .forEach(message ->
+            addNotice(
+                event,
+                "had the message '%s' sent to its buyers after the restore point. Those who have not received it yet will not"
+                    .formatted(message.subject())));
   }
 
   private static Stream<EventMessages.Message> messagesIn(ShardView catalogue, EventView event) {

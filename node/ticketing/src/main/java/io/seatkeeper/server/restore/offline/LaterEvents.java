@@ -264,9 +264,8 @@ final class LaterEvents {
         corrections.charged(),
         renumberEvents(corrections.returned()),
         corrections.adjustments().stream()
-            .map(
-                adjustment ->
-                    new Adjustment(restoredNumber(adjustment.event()), adjustment.amount()))
+            .map(adjustment ->
+                new Adjustment(restoredNumber(adjustment.event()), adjustment.amount()))
             .toList(),
         corrections.retainedAtEnd(),
         corrections.payments());
@@ -274,16 +273,15 @@ final class LaterEvents {
 
   private List<OrderLine> renumberEvents(List<OrderLine> lines) {
     return lines.stream()
-        .map(
-            line ->
-                new OrderLine(
-                    restoredNumber(line.event()),
-                    line.object(),
-                    line.quantity(),
-                    line.ticketType(),
-                    line.price(),
-                    line.fee(),
-                    line.typeName()))
+        .map(line ->
+            new OrderLine(
+                restoredNumber(line.event()),
+                line.object(),
+                line.quantity(),
+                line.ticketType(),
+                line.price(),
+                line.fee(),
+                line.typeName()))
         .toList();
   }
 }

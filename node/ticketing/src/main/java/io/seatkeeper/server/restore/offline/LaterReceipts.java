@@ -79,12 +79,11 @@ public record LaterReceipts(ShardView restored, ShardView later) {
     String name = ReceiptWordingArchive.KIND.prefix() + ReceiptWordingArchive.SELLER;
     return restored.workspaces().stream()
         .map(WorkspaceView::workspace)
-        .filter(
-            workspace -> {
-              WordingHistory history =
-                  DocumentStore.read(restored, workspace, name, WordingHistory.class);
-              return history != null && history.requiresSeller();
-            })
+        .filter(workspace -> {
+          WordingHistory history =
+              DocumentStore.read(restored, workspace, name, WordingHistory.class);
+          return history != null && history.requiresSeller();
+        })
         .toList();
   }
 

@@ -179,15 +179,14 @@ final class LaterSalePlan {
         difference.changeKind(),
         order == null ? null : LaterOrder.of(order, SaleDifference.findOrder(restored, order)),
         difference.places().stream()
-            .map(
-                place ->
-                    new LaterPlace(
-                        events.restoredNumber(place.event()),
-                        place.object(),
-                        place.label(),
-                        place.before(),
-                        place.after(),
-                        place.channels()))
+            .map(place ->
+                new LaterPlace(
+                    events.restoredNumber(place.event()),
+                    place.object(),
+                    place.label(),
+                    place.before(),
+                    place.after(),
+                    place.channels()))
             .toList(),
         after == null ? List.of() : orderHistory(after),
         true,

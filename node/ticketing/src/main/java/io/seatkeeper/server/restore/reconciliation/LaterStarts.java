@@ -66,11 +66,10 @@ public record LaterStarts(DocumentStore<LaterEventChanges> undecided, RunSchedul
         .filter(other -> !(isRestored && changes.restoredSameTimeAs().contains(other)))
         .filter(other -> !(isLater && changes.sameTimeAs().contains(other)))
         .findFirst()
-        .map(
-            other ->
-                SAME_TIME.formatted(other)
-                    + "Apply this change, or end the quarantine and move or cancel that date"
-                    + " first.")
+        .map(other ->
+            SAME_TIME.formatted(other)
+                + "Apply this change, or end the quarantine and move or cancel that date"
+                + " first.")
         .orElse("");
   }
 
@@ -84,10 +83,9 @@ public record LaterStarts(DocumentStore<LaterEventChanges> undecided, RunSchedul
     return isLeaving(workspace, key)
         && seenKeys.add(key)
         && obstaclesOf(workspace, key, dates).stream()
-            .anyMatch(
-                other ->
-                    other.equals(awaitedKey)
-                        || waitsFor(workspace, other, awaitedKey, dates, seenKeys));
+            .anyMatch(other ->
+                other.equals(awaitedKey)
+                    || waitsFor(workspace, other, awaitedKey, dates, seenKeys));
   }
 
   /** The dates that have a date's later start, and did not share it at the end of the backup. */

@@ -222,10 +222,9 @@ final class PendingResales {
         Stream<String> candidates =
             event == null || WithheldSeats.isArea(shard, place)
                 ? restoredOffers(shard, sale)
-                    .filter(
-                        offer ->
-                            offer.isForTicket(
-                                laterOffer.event(), laterOffer.object(), laterOffer.ordinal()))
+                    .filter(offer ->
+                        offer.isForTicket(
+                            laterOffer.event(), laterOffer.object(), laterOffer.ordinal()))
                     .map(TicketChange::buyerOrder)
                 : Stream.of(event.order(place.object()));
         candidates

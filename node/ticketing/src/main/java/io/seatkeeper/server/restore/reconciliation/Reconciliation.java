@@ -127,11 +127,8 @@ public final class Reconciliation {
     for (List<LaterSale> batch :
         settledSales.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
       List<RestoredBooking> withheld =
-          shard.read(
-              view ->
-                  batch.stream()
-                      .flatMap(sale -> WithheldSeats.release(view, sale).stream())
-                      .toList());
+          shard.read(view ->
+              batch.stream().flatMap(sale -> WithheldSeats.release(view, sale).stream()).toList());
       if (!withheld.isEmpty()) {
         Command release = new RestoreBookings(withheld.getFirst().event(), List.of(), withheld);
         var _ = submit(batch.getFirst().series(), List.of(release));
@@ -176,14 +173,12 @@ public final class Reconciliation {
   }
 
   private List<LaterPlace> unavailablePlaces(LaterSale sale) {
-    return shard.read(
-        view ->
-            sale.places().stream()
-                .filter(
-                    place ->
-                        WithheldSeats.missingQuantity(view, sale, place)
-                            > WithheldSeats.freeQuantity(view, place))
-                .toList());
+    return shard.read(view ->
+        sale.places().stream()
+            .filter(place ->
+                WithheldSeats.missingQuantity(view, sale, place)
+                    > WithheldSeats.freeQuantity(view, place))
+            .toList());
   }
 
   /** The sales that wait only for each other, and so must be applied together. */
@@ -200,12 +195,9 @@ public final class Reconciliation {
               .collect(Collectors.toSet());
       Set<String> references = swaps.stream().map(LaterSale::reference).collect(Collectors.toSet());
       pruned =
-          swaps.removeIf(
-              sale ->
-                  !unavailablePlaces(sale).stream()
-                          .map(PlaceKey::of)
-                          .allMatch(releasedPlaces::contains)
-                      || !references.containsAll(prerequisites(sale)));
+          swaps.removeIf(sale ->
+              !unavailablePlaces(sale).stream().map(PlaceKey::of).allMatch(releasedPlaces::contains)
+                  || !references.containsAll(prerequisites(sale)));
     }
     return swaps;
   }
@@ -274,16 +266,14 @@ public final class Reconciliation {
   private boolean awaitsRaise(LaterSale sale, String area) {
     return sale.places().stream()
         .filter(place -> place.label().equals(area))
-        .anyMatch(
-            place ->
-                shard.read(
-                    view -> {
-                      EventView event = WithheldSeats.eventOf(view, place);
-                      return event != null
-                          && undecided
-                              .getOrDefault(event.key(), LaterEventChanges.KIND.absent())
-                              .raises(event.venue().object(place.object()));
-                    }));
+        .anyMatch(place ->
+            shard.read(view -> {
+              EventView event = WithheldSeats.eventOf(view, place);
+              return event != null
+                  && undecided
+                      .getOrDefault(event.key(), LaterEventChanges.KIND.absent())
+                      .raises(event.venue().object(place.object()));
+            }));
   }
 
   /** Null if it succeeded. The seats are unblocked last, so they are never on sale in between. */
@@ -312,11 +302,10 @@ public final class Reconciliation {
     return resales
         .findMissingSale(view, batch)
         .map(order -> new Rejected(Rejection.RETURN_PENDING, order))
-        .or(
-            () ->
-                resales
-                    .findTooSmallArea(view, batch, undecided)
-                    .map(area -> new Rejected(Rejection.AREA_FULL, area)))
+        .or(() ->
+            resales
+                .findTooSmallArea(view, batch, undecided)
+                .map(area -> new Rejected(Rejection.AREA_FULL, area)))
         .orElse(null);
   }
 

@@ -122,10 +122,9 @@ public final class WithheldSeats {
   public static List<UpdateObjects> unblock(ShardView shard, List<LaterSale> sales) {
     return blockCommandsByEvent(
         sales.stream()
-            .flatMap(
-                sale ->
-                    sale.places().stream()
-                        .filter(place -> isBlockedFor(shard, place, sale.blockReason()))),
+            .flatMap(sale ->
+                sale.places().stream()
+                    .filter(place -> isBlockedFor(shard, place, sale.blockReason()))),
         "");
   }
 
@@ -192,19 +191,18 @@ public final class WithheldSeats {
     List<RestoredAllocation> allocations = new ArrayList<>();
     place
         .channels()
-        .forEach(
-            (channel, quantity) -> {
-              int bookedCount =
-                  Stream.of(sale.reference(), reference)
-                      .distinct()
-                      .mapToInt(owner -> event.bookedInAllotment(place.object(), channel, owner))
-                      .sum();
-              if (quantity > bookedCount) {
-                allocations.add(
-                    new RestoredAllocation(
-                        place.event(), place.object(), reference, channel, quantity - bookedCount));
-              }
-            });
+        .forEach((channel, quantity) -> {
+          int bookedCount =
+              Stream.of(sale.reference(), reference)
+                  .distinct()
+                  .mapToInt(owner -> event.bookedInAllotment(place.object(), channel, owner))
+                  .sum();
+          if (quantity > bookedCount) {
+            allocations.add(
+                new RestoredAllocation(
+                    place.event(), place.object(), reference, channel, quantity - bookedCount));
+          }
+        });
     return allocations;
   }
 
@@ -212,9 +210,8 @@ public final class WithheldSeats {
   public static List<RestoredBooking> release(ShardView shard, LaterSale sale) {
     return sale.places().stream()
         .filter(place -> bookedQuantity(shard, place, sale.withheldReference()) > 0)
-        .map(
-            place ->
-                new RestoredBooking(place.event(), place.object(), sale.withheldReference(), 0))
+        .map(place ->
+            new RestoredBooking(place.event(), place.object(), sale.withheldReference(), 0))
         .toList();
   }
 }

@@ -84,11 +84,10 @@ public record LaterEventChanges(
   public static long countIn(ShardView catalogue) {
     return catalogue.workspaces().stream()
         .flatMap(workspace -> catalogue.documents(workspace.workspace(), KIND.prefix()).stream())
-        .flatMap(
-            document ->
-                Stream.ofNullable(
-                    DocumentStore.read(
-                        catalogue, document.workspace(), document.name(), LaterEventChanges.class)))
+        .flatMap(document ->
+            Stream.ofNullable(
+                DocumentStore.read(
+                    catalogue, document.workspace(), document.name(), LaterEventChanges.class)))
         .mapToLong(changes -> changes.pending.size())
         .sum();
   }
@@ -119,9 +118,8 @@ public record LaterEventChanges(
   public boolean raises(VenueObject area) {
     return changes().contains(EventChange.CAPACITY)
         && capacities.stream()
-            .anyMatch(
-                capacity ->
-                    capacity.label.equals(area.label()) && capacity.later > area.capacity());
+            .anyMatch(capacity ->
+                capacity.label.equals(area.label()) && capacity.later > area.capacity());
   }
 
   public LaterEventChanges without(EventChange change) {

@@ -144,9 +144,8 @@ public final class LaterSales implements MoveParticipant {
     Set<String> restores =
         records.stream()
             .map(record -> record.change().by())
-            .filter(
-                actor ->
-                    actor.startsWith(LaterSale.BY_RESTORE) && !actor.equals(LaterSale.BY_RESTORE))
+            .filter(actor ->
+                actor.startsWith(LaterSale.BY_RESTORE) && !actor.equals(LaterSale.BY_RESTORE))
             .collect(Collectors.toSet());
     if (restores.isEmpty()) {
       return records;
@@ -160,11 +159,10 @@ public final class LaterSales implements MoveParticipant {
             .toList();
     Stream<AuditRecord> ownRecords =
         records.stream()
-            .filter(
-                record ->
-                    !record.change().by().startsWith(LaterSale.BY_RESTORE)
-                        && appliedRecords.stream()
-                            .noneMatch(laterRecord -> isSameResale(record, laterRecord)));
+            .filter(record ->
+                !record.change().by().startsWith(LaterSale.BY_RESTORE)
+                    && appliedRecords.stream()
+                        .noneMatch(laterRecord -> isSameResale(record, laterRecord)));
     return Stream.concat(ownRecords, appliedRecords.stream())
         .sorted(Comparator.comparingLong(AuditRecord::wallMillis))
         .toList();

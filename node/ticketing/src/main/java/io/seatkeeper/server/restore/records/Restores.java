@@ -31,11 +31,10 @@ public final class Restores implements PendingDecisions, Timeline {
   public Restores(Shard catalogue) {
     this.catalogue = catalogue;
     this.laterSales =
-        new LaterSales(
-            (workspace, prefix) ->
-                list().isEmpty() && LaterSales.KIND.matches(prefix)
-                    ? List.of()
-                    : catalogue.read(view -> view.documents(workspace, prefix)));
+        new LaterSales((workspace, prefix) ->
+            list().isEmpty() && LaterSales.KIND.matches(prefix)
+                ? List.of()
+                : catalogue.read(view -> view.documents(workspace, prefix)));
   }
 
   public LaterSales laterSales() {
@@ -117,14 +116,12 @@ public final class Restores implements PendingDecisions, Timeline {
   private List<StoredRestore> read(ShardView view) {
     List<StoredRestore> restores =
         view.workspaces().stream()
-            .flatMap(
-                workspace ->
-                    view.documents(workspace.workspace(), RestoreRecord.KIND.prefix()).stream())
+            .flatMap(workspace ->
+                view.documents(workspace.workspace(), RestoreRecord.KIND.prefix()).stream())
             .sorted(Comparator.comparingLong(StoredDocument::revision))
-            .map(
-                document ->
-                    new StoredRestore(
-                        document.workspace(), RECORD.fromJson(document.bytes().toArray())))
+            .map(document ->
+                new StoredRestore(
+                    document.workspace(), RECORD.fromJson(document.bytes().toArray())))
             .toList();
     quarantined = !restores.isEmpty() && restores.getLast().restore.quarantined();
     if (!quarantined && !view.workspaces().isEmpty()) {

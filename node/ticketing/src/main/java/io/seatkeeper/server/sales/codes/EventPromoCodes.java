@@ -130,9 +130,8 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
   public EventPromoCodes forCopy(boolean sameSale, UnaryOperator<@Nullable String> shift) {
     List<KeptCode> shiftedCodes =
         codes.stream()
-            .map(
-                code ->
-                    new KeptCode(code.code, code.plain, code.terms.shiftTimes(shift), code.ended))
+            .map(code ->
+                new KeptCode(code.code, code.plain, code.terms.shiftTimes(shift), code.ended))
             .toList();
     return new EventPromoCodes(hidden, sameSale ? shiftedCodes : List.of(), List.of());
   }

@@ -103,10 +103,9 @@ public final class PromoCodeEndpoints {
         Route.read(LIST + "/codes.xlsx", EVENT, SECRET)
             .allowing(BOX_OFFICE)
             .returning(200, Content.XLSX)
-            .handle(
-                exchange ->
-                    export.exportList(
-                        exchange, findEvent(exchange), new XlsxTable("Codes", ZoneOffset.UTC))));
+            .handle(exchange ->
+                export.exportList(
+                    exchange, findEvent(exchange), new XlsxTable("Codes", ZoneOffset.UTC))));
   }
 
   private EventMetadata findEvent(Exchange exchange) {
@@ -315,13 +314,11 @@ public final class PromoCodeEndpoints {
         200,
         new Codes(
             promoCodes.codes().stream()
-                .map(
-                    code ->
-                        describe(
-                            code,
-                            ofCodes.getOrDefault(
-                                code.code(), new PromoCodeUsage(code.code(), 0, 0)),
-                            PromoCodeExport.linkWithCode(exchange, metadata, code.code())))
+                .map(code ->
+                    describe(
+                        code,
+                        ofCodes.getOrDefault(code.code(), new PromoCodeUsage(code.code(), 0, 0)),
+                        PromoCodeExport.linkWithCode(exchange, metadata, code.code())))
                 .toList(),
             promoCodes.lists().stream()
                 .map(list -> describe(metadata, list, ofLists.getOrDefault(list.list(), List.of())))

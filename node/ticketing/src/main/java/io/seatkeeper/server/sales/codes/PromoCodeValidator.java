@@ -146,9 +146,8 @@ public final class PromoCodeValidator {
     CodeTerms terms = code.terms();
     int tickets =
         requestedTickets.stream()
-            .filter(
-                ticket ->
-                    ticket.event() == event.number() && appliesToType(terms, ticket.ticketType()))
+            .filter(ticket ->
+                ticket.event() == event.number() && appliesToType(terms, ticket.ticketType()))
             .mapToInt(RequestedTicket::quantity)
             .sum();
     if (terms.mostTickets() != null && tickets > terms.mostTickets()) {
@@ -214,11 +213,10 @@ public final class PromoCodeValidator {
     String key =
         event
             .shard()
-            .read(
-                view -> {
-                  EventView eventView = view.event(other);
-                  return eventView == null ? "" : eventView.key();
-                });
+            .read(view -> {
+              EventView eventView = view.event(other);
+              return eventView == null ? "" : eventView.key();
+            });
     return store.get(event.workspace(), key).hidden();
   }
 

@@ -102,12 +102,11 @@ public final class PriceBodies {
               visiblePrices.feePerOrder(),
               visiblePrices.ticketTypes(),
               visiblePrices.prices().stream()
-                  .map(
-                      price ->
-                          new Price(
-                              price.category(),
-                              price.ticketType(),
-                              reducing.discountedPrice(price.amount(), price.ticketType())))
+                  .map(price ->
+                      new Price(
+                          price.category(),
+                          price.ticketType(),
+                          reducing.discountedPrice(price.amount(), price.ticketType())))
                   .toList());
       return of(
           reducedPrices,
@@ -150,13 +149,12 @@ public final class PriceBodies {
 
     private static List<TypeOfTicket> describeTypes(Prices prices, List<String> hiddenTypes) {
       return prices.ticketTypes().stream()
-          .map(
-              type ->
-                  new TypeOfTicket(
-                      type.key(),
-                      type.name(),
-                      hiddenTypes.contains(type.key()) ? Boolean.TRUE : null,
-                      PriceTier.of(type.tier())))
+          .map(type ->
+              new TypeOfTicket(
+                  type.key(),
+                  type.name(),
+                  hiddenTypes.contains(type.key()) ? Boolean.TRUE : null,
+                  PriceTier.of(type.tier())))
           .toList();
     }
 
@@ -260,9 +258,8 @@ public final class PriceBodies {
     public static CurrencyList all() {
       return new CurrencyList(
           Currency.getAvailableCurrencies().stream()
-              .map(
-                  each ->
-                      new CurrencyDigits(each.getCurrencyCode(), each.getDefaultFractionDigits()))
+              .map(each ->
+                  new CurrencyDigits(each.getCurrencyCode(), each.getDefaultFractionDigits()))
               .filter(entry -> entry.currencyDigits() >= 0)
               .sorted(Comparator.comparing(CurrencyDigits::currency))
               .toList());

@@ -241,12 +241,11 @@ public final class PriceEndpoints {
   }
 
   private PriceState readState(EventMetadata metadata, String code) {
-    return metadata.read(
-        (view, event) ->
-            new PriceState(
-                TierAvailability.of(event, Math.max(view.wallMillis(), time.millis())),
-                view.revenue(metadata.number()).open() > 0,
-                code.isEmpty() ? 0 : event.codeUses(code)));
+    return metadata.read((view, event) ->
+        new PriceState(
+            TierAvailability.of(event, Math.max(view.wallMillis(), time.millis())),
+            view.revenue(metadata.number()).open() > 0,
+            code.isEmpty() ? 0 : event.codeUses(code)));
   }
 
   private static ApiResponse toResponse(PriceList list) {

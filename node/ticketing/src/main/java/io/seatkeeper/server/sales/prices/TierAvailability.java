@@ -45,11 +45,10 @@ public record TierAvailability(
   private boolean hasTypeOnSale(EventView event, int object) {
     String category = event.venue().categories().get(event.venue().object(object).category()).key();
     return prices.ticketTypes().stream()
-        .anyMatch(
-            type ->
-                status(type) == TierStatus.ON_SALE
-                    && prices.price(category, type.key()) != null
-                    && !event.waitingList().header().hiddenTypes().contains(type.key()));
+        .anyMatch(type ->
+            status(type) == TierStatus.ON_SALE
+                && prices.price(category, type.key()) != null
+                && !event.waitingList().header().hiddenTypes().contains(type.key()));
   }
 
   TierStatus status(TicketType type) {

@@ -65,11 +65,10 @@ public final class TierBodies {
             earlierTypes.stream()
                 .filter(type -> type.key().equals(after))
                 .findFirst()
-                .orElseThrow(
-                    () ->
-                        Problems.invalidValue(
-                            place + "/after",
-                            "A tier can only follow a ticket type that is listed before it."))
+                .orElseThrow(() ->
+                    Problems.invalidValue(
+                        place + "/after",
+                        "A tier can only follow a ticket type that is listed before it."))
                 .tier();
         if (before.quantity() == 0 && before.untilWallMillis() == 0) {
           throw Problems.invalidValue(

@@ -103,18 +103,16 @@ public final class SaleEndpoints {
   private ApiResponse submitChange(
       Exchange exchange, BiFunction<EventMetadata, EventSale, Command> command)
       throws InterruptedException {
-    return dispatcher.retryWhileMoving(
-        () -> {
-          EventMetadata metadata = events.find(exchange);
-          EventSale before = readSnapshot(metadata, _ -> List.of()).sale;
-          Command change = command.apply(metadata, before);
-          Reply reply = dispatcher.submit(metadata, Request.unkeyed(change));
-          long now = bodies.now();
-          return CommandDispatcher.withCausalToken(
-              saleResponse(
-                  readSnapshot(metadata, view -> SaleWarnings.of(view, change, before, now))),
-              reply);
-        });
+    return dispatcher.retryWhileMoving(() -> {
+      EventMetadata metadata = events.find(exchange);
+      EventSale before = readSnapshot(metadata, _ -> List.of()).sale;
+      Command change = command.apply(metadata, before);
+      Reply reply = dispatcher.submit(metadata, Request.unkeyed(change));
+      long now = bodies.now();
+      return CommandDispatcher.withCausalToken(
+          saleResponse(readSnapshot(metadata, view -> SaleWarnings.of(view, change, before, now))),
+          reply);
+    });
   }
 
   /** A copy of a sale's state, with its shard's time and any warnings. */

@@ -78,18 +78,16 @@ public final class LiveEndpoints {
                   return seatMapResponse(reading, age, ifNoneMatch, gzip);
                 },
                 executor)
-            .whenComplete(
-                (response, failure) ->
-                    exchange
-                        .loop()
-                        .post(
-                            () -> {
-                              if (failure == null) {
-                                exchange.respond(response);
-                              } else {
-                                exchange.reject(toProblem(exchange, failure));
-                              }
-                            }));
+            .whenComplete((response, failure) ->
+                exchange
+                    .loop()
+                    .post(() -> {
+                      if (failure == null) {
+                        exchange.respond(response);
+                      } else {
+                        exchange.reject(toProblem(exchange, failure));
+                      }
+                    }));
   }
 
   private CompletableFuture<CachedMap> readSeatMap(Exchange exchange) {

@@ -58,14 +58,13 @@ public final class ObjectPropertyUpdateEndpoint {
         body.updates().stream().map(patch -> toUpdate(metadata, patch)).toList();
     RequestKey key = exchange.keys().requestKey(metadata.group(), null);
     Request request = new Request(new UpdateObjects(metadata.number(), updates), key);
-    return dispatcher.retryWhileMoving(
-        () -> {
-          EventMetadata existingEvent = events.find(exchange);
-          Reply reply = dispatcher.submit(existingEvent, request);
-          int count = ((ObjectsUpdated) reply.outcome()).objects();
-          Updated response = new Updated(count, describeUpdates(existingEvent, updates));
-          return CommandDispatcher.withCausalToken(ApiResponse.json(200, response), reply);
-        });
+    return dispatcher.retryWhileMoving(() -> {
+      EventMetadata existingEvent = events.find(exchange);
+      Reply reply = dispatcher.submit(existingEvent, request);
+      int count = ((ObjectsUpdated) reply.outcome()).objects();
+      Updated response = new Updated(count, describeUpdates(existingEvent, updates));
+      return CommandDispatcher.withCausalToken(ApiResponse.json(200, response), reply);
+    });
   }
 
   private static ObjectUpdate toUpdate(EventMetadata metadata, ObjectPatch patch) {
@@ -87,8 +86,7 @@ public final class ObjectPropertyUpdateEndpoint {
 
   private static List<UpdatedObject> describeUpdates(
       EventMetadata metadata, List<ObjectUpdate> updates) {
-    return metadata.read(
-        (shard, event) ->
-            updates.stream().map(update -> Taken.describeUpdate(shard, event, update)).toList());
+    return metadata.read((shard, event) ->
+        updates.stream().map(update -> Taken.describeUpdate(shard, event, update)).toList());
   }
 }

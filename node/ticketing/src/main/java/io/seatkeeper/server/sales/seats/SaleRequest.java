@@ -89,25 +89,23 @@ public final class SaleRequest {
   }
 
   public SaleRequest resolveChannels(ChannelFields body) {
-    return addStage(
-        _ -> {
-          access =
-              support.channelAccess(
-                  exchange, events, body.channels(), body.ignoreChannels(), body.presaleCode());
-          return null;
-        });
+    return addStage(_ -> {
+      access =
+          support.channelAccess(
+              exchange, events, body.channels(), body.ignoreChannels(), body.presaleCode());
+      return null;
+    });
   }
 
   public SaleRequest resolveLabels(RequestedObjects objects) {
-    return addStage(
-        _ -> {
-          if (!objects.hasExactLabels(events)) {
-            // The first inexact label makes the resolver index the whole venue.
-            return () -> selections = objects.resolveLabels(events);
-          }
-          selections = objects.resolveLabels(events);
-          return null;
-        });
+    return addStage(_ -> {
+      if (!objects.hasExactLabels(events)) {
+        // The first inexact label makes the resolver index the whole venue.
+        return () -> selections = objects.resolveLabels(events);
+      }
+      selections = objects.resolveLabels(events);
+      return null;
+    });
   }
 
   /** Runs the stages, then submits the command to the events' shard and responds. */

@@ -63,12 +63,10 @@ public final class SeatDetailsEndpoints {
     }
     boolean secret = credential != null && credential.secret();
     ObjectState state =
-        event.read(
-            (shard, view) -> {
-              String order =
-                  secret ? Taken.reservingOrder(shard, event.number(), view, object) : null;
-              return describe(view, object, secret, order);
-            });
+        event.read((shard, view) -> {
+          String order = secret ? Taken.reservingOrder(shard, event.number(), view, object) : null;
+          return describe(view, object, secret, order);
+        });
     return ApiResponse.json(200, state);
   }
 

@@ -53,13 +53,11 @@ record SeatsioBestAvailable(
     List<String> categoryNames = request.texts("categories");
     List<String> keys =
         venue.categories().stream()
-            .filter(
-                category ->
-                    categoryNames.stream()
-                        .anyMatch(
-                            name ->
-                                name.equalsIgnoreCase(category.key())
-                                    || name.equalsIgnoreCase(category.label())))
+            .filter(category ->
+                categoryNames.stream()
+                    .anyMatch(name ->
+                        name.equalsIgnoreCase(category.key())
+                            || name.equalsIgnoreCase(category.label())))
             .map(Category::key)
             .toList();
     if (number > Limits.BEST_AVAILABLE_COUNT || (keys.isEmpty() && !categoryNames.isEmpty())) {

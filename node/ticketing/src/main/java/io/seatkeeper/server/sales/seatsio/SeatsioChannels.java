@@ -233,15 +233,13 @@ final class SeatsioChannels {
     }
     request
         .quantities("areaPlaces")
-        .forEach(
-            (label, places) -> {
-              int area = SeatsioInventory.indexOf(inventory.venue, label);
-              if (!inventory.isArea(area) || places > inventory.venue.object(area).capacity()) {
-                throw SeatsioRequest.rejection(
-                    label + " is not an area with " + places + " places.");
-              }
-              inventory.setAllotment(
-                  area, key, inventory.allottedPlaces(area, key) + (into ? places : -places));
-            });
+        .forEach((label, places) -> {
+          int area = SeatsioInventory.indexOf(inventory.venue, label);
+          if (!inventory.isArea(area) || places > inventory.venue.object(area).capacity()) {
+            throw SeatsioRequest.rejection(label + " is not an area with " + places + " places.");
+          }
+          inventory.setAllotment(
+              area, key, inventory.allottedPlaces(area, key) + (into ? places : -places));
+        });
   }
 }

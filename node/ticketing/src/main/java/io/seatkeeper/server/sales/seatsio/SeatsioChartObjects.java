@@ -112,11 +112,10 @@ final class SeatsioChartObjects {
         if (!wholeTables.equals("true")) {
           table
               .chairs()
-              .forEach(
-                  chair ->
-                      objects.add(
-                          tableOrChair(
-                              venueObject, chair.label(), chair.category(), ObjectKind.SEAT, 1)));
+              .forEach(chair ->
+                  objects.add(
+                      tableOrChair(
+                          venueObject, chair.label(), chair.category(), ObjectKind.SEAT, 1)));
         }
         if (!wholeTables.equals("false")) {
           objects.add(
@@ -240,10 +239,8 @@ final class SeatsioChartObjects {
     if (run >= 0 && spot + 1 < venue.runEnd(run)) {
       info.put("rightNeighbour", venue.objectAtSpot(spot + 1).label());
     }
-    MARKS.forEach(
-        (field, mark) ->
-            info.put(
-                field, details.marks.getOrDefault(mark, Set.of()).contains(venueObject.label())));
+    MARKS.forEach((field, mark) ->
+        info.put(field, details.marks.getOrDefault(mark, Set.of()).contains(venueObject.label())));
     return info.put("isAccessible", venueObject.accessible())
         .put("isCompanionSeat", venueObject.companion())
         .put("hasRestrictedView", venueObject.restrictedView());

@@ -149,9 +149,8 @@ final class SeatsioCharts {
     boolean tagged = !SeatsioRequest.queryValues(exchange, "tag").isEmpty();
     List<ChartView> charts =
         catalogue.read(view -> view.charts(workspace)).stream()
-            .filter(
-                chart ->
-                    !tagged && chart.summary().name().toLowerCase(Locale.ROOT).contains(filter))
+            .filter(chart ->
+                !tagged && chart.summary().name().toLowerCase(Locale.ROOT).contains(filter))
             .sorted(Comparator.comparingLong(this::id).reversed())
             .toList();
     return SeatsioPagination.pageById(

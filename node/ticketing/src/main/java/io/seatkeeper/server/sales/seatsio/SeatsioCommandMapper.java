@@ -81,14 +81,13 @@ final class SeatsioCommandMapper {
     RequestKey key = exchange.keys().requestKey(first.group(), null);
     List<ObjectStatusStep> steps = new ArrayList<>();
     IdentityHashMap<SeatsioStatusChange, ChannelAccess> access = new IdentityHashMap<>();
-    targets.forEach(
-        target ->
-            addSteps(
-                target,
-                key,
-                access.computeIfAbsent(
-                    target.change(), change -> change.channelAccessFor(eventsOf(targets))),
-                steps));
+    targets.forEach(target ->
+        addSteps(
+            target,
+            key,
+            access.computeIfAbsent(
+                target.change(), change -> change.channelAccessFor(eventsOf(targets))),
+            steps));
     return submit(first, key, _ -> new ChangePlaces(steps)).repeated();
   }
 
@@ -136,20 +135,19 @@ final class SeatsioCommandMapper {
         target.isArea() && status.equals("free") && change.token() == null
             ? releasesByOrder(target, now, order, steps)
             : Map.of(order, target.quantity());
-    owners.forEach(
-        (owner, quantity) ->
-            steps.add(
-                new ObjectStatusStep(
-                    target.event().number(),
-                    target.object(),
-                    quantity,
-                    status,
-                    change.tokenNumber(),
-                    owner,
-                    access,
-                    change.allowedPrevious(),
-                    change.rejectedPrevious(),
-                    note)));
+    owners.forEach((owner, quantity) ->
+        steps.add(
+            new ObjectStatusStep(
+                target.event().number(),
+                target.object(),
+                quantity,
+                status,
+                change.tokenNumber(),
+                owner,
+                access,
+                change.allowedPrevious(),
+                change.rejectedPrevious(),
+                note)));
   }
 
   /**
@@ -163,12 +161,11 @@ final class SeatsioCommandMapper {
         .filter(share -> target.change().allowsChannel(share.channel()))
         .forEach(share -> bookings.merge(share.order(), share.quantity(), Integer::sum));
     before.stream()
-        .filter(
-            step ->
-                step.event() == target.event().number()
-                    && step.object() == target.object()
-                    && step.isRelease()
-                    && step.token() == 0)
+        .filter(step ->
+            step.event() == target.event().number()
+                && step.object() == target.object()
+                && step.isRelease()
+                && step.token() == 0)
         .forEach(step -> bookings.merge(step.order(), -step.quantity(), Integer::sum));
     Map<String, Integer> owners = new LinkedHashMap<>();
     int left = target.quantity();
@@ -278,12 +275,10 @@ final class SeatsioCommandMapper {
   /** Writes notes on objects, with one command for each 100 of an event. */
   void storeNotes(Exchange exchange, List<NoteUpdate> notes) throws InterruptedException {
     Map<EventMetadata, Map<Integer, ObjectUpdate>> updates = new LinkedHashMap<>();
-    notes.forEach(
-        note ->
-            updates
-                .computeIfAbsent(note.event, _ -> new LinkedHashMap<>())
-                .put(
-                    note.object, new ObjectUpdate(note.object, null, null, null, null, note.text)));
+    notes.forEach(note ->
+        updates
+            .computeIfAbsent(note.event, _ -> new LinkedHashMap<>())
+            .put(note.object, new ObjectUpdate(note.object, null, null, null, null, note.text)));
     int part = FIRST_NOTE_PART;
     for (Map.Entry<EventMetadata, Map<Integer, ObjectUpdate>> entry : updates.entrySet()) {
       for (List<ObjectUpdate> batch :
@@ -347,14 +342,12 @@ final class SeatsioCommandMapper {
       if (e.problem().status() < 500) {
         // A rejection means that nothing is held any more.
         var _ =
-            allowRejection(
-                () ->
-                    dispatcher.submit(
-                        event,
-                        _ ->
-                            Request.unkeyed(
-                                new ReleaseObjects(
-                                    token.lease().token(), "", List.of(selection)))));
+            allowRejection(() ->
+                dispatcher.submit(
+                    event,
+                    _ ->
+                        Request.unkeyed(
+                            new ReleaseObjects(token.lease().token(), "", List.of(selection)))));
       }
       throw e;
     }

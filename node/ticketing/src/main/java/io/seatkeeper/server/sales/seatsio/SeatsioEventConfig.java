@@ -62,10 +62,9 @@ record SeatsioEventConfig(
     return Stream.concat(
             venue.categories().stream(),
             categories.stream()
-                .map(
-                    category ->
-                        new Category(
-                            category.key, category.label, category.color, category.accessible)))
+                .map(category ->
+                    new Category(
+                        category.key, category.label, category.color, category.accessible)))
         .toList();
   }
 
@@ -86,13 +85,12 @@ record SeatsioEventConfig(
         !request.json().containsKey("categories")
             ? categories
             : request.objects("categories").stream()
-                .map(
-                    item ->
-                        new OwnCategory(
-                            item.text("key"),
-                            item.text("label"),
-                            item.text("color"),
-                            item.flag("accessible")))
+                .map(item ->
+                    new OwnCategory(
+                        item.text("key"),
+                        item.text("label"),
+                        item.text("color"),
+                        item.flag("accessible")))
                 .toList();
     Map<String, String> byLabel =
         new LinkedHashMap<>(

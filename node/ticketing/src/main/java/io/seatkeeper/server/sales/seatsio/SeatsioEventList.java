@@ -70,13 +70,11 @@ final class SeatsioEventList {
     events.catchUpAll();
     return new Summaries(
         shards.eventShards().stream()
-            .flatMap(
-                shard ->
-                    shard
-                        .read(
-                            view ->
-                                view.events(query.workspace).stream().map(this::summaryOf).toList())
-                        .stream())
+            .flatMap(shard ->
+                shard
+                    .read(
+                        view -> view.events(query.workspace).stream().map(this::summaryOf).toList())
+                    .stream())
             .filter(event -> shards.hasEvent(event.key))
             .toList());
   }

@@ -238,10 +238,9 @@ public final class SeatsioEvents {
     Optional<T> result =
         metadata
             .shard()
-            .read(
-                view ->
-                    Optional.ofNullable(view.event(metadata.number()))
-                        .map(event -> reader.apply(view, event)));
+            .read(view ->
+                Optional.ofNullable(view.event(metadata.number()))
+                    .map(event -> reader.apply(view, event)));
     return result.orElseThrow(
         () -> Problem.of(Rejection.GROUP_MOVED, metadata.group()).toException());
   }

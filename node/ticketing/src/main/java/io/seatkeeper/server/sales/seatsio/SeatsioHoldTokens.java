@@ -135,13 +135,11 @@ final class SeatsioHoldTokens {
     return eventShards.size() == 1
         ? eventShards.getFirst()
         : eventShards.stream()
-            .filter(
-                shard ->
-                    shard.read(
-                        view ->
-                            view.group(group).state() == GroupState.ACTIVE
-                                && view.events(group).stream()
-                                    .anyMatch(event -> event.group().equals(group))))
+            .filter(shard ->
+                shard.read(view ->
+                    view.group(group).state() == GroupState.ACTIVE
+                        && view.events(group).stream()
+                            .anyMatch(event -> event.group().equals(group))))
             .findFirst()
             .orElse(eventShards.getFirst());
   }
@@ -208,9 +206,8 @@ final class SeatsioHoldTokens {
   private static Lifetimes lifetimesOf(List<HoldTokenState> states) {
     return new Lifetimes(
         states.stream()
-            .map(
-                state ->
-                    new Lifetime(state.remainingMillis(), !state.held().isEmpty(), state.ended()))
+            .map(state ->
+                new Lifetime(state.remainingMillis(), !state.held().isEmpty(), state.ended()))
             .toList());
   }
 

@@ -244,10 +244,8 @@ final class SeatsioHomes {
     // Events from the test workspace keep its name in their keys.
     return shards.catalogue().read(ShardView::workspaces).stream()
         .map(other -> nativeKey(other.workspace(), outer))
-        .filter(
-            key ->
-                attributes.get(workspace, key).record().key().equals(outer)
-                    && isLocal(workspace, key))
+        .filter(key ->
+            attributes.get(workspace, key).record().key().equals(outer) && isLocal(workspace, key))
         .map(key -> new Match(outer, key, GONE_LIVE, self))
         .findFirst()
         .orElse(null);

@@ -140,13 +140,11 @@ final class SeatsioInventory {
   /** The places in each channel, by the labels of their areas. */
   Map<String, Map<String, Integer>> placesByChannel() {
     Map<String, Map<String, Integer>> result = new LinkedHashMap<>();
-    after.allotments.forEach(
-        (area, places) ->
-            places.forEach(
-                (channel, count) ->
-                    result
-                        .computeIfAbsent(channel, _ -> new LinkedHashMap<>())
-                        .put(venue.object(area).label(), count)));
+    after.allotments.forEach((area, places) ->
+        places.forEach((channel, count) ->
+            result
+                .computeIfAbsent(channel, _ -> new LinkedHashMap<>())
+                .put(venue.object(area).label(), count)));
     result.remove(NOT_FOR_SALE);
     return result;
   }

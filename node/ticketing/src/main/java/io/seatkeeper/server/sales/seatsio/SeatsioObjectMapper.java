@@ -54,25 +54,23 @@ final class SeatsioObjectMapper {
     return venue.areaOf(state.object()) < 0
         ? Stream.of(item)
         : state.allotments().stream()
-            .flatMap(
-                part -> {
-                  boolean closed = part.channel().equals(SeatsioInventory.NOT_FOR_SALE);
-                  return Stream.of(
-                          Map.entry("free", freePlaces(part)),
-                          Map.entry("booked", part.booked()),
-                          Map.entry(HELD, part.held()))
-                      .filter(entry -> entry.getValue() > 0)
-                      .map(
-                          entry ->
-                              new Item(
-                                  item.drawn(),
-                                  entry.getKey(),
-                                  closed ? "" : part.channel(),
-                                  state.forSale() && !closed,
-                                  item.order(),
-                                  entry.getValue(),
-                                  item.info()));
-                });
+            .flatMap(part -> {
+              boolean closed = part.channel().equals(SeatsioInventory.NOT_FOR_SALE);
+              return Stream.of(
+                      Map.entry("free", freePlaces(part)),
+                      Map.entry("booked", part.booked()),
+                      Map.entry(HELD, part.held()))
+                  .filter(entry -> entry.getValue() > 0)
+                  .map(entry ->
+                      new Item(
+                          item.drawn(),
+                          entry.getKey(),
+                          closed ? "" : part.channel(),
+                          state.forSale() && !closed,
+                          item.order(),
+                          entry.getValue(),
+                          item.info()));
+            });
   }
 
   private static int freePlaces(AllotmentView part) {
@@ -146,12 +144,9 @@ final class SeatsioObjectMapper {
     Map<String, Integer> held = new LinkedHashMap<>();
     state
         .holders()
-        .forEach(
-            holder ->
-                held.merge(
-                    holdTokenText(holder, SeatsioObjectNote.NONE),
-                    holder.quantity(),
-                    Integer::sum));
+        .forEach(holder ->
+            held.merge(
+                holdTokenText(holder, SeatsioObjectNote.NONE), holder.quantity(), Integer::sum));
     JsonObject holds = new JsonObject();
     held.forEach((token, people) -> holds.put(token, JsonObject.of(NO_TICKET_TYPE, people)));
     int closedCount =

@@ -140,9 +140,8 @@ final class SeatsioReport {
     Dimension dimension = Objects.requireNonNull(dimensions.get(dimensionName));
     Map<String, List<Item>> groups = new LinkedHashMap<>();
     dimension.always.forEach(name -> groups.put(name, new ArrayList<>()));
-    items.forEach(
-        item ->
-            groups.computeIfAbsent(dimension.group.apply(item), _ -> new ArrayList<>()).add(item));
+    items.forEach(item ->
+        groups.computeIfAbsent(dimension.group.apply(item), _ -> new ArrayList<>()).add(item));
     return groups;
   }
 
@@ -153,11 +152,10 @@ final class SeatsioReport {
     Map<String, List<Item>> groups = groupBy(items, type);
     groups.keySet().removeIf(name -> onlyGroup != null && !onlyGroup.equals(name));
     Buffer json = Buffer.buffer("{");
-    groups.forEach(
-        (name, groupItems) ->
-            appendJsonArray(
-                json.appendString((json.length() == 1 ? "" : ",") + Json.encode(name) + ":"),
-                groupItems));
+    groups.forEach((name, groupItems) ->
+        appendJsonArray(
+            json.appendString((json.length() == 1 ? "" : ",") + Json.encode(name) + ":"),
+            groupItems));
     return new ApiResponse(200, ApiResponse.JSON, json.appendString("}"), List.of());
   }
 
@@ -196,29 +194,27 @@ final class SeatsioReport {
   private JsonObject summaries(List<Item> items, String dimensionName, boolean deep) {
     JsonObject result = new JsonObject();
     groupBy(items, dimensionName)
-        .forEach(
-            (name, groupItems) -> {
-              JsonObject summary =
-                  JsonObject.of("count", groupItems.stream().mapToInt(Item::count).sum());
-              dimensions.forEach(
-                  (other, dimension) -> {
-                    if (hasSummary(other)
-                        && !isSameDimension(other, dimensionName)
-                        && !isSameDimension(other, type)) {
-                      summary.put(
-                          other,
-                          deep
-                              ? summaries(groupItems, other, false)
-                              : groupItems.stream()
-                                  .collect(
-                                      Collectors.groupingBy(
-                                          dimension.group,
-                                          TreeMap::new,
-                                          Collectors.summingInt(Item::count))));
-                    }
-                  });
-              result.put(name, summary);
-            });
+        .forEach((name, groupItems) -> {
+          JsonObject summary =
+              JsonObject.of("count", groupItems.stream().mapToInt(Item::count).sum());
+          dimensions.forEach((other, dimension) -> {
+            if (hasSummary(other)
+                && !isSameDimension(other, dimensionName)
+                && !isSameDimension(other, type)) {
+              summary.put(
+                  other,
+                  deep
+                      ? summaries(groupItems, other, false)
+                      : groupItems.stream()
+                          .collect(
+                              Collectors.groupingBy(
+                                  dimension.group,
+                                  TreeMap::new,
+                                  Collectors.summingInt(Item::count))));
+            }
+          });
+          result.put(name, summary);
+        });
     return result;
   }
 

@@ -132,16 +132,15 @@ final class SeatsioReportEndpoints {
             SeatsioEventConfig.NONE);
     List<Item> lots =
         chart.all(wholeTables).stream()
-            .map(
-                object ->
-                    new Item(
-                        object,
-                        "",
-                        "",
-                        true,
-                        "",
-                        object.kind() == ObjectKind.AREA ? object.capacity() : 1,
-                        () -> chart.toJson(object)))
+            .map(object ->
+                new Item(
+                    object,
+                    "",
+                    "",
+                    true,
+                    "",
+                    object.kind() == ObjectKind.AREA ? object.capacity() : 1,
+                    () -> chart.toJson(object)))
             .toList();
     SeatsioReport report = new SeatsioReport(chart, null, exchange.param("type"));
     return summary ? report.summaryResponse(lots, false) : report.groupedResponse(lots, null);

@@ -43,11 +43,10 @@ record SeatsioRequest(JsonObject json) {
       HttpMethod method, String path, CellRouting cells, Endpoint.Blocking endpoint) {
     String template = SeatsioWire.PREFIX + path;
     Endpoint guardedEndpoint =
-        Endpoint.blocking(
-            exchange -> {
-              requireOwnWorkspace(exchange);
-              return endpoint.respond(exchange);
-            });
+        Endpoint.blocking(exchange -> {
+          requireOwnWorkspace(exchange);
+          return endpoint.respond(exchange);
+        });
     RouteScope scope = RouteScope.EVENT.fits(template) ? RouteScope.EVENT : RouteScope.WORKSPACE;
     RouteBuilder route =
         method.equals(HttpMethod.GET)

@@ -98,10 +98,9 @@ record SeatsioStatusChange(
         new ChannelAccess(
             every,
             channels.stream()
-                .filter(
-                    key ->
-                        !key.equals(SeatsioChannels.NO_CHANNEL)
-                            && !key.equals(SeatsioInventory.NOT_FOR_SALE))
+                .filter(key ->
+                    !key.equals(SeatsioChannels.NO_CHANNEL)
+                        && !key.equals(SeatsioInventory.NOT_FOR_SALE))
                 .toList(),
             Caller.ORGANISER,
             !every && !channels.isEmpty() && !channels.contains(SeatsioChannels.NO_CHANNEL)),
@@ -148,10 +147,9 @@ record SeatsioStatusChange(
   ChannelAccess channelAccessFor(List<EventMetadata> events) {
     if (!access.everyChannel()
         || events.stream()
-            .noneMatch(
-                event ->
-                    SeatsioEvents.readState(
-                        event, (_, view) -> view.hasChannel(SeatsioInventory.NOT_FOR_SALE)))) {
+            .noneMatch(event ->
+                SeatsioEvents.readState(
+                    event, (_, view) -> view.hasChannel(SeatsioInventory.NOT_FOR_SALE)))) {
       return access;
     }
     return new ChannelAccess(

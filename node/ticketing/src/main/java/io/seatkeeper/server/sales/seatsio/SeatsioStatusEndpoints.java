@@ -41,32 +41,30 @@ final class SeatsioStatusEndpoints {
 
   List<Route> routes() {
     List<Route> routes = new ArrayList<>();
-    ACTIONS.forEach(
-        (action, status) -> {
-          routes.add(
-              SeatsioRequest.route(
-                  HttpMethod.POST,
-                  "events/groups/actions/" + action,
-                  homes.homeOf(exchange -> SeatsioRequest.of(exchange).texts("events")),
-                  exchange -> {
-                    SeatsioRequest request = SeatsioRequest.of(exchange);
-                    return changeInEvents(exchange, request, request.texts("events"), status);
-                  }));
-          routes.add(
-              homes.route(
-                  HttpMethod.POST,
-                  "events/{event}/actions/" + action,
-                  exchange -> changeInEvent(exchange, status)));
-        });
+    ACTIONS.forEach((action, status) -> {
+      routes.add(
+          SeatsioRequest.route(
+              HttpMethod.POST,
+              "events/groups/actions/" + action,
+              homes.homeOf(exchange -> SeatsioRequest.of(exchange).texts("events")),
+              exchange -> {
+                SeatsioRequest request = SeatsioRequest.of(exchange);
+                return changeInEvents(exchange, request, request.texts("events"), status);
+              }));
+      routes.add(
+          homes.route(
+              HttpMethod.POST,
+              "events/{event}/actions/" + action,
+              exchange -> changeInEvent(exchange, status)));
+    });
     routes.add(
         SeatsioRequest.route(
             HttpMethod.POST,
             "events/actions/change-object-status",
-            homes.homeOf(
-                exchange ->
-                    SeatsioRequest.of(exchange).objects("statusChanges").stream()
-                        .map(change -> change.text("event"))
-                        .toList()),
+            homes.homeOf(exchange ->
+                SeatsioRequest.of(exchange).objects("statusChanges").stream()
+                    .map(change -> change.text("event"))
+                    .toList()),
             this::changeInBatch));
     routes.add(
         homes.route(
@@ -198,11 +196,10 @@ final class SeatsioStatusEndpoints {
     EventMetadata metadata = events.findFresh(exchange);
     SeatsioObjectMapper objectMapper = events.objectMapper(exchange, metadata, null);
     JsonObject infos = new JsonObject();
-    labels.forEach(
-        label ->
-            infos.put(
-                label,
-                objectMapper.toJson(SeatsioObjectState.of(metadata, metadata.objectIndex(label)))));
+    labels.forEach(label ->
+        infos.put(
+            label,
+            objectMapper.toJson(SeatsioObjectState.of(metadata, metadata.objectIndex(label)))));
     return infos;
   }
 

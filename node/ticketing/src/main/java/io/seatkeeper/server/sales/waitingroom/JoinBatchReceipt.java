@@ -48,12 +48,8 @@ public record JoinBatchReceipt(
     text.append(event).append('\n').append(Base64Url.of(puzzle)).append('\n');
     text.append(first).append('\n').append(atMillis).append('\n');
     text.append(kind.name().toLowerCase(Locale.ROOT)).append('\n');
-    batches.forEach(
-        batch ->
-            text.append(Base64Url.of(batch.root()))
-                .append(' ')
-                .append(batch.people())
-                .append('\n'));
+    batches.forEach(batch ->
+        text.append(Base64Url.of(batch.root())).append(' ').append(batch.people()).append('\n'));
     return text.toString().getBytes(UTF_8);
   }
 }

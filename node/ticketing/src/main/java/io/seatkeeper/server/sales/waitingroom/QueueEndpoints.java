@@ -59,12 +59,11 @@ public final class QueueEndpoints {
     return List.of(
         Route.get(PATH, EVENT, OPEN)
             .returning(200, Line.class)
-            .handleOnLoop(
-                exchange ->
-                    cache.withStatus(
-                        exchange,
-                        exchange.param("event"),
-                        status -> exchange.respond(status.response()))),
+            .handleOnLoop(exchange ->
+                cache.withStatus(
+                    exchange,
+                    exchange.param("event"),
+                    status -> exchange.respond(status.response()))),
         Route.postUnkeyed(PATH + "/entries", EVENT, PUBLIC)
             .allowing(BOX_OFFICE)
             .with(RETURNS_TOKEN)

@@ -114,11 +114,8 @@ public final class QueueStatusCache {
       return;
     }
     var _ =
-        making.whenComplete(
-            (status, failure) ->
-                exchange
-                    .loop()
-                    .post(() -> deliverStatus(exchange, key, status, failure, callback)));
+        making.whenComplete((status, failure) ->
+            exchange.loop().post(() -> deliverStatus(exchange, key, status, failure, callback)));
   }
 
   private void deliverStatus(
@@ -168,13 +165,12 @@ public final class QueueStatusCache {
     ShardSnapshot snapshot =
         event
             .shard()
-            .read(
-                view -> {
-                  EventView eventView = view.event(event.number());
-                  return eventView == null
-                      ? null
-                      : ShardSnapshot.of(eventView, data, Math.max(now, view.wallMillis()), slot);
-                });
+            .read(view -> {
+              EventView eventView = view.event(event.number());
+              return eventView == null
+                  ? null
+                  : ShardSnapshot.of(eventView, data, Math.max(now, view.wallMillis()), slot);
+            });
     if (snapshot == null) {
       events.evict(event);
       throw Problems.eventUnknown(key).toException();

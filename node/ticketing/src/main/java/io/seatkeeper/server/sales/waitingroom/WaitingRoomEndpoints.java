@@ -190,17 +190,13 @@ public final class WaitingRoomEndpoints {
     QueueSupplementalSettings notes = store.get(metadata);
     long stepsAMilli = SeedDifficulty.stepsFor(1);
     Room room =
-        metadata.read(
-            (view, event) -> {
-              WaitingRoomView roomView = event.room();
-              return roomView == null
-                  ? Room.none(notes)
-                  : Room.of(
-                      roomView,
-                      WaitingRoomStatistics.of(view, event, roomView),
-                      notes,
-                      stepsAMilli);
-            });
+        metadata.read((view, event) -> {
+          WaitingRoomView roomView = event.room();
+          return roomView == null
+              ? Room.none(notes)
+              : Room.of(
+                  roomView, WaitingRoomStatistics.of(view, event, roomView), notes, stepsAMilli);
+        });
     return ApiResponse.json(200, room);
   }
 
@@ -333,33 +329,30 @@ public final class WaitingRoomEndpoints {
 
   private ApiResponse submitAndRespond(Exchange exchange, Function<EventMetadata, Request> request)
       throws InterruptedException {
-    return dispatcher.retryWhileMoving(
-        () -> {
-          EventMetadata metadata = events.find(exchange);
-          Reply reply = dispatcher.submit(metadata, request.apply(metadata));
-          return CommandDispatcher.withCausalToken(stateResponse(metadata), reply);
-        });
+    return dispatcher.retryWhileMoving(() -> {
+      EventMetadata metadata = events.find(exchange);
+      Reply reply = dispatcher.submit(metadata, request.apply(metadata));
+      return CommandDispatcher.withCausalToken(stateResponse(metadata), reply);
+    });
   }
 
   private ApiResponse admitGuest(Exchange exchange) throws InterruptedException {
     QueueRequests.Guest body = exchange.body(QueueRequests.Guest.class);
     String buyer = PublicKeyRestrictions.verifyBuyer(exchange.credential(), body.buyer(), null);
-    return dispatcher.retryWhileMoving(
-        () -> {
-          EventMetadata metadata = events.find(exchange);
-          CurrentState state = CurrentState.of(metadata);
-          long insideMillis =
-              Math.max(1, Math.min(state.settings().insideMillis(), state.maxHoldMillis()));
-          HoldToken token =
-              tokenLeaseConverter.issue(
-                  exchange.credential().tokens(), random, insideMillis, buyer);
-          LetIn command =
-              new LetIn(metadata.number(), tokenLeaseConverter.toLease(metadata.shard(), token));
-          Reply reply = dispatcher.submit(metadata, Request.unkeyed(command));
-          QueueEndpoints.LetIn response =
-              QueueEndpoints.LetIn.of(
-                  exchange.credential(), metadata.key(), token, insideMillis, time.millis());
-          return CommandDispatcher.withCausalToken(ApiResponse.json(201, response), reply);
-        });
+    return dispatcher.retryWhileMoving(() -> {
+      EventMetadata metadata = events.find(exchange);
+      CurrentState state = CurrentState.of(metadata);
+      long insideMillis =
+          Math.max(1, Math.min(state.settings().insideMillis(), state.maxHoldMillis()));
+      HoldToken token =
+          tokenLeaseConverter.issue(exchange.credential().tokens(), random, insideMillis, buyer);
+      LetIn command =
+          new LetIn(metadata.number(), tokenLeaseConverter.toLease(metadata.shard(), token));
+      Reply reply = dispatcher.submit(metadata, Request.unkeyed(command));
+      QueueEndpoints.LetIn response =
+          QueueEndpoints.LetIn.of(
+              exchange.credential(), metadata.key(), token, insideMillis, time.millis());
+      return CommandDispatcher.withCausalToken(ApiResponse.json(201, response), reply);
+    });
   }
 }

@@ -42,10 +42,9 @@ public final class WaitingRoomFeature extends ApiFeature {
             context.time());
     onClose(batcher::close);
     RecentJoins recentJoins = new RecentJoins(context.time());
-    schedule(
-        scheduler ->
-            PeriodicTask.every(
-                scheduler, RecentJoins.BEFORE_MILLIS, "recent-slips", recentJoins::evictExpired));
+    schedule(scheduler ->
+        PeriodicTask.every(
+            scheduler, RecentJoins.BEFORE_MILLIS, "recent-slips", recentJoins::evictExpired));
     WebhookClient webhookClient = new WebhookClient(webhookUrlPolicy, context.time());
     onClose(webhookClient::close);
     RegistrationLinkSender links =

@@ -139,13 +139,12 @@ public record ImportedHistory(Shard catalogue) {
    * An event's chunks, oldest first. Event numbers are unique, so at most one workspace has any.
    */
   private List<Chunk> storedChunks(int event) {
-    return catalogue.read(
-        view ->
-            view.workspaces().stream()
-                .map(workspace -> storedChunks(view, workspace.workspace(), event))
-                .filter(chunks -> !chunks.isEmpty())
-                .findFirst()
-                .orElse(List.of()));
+    return catalogue.read(view ->
+        view.workspaces().stream()
+            .map(workspace -> storedChunks(view, workspace.workspace(), event))
+            .filter(chunks -> !chunks.isEmpty())
+            .findFirst()
+            .orElse(List.of()));
   }
 
   private static List<Chunk> storedChunks(ShardView view, String workspace, int event) {
@@ -169,9 +168,8 @@ public record ImportedHistory(Shard catalogue) {
       throw CellMoves.unsettled();
     }
     return new PeerReader(Gzip.decompress(document.bytes().toArray()))
-        .list(
-            from ->
-                new AuditRecord(from.number(), from.number(), from.number(), decode(from.bytes())));
+        .list(from ->
+            new AuditRecord(from.number(), from.number(), from.number(), decode(from.bytes())));
   }
 
   private static Change decode(byte[] change) {

@@ -32,9 +32,8 @@ final class AbandonedHolds {
 
   private static boolean isKnownToShard(Shard shard, TokenLease lease, @Nullable RequestKey key) {
     try {
-      return shard.read(
-          view ->
-              view.token(lease.token()) != null || (key != null && view.outcomeOf(key) != null));
+      return shard.read(view ->
+          view.token(lease.token()) != null || (key != null && view.outcomeOf(key) != null));
     } catch (ShardException _) {
       return true;
     }

@@ -124,26 +124,24 @@ public final class CommandDispatcher {
                 submission.exchange().trace(),
                 AbandonedHolds.cancellationCheck(submission.exchange(), shard, request),
                 submission.exchange().loop())
-            .whenComplete(
-                (reply, failure) -> {
-                  if (reply != null && isMoving(reply) && submission.mayWait(time.nanos())) {
-                    PeriodicTask.after(time, RETRY_MILLIS, () -> resubmitAfterMove(submission));
-                    return;
-                  }
-                  metrics.recordOutcome(shard, request, reply, failure, sentNanos);
-                  metrics.countSaleAttempt(submission.targets(), request.command(), reply);
-                  submission
-                      .exchange()
-                      .loop()
-                      .post(
-                          () ->
-                              respond(
-                                  submission.exchange(),
-                                  submission.targets(),
-                                  reply,
-                                  failure,
-                                  submission.toResponse()));
-                });
+            .whenComplete((reply, failure) -> {
+              if (reply != null && isMoving(reply) && submission.mayWait(time.nanos())) {
+                PeriodicTask.after(time, RETRY_MILLIS, () -> resubmitAfterMove(submission));
+                return;
+              }
+              metrics.recordOutcome(shard, request, reply, failure, sentNanos);
+              metrics.countSaleAttempt(submission.targets(), request.command(), reply);
+              submission
+                  .exchange()
+                  .loop()
+                  .post(() ->
+                      respond(
+                          submission.exchange(),
+                          submission.targets(),
+                          reply,
+                          failure,
+                          submission.toResponse()));
+            });
   }
 
   /** Looks the events up again, and resubmits once they are no longer frozen. */
@@ -214,11 +212,10 @@ public final class CommandDispatcher {
   /** Submits within {@link #retryWhileMoving}, looking the event up for each attempt. */
   public Reply submit(EventMetadata event, Function<EventMetadata, Request> request)
       throws InterruptedException {
-    return retryWhileMoving(
-        () -> {
-          EventMetadata current = events.find(WorkspaceScope.of(event), event.key());
-          return submit(current, request.apply(current));
-        });
+    return retryWhileMoving(() -> {
+      EventMetadata current = events.find(WorkspaceScope.of(event), event.key());
+      return submit(current, request.apply(current));
+    });
   }
 
   /** The blocking form of {@link #submitAsync}. The reply may be a rejection. */

@@ -194,14 +194,11 @@ public final class DocumentStore<T> {
   private void sweepCache() {
     cache
         .values()
-        .removeIf(
-            cacheEntry ->
-                catalogue.read(
-                    view ->
-                        view.indexes()
-                                .residentDocument(
-                                    cacheEntry.workspace, kind.prefix() + cacheEntry.name)
-                            == null));
+        .removeIf(cacheEntry ->
+            catalogue.read(view ->
+                view.indexes()
+                        .residentDocument(cacheEntry.workspace, kind.prefix() + cacheEntry.name)
+                    == null));
     sweepAbove = Math.max(MIN_SWEEP, 2 * cache.size());
   }
 

@@ -228,13 +228,10 @@ public final class EventArchive {
   }
 
   private static <T> @Nullable T readUnpurged(Shard shard, int event, Reader<T> reader) {
-    return shard.read(
-        view -> {
-          EventView eventView = view.event(event);
-          return eventView == null
-              ? null
-              : reader.read(eventView, () -> view.orders(event).stream());
-        });
+    return shard.read(view -> {
+      EventView eventView = view.event(event);
+      return eventView == null ? null : reader.read(eventView, () -> view.orders(event).stream());
+    });
   }
 
   /** Reads a purged event; null if nothing was retained of it. */

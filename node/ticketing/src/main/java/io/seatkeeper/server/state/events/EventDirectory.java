@@ -127,12 +127,11 @@ public final class EventDirectory implements AutoCloseable {
     boolean justLeft =
         shards
             .catalogue()
-            .read(
-                view -> {
-                  StoredDocument move = CellMove.documentOf(view, group);
-                  return move != null
-                      && view.wallMillis() - move.storedWallMillis() < JUST_LEFT.toMillis();
-                });
+            .read(view -> {
+              StoredDocument move = CellMove.documentOf(view, group);
+              return move != null
+                  && view.wallMillis() - move.storedWallMillis() < JUST_LEFT.toMillis();
+            });
     return justLeft ? new DepartedException(group) : Cells.inAnotherCell(group);
   }
 
@@ -167,9 +166,8 @@ public final class EventDirectory implements AutoCloseable {
     String key = keyOf(name);
     return shards.eventShards().stream()
         .flatMap(shard -> shard.read(view -> findDeleted(shard, view, key)).stream())
-        .filter(
-            event ->
-                scope.includes(event.workspace()) && matchesName(name, event.key(), event.number()))
+        .filter(event ->
+            scope.includes(event.workspace()) && matchesName(name, event.key(), event.number()))
         .toList();
   }
 
@@ -331,12 +329,11 @@ public final class EventDirectory implements AutoCloseable {
   }
 
   private List<EventMetadata> loadResident(Shard shard) {
-    return shard.read(
-        view ->
-            view.residentEvents().stream()
-                .filter(event -> view.group(event.group()).state() == GroupState.ACTIVE)
-                .map(event -> toMetadata(shard, event, Workspaces.find(view, event.workspace())))
-                .toList());
+    return shard.read(view ->
+        view.residentEvents().stream()
+            .filter(event -> view.group(event.group()).state() == GroupState.ACTIVE)
+            .map(event -> toMetadata(shard, event, Workspaces.find(view, event.workspace())))
+            .toList());
   }
 
   private @Nullable EventMetadata read(Shard shard, ShardView view, String key) {

@@ -79,11 +79,10 @@ public record EventMetadata(
 
   /** The same, with a fallback for an event that is no longer on this shard. */
   public <T> T readOr(T fallback, BiFunction<ShardView, EventView, T> reader) {
-    return shard.read(
-        view -> {
-          EventView event = view.event(number);
-          return event == null ? fallback : reader.apply(view, event);
-        });
+    return shard.read(view -> {
+      EventView event = view.event(number);
+      return event == null ? fallback : reader.apply(view, event);
+    });
   }
 
   /** Returns the cached venue, or the current one if the object was added since. */

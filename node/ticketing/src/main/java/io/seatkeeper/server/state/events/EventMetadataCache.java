@@ -79,11 +79,10 @@ final class EventMetadataCache implements AutoCloseable {
   void evictArchived() {
     byKey.values().stream()
         .collect(Collectors.groupingBy(EventMetadata::shard))
-        .forEach(
-            (shard, events) ->
-                shard
-                    .read(view -> events.stream().filter(event -> isArchived(view, event)).toList())
-                    .forEach(this::evict));
+        .forEach((shard, events) ->
+            shard
+                .read(view -> events.stream().filter(event -> isArchived(view, event)).toList())
+                .forEach(this::evict));
   }
 
   private static boolean isArchived(ShardView view, EventMetadata event) {
@@ -179,11 +178,10 @@ final class EventMetadataCache implements AutoCloseable {
   /** Counts as an invalidation, because a concurrent load may have read the old value. */
   private void update(Shard shard, EventChanged change, UnaryOperator<EventMetadata> edit) {
     invalidateLoads();
-    byKey.replaceAll(
-        (_, event) ->
-            event.number() == change.event() && event.shard().equals(shard)
-                ? edit.apply(event)
-                : event);
+    byKey.replaceAll((_, event) ->
+        event.number() == change.event() && event.shard().equals(shard)
+            ? edit.apply(event)
+            : event);
   }
 
   @Nullable EventMetadata tryLoad(String key) {

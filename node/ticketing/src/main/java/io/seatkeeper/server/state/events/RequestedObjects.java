@@ -129,11 +129,7 @@ public record RequestedObjects(List<EventObjects> selections, boolean multiEvent
    */
   public static <T extends Record> CellRouting homeOf(
       Class<T> body, Function<T, List<EventObjects>> selections) {
-    return CellRouting.homeOf(
-        exchange ->
-            selections.apply(exchange.body(body)).stream()
-                .limit(1)
-                .map(EventObjects::event)
-                .toList());
+    return CellRouting.homeOf(exchange ->
+        selections.apply(exchange.body(body)).stream().limit(1).map(EventObjects::event).toList());
   }
 }

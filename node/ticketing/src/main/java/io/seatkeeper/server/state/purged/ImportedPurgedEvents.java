@@ -105,17 +105,14 @@ public record ImportedPurgedEvents(Shard catalogue) implements DeletedEvents {
   }
 
   private Optional<Header> findHeader(int number) {
-    return catalogue.read(
-        view ->
-            view.workspaces().stream()
-                .flatMap(
-                    workspace ->
-                        Stream.ofNullable(
-                            view.indexes()
-                                .residentDocument(
-                                    workspace.workspace(), HEADERS.prefix() + number)))
-                .findFirst()
-                .map(Header::parse));
+    return catalogue.read(view ->
+        view.workspaces().stream()
+            .flatMap(workspace ->
+                Stream.ofNullable(
+                    view.indexes()
+                        .residentDocument(workspace.workspace(), HEADERS.prefix() + number)))
+            .findFirst()
+            .map(Header::parse));
   }
 
   @Override

@@ -145,16 +145,15 @@ public final class Database {
   /** Applies and commits the missing changes in the background. */
   void refresh(BackgroundBudget.Share budget) {
     if (!closed && refreshing.compareAndSet(false, true)) {
-      thread.execute(
-          () -> {
-            try {
-              PeriodicTask.runLoggingFailure("read-model", () -> catchUpAndCommit(budget));
-            } catch (InterruptedException _) {
-              Thread.currentThread().interrupt();
-            } finally {
-              refreshing.set(false);
-            }
-          });
+      thread.execute(() -> {
+        try {
+          PeriodicTask.runLoggingFailure("read-model", () -> catchUpAndCommit(budget));
+        } catch (InterruptedException _) {
+          Thread.currentThread().interrupt();
+        } finally {
+          refreshing.set(false);
+        }
+      });
     }
   }
 

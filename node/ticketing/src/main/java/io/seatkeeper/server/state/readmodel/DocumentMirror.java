@@ -55,13 +55,11 @@ public final class DocumentMirror implements Mirror {
 
   /** Returns the documents with a prefix in all workspaces, except archived ones. */
   public static List<StoredDocument> listResident(Shard catalogue, String prefix) {
-    return catalogue.read(
-        view ->
-            view.workspaces().stream()
-                .flatMap(
-                    workspace ->
-                        view.indexes().residentDocuments(workspace.workspace(), prefix).stream())
-                .toList());
+    return catalogue.read(view ->
+        view.workspaces().stream()
+            .flatMap(workspace ->
+                view.indexes().residentDocuments(workspace.workspace(), prefix).stream())
+            .toList());
   }
 
   @Override

@@ -56,11 +56,10 @@ public final class OrderIndex {
    * @throws ArchiveDamagedException when orders of that time could not be indexed
    */
   public <T> T queryComplete(long fromMillis, long untilMillis, Database.Query<T> query) {
-    return database.query(
-        sql -> {
-          orders.requireComplete(fromMillis, untilMillis);
-          return query.run(sql);
-        });
+    return database.query(sql -> {
+      orders.requireComplete(fromMillis, untilMillis);
+      return query.run(sql);
+    });
   }
 
   /** The key in a row that has the columns {@code placement_group} and {@code reference}. */
@@ -76,10 +75,9 @@ public final class OrderIndex {
   /** A moving order is on two shards for a moment; only the later copy changes. */
   private Optional<LocatedOrder> locate(OrderKey key) {
     return shards.eventShards().stream()
-        .flatMap(
-            shard ->
-                Stream.ofNullable(shard.read(view -> view.indexes().order(key)))
-                    .map(order -> new LocatedOrder(shard, order)))
+        .flatMap(shard ->
+            Stream.ofNullable(shard.read(view -> view.indexes().order(key)))
+                .map(order -> new LocatedOrder(shard, order)))
         .max(Comparator.comparingLong(candidate -> candidate.order.changedWallMillis()));
   }
 }

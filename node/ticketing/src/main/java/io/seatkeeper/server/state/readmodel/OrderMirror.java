@@ -158,9 +158,8 @@ final class OrderMirror implements Mirror {
   private void rewriteGroup(Sql sql, Shard shard, String name) throws SQLException {
     try {
       Group group =
-          shard.read(
-              view ->
-                  new Group(view.indexes().hashOfOrders(name), view.indexes().ordersOfGroup(name)));
+          shard.read(view ->
+              new Group(view.indexes().hashOfOrders(name), view.indexes().ordersOfGroup(name)));
       sql.update("DELETE FROM orders WHERE shard = ? AND placement_group = ?", shard.name(), name);
       // Most indexes are by the time of the last change, and grow fastest at their end.
       insert(

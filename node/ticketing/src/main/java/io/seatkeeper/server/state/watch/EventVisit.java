@@ -85,11 +85,10 @@ public final class EventVisit {
 
   /** Tests the event under its shard's lock; false if it has just left. */
   public boolean matches(BiPredicate<ShardView, EventView> condition) {
-    return shard.read(
-        view -> {
-          EventView current = view.event(number());
-          return current != null && condition.test(view, current);
-        });
+    return shard.read(view -> {
+      EventView current = view.event(number());
+      return current != null && condition.test(view, current);
+    });
   }
 
   public List<OrderView> allOrders() {
@@ -106,11 +105,10 @@ public final class EventVisit {
 
   /** Leaves out the orders that do not include the event. */
   public List<OrderView> findOrders(Collection<String> references) {
-    return shard.read(
-        view ->
-            references.stream()
-                .flatMap(reference -> Stream.ofNullable(view.order(number(), reference)))
-                .toList());
+    return shard.read(view ->
+        references.stream()
+            .flatMap(reference -> Stream.ofNullable(view.order(number(), reference)))
+            .toList());
   }
 
   /** Visits the event again by a time. Each visit must set its deadline anew. */

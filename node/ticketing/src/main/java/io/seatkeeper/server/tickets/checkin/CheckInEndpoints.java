@@ -102,13 +102,12 @@ public final class CheckInEndpoints {
             .handle(this::revokeTokens),
         Route.postUnkeyed("/v1/door", WORKSPACE, RouteAccess.OPEN)
             .routedTo(
-                CellRouting.homeOf(
-                    exchange ->
-                        ScannerCodeSigner.parseUnverified(exchange.body(OpenDoor.class).pass())
-                            .events()
-                            .stream()
-                            .limit(1)
-                            .toList()))
+                CellRouting.homeOf(exchange ->
+                    ScannerCodeSigner.parseUnverified(exchange.body(OpenDoor.class).pass())
+                        .events()
+                        .stream()
+                        .limit(1)
+                        .toList()))
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(OpenDoor.class)
             .returning(200, OpenedDoor.class)
@@ -214,10 +213,8 @@ public final class CheckInEndpoints {
         rows,
         sections,
         venue.sections().stream()
-            .map(
-                section ->
-                    new HouseSection(
-                        SeatLabelRowSplitter.displayedLabel(section), section.entrance()))
+            .map(section ->
+                new HouseSection(SeatLabelRowSplitter.displayedLabel(section), section.entrance()))
             .toList());
   }
 
@@ -276,24 +273,22 @@ public final class CheckInEndpoints {
         CheckInTally.of(store.scansOf(metadata.workspace(), metadata.key()), list.moved());
     List<EntranceFigures> entrances =
         tally.entrances().stream()
-            .map(
-                entrance ->
-                    new EntranceFigures(
-                        entrance.name(),
-                        entrance.phones(),
-                        entrance.in(),
-                        entrance.out(),
-                        entrance.byHand(),
-                        entrance.seconds() == 0 ? null : formatTime(entrance.seconds())))
+            .map(entrance ->
+                new EntranceFigures(
+                    entrance.name(),
+                    entrance.phones(),
+                    entrance.in(),
+                    entrance.out(),
+                    entrance.byHand(),
+                    entrance.seconds() == 0 ? null : formatTime(entrance.seconds())))
             .toList();
     List<TwiceIn> duplicates =
         tally.duplicates().stream()
-            .map(
-                duplicate ->
-                    new TwiceIn(
-                        objectLabel(metadata, duplicate.ticket().object()),
-                        toEntryBody(duplicate.first()),
-                        toEntryBody(duplicate.second())))
+            .map(duplicate ->
+                new TwiceIn(
+                    objectLabel(metadata, duplicate.ticket().object()),
+                    toEntryBody(duplicate.first()),
+                    toEntryBody(duplicate.second())))
             .toList();
     int expected = list.people();
     return ApiResponse.json(200, new DoorFigures(expected, tally.inside(), entrances, duplicates));

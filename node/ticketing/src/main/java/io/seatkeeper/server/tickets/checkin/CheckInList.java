@@ -182,16 +182,15 @@ record CheckInList(
               .toList();
       return tickets.stream()
           .filter(ticket -> ticket.place().event() == event)
-          .map(
-              ticket ->
-                  new TicketRun(
-                      order.reference(),
-                      ticket.place().object(),
-                      ticket.place().ordinal(),
-                      1,
-                      types.getOrDefault(ticket.place().ticketType(), TicketCode.NO_TICKET_TYPE),
-                      holders.indexOf(ticket.holderKey()),
-                      ticket.recipientName()))
+          .map(ticket ->
+              new TicketRun(
+                  order.reference(),
+                  ticket.place().object(),
+                  ticket.place().ordinal(),
+                  1,
+                  types.getOrDefault(ticket.place().ticketType(), TicketCode.NO_TICKET_TYPE),
+                  holders.indexOf(ticket.holderKey()),
+                  ticket.recipientName()))
           .toList();
     }
 
@@ -278,17 +277,13 @@ record CheckInList(
       parts.get((int) (order % PARTS)).add(order, place, name);
       people += place.quantity;
     }
-    barcodes.forEach(
-        (orderReference, entries) -> {
-          long number = TicketCode.orderNumber(orderReference);
-          entries.forEach(
-              entry ->
-                  parts
-                      .get((int) (number % PARTS))
-                      .add(
-                          new ImportedBarcode(
-                              entry.hash(), number, entry.object(), entry.ordinal())));
-        });
+    barcodes.forEach((orderReference, entries) -> {
+      long number = TicketCode.orderNumber(orderReference);
+      entries.forEach(entry ->
+          parts
+              .get((int) (number % PARTS))
+              .add(new ImportedBarcode(entry.hash(), number, entry.object(), entry.ordinal())));
+    });
     snapshot.resold.forEach(ticket -> parts.get((int) (ticket.order() % PARTS)).add(ticket));
     snapshot.reissued.forEach(reissue -> parts.get((int) (reissue.order() % PARTS)).add(reissue));
     List<PlacePart> placeParts = new ArrayList<>();
@@ -306,9 +301,8 @@ record CheckInList(
   /** Returns the parts that differ from a scanner's versions, which are in part order. */
   List<PlacePart> changedParts(List<String> versions) {
     return parts.stream()
-        .filter(
-            part ->
-                part.part() >= versions.size() || !versions.get(part.part()).equals(part.version()))
+        .filter(part ->
+            part.part() >= versions.size() || !versions.get(part.part()).equals(part.version()))
         .toList();
   }
 

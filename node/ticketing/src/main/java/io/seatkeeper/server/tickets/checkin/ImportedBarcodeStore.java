@@ -143,10 +143,9 @@ public final class ImportedBarcodeStore {
         List<Entry> entries =
             before.record().orders.getOrDefault(order, List.of()).stream()
                 .map(Entry::parse)
-                .filter(
-                    entry ->
-                        !listedHashes.contains(entry.hash)
-                            || keptKeys.contains(order + " " + entry.hash))
+                .filter(entry ->
+                    !listedHashes.contains(entry.hash)
+                        || keptKeys.contains(order + " " + entry.hash))
                 .collect(Collectors.toCollection(ArrayList::new));
         assignToTickets(event, order, byOrder.getOrDefault(order, List.of()), entries);
         if (!entries.isEmpty()) {
@@ -177,21 +176,17 @@ public final class ImportedBarcodeStore {
         Stream.concat(
                 orderPlaces.places().stream(),
                 history.changes().stream()
-                    .filter(
-                        change ->
-                            change.action() == TicketAction.TRANSFER
-                                || change.action() == TicketAction.RESELL)
-                    .map(
-                        change ->
-                            new TicketPlace(
-                                change.event(),
-                                change.object(),
-                                change.ordinal(),
-                                change.ticketType())))
-            .filter(
-                ticket ->
-                    ticket.event() == event.number()
-                        && !history.isTransferOrdinal(ticket.ordinal()))
+                    .filter(change ->
+                        change.action() == TicketAction.TRANSFER
+                            || change.action() == TicketAction.RESELL)
+                    .map(change ->
+                        new TicketPlace(
+                            change.event(),
+                            change.object(),
+                            change.ordinal(),
+                            change.ticketType())))
+            .filter(ticket ->
+                ticket.event() == event.number() && !history.isTransferOrdinal(ticket.ordinal()))
             .toList();
     List<Entry> unclaimedEntries =
         entries.stream()
@@ -214,24 +209,18 @@ public final class ImportedBarcodeStore {
       candidates.stream()
           .filter(ticket -> entries.stream().noneMatch(entry -> entry.isForTicket(ticket)))
           .findFirst()
-          .or(
-              () ->
-                  candidates.stream()
-                      .filter(
-                          ticket ->
-                              unclaimedEntries.stream()
-                                  .anyMatch(entry -> entry.isForTicket(ticket)))
-                      .findFirst())
-          .ifPresent(
-              ticket -> {
-                unclaimedEntries.removeIf(entry -> entry.isForTicket(ticket));
-                entries.removeIf(
-                    entry ->
-                        entry.isForTicket(ticket)
-                            || (entry.hash.equals(hash)
-                                && tickets.stream().noneMatch(entry::isForTicket)));
-                entries.add(new Entry(hash, ticket.object(), ticket.ordinal()));
-              });
+          .or(() ->
+              candidates.stream()
+                  .filter(ticket ->
+                      unclaimedEntries.stream().anyMatch(entry -> entry.isForTicket(ticket)))
+                  .findFirst())
+          .ifPresent(ticket -> {
+            unclaimedEntries.removeIf(entry -> entry.isForTicket(ticket));
+            entries.removeIf(entry ->
+                entry.isForTicket(ticket)
+                    || (entry.hash.equals(hash) && tickets.stream().noneMatch(entry::isForTicket)));
+            entries.add(new Entry(hash, ticket.object(), ticket.ordinal()));
+          });
     }
   }
 }

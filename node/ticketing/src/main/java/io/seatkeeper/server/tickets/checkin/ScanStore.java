@@ -121,15 +121,14 @@ public final class ScanStore implements MoveParticipant {
     int first = Integer.parseInt(name.substring(dot + 1)) * ScanChunk.MAX_SCANS;
     ScanChunk chunk = ScanChunk.read(document.bytes().toArray());
     return IntStream.range(0, chunk.scans().size())
-        .mapToObj(
-            i ->
-                new StoredScan(
-                    event,
-                    phone,
-                    chunk.entrance(),
-                    first + i,
-                    chunk.revisionOf(i, document.revision()),
-                    chunk.scans().get(i)))
+        .mapToObj(i ->
+            new StoredScan(
+                event,
+                phone,
+                chunk.entrance(),
+                first + i,
+                chunk.revisionOf(i, document.revision()),
+                chunk.scans().get(i)))
         .toList();
   }
 
@@ -234,14 +233,11 @@ public final class ScanStore implements MoveParticipant {
             group.numbers().stream()
                 .map(event -> DocumentStore.nameAfterDeletion(KIND, event) + SCANNER_SEPARATOR))
         .flatMap(prefix -> catalogue.read(view -> view.documents(workspace, prefix)).stream())
-        .map(
-            document -> {
-              ScanChunk chunk = ScanChunk.read(document.bytes().toArray());
-              return MoveParticipant.newDocument(
-                  workspace,
-                  document.name(),
-                  new ScanChunk(chunk.entrance(), chunk.scans()).write());
-            })
+        .map(document -> {
+          ScanChunk chunk = ScanChunk.read(document.bytes().toArray());
+          return MoveParticipant.newDocument(
+              workspace, document.name(), new ScanChunk(chunk.entrance(), chunk.scans()).write());
+        })
         .toList();
   }
 }

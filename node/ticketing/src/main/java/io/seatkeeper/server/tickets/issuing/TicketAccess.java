@@ -146,11 +146,10 @@ public final class TicketAccess {
     }
     long price =
         order.lines().stream()
-            .filter(
-                line ->
-                    line.event() == ticket.event()
-                        && line.object() == ticket.object()
-                        && line.ticketType().equals(ticket.ticketType()))
+            .filter(line ->
+                line.event() == ticket.event()
+                    && line.object() == ticket.object()
+                    && line.ticketType().equals(ticket.ticketType()))
             .mapToLong(line -> line.price() + line.fee())
             .findFirst()
             .orElse(0);
@@ -161,20 +160,18 @@ public final class TicketAccess {
   static @Nullable TicketResale voidStatus(@Nullable OrderView order, TicketPlace place) {
     return Stream.ofNullable(order)
         .flatMap(view -> view.annotations().tickets().changes().reversed().stream())
-        .filter(
-            change ->
-                (change.action() == TicketAction.RESELL || change.action() == TicketAction.TRANSFER)
-                    && change.isForTicket(place.event(), place.object(), place.ordinal()))
+        .filter(change ->
+            (change.action() == TicketAction.RESELL || change.action() == TicketAction.TRANSFER)
+                && change.isForTicket(place.event(), place.object(), place.ordinal()))
         .findFirst()
-        .map(
-            change ->
-                new TicketResale(
-                    change.action() == TicketAction.RESELL
-                        ? ResaleStatus.RESOLD
-                        : ResaleStatus.TRANSFERRED,
-                    false,
-                    false,
-                    null))
+        .map(change ->
+            new TicketResale(
+                change.action() == TicketAction.RESELL
+                    ? ResaleStatus.RESOLD
+                    : ResaleStatus.TRANSFERRED,
+                false,
+                false,
+                null))
         .orElse(null);
   }
 }

@@ -105,10 +105,8 @@ public final class TicketHolders {
     return Stream.concat(
             places.places().stream().filter(isInvited),
             places.former().stream()
-                .filter(
-                    formerTicket ->
-                        isInvited.test(formerTicket.ticket())
-                            && !formerTicket.isTransferred(history))
+                .filter(formerTicket ->
+                    isInvited.test(formerTicket.ticket()) && !formerTicket.isTransferred(history))
                 .map(TicketPlaces.FormerTicket::replacement))
         .mapToInt(places.places()::indexOf)
         .filter(at -> at >= 0)

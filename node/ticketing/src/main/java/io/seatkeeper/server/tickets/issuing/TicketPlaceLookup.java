@@ -97,10 +97,8 @@ public final class TicketPlaceLookup {
             : OrderRevisions.of(order, revisions);
     List<Exchange> exchanges =
         orderRevisions.corrections().stream()
-            .map(
-                correction ->
-                    new Exchange(
-                        correction.wallMillis(), correction.returned(), correction.taken()))
+            .map(correction ->
+                new Exchange(correction.wallMillis(), correction.returned(), correction.taken()))
             .toList();
     Areas areas =
         (event, object) ->

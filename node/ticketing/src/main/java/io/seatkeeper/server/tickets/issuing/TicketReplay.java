@@ -55,19 +55,15 @@ final class TicketReplay {
     while (!transfers.isEmpty() && transfers.element().corrections() <= corrections) {
       TicketChange transfer = transfers.remove();
       holderOf(transfer)
-          .ifPresent(
-              holder ->
-                  holder.moveTo(
-                      holder.place.withOrdinal(history.ordinalAfter(transfer.transfer()))));
+          .ifPresent(holder ->
+              holder.moveTo(holder.place.withOrdinal(history.ordinalAfter(transfer.transfer()))));
     }
   }
 
   private Optional<Holder> holderOf(TicketChange change) {
     return holders.stream()
-        .filter(
-            holder ->
-                change.isForTicket(
-                    holder.place.event(), holder.place.object(), holder.place.ordinal()))
+        .filter(holder ->
+            change.isForTicket(holder.place.event(), holder.place.object(), holder.place.ordinal()))
         .findFirst();
   }
 
@@ -171,10 +167,9 @@ final class TicketReplay {
     for (TicketPlace place : TicketPlace.of(lines)) {
       Holder match =
           left.stream()
-              .filter(
-                  holder ->
-                      holdsSameObject(holder, place)
-                          && holder.place.ticketType().equals(place.ticketType()))
+              .filter(holder ->
+                  holdsSameObject(holder, place)
+                      && holder.place.ticketType().equals(place.ticketType()))
               .findFirst()
               .orElse(null);
       left.remove(match);

@@ -34,11 +34,9 @@ record OfferQuotes(ShardView view, EventView event, long token) {
     return Stream.ofNullable(holds)
         .flatMap(tokenView -> tokenView.selections().stream())
         .filter(selection -> selection.event() == event.event())
-        .flatMap(
-            held ->
-                IntStream.range(0, held.size())
-                    .mapToObj(
-                        i -> new OrderItem(held.event(), held.object(i), held.quantity(i), "")))
+        .flatMap(held ->
+            IntStream.range(0, held.size())
+                .mapToObj(i -> new OrderItem(held.event(), held.object(i), held.quantity(i), "")))
         .toList();
   }
 
@@ -72,9 +70,8 @@ record OfferQuotes(ShardView view, EventView event, long token) {
 
   private boolean isWithdrawn() {
     return heldItems().stream()
-        .anyMatch(
-            place ->
-                !event.forSale(place.object()) || !event.blockReason(place.object()).isEmpty());
+        .anyMatch(place ->
+            !event.forSale(place.object()) || !event.blockReason(place.object()).isEmpty());
   }
 
   /**
@@ -107,10 +104,9 @@ record OfferQuotes(ShardView view, EventView event, long token) {
                 .filter(type -> !isHiddenType(type.key()))
                 .sorted(Comparator.comparing(type -> isTierOver(type.key())))
                 .map(type -> new OrderItem(place.event(), place.object(), 1, type.key()))
-                .flatMap(
-                    item ->
-                        Stream.ofNullable(
-                            priceItems(Stream.concat(items.stream(), Stream.of(item)).toList())))
+                .flatMap(item ->
+                    Stream.ofNullable(
+                        priceItems(Stream.concat(items.stream(), Stream.of(item)).toList())))
                 .findFirst();
         if (next.isEmpty()) {
           return null;
@@ -128,13 +124,12 @@ record OfferQuotes(ShardView view, EventView event, long token) {
     return priceItems(
         items.stream()
             .distinct()
-            .map(
-                item ->
-                    new OrderItem(
-                        item.event(),
-                        item.object(),
-                        Collections.frequency(items, item),
-                        item.ticketType()))
+            .map(item ->
+                new OrderItem(
+                    item.event(),
+                    item.object(),
+                    Collections.frequency(items, item),
+                    item.ticketType()))
             .toList());
   }
 

@@ -48,10 +48,9 @@ record OrderTicket(LoadedOrder order, HeldTicket held, TicketPlaces places) {
     long number = TicketCode.orderNumber(order.order().reference());
     return places
         .withPredecessors(place())
-        .anyMatch(
-            ticket ->
-                scannedTickets.contains(
-                    new PhoneScans.Ticket(ticket.object(), ticket.ordinal(), number)));
+        .anyMatch(ticket ->
+            scannedTickets.contains(
+                new PhoneScans.Ticket(ticket.object(), ticket.ordinal(), number)));
   }
 
   /** Applying the order's pending later sale would undo a change of the ticket. */

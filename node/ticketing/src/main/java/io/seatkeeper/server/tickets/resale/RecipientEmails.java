@@ -52,11 +52,10 @@ record RecipientEmails(
         .stream()
         .filter(record -> record.recipient().outboxKey().equals(subject))
         .findFirst()
-        .map(
-            record ->
-                kind.equals(RecipientNotifications.LINKS)
-                    ? draftLinkRecovery(record, pages)
-                    : composeKind(kind, mail.mail().number(), record, pages))
+        .map(record ->
+            kind.equals(RecipientNotifications.LINKS)
+                ? draftLinkRecovery(record, pages)
+                : composeKind(kind, mail.mail().number(), record, pages))
         .orElse(null);
   }
 
@@ -194,12 +193,11 @@ record RecipientEmails(
   }
 
   private static void addLinks(EmailBody body, List<Link> links, String pages) {
-    links.forEach(
-        link ->
-            body.link(
-                String.join(
-                    ", ", link.transfer.eventName(), link.transfer.displayedLabel(), link.number),
-                pages + link.path));
+    links.forEach(link ->
+        body.link(
+            String.join(
+                ", ", link.transfer.eventName(), link.transfer.displayedLabel(), link.number),
+            pages + link.path));
   }
 
   /** Returns the links of all tickets sent to a recipient's address. */

@@ -79,19 +79,16 @@ final class RecipientNotifications implements ContactMails.Audience {
             normalisedAddress(record),
             record,
             BinaryOperator.maxBy(
-                Comparator.comparing(
-                    (StoredRecipient storedRecipient) ->
-                        storedRecipient.recipient().notified().getOrDefault(kind, 0L))));
+                Comparator.comparing((StoredRecipient storedRecipient) ->
+                    storedRecipient.recipient().notified().getOrDefault(kind, 0L))));
       }
     }
     return byAddress.values().stream()
-        .map(
-            record ->
-                new ContactMails.Holder(
-                    normalisedAddress(record),
-                    transfers.lastMail(record, kind),
-                    number ->
-                        transfers.notificationChanges(record, record.recipient(), kind, number)))
+        .map(record ->
+            new ContactMails.Holder(
+                normalisedAddress(record),
+                transfers.lastMail(record, kind),
+                number -> transfers.notificationChanges(record, record.recipient(), kind, number)))
         .toList();
   }
 
@@ -136,10 +133,9 @@ final class RecipientNotifications implements ContactMails.Audience {
     List<StoredRecipient> records = recipients.findByAddress(workspace, address);
     if (!records.isEmpty()
         && records.stream()
-            .allMatch(
-                record ->
-                    time.millis() - record.recipient().notified().getOrDefault(LINKS, 0L)
-                        > pause.toMillis())) {
+            .allMatch(record ->
+                time.millis() - record.recipient().notified().getOrDefault(LINKS, 0L)
+                    > pause.toMillis())) {
       personalData.apply(
           transfers.notificationChanges(
               records.getFirst(), records.getFirst().recipient(), LINKS, time.millis()));
@@ -278,10 +274,9 @@ final class RecipientNotifications implements ContactMails.Audience {
   /** Returns the changes that set the end of retention for an event's recipients. */
   Stream<PersonalDataChange> retentionChanges(EventMetadata event, long endsWallMillis) {
     return recipients.findByGroup(event.workspace(), event.group()).stream()
-        .filter(
-            record ->
-                record.recipient().event().equals(event.key())
-                    && record.endsWallMillis() != endsWallMillis)
+        .filter(record ->
+            record.recipient().event().equals(event.key())
+                && record.endsWallMillis() != endsWallMillis)
         .map(record -> record.replaceChange(record.recipient(), endsWallMillis));
   }
 }

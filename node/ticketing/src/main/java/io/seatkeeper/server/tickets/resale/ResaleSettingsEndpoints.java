@@ -130,13 +130,12 @@ final class ResaleSettingsEndpoints {
       }
     }
     return IntStream.range(0, categories.size())
-        .mapToObj(
-            i ->
-                new CategoryDemand(
-                    categories.get(i).key(),
-                    categories.get(i).label(),
-                    event.waitingList().ticketsWanted(categories.get(i).key()),
-                    setAside[i]))
+        .mapToObj(i ->
+            new CategoryDemand(
+                categories.get(i).key(),
+                categories.get(i).label(),
+                event.waitingList().ticketsWanted(categories.get(i).key()),
+                setAside[i]))
         .toList();
   }
 
@@ -151,10 +150,9 @@ final class ResaleSettingsEndpoints {
     if (list.count(Status.ALLOCATED) > 0) {
       boolean buyable =
           list.offers().stream()
-              .anyMatch(
-                  entry ->
-                      entry.status() == Status.ALLOCATED
-                          && new OfferQuotes(view, event, entry.token()).quote() != null);
+              .anyMatch(entry ->
+                  entry.status() == Status.ALLOCATED
+                      && new OfferQuotes(view, event, entry.token()).quote() != null);
       return onSale && buyable ? "mail" : "not-on-sale";
     }
     if (list.count(Status.WAITING) == 0) {

@@ -249,15 +249,14 @@ public final class TransferService {
         .findByOrder(order.order().workspace(), order.order().group(), order.order().reference())
         .stream()
         .filter(record -> record.recipient().ticket().equals(ticket))
-        .filter(
-            record ->
-                order
-                    .keys()
-                    .isMailCode(
-                        order.event().group(),
-                        record.recipient().reference(),
-                        "transfer/" + record.recipient().id(),
-                        linkKey))
+        .filter(record ->
+            order
+                .keys()
+                .isMailCode(
+                    order.event().group(),
+                    record.recipient().reference(),
+                    "transfer/" + record.recipient().id(),
+                    linkKey))
         .findFirst()
         .orElseThrow(TransferService::unknownTransfer);
   }

@@ -116,9 +116,8 @@ public final class WaitingContacts {
   List<Long> matchingIds(EventMetadata event, Predicate<Contact> filter) {
     return personalData.records(event.workspace(), KIND, event.key() + "/").stream()
         .filter(record -> filter.test(KIND.parse(record)))
-        .map(
-            record ->
-                HexFormat.fromHexDigitsToLong(record.key().substring(event.key().length() + 1)))
+        .map(record ->
+            HexFormat.fromHexDigitsToLong(record.key().substring(event.key().length() + 1)))
         .toList();
   }
 
@@ -126,15 +125,14 @@ public final class WaitingContacts {
   Stream<PersonalDataChange> retentionChanges(EventMetadata event, long endsWallMillis) {
     return personalData.records(event.workspace(), KIND, event.key() + "/").stream()
         .filter(record -> record.endsWallMillis() != endsWallMillis && KIND.parse(record).confirmed)
-        .map(
-            record ->
-                new PersonalDataChange(
-                    event.workspace(),
-                    KIND.name(),
-                    record.key(),
-                    record.revision(),
-                    endsWallMillis,
-                    record.bytes()));
+        .map(record ->
+            new PersonalDataChange(
+                event.workspace(),
+                KIND.name(),
+                record.key(),
+                record.revision(),
+                endsWallMillis,
+                record.bytes()));
   }
 
   private static String recordKey(EventMetadata event, long entry) {

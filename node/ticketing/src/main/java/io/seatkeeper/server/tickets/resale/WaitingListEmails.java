@@ -93,13 +93,12 @@ record WaitingListEmails(
         offer.expiresAt() == null ? service.offerDeadline(event) : Instant.parse(offer.expiresAt());
     String places =
         price.lines().stream()
-            .map(
-                line ->
-                    ContactMails.formatPlace(line, words)
-                        + (line.ticketTypeName().isEmpty()
-                                || line.ticketTypeName().equals(line.displayedLabel())
-                            ? ""
-                            : " (" + line.ticketTypeName() + ")"))
+            .map(line ->
+                ContactMails.formatPlace(line, words)
+                    + (line.ticketTypeName().isEmpty()
+                            || line.ticketTypeName().equals(line.displayedLabel())
+                        ? ""
+                        : " (" + line.ticketTypeName() + ")"))
             .collect(Collectors.joining("\n"));
     body.paragraph(
             resale.offer(

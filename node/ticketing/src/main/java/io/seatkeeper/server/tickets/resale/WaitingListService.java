@@ -133,13 +133,12 @@ final class WaitingListService {
       EventMetadata home = attempt == 0 ? event : events.reload(event);
       List<T> result =
           home.shard()
-              .read(
-                  view -> {
-                    EventView eventView = view.event(home.number());
-                    return eventView == null
-                        ? List.<T>of()
-                        : Collections.singletonList(reading.apply(view, eventView));
-                  });
+              .read(view -> {
+                EventView eventView = view.event(home.number());
+                return eventView == null
+                    ? List.<T>of()
+                    : Collections.singletonList(reading.apply(view, eventView));
+              });
       if (!result.isEmpty()) {
         return result.getFirst();
       }

@@ -59,12 +59,11 @@ public final class TextEndpoints {
         new PageTextItems(
             language,
             originals.entrySet().stream()
-                .map(
-                    text ->
-                        new PageText(
-                            text.getKey(),
-                            CustomTextCheck.toWording(text.getValue()),
-                            texts.get(text.getKey())))
+                .map(text ->
+                    new PageText(
+                        text.getKey(),
+                        CustomTextCheck.toWording(text.getValue()),
+                        texts.get(text.getKey())))
                 .toList()));
   }
 

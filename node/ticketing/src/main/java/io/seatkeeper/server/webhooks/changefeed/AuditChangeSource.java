@@ -169,9 +169,8 @@ final class AuditChangeSource implements ChangeSource {
     AuditQuery query =
         new AuditQuery(event, Direction.OLDEST_FIRST, version - 1, 0, new About.Everything(), 1);
     return shard.audit().read(query).records().stream()
-        .anyMatch(
-            record ->
-                record.change().eventVersion() == version && positionOf(record).isAfter(position));
+        .anyMatch(record ->
+            record.change().eventVersion() == version && positionOf(record).isAfter(position));
   }
 
   String shardName() {

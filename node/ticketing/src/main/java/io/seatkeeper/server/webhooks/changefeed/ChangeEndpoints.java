@@ -203,20 +203,16 @@ public final class ChangeEndpoints implements AutoCloseable {
     }
     HttpServerResponse response = exchange.startStream();
     response.putHeader("content-type", contentType).putHeader("x-accel-buffering", "no");
-    threads.execute(
-        () -> {
-          try {
-            task.writeTo(response);
-          } catch (InterruptedException
-              | ExecutionException
-              | TimeoutException
-              | RuntimeException e) {
-            LOG.debug("Disconnecting a change feed consumer", e);
-            var _ = response.reset();
-          } finally {
-            waiting.release();
-          }
-        });
+    threads.execute(() -> {
+      try {
+        task.writeTo(response);
+      } catch (InterruptedException | ExecutionException | TimeoutException | RuntimeException e) {
+        LOG.debug("Disconnecting a change feed consumer", e);
+        var _ = response.reset();
+      } finally {
+        waiting.release();
+      }
+    });
   }
 
   private static void awaitWrite(Future<Void> write)

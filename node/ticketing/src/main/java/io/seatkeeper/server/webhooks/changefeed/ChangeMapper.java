@@ -291,10 +291,9 @@ public final class ChangeMapper {
       Shard likelyShard, Change change, String reference) {
     return Optional.ofNullable(findOrder(likelyShard, change, reference))
         .map(DepartedEvent.Order::of)
-        .or(
-            () ->
-                Optional.ofNullable(findDeparted(change.event()))
-                    .map(event -> event.orders().get(reference)));
+        .or(() ->
+            Optional.ofNullable(findDeparted(change.event()))
+                .map(event -> event.orders().get(reference)));
   }
 
   /** Valid until any move enters another phase. */

@@ -113,30 +113,28 @@ public final class DocumentChangeSource implements ChangeSource {
     String name = document.name();
     if (DepartedChanges.KIND.matches(name)) {
       return DepartedChanges.entriesIn(document).stream()
-          .map(
-              change ->
-                  new Entry(
-                      new Position(change.revision(), 0, change.number()),
-                      change.wallMillis(),
-                      change.change().data().event(),
-                      change.change().type(),
-                      null,
-                      change.change()));
+          .map(change ->
+              new Entry(
+                  new Position(change.revision(), 0, change.number()),
+                  change.wallMillis(),
+                  change.change().data().event(),
+                  change.change().type(),
+                  null,
+                  change.change()));
     }
     String type = documents.changeTypePrefix(name);
     long wallMillis = document.storedWallMillis();
     Stream<Entry> entries =
         ScanStore.KIND.matches(name)
             ? ScanStore.scansIn(document).stream()
-                .map(
-                    scan ->
-                        new Entry(
-                            new Position(scan.revision(), 0, scan.number() + 1L),
-                            wallMillis,
-                            scan.event(),
-                            type + scan.scan().step().name().toLowerCase(Locale.ROOT),
-                            scan,
-                            null))
+                .map(scan ->
+                    new Entry(
+                        new Position(scan.revision(), 0, scan.number() + 1L),
+                        wallMillis,
+                        scan.event(),
+                        type + scan.scan().step().name().toLowerCase(Locale.ROOT),
+                        scan,
+                        null))
             : Stream.of(
                 new Entry(
                     new Position(document.revision(), 0, 1),
@@ -156,31 +154,26 @@ public final class DocumentChangeSource implements ChangeSource {
         scan ->
             group
                 .shard()
-                .read(
-                    view ->
-                        toScanChange(
-                            view,
-                            view.event(
-                                WorkspaceScope.of(workspace).eventNumber(view, scan.event())),
-                            scan));
+                .read(view ->
+                    toScanChange(
+                        view,
+                        view.event(WorkspaceScope.of(workspace).eventNumber(view, scan.event())),
+                        scan));
     return documents.prefixes().stream()
         .filter(prefix -> !DepartedChanges.KIND.matches(prefix))
-        .flatMap(
-            prefix ->
-                documents
-                    .catalogue
-                    .read(
-                        view -> MovingGroup.documentsNamed(view, workspace, prefix + group.name()))
-                    .stream())
+        .flatMap(prefix ->
+            documents
+                .catalogue
+                .read(view -> MovingGroup.documentsNamed(view, workspace, prefix + group.name()))
+                .stream())
         .flatMap(document -> entriesOf(documents, document))
         .sorted(Comparator.comparing(Entry::position))
-        .map(
-            entry ->
-                new DepartedChanges.Entry(
-                    entry.position.index(),
-                    entry.position.version(),
-                    entry.wallMillis,
-                    toChange(entry, scans)))
+        .map(entry ->
+            new DepartedChanges.Entry(
+                entry.position.index(),
+                entry.position.version(),
+                entry.wallMillis,
+                toChange(entry, scans)))
         .toList();
   }
 

@@ -62,9 +62,8 @@ public final class MergedChangeFeed {
       return (cell.incarnation() != target.incarnation() && drained.contains(cell.number()))
           || cursors.stream()
               .map(ChangeFeedCursor::parse)
-              .anyMatch(
-                  cursor ->
-                      cursor.incarnation() == cell.incarnation() && cursor.hasReached(target));
+              .anyMatch(cursor ->
+                  cursor.incarnation() == cell.incarnation() && cursor.hasReached(target));
     }
   }
 
@@ -182,11 +181,10 @@ public final class MergedChangeFeed {
         cursor -> {
           Optional<Cell> source =
               cells.directory().others().stream()
-                  .filter(
-                      cell ->
-                          cell.incarnations().contains(cursor.incarnation())
-                              && others != null
-                              && !others.hasReached(cell, cursor))
+                  .filter(cell ->
+                      cell.incarnations().contains(cursor.incarnation())
+                          && others != null
+                          && !others.hasReached(cell, cursor))
                   .findFirst();
           source.ifPresent(cell -> awaitedCells.add(cell.number()));
           return source.isPresent();
@@ -214,10 +212,9 @@ public final class MergedChangeFeed {
 
   private boolean predatesRestore(ChangeFeedCursor cursor) {
     return cells.directory().all().stream()
-        .anyMatch(
-            cell ->
-                cell.formerIncarnations().contains(cursor.incarnation())
-                    || (cell.incarnation() == cursor.incarnation()
-                        && startOf(cell).incarnation() != cursor.incarnation()));
+        .anyMatch(cell ->
+            cell.formerIncarnations().contains(cursor.incarnation())
+                || (cell.incarnation() == cursor.incarnation()
+                    && startOf(cell).incarnation() != cursor.incarnation()));
   }
 }

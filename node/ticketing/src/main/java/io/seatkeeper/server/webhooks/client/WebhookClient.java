@@ -105,19 +105,15 @@ public final class WebhookClient implements AutoCloseable {
     Buffer body = Buffer.buffer();
     Future<HttpClientRequest> requestFuture = client().request(options);
     Future<Void> completion =
-        requestFuture.compose(
-            request ->
-                request
-                    .exceptionHandler(_ -> {})
-                    .send()
-                    .compose(
-                        response ->
-                            response
-                                .handler(
-                                    part ->
-                                        body.appendBuffer(
-                                            body.length() < MAX_FETCHED ? part : Buffer.buffer()))
-                                .end()));
+        requestFuture.compose(request ->
+            request
+                .exceptionHandler(_ -> {})
+                .send()
+                .compose(response ->
+                    response
+                        .handler(part ->
+                            body.appendBuffer(body.length() < MAX_FETCHED ? part : Buffer.buffer()))
+                        .end()));
     try {
       completion
           .toCompletionStage()
@@ -159,13 +155,12 @@ public final class WebhookClient implements AutoCloseable {
   private Receipt send(RequestOptions options, byte[] body) throws InterruptedException {
     Future<HttpClientRequest> requestFuture = client().request(options);
     Future<Receipt> completion =
-        requestFuture.compose(
-            request ->
-                request
-                    .exceptionHandler(_ -> {})
-                    .send(Buffer.buffer(body))
-                    // The body is read and dropped: a receiver can make it as long as it likes.
-                    .compose(response -> response.handler(_ -> {}).end().map(receipt(response))));
+        requestFuture.compose(request ->
+            request
+                .exceptionHandler(_ -> {})
+                .send(Buffer.buffer(body))
+                // The body is read and dropped: a receiver can make it as long as it likes.
+                .compose(response -> response.handler(_ -> {}).end().map(receipt(response))));
     try {
       return completion
           .toCompletionStage()

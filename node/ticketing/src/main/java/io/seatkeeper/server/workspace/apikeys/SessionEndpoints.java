@@ -96,11 +96,8 @@ public final class SessionEndpoints {
         Route.postUnkeyed(PATH, WORKSPACE, OPEN)
             // Every cell has the keys, but only the primary cell has the staff accounts.
             .routedTo(
-                new CellRouting.Conditional(
-                    exchange ->
-                        exchange.body(KeyRequests.LogIn.class).secretKey() == null
-                            ? PRIMARY
-                            : LOCAL))
+                new CellRouting.Conditional(exchange ->
+                    exchange.body(KeyRequests.LogIn.class).secretKey() == null ? PRIMARY : LOCAL))
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(KeyRequests.LogIn.class)
             .returning(200, LoggedIn.class)

@@ -235,11 +235,10 @@ public final class GoLiveEndpoint {
       submit(catalogue, create);
     }
     List<WorkspaceKey> keys = new ArrayList<>(find(liveKeys).keys());
-    keys.removeIf(
-        key ->
-            key.name().equals("secret")
-                || key.name().equals("public")
-                || KeyReplacementSteps.isStandIn(key));
+    keys.removeIf(key ->
+        key.name().equals("secret")
+            || key.name().equals("public")
+            || KeyReplacementSteps.isStandIn(key));
     keys.add(new WorkspaceKey("secret", true, create.secretKeyHash(), 0));
     keys.add(new WorkspaceKey("public", false, create.publicKeyHash(), 0));
     for (Command step = KeyReplacementSteps.nextStep(find(liveKeys), keys);

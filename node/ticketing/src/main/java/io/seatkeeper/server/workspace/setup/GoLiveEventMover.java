@@ -67,15 +67,13 @@ final class GoLiveEventMover {
 
   List<Integer> eventNumbers(String test) {
     return shards.eventShards().stream()
-        .flatMap(
-            shard ->
-                shard
-                    .read(
-                        view ->
-                            view.events(test).stream()
-                                .map(event -> Map.entry(event.key(), event.event()))
-                                .toList())
-                    .stream())
+        .flatMap(shard ->
+            shard
+                .read(view ->
+                    view.events(test).stream()
+                        .map(event -> Map.entry(event.key(), event.event()))
+                        .toList())
+                .stream())
         .filter(event -> shards.hasEvent(event.getKey()))
         .map(Map.Entry::getValue)
         .distinct()

@@ -103,15 +103,12 @@ public final class SetupFeature extends ApiFeature {
     store.refresh();
     schedule(
         scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "connections", store::refresh));
-    schedule(
-        scheduler ->
-            PeriodicTask.every(scheduler, EVERY_MILLIS, "reseal-connections", store::resealAll));
-    schedule(
-        scheduler ->
-            PeriodicTask.every(scheduler, EVERY_MILLIS, "certificate", certificates::renewIfDue));
-    schedule(
-        scheduler ->
-            PeriodicTask.every(scheduler, EVERY_MILLIS, "merchant-account", monitor::checkIfDue));
+    schedule(scheduler ->
+        PeriodicTask.every(scheduler, EVERY_MILLIS, "reseal-connections", store::resealAll));
+    schedule(scheduler ->
+        PeriodicTask.every(scheduler, EVERY_MILLIS, "certificate", certificates::renewIfDue));
+    schedule(scheduler ->
+        PeriodicTask.every(scheduler, EVERY_MILLIS, "merchant-account", monitor::checkIfDue));
   }
 
   public CertificateRenewer certificates() {

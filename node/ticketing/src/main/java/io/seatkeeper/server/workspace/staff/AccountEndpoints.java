@@ -78,12 +78,11 @@ final class AccountEndpoints {
     return Optional.ofNullable(id)
         .flatMap(store::byId)
         .filter(account -> account.workspace().equals(exchange.credential().workspace()))
-        .orElseThrow(
-            () ->
-                Problem.of(
-                        ProblemCode.STAFF_ACCOUNT_NEEDED,
-                        "A key has no account. Log in with an email address and a password.")
-                    .toException())
+        .orElseThrow(() ->
+            Problem.of(
+                    ProblemCode.STAFF_ACCOUNT_NEEDED,
+                    "A key has no account. Log in with an email address and a password.")
+                .toException())
         .account();
   }
 

@@ -56,9 +56,8 @@ public record LoginThrottle(
 
   /** Guesses of the old password say nothing about the new one. */
   void reset(String source) throws InterruptedException {
-    update(
-        attempts ->
-            new LoginAttempts(attempts.trusted(), List.of()).afterSuccess(source, time.millis()));
+    update(attempts ->
+        new LoginAttempts(attempts.trusted(), List.of()).afterSuccess(source, time.millis()));
   }
 
   private void update(UnaryOperator<LoginAttempts> change) throws InterruptedException {

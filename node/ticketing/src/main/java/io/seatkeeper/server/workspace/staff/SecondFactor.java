@@ -129,10 +129,9 @@ public record SecondFactor(
   }
 
   static List<String> newRecoveryCodes() {
-    return Stream.generate(
-            () ->
-                Base32.toBase32String(StaffSecrets.randomBytes(RECOVERY_CODE_BYTES))
-                    .replaceAll("(.{4})(?!$)", "$1-"))
+    return Stream.generate(() ->
+            Base32.toBase32String(StaffSecrets.randomBytes(RECOVERY_CODE_BYTES))
+                .replaceAll("(.{4})(?!$)", "$1-"))
         .limit(RECOVERY_CODES)
         .toList();
   }

@@ -71,24 +71,22 @@ public record StaffAccount(
   }
 
   public StaffAccount withGrant(String newRole, int newGeneration, @Nullable String session) {
-    return copyWith(
-        copy -> {
-          copy.role = newRole;
-          copy.generation = newGeneration;
-          copy.keptSession = session;
-        });
+    return copyWith(copy -> {
+      copy.role = newRole;
+      copy.generation = newGeneration;
+      copy.keptSession = session;
+    });
   }
 
   /** A new password ends the account's sessions and its link. */
   public StaffAccount withPassword(String hash) {
-    return copyWith(
-        copy -> {
-          copy.generation = generation + 1;
-          copy.password = hash;
-          copy.link = null;
-          copy.keptSession = null;
-          copy.recovered = false;
-        });
+    return copyWith(copy -> {
+      copy.generation = generation + 1;
+      copy.password = hash;
+      copy.link = null;
+      copy.keptSession = null;
+      copy.recovered = false;
+    });
   }
 
   public StaffAccount withLink(@Nullable Link other) {
@@ -96,11 +94,10 @@ public record StaffAccount(
   }
 
   public StaffAccount withSecondFactor(SecondFactor other) {
-    return copyWith(
-        copy -> {
-          copy.secondFactor = other;
-          copy.recovered = recovered && other.enabled();
-        });
+    return copyWith(copy -> {
+      copy.secondFactor = other;
+      copy.recovered = recovered && other.enabled();
+    });
   }
 
   StaffAccount withRecovered(boolean other) {

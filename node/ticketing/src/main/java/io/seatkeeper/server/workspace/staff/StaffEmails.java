@@ -118,14 +118,13 @@ final class StaffEmails {
   static void runInBackground(Callable<?> work) {
     Thread.ofVirtual()
         .name("staff-mail")
-        .start(
-            () -> {
-              try {
-                var _ = work.call();
-              } catch (Exception e) {
-                // Without its text, which may have an address in it.
-                LOG.warn("Could not send an email to staff: {}", e.getClass().getSimpleName());
-              }
-            });
+        .start(() -> {
+          try {
+            var _ = work.call();
+          } catch (Exception e) {
+            // Without its text, which may have an address in it.
+            LOG.warn("Could not send an email to staff: {}", e.getClass().getSimpleName());
+          }
+        });
   }
 }

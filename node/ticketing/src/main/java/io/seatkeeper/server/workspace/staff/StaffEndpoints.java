@@ -206,12 +206,11 @@ final class StaffEndpoints {
     }
     return store
         .byId(id)
-        .orElseThrow(
-            () ->
-                Problem.of(
-                        ProblemCode.STAFF_UNKNOWN,
-                        "There is no staff account with this id. List them with GET /v1/staff.")
-                    .withField("account")
-                    .toException());
+        .orElseThrow(() ->
+            Problem.of(
+                    ProblemCode.STAFF_UNKNOWN,
+                    "There is no staff account with this id. List them with GET /v1/staff.")
+                .withField("account")
+                .toException());
   }
 }

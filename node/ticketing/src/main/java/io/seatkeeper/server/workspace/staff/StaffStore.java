@@ -98,9 +98,8 @@ public final class StaffStore {
     StringBuilder result = new StringBuilder();
     MailAddress.normalise(mail.strip())
         .codePoints()
-        .forEach(
-            codePoint ->
-                result.appendCodePoint(Character.toLowerCase(Character.toUpperCase(codePoint))));
+        .forEach(codePoint ->
+            result.appendCodePoint(Character.toLowerCase(Character.toUpperCase(codePoint))));
     return result.toString();
   }
 

@@ -54,13 +54,12 @@ class SalesBySourceTest {
             new JsonObject(server.get(shop.path("/daily-sales")).body())
                 .getJsonArray("sources").stream()
                     .map(JsonObject.class::cast)
-                    .map(
-                        row ->
-                            row.getString("kind")
-                                + ":"
-                                + row.getString("source")
-                                + ":"
-                                + row.getInteger("tickets")))
+                    .map(row ->
+                        row.getString("kind")
+                            + ":"
+                            + row.getString("source")
+                            + ":"
+                            + row.getInteger("tickets")))
         .hasSize(12)
         .startsWith("named:weekly:2")
         .endsWith("other::2", "direct::1");

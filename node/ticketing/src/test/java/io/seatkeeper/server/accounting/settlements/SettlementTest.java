@@ -91,13 +91,12 @@ class SettlementTest {
 
   private static List<String> rows(JsonObject sheet) {
     return all(sheet, "rows").stream()
-        .map(
-            row ->
-                Stream.concat(
-                        Stream.of("kind", "paidBy", "price").map(row::getValue),
-                        row.getJsonObject("sums").stream().map(Map.Entry::getValue))
-                    .map(String::valueOf)
-                    .collect(Collectors.joining(" ")))
+        .map(row ->
+            Stream.concat(
+                    Stream.of("kind", "paidBy", "price").map(row::getValue),
+                    row.getJsonObject("sums").stream().map(Map.Entry::getValue))
+                .map(String::valueOf)
+                .collect(Collectors.joining(" ")))
         .toList();
   }
 

@@ -77,12 +77,11 @@ class TaxSumTest {
           .isEqualTo(paid);
       assertThat(sums)
           .as("seed %d", seed)
-          .allSatisfy(
-              sum -> {
-                double exact = sum.gross() * 100_000.0 / (100_000 + sum.rate().thousandths());
-                double max = included ? 0.5001 : 0.5001 * 9 * 12;
-                assertThat(Math.abs(sum.net() - exact)).isLessThan(max);
-              });
+          .allSatisfy(sum -> {
+            double exact = sum.gross() * 100_000.0 / (100_000 + sum.rate().thousandths());
+            double max = included ? 0.5001 : 0.5001 * 9 * 12;
+            assertThat(Math.abs(sum.net() - exact)).isLessThan(max);
+          });
     }
   }
 

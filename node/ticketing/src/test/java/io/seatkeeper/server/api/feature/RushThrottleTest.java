@@ -88,12 +88,11 @@ class RushThrottleTest {
       shop.order("Stalls-A-1");
       String seat = "{\"items\":[{\"label\":\"Stalls-A-1\"}]}";
       for (int buyer = 0; buyer < 200; buyer++) {
-        crowd.execute(
-            () -> {
-              while (!crowd.isShutdown()) {
-                server.post(shop.path("/purchases"), seat);
-              }
-            });
+        crowd.execute(() -> {
+          while (!crowd.isShutdown()) {
+            server.post(shop.path("/purchases"), seat);
+          }
+        });
       }
 
       Until.holds("the node throttles", () -> metric(server, THROTTLED) == 1);

@@ -21,9 +21,8 @@ class CachedResponseTest {
   /** Each has 10 bytes, and was stored at the time of its revision. */
   private static final List<StoredDocument> STORED =
       Stream.of(2, 4, 1, 3)
-          .map(
-              at ->
-                  new StoredDocument("main", "response/" + at, at, at, Bytes.copyOf(new byte[10])))
+          .map(at ->
+              new StoredDocument("main", "response/" + at, at, at, Bytes.copyOf(new byte[10])))
           .toList();
 
   private static List<Long> evicted(long oldest, int responses, long bytes) {

@@ -178,12 +178,11 @@ class IdempotencyCacheTest {
     String seat = "{\"objects\":[\"Stalls-A-1\"]}";
 
     assertThat(List.of(1, 2))
-        .extracting(
-            _ ->
-                server
-                    .send("POST", path, server.secretKey(), seat, once)
-                    .headers()
-                    .get("idempotency-key-status"))
+        .extracting(_ ->
+            server
+                .send("POST", path, server.secretKey(), seat, once)
+                .headers()
+                .get("idempotency-key-status"))
         .containsExactly(List.of("executed"), List.of("replayed"));
   }
 

@@ -105,13 +105,12 @@ class ClusterHealthChecksTest {
   private void assertFound(String check, Severity severity, String subject, String words) {
     assertThat(checks())
         .singleElement()
-        .satisfies(
-            found -> {
-              assertThat(found.check()).isEqualTo(check);
-              assertThat(found.severity()).isEqualTo(severity);
-              assertThat(found.subject()).isEqualTo(subject);
-              assertThat(found.summary()).contains(words);
-            });
+        .satisfies(found -> {
+          assertThat(found.check()).isEqualTo(check);
+          assertThat(found.severity()).isEqualTo(severity);
+          assertThat(found.subject()).isEqualTo(subject);
+          assertThat(found.summary()).contains(words);
+        });
   }
 
   @Test

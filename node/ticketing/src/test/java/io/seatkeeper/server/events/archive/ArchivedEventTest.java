@@ -115,14 +115,10 @@ class ArchivedEventTest {
   }
 
   private void assertSame(String when, Map<String, String> before) {
-    assertSoftly(
-        all ->
-            answers()
-                .forEach(
-                    (path, answer) ->
-                        all.assertThat(answer)
-                            .as("%s: %s", when, path)
-                            .isEqualTo(before.get(path))));
+    assertSoftly(all ->
+        answers()
+            .forEach((path, answer) ->
+                all.assertThat(answer).as("%s: %s", when, path).isEqualTo(before.get(path))));
   }
 
   private void restart() {

@@ -118,25 +118,23 @@ class CreationTest {
   }
 
   private static Response importChart(TestServer node, String chart, String drawing, String key) {
-    return known(
-        () ->
-            node.send(
-                "POST",
-                "/v1/charts/" + chart,
-                node.secretKey(),
-                drawing,
-                Map.of("Idempotency-Key", key)));
+    return known(() ->
+        node.send(
+            "POST",
+            "/v1/charts/" + chart,
+            node.secretKey(),
+            drawing,
+            Map.of("Idempotency-Key", key)));
   }
 
   private static Response create(TestServer node, String event) {
-    return known(
-        () ->
-            node.send(
-                "POST",
-                "/v1/events",
-                node.secretKey(),
-                "{\"key\":\"" + event + "\",\"chart\":\"" + event + "\",\"name\":\"Show\"}",
-                Map.of("Idempotency-Key", event)));
+    return known(() ->
+        node.send(
+            "POST",
+            "/v1/events",
+            node.secretKey(),
+            "{\"key\":\"" + event + "\",\"chart\":\"" + event + "\",\"name\":\"Show\"}",
+            Map.of("Idempotency-Key", event)));
   }
 
   /** Asks again where the node cannot tell, as its answer says: a busy log may be late. */

@@ -71,11 +71,9 @@ abstract class ReschedulingFixture {
     String name = PendingFollowUp.KIND.prefix() + shop.event();
     return server
         .shard()
-        .read(
-            view ->
-                Stream.ofNullable(view.document(view.workspaces().getFirst().workspace(), name))
-                    .anyMatch(
-                        each -> new String(each.bytes().toArray(), UTF_8).contains(containing)));
+        .read(view ->
+            Stream.ofNullable(view.document(view.workspaces().getFirst().workspace(), name))
+                .anyMatch(each -> new String(each.bytes().toArray(), UTF_8).contains(containing)));
   }
 
   void awaitFollowUp(TestShop shop) {

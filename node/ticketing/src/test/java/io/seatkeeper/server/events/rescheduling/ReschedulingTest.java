@@ -133,12 +133,10 @@ class ReschedulingTest extends ReschedulingFixture {
         () ->
             server
                 .shard()
-                .read(
-                    view ->
-                        view.residentEvents().stream()
-                            .noneMatch(
-                                each ->
-                                    each.key().equals(shop.event()) && each.sale().mayReopen())));
+                .read(view ->
+                    view.residentEvents().stream()
+                        .noneMatch(
+                            each -> each.key().equals(shop.event()) && each.sale().mayReopen())));
   }
 
   @Test

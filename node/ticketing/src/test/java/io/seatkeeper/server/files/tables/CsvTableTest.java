@@ -97,12 +97,11 @@ class CsvTableTest {
   }
 
   private static String[] randomCells(Random random, String letters) {
-    return Stream.generate(
-            () ->
-                random
-                    .ints(1 + random.nextInt(8), 0, letters.length())
-                    .mapToObj(at -> letters.substring(at, at + 1))
-                    .collect(Collectors.joining()))
+    return Stream.generate(() ->
+            random
+                .ints(1 + random.nextInt(8), 0, letters.length())
+                .mapToObj(at -> letters.substring(at, at + 1))
+                .collect(Collectors.joining()))
         .limit(3)
         .toArray(String[]::new);
   }

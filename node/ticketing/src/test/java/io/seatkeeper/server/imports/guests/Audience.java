@@ -80,9 +80,8 @@ record Audience(ExportStyle style, List<Ticket> tickets) {
     return String.join(style.separator, headers)
         + "\r\n"
         + tickets.stream()
-            .map(
-                each ->
-                    each.fill(String.join(style.separator, cells), each.valid ? valid : cancelled))
+            .map(each ->
+                each.fill(String.join(style.separator, cells), each.valid ? valid : cancelled))
             .collect(Collectors.joining("\r\n"));
   }
 
@@ -110,9 +109,8 @@ record Audience(ExportStyle style, List<Ticket> tickets) {
             .toList();
     return rows.stream()
         .skip(1)
-        .map(
-            row ->
-                Stream.of(columns).map(header -> row.get(rows.getFirst().indexOf(header))).toList())
+        .map(row ->
+            Stream.of(columns).map(header -> row.get(rows.getFirst().indexOf(header))).toList())
         .toList();
   }
 }

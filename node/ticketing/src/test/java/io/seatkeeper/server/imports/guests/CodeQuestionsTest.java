@@ -47,9 +47,8 @@ class CodeQuestionsTest {
 
   private List<String> working(String... codes) {
     return Stream.of(codes)
-        .filter(
-            code ->
-                server.post(shop.path("/prices"), "{\"code\":\"" + code + "\"}").status() == 200)
+        .filter(code ->
+            server.post(shop.path("/prices"), "{\"code\":\"" + code + "\"}").status() == 200)
         .toList();
   }
 

@@ -54,12 +54,11 @@ class LargeGuestImportTest {
     Replica buyers = server.server().node().replica(NodeIdentity.PEOPLE);
     Shard shard = server.shard();
     var _ =
-        shard.subscribe(
-            (_, _, _, _) -> {
-              if (shard.read(ShardView::orderCount) == GUESTS) {
-                buyers.drain();
-              }
-            });
+        shard.subscribe((_, _, _, _) -> {
+          if (shard.read(ShardView::orderCount) == GUESTS) {
+            buyers.drain();
+          }
+        });
   }
 
   @Test

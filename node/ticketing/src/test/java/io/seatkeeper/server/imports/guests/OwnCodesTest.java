@@ -230,12 +230,11 @@ class OwnCodesTest {
     assertThat(
             server
                 .shard()
-                .<List<String>>read(
-                    view ->
-                        view.workspaces().stream()
-                            .flatMap(each -> view.documents(each.workspace(), "codes/").stream())
-                            .map(document -> new String(document.bytes().toArray(), UTF_8))
-                            .toList()))
+                .<List<String>>read(view ->
+                    view.workspaces().stream()
+                        .flatMap(each -> view.documents(each.workspace(), "codes/").stream())
+                        .map(document -> new String(document.bytes().toArray(), UTF_8))
+                        .toList()))
         .anyMatch(document -> document.contains("M-1001"))
         .noneMatch(document -> document.contains("Some"));
   }

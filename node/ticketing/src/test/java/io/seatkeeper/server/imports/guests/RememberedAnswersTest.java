@@ -141,13 +141,11 @@ class RememberedAnswersTest {
     List<String> stored =
         server
             .shard()
-            .read(
-                view ->
-                    view.workspaces().stream()
-                        .flatMap(
-                            each -> view.documents(each.workspace(), "importanswers/").stream())
-                        .map(document -> new String(document.bytes().toArray(), UTF_8))
-                        .toList());
+            .read(view ->
+                view.workspaces().stream()
+                    .flatMap(each -> view.documents(each.workspace(), "importanswers/").stream())
+                    .map(document -> new String(document.bytes().toArray(), UTF_8))
+                    .toList());
 
     assertThat(stored)
         .singleElement()

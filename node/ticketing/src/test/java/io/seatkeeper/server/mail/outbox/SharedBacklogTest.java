@@ -189,11 +189,9 @@ class SharedBacklogTest {
       succeeded(founder.put("/v1/webhooks/shop", hook + "true}"));
       VENUE
           .seatLabels()
-          .forEach(
-              seat ->
-                  succeeded(
-                      founder.post(
-                          "/v1/events/gala/bookings", "{\"objects\":[\"" + seat + "\"]}")));
+          .forEach(seat ->
+              succeeded(
+                  founder.post("/v1/events/gala/bookings", "{\"objects\":[\"" + seat + "\"]}")));
 
       succeeded(founder.put("/v1/webhooks/shop", hook + "false}"));
       founder.advanceUntil("all arrive", Duration.ofMillis(100), () -> delivered.size() >= ORDERS);

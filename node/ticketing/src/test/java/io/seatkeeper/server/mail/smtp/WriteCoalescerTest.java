@@ -78,11 +78,10 @@ class WriteCoalescerTest {
 
   @Test
   void shouldFlushBeforeItCloses() throws InterruptedException {
-    loop.execute(
-        () -> {
-          var _ = channel.writeAndFlush(Unpooled.copiedBuffer("QUIT", US_ASCII));
-          var _ = channel.close();
-        });
+    loop.execute(() -> {
+      var _ = channel.writeAndFlush(Unpooled.copiedBuffer("QUIT", US_ASCII));
+      var _ = channel.close();
+    });
     channel.closeFuture().sync();
 
     assertThat(firstFlush).isCompletedWithValue("QUIT");

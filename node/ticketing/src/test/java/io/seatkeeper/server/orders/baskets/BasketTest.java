@@ -199,9 +199,7 @@ class BasketTest {
 
     assertThat(new JsonObject(basket.body()).getJsonArray("orders"))
         .hasSize(3)
-        .allMatch(
-            order ->
-                JsonObject.of("ref", "poster")
-                    .equals(((JsonObject) order).getJsonObject("source")));
+        .allMatch(order ->
+            JsonObject.of("ref", "poster").equals(((JsonObject) order).getJsonObject("source")));
   }
 }

@@ -138,11 +138,10 @@ class PurchaseApiTest {
             "CODE_UNKNOWN",
             "'buyer':'unsigned'",
             server.post("/v1/hold-tokens", json("{'buyer':'unsigned'}"), server.publicKey()).code())
-        .forEach(
-            (field, code) ->
-                assertThat(start(shop, "{" + field + "," + SEAT.substring(1)).code())
-                    .as(field)
-                    .isEqualTo(code));
+        .forEach((field, code) ->
+            assertThat(start(shop, "{" + field + "," + SEAT.substring(1)).code())
+                .as(field)
+                .isEqualTo(code));
 
     assertThat(shop.status("Stalls-A-1")).isEqualTo("free");
   }

@@ -246,11 +246,10 @@ class OrderListsTest {
 
     assertThat(rows.getFirst().getCellText(8)).isEqualTo("not for sale");
     assertThat(rows)
-        .anySatisfy(
-            row -> {
-              assertThat(row.getCellText(1)).isEqualTo("Stalls");
-              assertThat(row.getCellAsNumber(2)).contains(BigDecimal.valueOf(17));
-            });
+        .anySatisfy(row -> {
+          assertThat(row.getCellText(1)).isEqualTo("Stalls");
+          assertThat(row.getCellAsNumber(2)).contains(BigDecimal.valueOf(17));
+        });
   }
 
   private static List<Row> sheet(String path) throws IOException, InterruptedException {

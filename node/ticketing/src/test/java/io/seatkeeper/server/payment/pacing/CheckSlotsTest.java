@@ -52,11 +52,10 @@ class CheckSlotsTest {
     takeAll(slots.awaited());
     for (int check = 0; check < count; check++) {
       var _ =
-          checks.submit(
-              () -> {
-                slots.awaited().acquire();
-                return null;
-              });
+          checks.submit(() -> {
+            slots.awaited().acquire();
+            return null;
+          });
     }
     Until.holds("they queue", () -> slots.awaited().waiting() == count);
   }

@@ -59,10 +59,9 @@ class ClusterRestoreTest {
     }
 
     assertThat(accepted)
-        .allMatch(
-            path ->
-                path.matches(
-                    "/v1/(restore|keys|signing-keys|staff|door|cluster).*|/admin/(session|account|password)|.*/door-passes|.*/sale/(state|schedule)"));
+        .allMatch(path ->
+            path.matches(
+                "/v1/(restore|keys|signing-keys|staff|door|cluster).*|/admin/(session|account|password)|.*/door-passes|.*/sale/(state|schedule)"));
   }
 
   @Test

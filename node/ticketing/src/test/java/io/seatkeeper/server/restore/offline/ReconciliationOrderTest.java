@@ -95,15 +95,12 @@ class ReconciliationOrderTest {
     return scene
         .server
         .shard()
-        .read(
-            view ->
-                view.events().stream()
-                    .flatMap(
-                        event ->
-                            IntStream.range(0, event.venue().objectCount())
-                                .mapToObj(event::blockReason))
-                    .filter(reason -> !reason.isEmpty())
-                    .toList());
+        .read(view ->
+            view.events().stream()
+                .flatMap(event ->
+                    IntStream.range(0, event.venue().objectCount()).mapToObj(event::blockReason))
+                .filter(reason -> !reason.isEmpty())
+                .toList());
   }
 
   /** Most steps do not fit the order that they pick, and are rejected. */

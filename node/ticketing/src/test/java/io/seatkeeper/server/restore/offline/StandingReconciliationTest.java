@@ -287,12 +287,11 @@ class StandingReconciliationTest {
     return scene
         .server
         .shard()
-        .read(
-            view ->
-                view.events().stream()
-                    .filter(event -> event.key().equals("run.gig"))
-                    .mapToInt(event -> event.allotments(0).getLast().booked())
-                    .sum());
+        .read(view ->
+            view.events().stream()
+                .filter(event -> event.key().equals("run.gig"))
+                .mapToInt(event -> event.allotments(0).getLast().booked())
+                .sum());
   }
 
   private Response holdInClub() {

@@ -188,16 +188,15 @@ class BuyerTest {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<CompletableFuture<Response>> asked =
           tokens.stream()
-              .map(
-                  token ->
-                      CompletableFuture.supplyAsync(
-                          () ->
-                              hold(
-                                  "at-once",
-                                  token,
-                                  "\"bestAvailable\":{\"count\":1}",
-                                  server.publicKey()),
-                          threads))
+              .map(token ->
+                  CompletableFuture.supplyAsync(
+                      () ->
+                          hold(
+                              "at-once",
+                              token,
+                              "\"bestAvailable\":{\"count\":1}",
+                              server.publicKey()),
+                      threads))
               .toList();
       answers = asked.stream().map(CompletableFuture::join).toList();
     }

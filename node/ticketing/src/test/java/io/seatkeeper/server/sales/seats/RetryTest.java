@@ -128,10 +128,9 @@ class RetryTest {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<CompletableFuture<Response>> asked =
           IntStream.range(0, 20)
-              .mapToObj(
-                  _ ->
-                      CompletableFuture.supplyAsync(
-                          () -> book("crowd", server.secretKey(), "crowd-1", body), threads))
+              .mapToObj(_ ->
+                  CompletableFuture.supplyAsync(
+                      () -> book("crowd", server.secretKey(), "crowd-1", body), threads))
               .toList();
       answers = asked.stream().map(CompletableFuture::join).toList();
     }

@@ -67,15 +67,14 @@ class LineEveningTest {
     String token = line.enter(line.join());
 
     IntStream.range(0, 2)
-        .forEach(
-            _ ->
-                succeeded(
-                    server.send(
-                        "POST",
-                        "/v1/events/longer/waiting-room/extensions",
-                        server.secretKey(),
-                        "{\"millis\":300000}",
-                        Map.of("Idempotency-Key", "one-extension"))));
+        .forEach(_ ->
+            succeeded(
+                server.send(
+                    "POST",
+                    "/v1/events/longer/waiting-room/extensions",
+                    server.secretKey(),
+                    "{\"millis\":300000}",
+                    Map.of("Idempotency-Key", "one-extension"))));
 
     assertThat(line.leftMillis(token)).isBetween(300_001L, 360_000L);
   }

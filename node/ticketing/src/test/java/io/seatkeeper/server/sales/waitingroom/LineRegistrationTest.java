@@ -260,10 +260,9 @@ class LineRegistrationTest {
 
       assertThat(texts)
           .hasSize(2)
-          .allMatch(
-              text ->
-                  text.getString("phone").equals("+447700900123")
-                      && text.getString("signed").startsWith("v1,"));
+          .allMatch(text ->
+              text.getString("phone").equals("+447700900123")
+                  && text.getString("signed").startsWith("v1,"));
       succeeded(line.joinRegistered(registrationIn(texts.getLast().getString("text"))).place());
       assertThat(line.read("/waiting-room").encode()).doesNotContain("whsec_", "/sms");
     } finally {

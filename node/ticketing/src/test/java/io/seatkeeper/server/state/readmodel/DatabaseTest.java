@@ -162,12 +162,11 @@ class DatabaseTest {
   }
 
   private void run(String statement) {
-    database.query(
-        sql -> {
-          sql.update(statement);
-          sql.commit();
-          return true;
-        });
+    database.query(sql -> {
+      sql.update(statement);
+      sql.commit();
+      return true;
+    });
   }
 
   private void refreshDuringARush() {

@@ -80,11 +80,8 @@ class ReadModelTest {
                     "/v1/past-events",
                     "/v1/open-tills",
                     "/v1/settlement?from=%s&until=%s".formatted(today.minusDays(1), today))
-                .map(
-                    path ->
-                        succeeded(server.get(path))
-                            .body()
-                            .replace("localhost:" + server.port(), "")),
+                .map(path ->
+                    succeeded(server.get(path)).body().replace("localhost:" + server.port(), "")),
             Stream.of(
                 succeeded(server.get("/v1/changes")).list("items").toString(),
                 succeeded(server.post("/v1/people/search", "{\"text\":\"example\"}")).body()))

@@ -69,9 +69,8 @@ class CheckInTallyTest {
   private static Scan[] parseScans(JsonArray scans) {
     return scans.stream()
         .map(scan -> scan.toString().split(" ", -1))
-        .map(
-            words ->
-                scan(Integer.parseInt(words[1]), Long.parseLong(words[3]), Step.valueOf(words[0])))
+        .map(words ->
+            scan(Integer.parseInt(words[1]), Long.parseLong(words[3]), Step.valueOf(words[0])))
         .toArray(Scan[]::new);
   }
 

@@ -58,13 +58,11 @@ class OfflineDoorsTest {
   private static void tellAll(List<OfflinePhone> phones) throws Exception {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Callable<Integer>> tasks = new ArrayList<>();
-      phones.forEach(
-          phone ->
-              tasks.add(
-                  () -> {
-                    phone.tellAll();
-                    return phone.cuts();
-                  }));
+      phones.forEach(phone ->
+          tasks.add(() -> {
+            phone.tellAll();
+            return phone.cuts();
+          }));
       for (Future<Integer> told : threads.invokeAll(tasks)) {
         told.get();
       }

@@ -98,10 +98,9 @@ final class OfflinePhone {
   private byte[] request(List<String> scans) {
     String heard =
         others.entrySet().stream()
-            .map(
-                other ->
-                    "{\"phone\":\"%s\",\"count\":%d}"
-                        .formatted(other.getKey(), other.getValue().size()))
+            .map(other ->
+                "{\"phone\":\"%s\",\"count\":%d}"
+                    .formatted(other.getKey(), other.getValue().size()))
             .collect(Collectors.joining(","));
     String body =
         "{\"pass\":\"%s\",\"event\":\"%s\",\"phone\":\"%s\",\"from\":%d,\"scans\":[%s],\"heard\":[%s]}"

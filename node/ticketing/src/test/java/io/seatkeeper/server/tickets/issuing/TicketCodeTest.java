@@ -48,12 +48,11 @@ class TicketCodeTest {
     String digits = CODE.signed(KEY);
 
     assertThat(IntStream.range(0, digits.length()))
-        .allSatisfy(
-            at -> {
-              char changed = digits.charAt(at) == '9' ? '0' : (char) (digits.charAt(at) + 1);
-              String forged = digits.substring(0, at) + changed + digits.substring(at + 1);
-              assertThat(TicketCode.verify(forged, KEY.publicKey())).isNull();
-            });
+        .allSatisfy(at -> {
+          char changed = digits.charAt(at) == '9' ? '0' : (char) (digits.charAt(at) + 1);
+          String forged = digits.substring(0, at) + changed + digits.substring(at + 1);
+          assertThat(TicketCode.verify(forged, KEY.publicKey())).isNull();
+        });
   }
 
   @Test
@@ -80,11 +79,10 @@ class TicketCodeTest {
               "1-" + digits.substring(2),
               "1" + "٣".repeat(200)
             })
-        .allSatisfy(
-            text -> {
-              assertThat(TicketCode.isCode(text)).isFalse();
-              assertThat(TicketCode.verify(text, KEY.publicKey())).isNull();
-            });
+        .allSatisfy(text -> {
+          assertThat(TicketCode.isCode(text)).isFalse();
+          assertThat(TicketCode.verify(text, KEY.publicKey())).isNull();
+        });
   }
 
   @Test

@@ -107,10 +107,9 @@ class BackgroundTasksTest {
         () ->
             node.server()
                 .shard()
-                .read(
-                    view ->
-                        condition.test(
-                            Objects.requireNonNull(view.eventByKey(resale.shop().event())))));
+                .read(view ->
+                    condition.test(
+                        Objects.requireNonNull(view.eventByKey(resale.shop().event())))));
   }
 
   @ParameterizedTest

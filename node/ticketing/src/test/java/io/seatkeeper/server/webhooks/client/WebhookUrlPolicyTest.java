@@ -45,20 +45,18 @@ class WebhookUrlPolicyTest {
 
     assertThatCode(() -> WebhookUrlPolicy.PUBLIC.requireAllowed(SECURE, outside))
         .doesNotThrowAnyException();
-    assertThatThrownBy(
-            () ->
-                WebhookUrlPolicy.PUBLIC.requireAllowed(URI.create("http://shop.example/"), outside))
+    assertThatThrownBy(() ->
+            WebhookUrlPolicy.PUBLIC.requireAllowed(URI.create("http://shop.example/"), outside))
         .hasMessageContaining("Use https");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"Shop.Example", "10.0.0.0/8", "10.1.2.3"})
   void shouldAllowConfiguredDestinations(String named) {
-    assertThatCode(
-            () ->
-                WebhookUrlPolicy.allowingHosts(List.of(named))
-                    .requireAllowed(
-                        URI.create("http://shop.example/"), InetAddress.ofLiteral("10.1.2.3")))
+    assertThatCode(() ->
+            WebhookUrlPolicy.allowingHosts(List.of(named))
+                .requireAllowed(
+                    URI.create("http://shop.example/"), InetAddress.ofLiteral("10.1.2.3")))
         .doesNotThrowAnyException();
   }
 

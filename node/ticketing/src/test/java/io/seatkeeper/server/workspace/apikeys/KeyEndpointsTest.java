@@ -121,12 +121,11 @@ class KeyEndpointsTest {
 
     revoke("signer");
 
-    until(
-        () ->
-            server
-                .post("/v1/hold-tokens", body, server.publicKey())
-                .code()
-                .equals("BUYER_SIGNATURE_INVALID"));
+    until(() ->
+        server
+            .post("/v1/hold-tokens", body, server.publicKey())
+            .code()
+            .equals("BUYER_SIGNATURE_INVALID"));
   }
 
   @Test

@@ -42,22 +42,20 @@ class UnsealedSecretsTest {
   void shouldSealThemKeepThemInUseAndListThemUntilTheyAreReplaced(@TempDir Path folder) {
     try (TestServer node = TestServer.start(folder)) {
       WorkspaceView workspace = node.shard().read(ShardView::workspaces).getFirst();
-      DOCUMENTS.forEach(
-          (name, json) ->
-              node.shard()
-                  .submit(
-                      Request.unkeyed(
-                          new StoreDocument(
-                              workspace.workspace(), name, 0, Bytes.copyOf(json.getBytes(UTF_8)))))
-                  .join());
+      DOCUMENTS.forEach((name, json) ->
+          node.shard()
+              .submit(
+                  Request.unkeyed(
+                      new StoreDocument(
+                          workspace.workspace(), name, 0, Bytes.copyOf(json.getBytes(UTF_8)))))
+              .join());
 
       Until.holds(
           "all are sealed and in use",
           () ->
               DOCUMENTS.keySet().stream()
-                      .map(
-                          name ->
-                              node.shard().read(view -> view.document(workspace.workspace(), name)))
+                      .map(name ->
+                          node.shard().read(view -> view.document(workspace.workspace(), name)))
                       .noneMatch(
                           each -> new String(each.bytes().toArray(), UTF_8).contains("plainSecret"))
                   && node.server().sendsMail()

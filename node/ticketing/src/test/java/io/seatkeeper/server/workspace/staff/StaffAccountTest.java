@@ -102,11 +102,10 @@ class StaffAccountTest {
 
     List<CompletableFuture<Response>> logins =
         IntStream.range(0, 2)
-            .mapToObj(
-                at ->
-                    CompletableFuture.supplyAsync(
-                        () -> member.logIn(TestStaff.PASSWORD, codes.getString(at)),
-                        Thread::startVirtualThread))
+            .mapToObj(at ->
+                CompletableFuture.supplyAsync(
+                    () -> member.logIn(TestStaff.PASSWORD, codes.getString(at)),
+                    Thread::startVirtualThread))
             .toList();
 
     assertThat(logins).map(login -> login.join().status()).containsOnly(200);

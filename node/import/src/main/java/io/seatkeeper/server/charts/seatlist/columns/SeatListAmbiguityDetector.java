@@ -144,11 +144,10 @@ public final class SeatListAmbiguityDetector {
   private boolean columnsDiffer(int column, int other) {
     return lines.stream()
         .limit(SAMPLE_LINES)
-        .anyMatch(
-            sheetRow ->
-                !sheetRow.cell(column).isEmpty()
-                    && !sheetRow.cell(other).isEmpty()
-                    && !sheetRow.cell(column).equals(sheetRow.cell(other)));
+        .anyMatch(sheetRow ->
+            !sheetRow.cell(column).isEmpty()
+                && !sheetRow.cell(other).isEmpty()
+                && !sheetRow.cell(column).equals(sheetRow.cell(other)));
   }
 
   /** Duplicate seats may be in different sections, named in an unrecognised column. */
@@ -166,17 +165,14 @@ public final class SeatListAmbiguityDetector {
     return IntStream.range(0, header.width())
         .filter(column -> words.get(column).isEmpty() && hasRepeatedNames(column))
         .filter(column -> areSeatsUnique(columns, column))
-        .mapToObj(
-            column ->
-                new Ambiguity(
-                    Code.MISSING_SECTION,
-                    List.of(column),
-                    List.of("section", ""),
-                    columns.withColumn(Column.SECTION, List.of(column)),
-                    "Some seats appear twice, unless "
-                        + describeColumn(column)
-                        + " has their section.",
-                    "It was left out."))
+        .mapToObj(column ->
+            new Ambiguity(
+                Code.MISSING_SECTION,
+                List.of(column),
+                List.of("section", ""),
+                columns.withColumn(Column.SECTION, List.of(column)),
+                "Some seats appear twice, unless " + describeColumn(column) + " has their section.",
+                "It was left out."))
         .findFirst()
         .orElse(null);
   }

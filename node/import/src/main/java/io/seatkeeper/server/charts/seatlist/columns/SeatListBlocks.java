@@ -122,11 +122,8 @@ public final class SeatListBlocks {
     return at == null
         ? answers.subList(0, Math.min(answers.size(), firstWidth))
         : at.stream()
-            .map(
-                place ->
-                    place < 0 || place >= answers.size()
-                        ? ColumnAnswer.IGNORED
-                        : answers.get(place))
+            .map(place ->
+                place < 0 || place >= answers.size() ? ColumnAnswer.IGNORED : answers.get(place))
             .toList();
   }
 }

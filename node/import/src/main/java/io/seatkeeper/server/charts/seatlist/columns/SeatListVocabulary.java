@@ -128,9 +128,8 @@ public final class SeatListVocabulary implements ColumnVocabulary {
     }
     boolean hasOneLinePerRow =
         rows.stream()
-                .map(
-                    row ->
-                        List.of(mapping.cell(row, Column.SECTION), mapping.cell(row, Column.ROW)))
+                .map(row ->
+                    List.of(mapping.cell(row, Column.SECTION), mapping.cell(row, Column.ROW)))
                 .distinct()
                 .count()
             == rows.size();
@@ -138,9 +137,8 @@ public final class SeatListVocabulary implements ColumnVocabulary {
         && hasOneLinePerRow
         && (first.anyMatch("1"::equals) || first.anyMatch(ROUND_START.asMatchPredicate()))
         && rows.stream()
-            .allMatch(
-                row ->
-                    SeatListCells.parse(row.cell(from)) <= SeatListCells.parse(row.cell(from + 1)));
+            .allMatch(row ->
+                SeatListCells.parse(row.cell(from)) <= SeatListCells.parse(row.cell(from + 1)));
   }
 
   /** In a list with one line per row, the names of rows and sections need not repeat. */
