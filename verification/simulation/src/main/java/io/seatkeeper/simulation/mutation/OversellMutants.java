@@ -80,18 +80,18 @@ final class OversellMutants {
                 new Edit(
                     "engine/BookingHandler.java",
                     """
-                    if (refused != null) {
-                              return refused;
+                    if (rejected != null) {
+                              return rejected;
                             }
                           }
                         }
                         return null;
                       }
 
-                      private @Nullable Refused checkFree(\
+                      private @Nullable Rejected checkFree(\
                     """,
                     """
-                    if (refused != null) {
+                    if (rejected != null) {
                               if (at == 0 && position > 0) {
                                 Selection first =
                                     Selection.withQuantities(
@@ -106,14 +106,14 @@ final class OversellMutants {
                                         java.util.List.of(first),
                                         command.access()));
                               }
-                              return refused;
+                              return rejected;
                             }
                           }
                         }
                         return null;
                       }
 
-                      private @Nullable Refused checkFree(\
+                      private @Nullable Rejected checkFree(\
                     """))),
         new EngineMutant(
             "foreign-release",
