@@ -19,8 +19,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * People who do over HTTP what the line's page does: load its files, look, join, and look again and
- * again. Half of them have it in a hidden tab. They share connections, as behind a CDN's edge.
+ * Simulated visitors who send the requests of the queue page: they load its files, join the queue,
+ * and poll its status. Half of them poll as slowly as a hidden tab. They share connections, as they
+ * would behind a CDN.
  */
 final class CachedCrowd implements AutoCloseable {
 
@@ -45,7 +46,7 @@ final class CachedCrowd implements AutoCloseable {
   final Map<String, Integer> failures = new ConcurrentHashMap<>();
 
   /**
-   * A crowd before a cache.
+   * Creates visitors of the cache that listens on the port.
    *
    * @param files the page and all that it loads
    */
@@ -58,7 +59,7 @@ final class CachedCrowd implements AutoCloseable {
     this.files = files;
   }
 
-  /** Has so many come, evenly over a time. */
+  /** Lets the people arrive at an even rate. */
   void come(int people, Duration within) {
     long startNanos = System.nanoTime();
     AtomicInteger came = new AtomicInteger();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** What people would build instead, beside real nodes. */
+/** Runs {@code bench peers}, which compares real nodes with the databases that others sell from. */
 @Isolated
 @Tag("long")
 @Timeout(300)
