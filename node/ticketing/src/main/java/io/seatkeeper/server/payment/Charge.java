@@ -22,20 +22,6 @@ public record Charge(
     String payment,
     long remainingMillis) {
 
-  /** The charge for one of the order's payments, each of which has its own idempotency id. */
-  public Charge withPayment(String newPayment) {
-    return newPayment.equals(payment)
-        ? this
-        : new Charge(
-            name.withDifference(newPayment),
-            mode,
-            idempotencyId + ":" + newPayment,
-            currency,
-            amount,
-            newPayment,
-            remainingMillis);
-  }
-
   /** A copy of this charge with the payment's reference. */
   public Charge reserved(String reference) {
     return new Charge(name, mode, idempotencyId, currency, amount, reference, remainingMillis);

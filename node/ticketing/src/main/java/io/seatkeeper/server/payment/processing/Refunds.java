@@ -258,7 +258,7 @@ final class Refunds {
                       .map(OrderLedger.Refund::refund),
                   pendingRefunds.stream().map(MadeRefund::refund))
               .collect(Collectors.toUnmodifiableSet());
-      Charge charge = context.toCharge(name).withPayment(payment);
+      Charge charge = chargeFor(payment, context.toCharge(name));
       PartRefund part = calls.call(() -> provider.refundPart(charge, shortfall, knownRefunds));
       if (part == null) {
         throw pendingRefunds.isEmpty()
@@ -307,5 +307,19 @@ final class Refunds {
                 + " later, and the payment will be refunded only once. If it stays pending,"
                 + " top up your balance with the provider.")
         .toException();
+  }
+
+  /** The charge for one of the order's payments, each of which has its own idempotency id. */
+  private static Charge chargeFor(String payment, Charge first) {
+    return payment.equals(first.payment())
+        ? first
+        : new Charge(
+            first.name().withDifference(payment),
+            first.mode(),
+            first.idempotencyId() + ":" + payment,
+            first.currency(),
+            first.amount(),
+            payment,
+            first.remainingMillis());
   }
 }
