@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * An order's metadata other than its tickets and payments.
@@ -51,19 +52,11 @@ public record OrderAnnotations(
   }
 
   public static OrderAnnotations ofCode(String code, int event, long discount) {
-    return new OrderAnnotations(
-        code,
-        event,
-        discount,
-        false,
-        0,
-        0,
-        List.of(),
-        ShopNote.NONE,
-        0,
-        TicketHistory.NONE,
-        PaymentAttempt.NONE,
-        OrderLink.ORIGINAL);
+    return NONE.copyWith(copy -> {
+      copy.code = code;
+      copy.codeEvent = event;
+      copy.discount = discount;
+    });
   }
 
   public boolean isNone() {
@@ -71,148 +64,76 @@ public record OrderAnnotations(
   }
 
   public OrderAnnotations withNote(ShopNote newNote) {
-    return new OrderAnnotations(
-        code,
-        codeEvent,
-        discount,
-        prolonged,
-        receipt,
-        receiptSeries,
-        failedRefunds,
-        newNote,
-        extendedUntilWallMillis,
-        tickets,
-        attempt,
-        link);
+    return copyWith(copy -> copy.note = newNote);
   }
 
-  public OrderAnnotations withDiscount(long now) {
-    return new OrderAnnotations(
-        code,
-        codeEvent,
-        now,
-        prolonged,
-        receipt,
-        receiptSeries,
-        failedRefunds,
-        note,
-        extendedUntilWallMillis,
-        tickets,
-        attempt,
-        link);
+  public OrderAnnotations withDiscount(long amount) {
+    return copyWith(copy -> copy.discount = amount);
   }
 
   public OrderAnnotations withProlonged() {
-    return new OrderAnnotations(
-        code,
-        codeEvent,
-        discount,
-        true,
-        receipt,
-        receiptSeries,
-        failedRefunds,
-        note,
-        extendedUntilWallMillis,
-        tickets,
-        attempt,
-        link);
+    return copyWith(copy -> copy.prolonged = true);
   }
 
   public OrderAnnotations withReceipt(int series, int number) {
-    return new OrderAnnotations(
-        code,
-        codeEvent,
-        discount,
-        prolonged,
-        number,
-        series,
-        failedRefunds,
-        note,
-        extendedUntilWallMillis,
-        tickets,
-        attempt,
-        link);
+    return copyWith(copy -> {
+      copy.receiptSeries = series;
+      copy.receipt = number;
+    });
   }
 
   public OrderAnnotations withFailedRefund(String refund) {
     List<String> refunds = new ArrayList<>(failedRefunds);
     refunds.add(refund);
-    return new OrderAnnotations(
-        code,
-        codeEvent,
-        discount,
-        prolonged,
-        receipt,
-        receiptSeries,
-        refunds,
-        note,
-        extendedUntilWallMillis,
-        tickets,
-        attempt,
-        link);
+    return copyWith(copy -> copy.failedRefunds = refunds);
   }
 
   public OrderAnnotations extendedUntil(long wallMillis) {
-    return new OrderAnnotations(
-        code,
-        codeEvent,
-        discount,
-        prolonged,
-        receipt,
-        receiptSeries,
-        failedRefunds,
-        note,
-        wallMillis,
-        tickets,
-        attempt,
-        link);
+    return copyWith(copy -> copy.extendedUntilWallMillis = wallMillis);
   }
 
   public OrderAnnotations withTickets(TicketHistory history) {
-    return new OrderAnnotations(
-        code,
-        codeEvent,
-        discount,
-        prolonged,
-        receipt,
-        receiptSeries,
-        failedRefunds,
-        note,
-        extendedUntilWallMillis,
-        history,
-        attempt,
-        link);
+    return copyWith(copy -> copy.tickets = history);
   }
 
   public OrderAnnotations withAttempt(PaymentAttempt newAttempt) {
-    return new OrderAnnotations(
-        code,
-        codeEvent,
-        discount,
-        prolonged,
-        receipt,
-        receiptSeries,
-        failedRefunds,
-        note,
-        extendedUntilWallMillis,
-        tickets,
-        newAttempt,
-        link);
+    return copyWith(copy -> copy.attempt = newAttempt);
   }
 
-  public OrderAnnotations withLink(OrderLink next) {
+  public OrderAnnotations withLink(OrderLink newLink) {
+    return copyWith(copy -> copy.link = newLink);
+  }
+
+  private OrderAnnotations copyWith(Consumer<Builder> change) {
+    Builder copy = new Builder();
+    change.accept(copy);
     return new OrderAnnotations(
-        code,
-        codeEvent,
-        discount,
-        prolonged,
-        receipt,
-        receiptSeries,
-        failedRefunds,
-        note,
-        extendedUntilWallMillis,
-        tickets,
-        attempt,
-        next);
+        copy.code,
+        copy.codeEvent,
+        copy.discount,
+        copy.prolonged,
+        copy.receipt,
+        copy.receiptSeries,
+        copy.failedRefunds,
+        copy.note,
+        copy.extendedUntilWallMillis,
+        copy.tickets,
+        copy.attempt,
+        copy.link);
+  }
+
+  private final class Builder {
+    String code = code();
+    int codeEvent = codeEvent();
+    long discount = discount();
+    boolean prolonged = prolonged();
+    int receipt = receipt();
+    int receiptSeries = receiptSeries();
+    List<String> failedRefunds = failedRefunds();
+    ShopNote note = note();
+    long extendedUntilWallMillis = extendedUntilWallMillis();
+    TicketHistory tickets = tickets();
+    PaymentAttempt attempt = attempt();
+    OrderLink link = link();
   }
 }
