@@ -3,11 +3,10 @@ package io.seatkeeper.replication.raft;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.tls.PeerCertificates;
+import io.seatkeeper.replication.tls.PeerSslContexts;
 import io.seatkeeper.replication.tls.TlsFileException;
 import io.seatkeeper.replication.tls.TlsFiles;
 import java.time.Instant;
-import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -18,12 +17,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeerTls implements AutoCloseable {
   private final PeerCertificates certificates;
-  private final GrpcTlsConfig configuration;
 
   private PeerTls(PeerCertificates certificates) {
     this.certificates = certificates;
-    this.configuration =
-        new GrpcTlsConfig(certificates.keyManager(), certificates.trustManager(), true);
   }
 
   /**
@@ -46,11 +42,11 @@ public final class PeerTls implements AutoCloseable {
   }
 
   public SslContext serverContext() {
-    return GrpcUtil.buildSslContextForServer(configuration);
+    return PeerSslContexts.forServer(certificates.keyManager(), certificates.trustManager());
   }
 
   public SslContext clientContext() {
-    return GrpcUtil.buildSslContextForClient(configuration);
+    return PeerSslContexts.forClient(certificates.keyManager(), certificates.trustManager());
   }
 
   public Instant notAfter() {

@@ -3,6 +3,7 @@ package io.seatkeeper.replication.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
@@ -10,8 +11,8 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that speak TLS through the Raft library's gRPC, with certificates of several kinds. */
+/** Connections between nodes, with certificates of several kinds. */
 @Timeout(180)
 @Tag("integration")
 class PeerCertificatesTest {
@@ -53,11 +54,11 @@ class PeerCertificatesTest {
     try (PeerCertificates one = open(authority, "n1");
         PeerCertificates two = open(authority, "n2");
         TlsEcho echo = TlsEcho.serve(one)) {
-      TlsEcho.Answer answer = echo.ask("localhost", two, "hello");
+      TlsEcho.Response response = echo.call("localhost", two, "hello");
 
-      assertThat(answer.text()).isEqualTo("hello");
-      assertThat(answer.server().getSubjectX500Principal().getName()).isEqualTo("CN=n1");
-      assertThat(answer.client()).isEqualTo("CN=n2");
+      assertThat(response.text()).isEqualTo("hello");
+      assertThat(response.server().getSubjectX500Principal().getName()).isEqualTo("CN=n1");
+      assertThat(response.client()).isEqualTo("CN=n2");
     }
   }
 
@@ -67,8 +68,8 @@ class PeerCertificatesTest {
         PeerCertificates ec = open(authority, "n2");
         TlsEcho byRsa = TlsEcho.serve(rsa);
         TlsEcho byEc = TlsEcho.serve(ec)) {
-      assertThat(byRsa.ask("localhost", ec, "to RSA").text()).isEqualTo("to RSA");
-      assertThat(byEc.ask("localhost", rsa, "to EC").text()).isEqualTo("to EC");
+      assertThat(byRsa.call("localhost", ec, "to RSA").text()).isEqualTo("to RSA");
+      assertThat(byEc.call("localhost", rsa, "to EC").text()).isEqualTo("to EC");
     }
   }
 
@@ -77,7 +78,7 @@ class PeerCertificatesTest {
     try (PeerCertificates one = open(authority, "address");
         PeerCertificates two = open(authority, "n2");
         TlsEcho echo = TlsEcho.serve(one)) {
-      assertThat(echo.ask("127.0.0.1", two, "hello").text()).isEqualTo("hello");
+      assertThat(echo.call("127.0.0.1", two, "hello").text()).isEqualTo("hello");
     }
   }
 
@@ -195,7 +196,7 @@ class PeerCertificatesTest {
         PeerCertificates two = open(authority, "n2");
         TlsEcho echo = TlsEcho.serve(one)) {
       SslContext client = TlsEcho.client(two);
-      X509Certificate before = echo.ask("localhost", client, "before").server();
+      X509Certificate before = echo.call("localhost", client, "before").server();
       Instant expiry = one.notAfter();
       assertThat(before.getNotAfter().toInstant()).isEqualTo(expiry);
 
@@ -203,7 +204,7 @@ class PeerCertificatesTest {
           files, authority.certificate("renewed"), authority.key("renewed"), authority.authority());
       until(() -> one.notAfter().isAfter(expiry));
 
-      X509Certificate after = echo.ask("localhost", client, "after").server();
+      X509Certificate after = echo.call("localhost", client, "after").server();
       assertThat(after.getSubjectX500Principal().getName()).isEqualTo("CN=renewed");
       assertThat(after.getNotAfter().toInstant()).isEqualTo(one.notAfter());
     }
@@ -219,7 +220,7 @@ class PeerCertificatesTest {
         PeerCertificates two = open(theirs);
         TlsEcho echo = TlsEcho.serve(one)) {
       SslContext client = TlsEcho.client(two);
-      assertThat(echo.ask("localhost", client, "before").text()).isEqualTo("before");
+      assertThat(echo.call("localhost", client, "before").text()).isEqualTo("before");
 
       Certificates.replace(files.authorities(), stranger.authority());
       until(() -> one.trustManager().getAcceptedIssuers().length == 1);
@@ -238,8 +239,8 @@ class PeerCertificatesTest {
     try (PeerCertificates one = open(files);
         PeerCertificates two = open(theirs);
         TlsEcho echo = TlsEcho.serve(one)) {
-      SslContext keepsSessions = TlsEcho.client(two.keyManager(), material.trust());
-      assertThat(echo.ask("localhost", keepsSessions, "before").text()).isEqualTo("before");
+      SslContext keepsSessions = PeerSslContexts.forClient(two.keyManager(), material.trust());
+      assertThat(echo.call("localhost", keepsSessions, "before").text()).isEqualTo("before");
 
       Certificates.replace(files.authorities(), stranger.authority());
       // It says so once sessions are forgotten, too.
@@ -258,7 +259,7 @@ class PeerCertificatesTest {
       Certificates.replace(files.key(), authority.key("n2"));
       until(() -> !lines.texts().isEmpty());
 
-      assertThat(echo.ask("localhost", two, "still").server().getSubjectX500Principal().getName())
+      assertThat(echo.call("localhost", two, "still").server().getSubjectX500Principal().getName())
           .isEqualTo("CN=n1");
       assertThat(lines.texts())
           .containsExactly(
@@ -290,9 +291,9 @@ class PeerCertificatesTest {
   }
 
   private static void assertRejected(TlsEcho echo, SslContext client) {
-    assertThatExceptionOfType(StatusRuntimeException.class)
-        .isThrownBy(() -> echo.ask("localhost", client, "hello"))
-        .withMessageContaining("UNAVAILABLE");
+    assertThatExceptionOfType(CompletionException.class)
+        .isThrownBy(() -> echo.call("localhost", client, "hello"))
+        .withCauseInstanceOf(PeerUnreachableException.class);
   }
 
   private static void until(BooleanSupplier condition) {

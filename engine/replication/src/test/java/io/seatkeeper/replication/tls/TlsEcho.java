@@ -2,76 +2,36 @@ package io.seatkeeper.replication.tls;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayInputStream;
+import io.seatkeeper.replication.peer.PeerChannels;
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerPort;
+import io.seatkeeper.replication.peer.PeerService;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
-import javax.net.ssl.TrustManager;
-import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.grpc.GrpcUtil;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
-import org.apache.ratis.thirdparty.io.grpc.Channel;
-import org.apache.ratis.thirdparty.io.grpc.ClientCall;
-import org.apache.ratis.thirdparty.io.grpc.ClientInterceptor;
-import org.apache.ratis.thirdparty.io.grpc.ClientInterceptors;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingClientCall;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingClientCallListener;
-import org.apache.ratis.thirdparty.io.grpc.Grpc;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
-import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.SSLEngine;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.DelegatingSslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
-import org.jspecify.annotations.Nullable;
 
-/** A server in the Raft library's gRPC, set up for TLS as that library does it, that says back. */
+/** A node's port that returns each request, with the certificates that both sides have shown. */
 final class TlsEcho implements AutoCloseable {
-  private static final MethodDescriptor<String, String> ECHO =
-      MethodDescriptor.<String, String>newBuilder()
-          .setType(MethodDescriptor.MethodType.UNARY)
-          .setFullMethodName("Echo/echo")
-          .setRequestMarshaller(new Text())
-          .setResponseMarshaller(new Text())
-          .build();
+  private final RecordingContext server;
+  private final PeerPort port;
 
-  private final Server server;
-  private volatile String lastClient = "";
-
-  /** What came back, and who both sides were by their certificates. */
-  record Answer(String text, X509Certificate server, String client) {}
+  record Response(String text, X509Certificate server, String client) {}
 
   private TlsEcho(PeerCertificates certificates) throws IOException {
-    ServerServiceDefinition service =
-        ServerServiceDefinition.builder("Echo")
-            .addMethod(
-                ECHO,
-                ServerCalls.asyncUnaryCall((request, replies) -> {
-                  replies.onNext(request);
-                  replies.onCompleted();
-                }))
-            .build();
+    PeerService service = new PeerService();
+    service.register(PeerMethod.FETCH, CompletableFuture::completedFuture);
     server =
-        NettyServerBuilder.forPort(0)
-            .sslContext(GrpcUtil.buildSslContextForServer(config(certificates)))
-            .intercept(new ClientNames())
-            .addService(service)
-            .build()
-            .start();
+        new RecordingContext(
+            PeerSslContexts.forServer(certificates.keyManager(), certificates.trustManager()));
+    port =
+        new PeerPort(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), server, service);
   }
 
   static TlsEcho serve(PeerCertificates certificates) throws IOException {
@@ -79,112 +39,50 @@ final class TlsEcho implements AutoCloseable {
   }
 
   int port() {
-    return server.getPort();
+    return port.port();
   }
 
-  /** What a node connects with, each time. */
   static SslContext client(PeerCertificates certificates) {
-    return client(certificates.keyManager(), certificates.trustManager());
+    return PeerSslContexts.forClient(certificates.keyManager(), certificates.trustManager());
   }
 
-  /** What somebody connects with who shows these, and keeps sessions. */
-  static SslContext client(KeyManager keys, TrustManager trust) {
-    return GrpcUtil.buildSslContextForClient(new GrpcTlsConfig(keys, trust, true));
+  Response call(String host, PeerCertificates client, String text) throws IOException {
+    return call(host, client(client), text);
   }
 
-  /** Asks over a new connection of a new client. */
-  Answer ask(String host, PeerCertificates client, String text) throws InterruptedException {
-    return ask(host, client(client), text);
-  }
-
-  /** Asks over a new connection. */
-  Answer ask(String host, SslContext client, String text) throws InterruptedException {
-    ManagedChannel channel =
-        NettyChannelBuilder.forAddress(host, port()).sslContext(client).build();
-    try {
-      ServerCertificate seen = new ServerCertificate();
-      String said =
-          ClientCalls.blockingUnaryCall(
-              ClientInterceptors.intercept(channel, seen),
-              ECHO,
-              CallOptions.DEFAULT.withDeadlineAfter(20, TimeUnit.SECONDS),
-              text);
-      return new Answer(said, seen.certificate(), lastClient);
-    } finally {
-      channel.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
-    }
-  }
-
-  private static GrpcTlsConfig config(PeerCertificates certificates) {
-    return new GrpcTlsConfig(certificates.keyManager(), certificates.trustManager(), true);
-  }
-
-  private static X509Certificate peer(SSLSession session) {
-    try {
-      return (X509Certificate) session.getPeerCertificates()[0];
-    } catch (SSLPeerUnverifiedException e) {
-      throw new AssertionError(e);
+  /** Sends the text over a new connection. */
+  Response call(String host, SslContext context, String text) throws IOException {
+    RecordingContext client = new RecordingContext(context);
+    try (PeerChannels peers = new PeerChannels(client)) {
+      byte[] echo =
+          peers.call(host + ":" + port(), PeerMethod.FETCH, text.getBytes(UTF_8), 20_000).join();
+      return new Response(
+          new String(echo, UTF_8),
+          client.lastPeer(),
+          server.lastPeer().getSubjectX500Principal().getName());
     }
   }
 
   @Override
   public void close() {
-    server.shutdownNow();
+    port.close();
   }
 
-  /** Notes who calls. */
-  private final class ClientNames implements ServerInterceptor {
-    @Override
-    public <Q, R> ServerCall.Listener<Q> interceptCall(
-        ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-      SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-      lastClient = peer(session).getSubjectX500Principal().getName();
-      return next.startCall(call, headers);
-    }
-  }
+  /** Remembers its connections. */
+  private static final class RecordingContext extends DelegatingSslContext {
+    private final List<SSLEngine> engines = new CopyOnWriteArrayList<>();
 
-  /** Notes who answers. */
-  private static final class ServerCertificate implements ClientInterceptor {
-    private final AtomicReference<@Nullable X509Certificate> certificate = new AtomicReference<>();
-
-    X509Certificate certificate() {
-      return Objects.requireNonNull(certificate.get());
+    RecordingContext(SslContext context) {
+      super(context);
     }
 
     @Override
-    public <Q, R> ClientCall<Q, R> interceptCall(
-        MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-      ClientCall<Q, R> call = next.newCall(method, options);
-      return new ForwardingClientCall.SimpleForwardingClientCall<>(call) {
-        @Override
-        public void start(Listener<R> listener, Metadata headers) {
-          super.start(
-              new ForwardingClientCallListener.SimpleForwardingClientCallListener<>(listener) {
-                @Override
-                public void onHeaders(Metadata answer) {
-                  certificate.set(peer(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION)));
-                  super.onHeaders(answer);
-                }
-              },
-              headers);
-        }
-      };
-    }
-  }
-
-  private static final class Text implements MethodDescriptor.Marshaller<String> {
-    @Override
-    public InputStream stream(String text) {
-      return new ByteArrayInputStream(text.getBytes(UTF_8));
+    protected void initEngine(SSLEngine engine) {
+      engines.add(engine);
     }
 
-    @Override
-    public String parse(InputStream bytes) {
-      try {
-        return new String(bytes.readAllBytes(), UTF_8);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+    X509Certificate lastPeer() throws IOException {
+      return (X509Certificate) engines.getLast().getSession().getPeerCertificates()[0];
     }
   }
 }
