@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.testsupport.HttpCalls;
 import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Until;
@@ -11,8 +12,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -236,18 +235,8 @@ class ImageTest {
   }
 
   private static int status(HttpClient client, URI url) {
-    try {
-      HttpResponse<Void> answer =
-          client.send(
-              HttpRequest.newBuilder(url).timeout(Duration.ofSeconds(5)).build(),
-              BodyHandlers.discarding());
-      return answer.statusCode();
-    } catch (IOException _) {
-      return 0;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError(e);
-    }
+    return HttpCalls.status(
+        client, HttpRequest.newBuilder(url).timeout(Duration.ofSeconds(5)).build());
   }
 
   private static String said(Path log) {

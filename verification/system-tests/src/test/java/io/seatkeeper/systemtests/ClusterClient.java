@@ -1,13 +1,11 @@
 package io.seatkeeper.systemtests;
 
+import io.seatkeeper.testsupport.HttpCalls;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -106,18 +104,13 @@ final class ClusterClient implements AutoCloseable {
   }
 
   private Answer send(HttpRequest.Builder request) {
-    try {
-      HttpResponse<String> response = client.send(request.build(), BodyHandlers.ofString());
-      return new Answer(
-          response.statusCode(),
-          response.body(),
-          response.headers().firstValue("seatkeeper-token").orElse(""));
-    } catch (IOException _) {
-      return new Answer(0, "", "");
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted", e);
-    }
+    return HttpCalls.attempt(client, request.build())
+        .map(response ->
+            new Answer(
+                response.statusCode(),
+                response.body(),
+                response.headers().firstValue("seatkeeper-token").orElse("")))
+        .orElseGet(() -> new Answer(0, "", ""));
   }
 
   @Override

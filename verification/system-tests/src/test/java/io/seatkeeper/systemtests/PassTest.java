@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.auth.BuyerSignatures;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.testsupport.HttpCalls;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -88,13 +88,6 @@ class PassTest {
         HttpRequest.newBuilder(URI.create(shop.url(path)))
             .header("Cookie", "seatkeeper_pass=" + pass)
             .build();
-    try {
-      return browser.send(request, BodyHandlers.ofString());
-    } catch (IOException _) {
-      return null;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError(e);
-    }
+    return HttpCalls.attempt(browser, request).orElse(null);
   }
 }

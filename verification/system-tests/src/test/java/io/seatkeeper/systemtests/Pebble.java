@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.server.http.TestCertificates;
+import io.seatkeeper.testsupport.HttpCalls;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Until;
 import java.io.ByteArrayInputStream;
@@ -12,7 +13,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -117,14 +118,7 @@ final class Pebble implements AutoCloseable {
   }
 
   private @Nullable String ask(HttpRequest.Builder request) {
-    try {
-      return client.send(request.build(), BodyHandlers.ofString()).body();
-    } catch (IOException _) {
-      return null;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError(e);
-    }
+    return HttpCalls.attempt(client, request.build()).map(HttpResponse::body).orElse(null);
   }
 
   static SSLContext trusting(String pem) throws IOException, GeneralSecurityException {

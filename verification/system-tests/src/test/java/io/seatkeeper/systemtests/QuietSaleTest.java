@@ -9,6 +9,7 @@ import io.seatkeeper.server.pipeline.RateLimits;
 import io.seatkeeper.server.pipeline.TrustedProxies;
 import io.seatkeeper.systemtests.lab.Balancer;
 import io.seatkeeper.testbed.faults.SlowLink;
+import io.seatkeeper.testsupport.HttpCalls;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,7 +18,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -125,12 +125,6 @@ final class QuietSaleTest {
             .header("content-type", "application/json")
             .POST(BodyPublishers.ofString("{}"))
             .build();
-    try {
-      return client.send(request, BodyHandlers.discarding()).statusCode();
-    } catch (IOException _) {
-      return 0;
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
+    return HttpCalls.status(client, request);
   }
 }

@@ -2,8 +2,8 @@ package io.seatkeeper.server.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.testsupport.HttpCalls;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -88,18 +88,14 @@ public final class ApiClient implements AutoCloseable {
             .header("idempotency-key", idempotencyKey)
             .POST(BodyPublishers.ofByteArray(body))
             .build();
-    try {
-      HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
-      if (response.statusCode() / 100 == 4) {
-        throw new AssertionError(path + " is refused: " + response.body());
-      }
-      return response.statusCode() / 100 == 2;
-    } catch (IOException e) {
+    HttpResponse<String> response = HttpCalls.attempt(client, request).orElse(null);
+    if (response == null) {
       return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted", e);
     }
+    if (response.statusCode() / 100 == 4) {
+      throw new AssertionError(path + " is refused: " + response.body());
+    }
+    return response.statusCode() / 100 == 2;
   }
 
   /** Reads; the answer's body. */
@@ -127,19 +123,13 @@ public final class ApiClient implements AutoCloseable {
           .header("idempotency-key", UUID.randomUUID().toString())
           .method(method, BodyPublishers.ofByteArray(body));
     }
-    try {
-      HttpResponse<String> response = client.send(request.build(), BodyHandlers.ofString());
-      if (response.statusCode() / 100 != 2) {
-        throw new AssertionError(
-            method + " " + path + " answered " + response.statusCode() + ": " + response.body());
-      }
-      return response.body();
-    } catch (IOException e) {
-      throw new AssertionError(method + " " + path + " was not answered", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted", e);
+    HttpResponse<String> response =
+        HttpCalls.send(client, request.build(), BodyHandlers.ofString());
+    if (response.statusCode() / 100 != 2) {
+      throw new AssertionError(
+          method + " " + path + " answered " + response.statusCode() + ": " + response.body());
     }
+    return response.body();
   }
 
   @Override

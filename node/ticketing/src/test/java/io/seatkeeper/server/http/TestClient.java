@@ -3,9 +3,9 @@ package io.seatkeeper.server.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.testsupport.HttpCalls;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -68,16 +68,10 @@ final class TestClient implements AutoCloseable {
       request.setHeader("Content-Type", "application/json");
     }
     headers.forEach(request::setHeader);
-    try {
-      HttpResponse<byte[]> response = client.send(request.build(), BodyHandlers.ofByteArray());
-      return new Response(
-          response.statusCode(), response.headers().map(), new String(response.body(), UTF_8));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted", e);
-    }
+    HttpResponse<byte[]> response =
+        HttpCalls.send(client, request.build(), BodyHandlers.ofByteArray());
+    return new Response(
+        response.statusCode(), response.headers().map(), new String(response.body(), UTF_8));
   }
 
   InputStream download(String path, String key) throws IOException, InterruptedException {

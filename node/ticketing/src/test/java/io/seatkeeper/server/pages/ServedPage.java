@@ -10,8 +10,8 @@ import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.server.pipeline.AllowedOrigins;
 import io.seatkeeper.server.route.PageAudience;
 import io.seatkeeper.server.translations.PageTexts;
+import io.seatkeeper.testsupport.HttpCalls;
 import io.vertx.core.Vertx;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -77,14 +77,7 @@ final class ServedPage implements AutoCloseable {
   }
 
   HttpResponse<byte[]> send(HttpRequest.Builder request) {
-    try {
-      return client.send(request.build(), BodyHandlers.ofByteArray());
-    } catch (IOException e) {
-      throw new AssertionError("the page's server does not answer", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted", e);
-    }
+    return HttpCalls.send(client, request.build(), BodyHandlers.ofByteArray());
   }
 
   HttpResponse<byte[]> get(String path) {

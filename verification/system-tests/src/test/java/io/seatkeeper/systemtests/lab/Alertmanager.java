@@ -1,14 +1,13 @@
 package io.seatkeeper.systemtests.lab;
 
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.testsupport.HttpCalls;
 import io.seatkeeper.testsupport.RequiredProgram;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,16 +67,7 @@ public final class Alertmanager implements AutoCloseable {
 
   /** The status of its answer; 0 for none. */
   private int status(HttpRequest.Builder request) {
-    try {
-      HttpResponse<Void> answer =
-          client.send(request.timeout(Duration.ofSeconds(5)).build(), BodyHandlers.discarding());
-      return answer.statusCode();
-    } catch (IOException _) {
-      return 0;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError(e);
-    }
+    return HttpCalls.status(client, request.timeout(Duration.ofSeconds(5)).build());
   }
 
   /** SIGKILL. */

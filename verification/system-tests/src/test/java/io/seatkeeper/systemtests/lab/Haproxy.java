@@ -1,6 +1,7 @@
 package io.seatkeeper.systemtests.lab;
 
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.testsupport.HttpCalls;
 import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Until;
@@ -8,7 +9,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -132,14 +133,7 @@ public final class Haproxy implements AutoCloseable {
         HttpRequest.newBuilder(URI.create("http://" + HOST + ":" + figuresPort + "/metrics"))
             .timeout(Duration.ofSeconds(5))
             .build();
-    try {
-      return client.send(request, BodyHandlers.ofString()).body();
-    } catch (IOException _) {
-      return "";
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError(e);
-    }
+    return HttpCalls.attempt(client, request).map(HttpResponse::body).orElse("");
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.seatkeeper.systemtests.monitoring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.testsupport.HttpCalls;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
@@ -65,14 +66,7 @@ public final class WatchProgram implements AutoCloseable {
     if (!process.isAlive()) {
       throw new AssertionError("it has ended: " + said());
     }
-    try {
-      HttpRequest request = HttpRequest.newBuilder(url.resolve("/-/ready")).build();
-      return client.send(request, BodyHandlers.discarding()).statusCode() == 200;
-    } catch (IOException _) {
-      return false;
-    } catch (InterruptedException e) {
-      throw interrupted(e);
-    }
+    return HttpCalls.status(client, HttpRequest.newBuilder(url.resolve("/-/ready")).build()) == 200;
   }
 
   private String said() {
@@ -111,23 +105,12 @@ public final class WatchProgram implements AutoCloseable {
   }
 
   private static String send(HttpClient client, HttpRequest request) {
-    try {
-      HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
-      if (response.statusCode() != 200) {
-        throw new AssertionError(
-            request.uri() + " answered " + response.statusCode() + ": " + response.body());
-      }
-      return response.body();
-    } catch (IOException e) {
-      throw new AssertionError(request.uri() + " was not answered", e);
-    } catch (InterruptedException e) {
-      throw interrupted(e);
+    HttpResponse<String> response = HttpCalls.send(client, request, BodyHandlers.ofString());
+    if (response.statusCode() != 200) {
+      throw new AssertionError(
+          request.uri() + " answered " + response.statusCode() + ": " + response.body());
     }
-  }
-
-  private static AssertionError interrupted(InterruptedException e) {
-    Thread.currentThread().interrupt();
-    return new AssertionError("interrupted", e);
+    return response.body();
   }
 
   @Override

@@ -2,10 +2,9 @@ package io.seatkeeper.systemtests.releases;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.testsupport.HttpCalls;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -109,23 +108,16 @@ record Api(int port, @Nullable String key, Map<String, String> headers) {
     try {
       Until.holds(
           method + " " + path + " is available",
-          () ->
-              !TRY_AGAIN.contains(last.updateAndGet(_ -> sendOnce(request.build())).statusCode()));
+          () -> {
+            HttpResponse<byte[]> response =
+                HttpCalls.send(CLIENT, request.build(), BodyHandlers.ofByteArray());
+            last.set(response);
+            return !TRY_AGAIN.contains(response.statusCode());
+          });
     } catch (AssertionError e) {
       throw new AssertionError(e.getMessage() + ": " + text(Objects.requireNonNull(last.get())), e);
     }
     return Objects.requireNonNull(last.get());
-  }
-
-  private static HttpResponse<byte[]> sendOnce(HttpRequest request) {
-    try {
-      return CLIENT.send(request, BodyHandlers.ofByteArray());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
-    }
   }
 
   /** The body of a response that must be a success. */

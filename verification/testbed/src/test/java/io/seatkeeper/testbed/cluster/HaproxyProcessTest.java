@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeReadiness;
+import io.seatkeeper.testsupport.HttpCalls;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,7 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,13 +92,8 @@ class HaproxyProcessTest {
 
   /** Who answers; empty when nobody does. */
   private String ask(URI url) {
-    try {
-      return client.send(HttpRequest.newBuilder(url).build(), BodyHandlers.ofString()).body();
-    } catch (IOException _) {
-      return "";
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
+    HttpRequest request = HttpRequest.newBuilder(url).build();
+    return HttpCalls.attempt(client, request).map(HttpResponse::body).orElse("");
   }
 
   private static Path program() {
