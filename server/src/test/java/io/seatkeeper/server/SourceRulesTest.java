@@ -1,7 +1,7 @@
 package io.seatkeeper.server;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
@@ -323,10 +323,6 @@ class SourceRulesTest {
   }
 
   private static String read(Path file) {
-    try {
-      return Files.readString(file, UTF_8);
-    } catch (IOException e) {
-      throw new AssertionError("cannot read " + file, e);
-    }
+    return contentOf(file.toFile());
   }
 }

@@ -1,6 +1,5 @@
 package io.seatkeeper.replication;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,9 +15,8 @@ import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataView;
 import io.seatkeeper.replication.storage.DurableFiles;
-import java.io.IOException;
+import io.seatkeeper.testsupport.NodeFiles;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -146,19 +144,7 @@ final class CopiedPeopleTest {
     Nodes.get(node.personalData().submitChanges(List.of(changes)));
   }
 
-  /** Whether any file has a text; one character a byte, since the search is for bytes. */
   private static boolean has(Path folder, String text) {
-    for (Path file : Nodes.files(folder, ".*")) {
-      try {
-        if (Files.readString(file, ISO_8859_1).contains(text)) {
-          return true;
-        }
-      } catch (NoSuchFileException _) {
-        // It was just deleted.
-      } catch (IOException e) {
-        throw new AssertionError(e);
-      }
-    }
-    return false;
+    return !NodeFiles.containing(folder, text).isEmpty();
   }
 }

@@ -1,6 +1,5 @@
 package io.seatkeeper.replication;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,12 +10,9 @@ import io.seatkeeper.core.outcome.Outcome.DocumentStored;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.personaldata.Forgetting;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.testsupport.NodeFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.ratis.server.raftlog.segmented.HangingDisk;
 import org.apache.ratis.server.raftlog.segmented.LateDeletion;
@@ -183,27 +179,6 @@ final class ErasedPeopleTest {
   }
 
   private List<Path> filesWith(int node, String text) {
-    byte[] wanted = text.getBytes(UTF_8);
-    while (true) {
-      try {
-        List<Path> found = new ArrayList<>();
-        for (Path file : Nodes.files(root.resolve("n" + (node + 1)), ".*")) {
-          if (has(file, wanted)) {
-            found.add(file);
-          }
-        }
-        return found;
-      } catch (NoSuchFileException e) {
-        // It may only have another name now.
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
-  }
-
-  private static boolean has(Path file, byte[] wanted) throws IOException {
-    // One character a byte: the search is for bytes.
-    String content = new String(Files.readAllBytes(file), ISO_8859_1);
-    return content.contains(new String(wanted, ISO_8859_1));
+    return NodeFiles.containing(root.resolve("n" + (node + 1)), text);
   }
 }

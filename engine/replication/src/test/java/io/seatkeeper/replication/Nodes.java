@@ -11,18 +11,15 @@ import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.replication.NodeConfig.Maintenance;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.DurableFiles;
+import io.seatkeeper.testsupport.NodeFiles;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -172,37 +169,9 @@ public final class Nodes {
     }
   }
 
-  /**
-   * The files under a directory whose names match a regular expression, in order. A node that runs
-   * may delete some meanwhile.
-   */
+  /** The files under a directory whose names match a regular expression, in order. */
   public static List<Path> files(Path directory, String name) {
-    List<Path> found = new ArrayList<>();
-    SimpleFileVisitor<Path> visitor =
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            if (String.valueOf(file.getFileName()).matches(name)) {
-              found.add(file);
-            }
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException failure)
-              throws IOException {
-            if (failure instanceof NoSuchFileException && !file.equals(directory)) {
-              return FileVisitResult.CONTINUE;
-            }
-            throw failure;
-          }
-        };
-    try {
-      Files.walkFileTree(directory, visitor);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return found.stream().sorted().toList();
+    return NodeFiles.named(directory, name);
   }
 
   /** Changes one byte of a file. */

@@ -2,7 +2,6 @@ package io.seatkeeper.replication;
 
 import static io.seatkeeper.replication.TimeJumps.MONTH;
 import static io.seatkeeper.replication.TimeJumps.isFree;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
@@ -14,10 +13,9 @@ import io.seatkeeper.replication.backup.ContinuousBackup;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.testsupport.NodeFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -130,18 +128,6 @@ final class TimeJumpTest {
   }
 
   private boolean isOnDisk(String text) {
-    for (Path file : Nodes.files(root, ".*")) {
-      try {
-        if (Files.readString(file, ISO_8859_1).contains(text)) {
-          return true;
-        }
-      } catch (NoSuchFileException _) {
-        // It may only have been renamed.
-        return isOnDisk(text);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
-    return false;
+    return !NodeFiles.containing(root, text).isEmpty();
   }
 }

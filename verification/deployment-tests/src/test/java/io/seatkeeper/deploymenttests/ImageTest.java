@@ -2,6 +2,7 @@ package io.seatkeeper.deploymenttests;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.testsupport.HttpCalls;
@@ -102,7 +103,7 @@ class ImageTest {
           "it is ready: " + log,
           TIMEOUT,
           () -> {
-            assertThat(node.isAlive()).as(said(log)).isTrue();
+            assertThat(node.isAlive()).as(contentOf(log.toFile())).isTrue();
             return status(client, url.resolve("/health/ready")) == 200;
           });
     }
@@ -111,8 +112,8 @@ class ImageTest {
     assertThat(first.destroy()).isTrue();
 
     assertThat(node.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-    assertThat(node.exitValue()).as(said(log)).isZero();
-    assertThat(said(log)).doesNotContain(READ_ONLY);
+    assertThat(node.exitValue()).as(contentOf(log.toFile())).isZero();
+    assertThat(contentOf(log.toFile())).doesNotContain(READ_ONLY);
     assertThat(folder.resolve("data/data/node.id")).exists();
   }
 
@@ -237,13 +238,5 @@ class ImageTest {
   private static int status(HttpClient client, URI url) {
     return HttpCalls.status(
         client, HttpRequest.newBuilder(url).timeout(Duration.ofSeconds(5)).build());
-  }
-
-  private static String said(Path log) {
-    try {
-      return Files.readString(log);
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
   }
 }

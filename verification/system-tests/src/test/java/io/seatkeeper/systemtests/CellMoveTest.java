@@ -21,7 +21,6 @@ import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -286,14 +285,7 @@ class CellMoveTest {
 
     eu.advance(Duration.ofHours(7));
     Until.holds(
-        "the log is purged",
-        () -> {
-          try {
-            return cells.filesWith("eu1", "emigrant@example.org").isEmpty();
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+        "the log is purged", () -> cells.filesWith("eu1", "emigrant@example.org").isEmpty());
     cells.backUp(eu, "eu-backup");
     assertThat(cells.filesWith("eu-backup", "emigrant@example.org")).isEmpty();
     assertThat(column(eu.post("/v1/people/search", "{\"text\":\"emigrant\"}"), "event"))

@@ -1,12 +1,11 @@
 package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.testsupport.Until;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -74,18 +73,11 @@ final class FirstKeysTest {
     builder.environment().put("SEATKEEPER_KEYS_FILE", keysVariable);
     Process node = builder.start();
     try {
-      Until.holds("the node is ready", () -> read(output).contains(NodeProcess.READY));
-      return read(output);
+      Until.holds(
+          "the node is ready", () -> contentOf(output.toFile()).contains(NodeProcess.READY));
+      return contentOf(output.toFile());
     } finally {
       node.destroyForcibly().waitFor();
-    }
-  }
-
-  private static String read(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

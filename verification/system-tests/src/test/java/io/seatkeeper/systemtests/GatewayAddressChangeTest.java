@@ -4,6 +4,7 @@ import static io.seatkeeper.systemtests.MovingHosts.FOLLOWED_WITHIN;
 import static io.seatkeeper.systemtests.MovingHosts.NEW_ADDRESS;
 import static io.seatkeeper.systemtests.MovingHosts.OLD_ADDRESS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.server.http.TestCertificates;
@@ -13,7 +14,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -147,10 +147,6 @@ class GatewayAddressChangeTest {
   }
 
   private String log() {
-    try {
-      return Files.readString(folder.resolve("node.log"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return contentOf(folder.resolve("node.log").toFile());
   }
 }

@@ -1,7 +1,7 @@
 package io.seatkeeper.systemtests;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.testsupport.Until;
@@ -53,12 +53,12 @@ final class Program implements AutoCloseable {
 
   /** What it has printed. */
   String output() {
-    return read(output);
+    return contentOf(output.toFile());
   }
 
   /** What it has printed to standard error. */
   String errors() {
-    return read(errors);
+    return contentOf(errors.toFile());
   }
 
   /** Waits for something in its output; a program that has ended will not say it any more. */
@@ -98,14 +98,6 @@ final class Program implements AutoCloseable {
   void awaitEnd(int exitCode, Duration timeout) throws InterruptedException {
     assertThat(process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS)).as("it ends").isTrue();
     assertThat(process.exitValue()).as(output() + errors()).isEqualTo(exitCode);
-  }
-
-  private static String read(Path file) {
-    try {
-      return Files.readString(file, UTF_8);
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
   }
 
   /** Kills it and what it has started. */

@@ -1,6 +1,7 @@
 package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.storage.DurableFiles;
@@ -8,7 +9,6 @@ import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.systemtests.ClusterClient.Answer;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +77,10 @@ class ReturningNodeTest {
             }));
       }
       Path log = folder.resolve("n3").resolve("node.log");
-      Until.holds("n3 knows that it has forgotten", TIMEOUT, () -> text(log).contains(FORGOTTEN));
+      Until.holds(
+          "n3 knows that it has forgotten",
+          TIMEOUT,
+          () -> contentOf(log.toFile()).contains(FORGOTTEN));
       for (String seat : seats) {
         for (URI node : List.of(cluster.url("n2"), cluster.url("n3"))) {
           Answer second = shop.post(node, path, ClusterClient.freshKey(), booking(seat, "second"));
@@ -111,14 +114,6 @@ class ReturningNodeTest {
 
       assertThat(cluster.admin("members", "n1")).contains(moved);
       cluster.settled();
-    }
-  }
-
-  private static String text(Path log) {
-    try {
-      return Files.readString(log);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

@@ -26,19 +26,14 @@ import io.seatkeeper.server.restore.offline.ClusterRestore;
 import io.seatkeeper.server.restore.offline.ClusterRestore.OnLoss;
 import io.seatkeeper.server.restore.offline.LaterErasures;
 import io.seatkeeper.testbed.faults.SlowLink;
+import io.seatkeeper.testsupport.NodeFiles;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -238,30 +233,8 @@ final class TwoCells implements AutoCloseable {
     smtp.close();
   }
 
-  List<Path> filesWith(String node, String text) throws IOException {
-    List<Path> found = new ArrayList<>();
-    Files.walkFileTree(
-        folder.resolve(node),
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            try {
-              if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
-                found.add(file);
-              }
-            } catch (NoSuchFileException _) {
-              // The running node has replaced it.
-            }
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException failure) {
-            return FileVisitResult.CONTINUE;
-          }
-        });
-    return found;
+  List<Path> filesWith(String node, String text) {
+    return NodeFiles.containing(folder.resolve(node), text);
   }
 
   /** Does not wait until the cells notice. */

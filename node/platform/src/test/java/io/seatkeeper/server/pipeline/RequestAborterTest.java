@@ -1,10 +1,9 @@
 package io.seatkeeper.server.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.seatkeeper.testsupport.Repository;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -27,10 +26,6 @@ final class RequestAborterTest {
   }
 
   private boolean closes(Path source) {
-    try {
-      return OF_CONNECTIONS.matcher(Files.readString(source)).find();
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
+    return OF_CONNECTIONS.matcher(contentOf(source.toFile())).find();
   }
 }

@@ -1,5 +1,7 @@
 package io.seatkeeper.systemtests.lab;
 
+import static org.assertj.core.api.Assertions.contentOf;
+
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.testsupport.HttpCalls;
 import io.seatkeeper.testsupport.Repository;
@@ -120,11 +122,7 @@ public final class Haproxy implements AutoCloseable {
 
   /** What it has said. */
   public String said() {
-    try {
-      return Files.readString(log);
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
+    return contentOf(log.toFile());
   }
 
   /** Its figures for Prometheus; nothing when it does not answer. */

@@ -1,12 +1,9 @@
 package io.seatkeeper.systemtests.monitoring;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -44,12 +41,8 @@ public record Dashboard(String name, String text, JsonObject json) {
   }
 
   private static Dashboard read(Path file) {
-    try {
-      String text = Files.readString(file, UTF_8);
-      return new Dashboard(String.valueOf(file.getFileName()), text, new JsonObject(text));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    String text = contentOf(file.toFile());
+    return new Dashboard(String.valueOf(file.getFileName()), text, new JsonObject(text));
   }
 
   /** Its panels, the rows' headings included. */

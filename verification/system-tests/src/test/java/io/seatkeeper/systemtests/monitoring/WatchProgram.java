@@ -1,6 +1,7 @@
 package io.seatkeeper.systemtests.monitoring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.seatkeeper.testsupport.HttpCalls;
 import io.seatkeeper.testsupport.RequiredProgram;
@@ -13,7 +14,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,17 +64,9 @@ public final class WatchProgram implements AutoCloseable {
 
   private boolean isReady() {
     if (!process.isAlive()) {
-      throw new AssertionError("it has ended: " + said());
+      throw new AssertionError("it has ended: " + contentOf(log.toFile()));
     }
     return HttpCalls.status(client, HttpRequest.newBuilder(url.resolve("/-/ready")).build()) == 200;
-  }
-
-  private String said() {
-    try {
-      return Files.readString(log);
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
   }
 
   /** Asks it; the answer's body. */
