@@ -1,7 +1,6 @@
 package io.seatkeeper.replication;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.seatkeeper.testsupport.ProgramRun;
 import io.seatkeeper.testsupport.RequiredProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.opentest4j.AssertionFailedError;
 
 /**
@@ -92,12 +90,8 @@ final class TinyDisk implements AutoCloseable {
   /** Runs a program; returns what went wrong, or nothing. */
   static String run(String... command) {
     try {
-      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-      String said = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
-      if (!process.waitFor(60, TimeUnit.SECONDS) || process.exitValue() != 0) {
-        return String.join(" ", List.of(command)) + " failed: " + said;
-      }
-      return "";
+      ProgramRun run = ProgramRun.of(List.of(command));
+      return run.succeeded() ? "" : String.join(" ", command) + " failed: " + run.output().strip();
     } catch (IOException e) {
       return "the program " + command[0] + " cannot be run: " + e.getMessage();
     } catch (InterruptedException e) {

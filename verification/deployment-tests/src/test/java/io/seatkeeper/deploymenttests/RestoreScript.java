@@ -1,10 +1,10 @@
 package io.seatkeeper.deploymenttests;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.seatkeeper.testsupport.ProgramRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -20,11 +20,7 @@ record RestoreScript(String text, String keysFolder) {
       Files.writeString(keys.resolve(file.getKey()), file.getValue());
     }
     String script = text.replace(keysFolder, keys.toString()).replace("exec seatkeeper", "echo");
-    ProcessBuilder builder = new ProcessBuilder("sh", "-ec", script).redirectErrorStream(true);
-    builder.environment().put("FROM", "monday");
-    Process shell = builder.start();
-    String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
-    shell.waitFor();
-    return output.strip().replace(keys.toString(), "KEYS");
+    ProgramRun shell = ProgramRun.of(Map.of("FROM", "monday"), List.of("sh", "-ec", script));
+    return shell.output().strip().replace(keys.toString(), "KEYS");
   }
 }

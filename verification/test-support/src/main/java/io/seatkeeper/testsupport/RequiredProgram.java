@@ -1,8 +1,10 @@
 package io.seatkeeper.testsupport;
 
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,10 +57,6 @@ public final class RequiredProgram {
 
   public static RequiredProgram ip() {
     return new RequiredProgram("iproute2", List.of("ip"), System.getenv());
-  }
-
-  public static RequiredProgram nft() {
-    return new RequiredProgram("nftables", List.of("nft"), System.getenv());
   }
 
   /** Comes with libfaketime, which shifts a process's wall clock. */
@@ -154,6 +152,13 @@ public final class RequiredProgram {
             + " is not on the PATH (Debian package "
             + debianPackage
             + ")");
+  }
+
+  /** Runs the program to its end, or else skips or fails the test. */
+  public ProgramRun run(String... arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(path().toString()));
+    command.addAll(List.of(arguments));
+    return ProgramRun.of(command);
   }
 
   /**

@@ -1,85 +1,51 @@
 package io.seatkeeper.replication.tls;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
+import io.seatkeeper.testsupport.TestKeyStore;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** CAs and certificates for tests, made by the JDK's keytool, one key store a CA. */
 public final class Certificates {
-  private static final char[] PASSWORD = "for tests".toCharArray();
-  private static final Base64.Encoder BASE64 = Base64.getMimeEncoder(64, new byte[] {'\n'});
+  private final TestKeyStore store;
 
-  private final Path store;
-
-  private Certificates(Path store) {
-    this.store = store;
+  private Certificates(Path file) {
+    this.store = new TestKeyStore(file);
   }
 
   /** A new CA, whose key store lies in a folder. */
   public static Certificates authority(Path folder, String name) {
     Certificates authority = new Certificates(folder.resolve(name + ".p12"));
-    authority.keytool(
-        "ca", "-dname", "CN=" + name, "-ext", "bc:c", "-ext", "ku=keyCertSign", "-keyalg", "EC");
+    authority.store.addAuthority(name);
     return authority;
   }
 
   /** A certificate for a node: one that its CA has signed, for localhost, with an EC key. */
   Certificates node(String name) {
-    return node(name, "-ext", "san=dns:localhost", "-keyalg", "EC");
+    store.addHost(name, "localhost");
+    return this;
   }
 
   /** The same with other options of {@code keytool -genkeypair}. */
   public Certificates node(String name, String... options) {
-    List<String> all = new ArrayList<>(List.of("-signer", "ca", "-dname", "CN=" + name));
-    all.addAll(List.of(options));
-    keytool(name, all.toArray(String[]::new));
+    store.addSigned(name, options);
     return this;
-  }
-
-  private void keytool(String alias, String... options) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-    command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
-    command.addAll(List.of("-genkeypair", "-alias", alias, "-keystore", store.toString()));
-    command.addAll(List.of("-storetype", "PKCS12", "-storepass", String.valueOf(PASSWORD)));
-    command.addAll(List.of(options));
-    try {
-      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-      String said = new String(process.getInputStream().readAllBytes(), US_ASCII);
-      if (!process.waitFor(60, TimeUnit.SECONDS) || process.exitValue() != 0) {
-        throw new AssertionError("keytool failed: " + said);
-      }
-    } catch (IOException e) {
-      throw new AssertionError("keytool cannot be run", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError(e);
-    }
   }
 
   /** The node's certificate as PEM. */
   String certificate(String name) {
-    return open(keys -> pem("CERTIFICATE", keys.getCertificate(name).getEncoded()));
+    return store.certificate(name);
   }
 
   /** The node's private key as PEM. */
   String key(String name) {
-    return open(keys -> pem("PRIVATE KEY", keys.getKey(name, PASSWORD).getEncoded()));
+    return store.key(name);
   }
 
   /** The CA's certificate as PEM. */
   String authority() {
-    return certificate("ca");
+    return certificate(TestKeyStore.AUTHORITY);
   }
 
   /** Writes a node's files into a folder. */
@@ -108,24 +74,5 @@ public final class Certificates {
     } catch (IOException e) {
       throw new AssertionError(e);
     }
-  }
-
-  private interface Reading {
-    String read(KeyStore keys) throws GeneralSecurityException;
-  }
-
-  private String open(Reading reading) {
-    try (InputStream file = Files.newInputStream(store)) {
-      KeyStore keys = KeyStore.getInstance("PKCS12");
-      keys.load(file, PASSWORD);
-      return reading.read(keys);
-    } catch (IOException | GeneralSecurityException e) {
-      throw new AssertionError(e);
-    }
-  }
-
-  private static String pem(String label, byte[] content) {
-    return "-----BEGIN %1$s-----%n%2$s%n-----END %1$s-----%n"
-        .formatted(label, BASE64.encodeToString(content));
   }
 }

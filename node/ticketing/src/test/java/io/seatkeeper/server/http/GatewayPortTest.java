@@ -1,6 +1,5 @@
 package io.seatkeeper.server.http;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -18,10 +17,12 @@ import io.seatkeeper.server.pipeline.HttpBounds;
 import io.seatkeeper.server.pipeline.RateLimits;
 import io.seatkeeper.server.pipeline.RequestListener;
 import io.seatkeeper.server.pipeline.TrustedProxies;
+import io.seatkeeper.testsupport.HttpCalls;
+import io.seatkeeper.testsupport.TestKeyStore;
+import io.seatkeeper.testsupport.Until;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -30,12 +31,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
-import java.util.ArrayList;
-import java.util.Base64;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,8 +45,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @Tag("integration")
 class GatewayPortTest {
-  private static final String PASSWORD = "for tests";
-
   @TempDir private Path folder;
 
   private final int port = FreePort.any();
@@ -85,7 +80,7 @@ class GatewayPortTest {
 
   @BeforeEach
   void start() throws Exception {
-    authority("ca");
+    store("ca").addAuthority("ca");
     certificates = PeerCertificates.open(files("ca", "node"));
     node =
         Listeners.open(
@@ -127,10 +122,13 @@ class GatewayPortTest {
 
   @Test
   void shouldNotConnectAGatewayOfAnotherAuthority() throws Exception {
-    authority("other");
+    store("other").addAuthority("other");
     TlsFiles foreign = files("other", "stranger");
     // It knows the node's authority, and its own; the node does not know that one.
-    Files.writeString(foreign.authorities(), certificate("other", "ca") + certificate("ca", "ca"));
+    Files.writeString(
+        foreign.authorities(),
+        store("other").certificate(TestKeyStore.AUTHORITY)
+            + store("ca").certificate(TestKeyStore.AUTHORITY));
     try (GatewayServer gateway = gateway(foreign);
         GatewayServer own = gateway(files("ca", "gateway"))) {
       awaitReady(own);
@@ -162,19 +160,17 @@ class GatewayPortTest {
             AllowedOrigins.ALL));
   }
 
-  private static void awaitReady(GatewayServer gateway) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    while (status(gateway, "/health/ready") != 200) {
-      assertThat(System.nanoTime() - deadline).as("the gateway is not ready").isNegative();
-      LockSupport.parkNanos(10_000_000);
-    }
+  private static void awaitReady(GatewayServer gateway) {
+    Until.holds(
+        "the gateway is ready",
+        Duration.ofSeconds(30),
+        () -> status(gateway, "/health/ready") == 200);
   }
 
-  private static int status(GatewayServer gateway, String path) throws Exception {
+  private static int status(GatewayServer gateway, String path) {
     try (HttpClient client = HttpClient.newHttpClient()) {
       URI uri = URI.create("http://127.0.0.1:" + gateway.port() + path);
-      return client
-          .send(HttpRequest.newBuilder(uri).build(), BodyHandlers.discarding())
+      return HttpCalls.send(client, HttpRequest.newBuilder(uri).build(), BodyHandlers.discarding())
           .statusCode();
     }
   }
@@ -189,53 +185,19 @@ class GatewayPortTest {
     }
   }
 
-  private Path store(String authority) {
-    return folder.resolve(authority + ".p12");
-  }
-
-  private void authority(String name) throws Exception {
-    keytool(name, "ca", "-dname", "CN=" + name, "-ext", "bc:c", "-ext", "ku=keyCertSign");
+  private TestKeyStore store(String authority) {
+    return new TestKeyStore(folder.resolve(authority + ".p12"));
   }
 
   private TlsFiles files(String authority, String name) throws Exception {
-    keytool(authority, name, "-signer", "ca", "-dname", "CN=" + name, "-ext", "san=dns:localhost");
+    TestKeyStore store = store(authority);
+    store.addHost(name, "localhost");
     Path own = Files.createDirectories(folder.resolve(name));
     TlsFiles files =
         new TlsFiles(own.resolve("node.pem"), own.resolve("node.key"), own.resolve("ca.pem"));
-    Files.writeString(files.certificate(), certificate(authority, name));
-    byte[] key = keys(authority).getKey(name, PASSWORD.toCharArray()).getEncoded();
-    Files.writeString(files.key(), pem("PRIVATE KEY", key));
-    Files.writeString(files.authorities(), certificate(authority, "ca"));
+    Files.writeString(files.certificate(), store.certificate(name));
+    Files.writeString(files.key(), store.key(name));
+    Files.writeString(files.authorities(), store.certificate(TestKeyStore.AUTHORITY));
     return files;
-  }
-
-  private String certificate(String authority, String alias) throws Exception {
-    return pem("CERTIFICATE", keys(authority).getCertificate(alias).getEncoded());
-  }
-
-  private KeyStore keys(String authority) throws Exception {
-    try (InputStream file = Files.newInputStream(store(authority))) {
-      KeyStore keys = KeyStore.getInstance("PKCS12");
-      keys.load(file, PASSWORD.toCharArray());
-      return keys;
-    }
-  }
-
-  private static String pem(String label, byte[] content) {
-    String base64 = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
-    return "-----BEGIN %1$s-----%n%2$s%n-----END %1$s-----%n".formatted(label, base64);
-  }
-
-  private void keytool(String authority, String alias, String... options) throws Exception {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-    command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
-    command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-alias", alias));
-    command.addAll(List.of("-keystore", store(authority).toString(), "-storetype", "PKCS12"));
-    command.addAll(List.of("-storepass", PASSWORD));
-    command.addAll(List.of(options));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), US_ASCII);
-    assertThat(process.waitFor()).as(said).isZero();
   }
 }

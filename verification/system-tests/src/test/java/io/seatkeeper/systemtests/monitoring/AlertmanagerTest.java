@@ -3,6 +3,7 @@ package io.seatkeeper.systemtests.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.testsupport.ProgramRun;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonArray;
@@ -26,26 +27,26 @@ class AlertmanagerTest {
 
   @Test
   void shouldBeAValidAlertmanagerConfiguration() throws Exception {
-    Tool.Result result = check(copy().sendTo(PAGES, TICKETS));
+    ProgramRun result = check(copy().sendTo(PAGES, TICKETS));
 
-    assertThat(result.well()).as(result.output()).isTrue();
+    assertThat(result.succeeded()).as(result.output()).isTrue();
     assertThat(result.output()).contains("4 inhibit rules", "2 receivers");
   }
 
   @Test
   void shouldRejectAnInvalidConfiguration() throws Exception {
-    Tool.Result result =
+    ProgramRun result =
         check(copy().sendTo(PAGES, TICKETS).change("alertmanager.yml", "name: page", "name: pag"));
 
-    assertThat(result.well()).isFalse();
+    assertThat(result.succeeded()).isFalse();
     assertThat(result.output()).contains("undefined receiver \"page\"");
   }
 
   @Test
   void shouldRejectSendingNowhere() throws Exception {
-    Tool.Result result = check(copy());
+    ProgramRun result = check(copy());
 
-    assertThat(result.well()).isFalse();
+    assertThat(result.succeeded()).isFalse();
     assertThat(result.output()).contains("unsupported scheme");
   }
 
@@ -53,18 +54,18 @@ class AlertmanagerTest {
   void shouldRouteEachAlertBySeverity() throws Exception {
     Path file = copy().sendTo(PAGES, TICKETS).file("alertmanager.yml");
     for (AlertRule alert : AlertRule.alerts()) {
-      Tool.Result result =
-          Tool.run(
-              RequiredProgram.amtool(),
-              "config",
-              "routes",
-              "test",
-              "--config.file=" + file,
-              "--verify.receivers=" + alert.severity(),
-              "alertname=" + alert.name(),
-              "severity=" + alert.severity());
+      ProgramRun result =
+          RequiredProgram.amtool()
+              .run(
+                  "config",
+                  "routes",
+                  "test",
+                  "--config.file=" + file,
+                  "--verify.receivers=" + alert.severity(),
+                  "alertname=" + alert.name(),
+                  "severity=" + alert.severity());
 
-      assertThat(result.well()).as("%s: %s", alert.name(), result.output()).isTrue();
+      assertThat(result.succeeded()).as("%s: %s", alert.name(), result.output()).isTrue();
     }
   }
 
@@ -121,8 +122,7 @@ class AlertmanagerTest {
     return MonitoringFolder.copy(folder.resolve("monitoring"));
   }
 
-  private static Tool.Result check(MonitoringFolder of) throws Exception {
-    return Tool.run(
-        RequiredProgram.amtool(), "check-config", of.file("alertmanager.yml").toString());
+  private static ProgramRun check(MonitoringFolder of) throws Exception {
+    return RequiredProgram.amtool().run("check-config", of.file("alertmanager.yml").toString());
   }
 }

@@ -2,6 +2,7 @@ package io.seatkeeper.systemtests.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.testsupport.ProgramRun;
 import io.seatkeeper.testsupport.RequiredProgram;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -15,9 +16,9 @@ class PrometheusFilesTest {
 
   @Test
   void shouldBeAValidPrometheusConfiguration() throws Exception {
-    Tool.Result result = check("config", MonitoringFolder.original(), "prometheus.yml");
+    ProgramRun result = check("config", MonitoringFolder.original(), "prometheus.yml");
 
-    assertThat(result.well()).as(result.output()).isTrue();
+    assertThat(result.succeeded()).as(result.output()).isTrue();
     assertThat(result.output()).contains("3 rule files found");
   }
 
@@ -26,9 +27,9 @@ class PrometheusFilesTest {
     MonitoringFolder spoilt =
         copy().change("prometheus.yml", "scrape_timeout: 4s", "scrape_timeout: 6s");
 
-    Tool.Result result = check("config", spoilt, "prometheus.yml");
+    ProgramRun result = check("config", spoilt, "prometheus.yml");
 
-    assertThat(result.well()).isFalse();
+    assertThat(result.succeeded()).isFalse();
     assertThat(result.output()).contains("scrape timeout greater than scrape interval");
   }
 
@@ -36,18 +37,18 @@ class PrometheusFilesTest {
   void shouldRejectAnInvalidRule() throws Exception {
     MonitoringFolder spoilt = copy().change("rules/cluster.yml", "== 0", "=== 0");
 
-    Tool.Result result = check("rules", spoilt, "rules/cluster.yml");
+    ProgramRun result = check("rules", spoilt, "rules/cluster.yml");
 
-    assertThat(result.well()).isFalse();
+    assertThat(result.succeeded()).isFalse();
     assertThat(result.output()).contains("could not parse expression");
   }
 
   @Test
   void shouldFireAndResolveAsItsTestsSpecify() throws Exception {
     for (Path tests : MonitoringFolder.original().files("tests")) {
-      Tool.Result result = Tool.run(RequiredProgram.promtool(), "test", "rules", tests.toString());
+      ProgramRun result = RequiredProgram.promtool().run("test", "rules", tests.toString());
 
-      assertThat(result.well()).as(result.output()).isTrue();
+      assertThat(result.succeeded()).as(result.output()).isTrue();
     }
   }
 
@@ -55,9 +56,9 @@ class PrometheusFilesTest {
   void shouldFailItsTestsWhenAThresholdChanges() throws Exception {
     MonitoringFolder spoilt = copy().change("rules/upkeep.yml", "26 * 3600", "40 * 3600");
 
-    Tool.Result result = test(spoilt, "tests/upkeep.test.yml");
+    ProgramRun result = test(spoilt, "tests/upkeep.test.yml");
 
-    assertThat(result.well()).isFalse();
+    assertThat(result.succeeded()).isFalse();
     assertThat(result.output()).contains("alertname: SeatkeeperBackupTooOld", "got:[]");
   }
 
@@ -66,21 +67,21 @@ class PrometheusFilesTest {
     MonitoringFolder spoilt =
         copy().change("rules/sale.yml", "status=\"free\"}) > 0", "status=\"free\"}) >= 0");
 
-    Tool.Result result = test(spoilt, "tests/sale.test.yml");
+    ProgramRun result = test(spoilt, "tests/sale.test.yml");
 
-    assertThat(result.well()).isFalse();
+    assertThat(result.succeeded()).isFalse();
     assertThat(result.output()).contains("alertname: SeatkeeperSaleStandsStill", "exp:[]");
   }
 
-  private static Tool.Result test(MonitoringFolder of, String file) throws Exception {
-    return Tool.run(RequiredProgram.promtool(), "test", "rules", of.file(file).toString());
+  private static ProgramRun test(MonitoringFolder of, String file) throws Exception {
+    return RequiredProgram.promtool().run("test", "rules", of.file(file).toString());
   }
 
   private MonitoringFolder copy() throws Exception {
     return MonitoringFolder.copy(folder.resolve("monitoring"));
   }
 
-  private static Tool.Result check(String what, MonitoringFolder of, String file) throws Exception {
-    return Tool.run(RequiredProgram.promtool(), "check", what, of.file(file).toString());
+  private static ProgramRun check(String what, MonitoringFolder of, String file) throws Exception {
+    return RequiredProgram.promtool().run("check", what, of.file(file).toString());
   }
 }

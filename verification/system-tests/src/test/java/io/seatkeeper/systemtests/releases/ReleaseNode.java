@@ -1,11 +1,10 @@
 package io.seatkeeper.systemtests.releases;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.cli.ProgramClasspath;
+import io.seatkeeper.testsupport.ProgramRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,14 +79,11 @@ final class ReleaseNode implements AutoCloseable {
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(NodeProcess.javaCommand(build));
     command.addAll(arguments);
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().putAll(environment);
-    Process program = builder.start();
-    String output = new String(program.getInputStream().readAllBytes(), UTF_8);
-    if (program.waitFor() != 0) {
-      throw new IOException(String.join(" ", arguments) + " failed: " + output);
+    ProgramRun run = ProgramRun.of(environment, command);
+    if (!run.succeeded()) {
+      throw new IOException(String.join(" ", arguments) + " failed: " + run.output());
     }
-    return output;
+    return run.output();
   }
 
   void start() throws IOException, InterruptedException {
