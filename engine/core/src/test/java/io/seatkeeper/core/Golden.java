@@ -2,16 +2,25 @@ package io.seatkeeper.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.codec.CommandCodec;
+import io.seatkeeper.core.codec.OutcomeCodec;
+import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SettingsChange;
+import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.core.outcome.ApplyResult;
+import io.seatkeeper.core.snapshot.SnapshotCodec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +32,7 @@ import java.util.stream.Stream;
  * to.
  */
 public final class Golden {
+  private static final HexFormat HEX = HexFormat.of();
   private static final String FOLDER = "/golden/";
   private static final Path ACTUAL = Path.of("target", "golden");
 
@@ -89,7 +99,7 @@ public final class Golden {
 
   /** The bytes of a file that is one line. */
   public static byte[] bytes(String file) {
-    return HexFormat.of().parseHex(lines(file).getFirst());
+    return HEX.parseHex(lines(file).getFirst());
   }
 
   /** Fails when a file says anything else, and leaves what it would have to say in the target. */
@@ -109,6 +119,53 @@ public final class Golden {
           .as("line %d; what this build says is in core/%s/%s", line + 1, ACTUAL, file)
           .isEqualTo(line < expected.size() ? expected.get(line) : "nothing");
     }
+  }
+
+  /** An engine's snapshot, with a line for each frame. */
+  public static List<String> snapshot(SeatEngine engine) throws IOException {
+    List<String> frames = new ArrayList<>();
+    SnapshotCodec.capture(engine).writeFrames(frame -> frames.add(HEX.formatHex(frame)));
+    return frames;
+  }
+
+  /** Restores the snapshot in a file. */
+  public static SeatEngine restore(String file) throws IOException {
+    return restore(lines(file));
+  }
+
+  private static SeatEngine restore(List<String> snapshot) throws IOException {
+    Iterator<String> frames = snapshot.iterator();
+    return SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
+  }
+
+  /** The bytes of a command and of its outcome, and the state hash of the engine after it. */
+  public static String line(Command command, ApplyResult applied, SeatEngine engine) {
+    return "%s %s %016x"
+        .formatted(
+            HEX.formatHex(CommandCodec.encode(Request.unkeyed(command))),
+            HEX.formatHex(OutcomeCodec.encode(applied.outcome())),
+            engine.view().stateHash());
+  }
+
+  /**
+   * Applies commands to an empty engine, and compares a line for each, and then the snapshot, with
+   * a file.
+   *
+   * @return another engine, restored from that snapshot
+   */
+  public static SeatEngine assertSameRun(String file, SeatEngine engine, List<Command> commands)
+      throws IOException {
+    List<String> written = new ArrayList<>();
+    for (int index = 1; index <= commands.size(); index++) {
+      Command command = commands.get(index - 1);
+      ApplyResult applied =
+          engine.apply(index, 10L * index, 1_700_000_000_000L + index, Request.unkeyed(command));
+      written.add(line(command, applied, engine));
+    }
+    List<String> frames = snapshot(engine);
+    written.addAll(frames);
+    assertSame(file, written);
+    return restore(frames);
   }
 
   /**

@@ -5,17 +5,13 @@ import static io.seatkeeper.core.engine.OrderFixture.confirm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.Golden;
-import io.seatkeeper.core.codec.CommandCodec;
-import io.seatkeeper.core.codec.OutcomeCodec;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
-import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +19,6 @@ import org.junit.jupiter.api.Test;
 /** Money that is taken under another reference than it was reserved. */
 final class CapturedOrderTest {
   private static final long TOTAL = 10_500;
-  private static final HexFormat HEX = HexFormat.of();
 
   private final OrderFixture orders = new OrderFixture();
   private final EngineFixture shard = orders.shard;
@@ -84,12 +79,7 @@ final class CapturedOrderTest {
     List<String> written = new ArrayList<>();
     for (Command command : List.of(captured("capture-1", TOTAL), captured("capture-2", 0))) {
       ApplyResult applied = shard.apply(command);
-      written.add(
-          "%s %s %016x"
-              .formatted(
-                  HEX.formatHex(CommandCodec.encode(Request.unkeyed(command))),
-                  HEX.formatHex(OutcomeCodec.encode(applied.outcome())),
-                  shard.engine.view().stateHash()));
+      written.add(Golden.line(command, applied, shard.engine));
     }
 
     Golden.assertSame("behaviour-12/payments.txt", written);

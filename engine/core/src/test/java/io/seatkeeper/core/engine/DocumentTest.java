@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.seatkeeper.core.Golden;
-import io.seatkeeper.core.codec.CommandCodec;
-import io.seatkeeper.core.codec.OutcomeCodec;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.CopyDocument;
@@ -17,25 +15,18 @@ import io.seatkeeper.core.command.Command.RemoveDocument;
 import io.seatkeeper.core.command.Command.RenameDocument;
 import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
-import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.DocumentRemoved;
 import io.seatkeeper.core.outcome.Outcome.DocumentStored;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What organisers write. */
 class DocumentTest {
-  private static final HexFormat HEX = HexFormat.of();
   private static final String NAME = "drawing/hall";
   private static final Bytes FIRST = Bytes.copyOf(new byte[] {1, 2, 3});
   private static final Bytes SECOND = Bytes.copyOf(new byte[] {4, 5});
@@ -168,7 +159,6 @@ class DocumentTest {
   @Test
   void shouldWriteTheSameBytesAndHashes() throws IOException {
     SeatEngine engine = new SeatEngine();
-    List<String> written = new ArrayList<>();
     List<Command> commands =
         List.of(
             new SwitchFeatureVersion(VersionedFeature.DOCUMENTS.sinceVersion()),
@@ -177,24 +167,9 @@ class DocumentTest {
             new StoreDocument("hall", "show/gig", DocumentCommand.ANY_REVISION, SECOND),
             new StoreDocument("hall", "drawing/club", 0, SECOND),
             new RemoveDocument("hall", "drawing/club", 5));
-    for (int index = 1; index <= commands.size(); index++) {
-      Request request = Request.unkeyed(commands.get(index - 1));
-      ApplyResult applied = engine.apply(index, 10L * index, 1_700_000_000_000L + index, request);
-      written.add(
-          "%s %s %016x"
-              .formatted(
-                  HEX.formatHex(CommandCodec.encode(request)),
-                  HEX.formatHex(OutcomeCodec.encode(applied.outcome())),
-                  engine.view().stateHash()));
-    }
-    List<byte[]> frames = new ArrayList<>();
-    SnapshotCodec.capture(engine).writeFrames(frames::add);
-    frames.forEach(frame -> written.add(HEX.formatHex(frame)));
 
-    Golden.assertSame("behaviour-8/papers.txt", written);
+    SeatEngine restored = Golden.assertSameRun("behaviour-8/papers.txt", engine, commands);
 
-    Iterator<byte[]> stored = frames.iterator();
-    SeatEngine restored = SnapshotCodec.restore(() -> stored.hasNext() ? stored.next() : null);
     assertThat(restored.view().documents("hall", ""))
         .isEqualTo(engine.view().documents("hall", ""));
     assertThat(restored.view().documents("hall", "")).hasSize(2);

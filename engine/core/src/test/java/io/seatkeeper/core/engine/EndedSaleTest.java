@@ -10,19 +10,13 @@ import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.Outcome.SaleStateSet;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HexFormat;
-import java.util.Iterator;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A sale that its end time has closed. */
 final class EndedSaleTest {
-  private static final HexFormat HEX = HexFormat.of();
   private static final String FILE = "behaviour-32/snapshot.txt";
 
   private final OrderFixture orders = new OrderFixture();
@@ -90,13 +84,9 @@ final class EndedSaleTest {
   @Test
   void shouldWriteAndRestoreTheSnapshotOfItsVersion() throws IOException {
     end();
-    List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
 
-    Golden.assertSame(FILE, snapshot);
-    Iterator<String> frames = Golden.lines(FILE).iterator();
-    SeatEngine restored =
-        SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
+    Golden.assertSame(FILE, Golden.snapshot(shard.engine));
+    SeatEngine restored = Golden.restore(FILE);
     assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
   }
 }

@@ -6,20 +6,14 @@ import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HexFormat;
-import java.util.Iterator;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Later payment deadlines of confirmed orders. */
 final class ExtendReservationTest {
   private static final long DAY_MILLIS = 86_400_000;
-  private static final HexFormat HEX = HexFormat.of();
   private static final String FILE = "behaviour-21/snapshot.txt";
 
   private final OrderFixture orders = new OrderFixture();
@@ -92,13 +86,9 @@ final class ExtendReservationTest {
   @Test
   void shouldWriteAndRestoreTheSnapshotOfItsVersion() throws IOException {
     shard.done(extend(1));
-    List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
 
-    Golden.assertSame(FILE, snapshot);
-    Iterator<String> frames = Golden.lines(FILE).iterator();
-    SeatEngine restored =
-        SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
+    Golden.assertSame(FILE, Golden.snapshot(shard.engine));
+    SeatEngine restored = Golden.restore(FILE);
     assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
     assertThat(restored.view().orders(event)).isEqualTo(shard.engine.view().orders(event));
   }

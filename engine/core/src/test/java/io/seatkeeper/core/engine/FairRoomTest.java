@@ -22,15 +22,11 @@ import io.seatkeeper.core.engine.RoomFixture.Joined;
 import io.seatkeeper.core.outcome.Outcome.DoorMoved;
 import io.seatkeeper.core.outcome.Outcome.Entered;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ImageVariants;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.core.waitingroom.QueueDraw;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -39,7 +35,6 @@ import org.junit.jupiter.api.Test;
 /** More time inside, further draws, beacons and the one turn of a named buyer. */
 class FairRoomTest {
 
-  private static final HexFormat HEX = HexFormat.of();
   private static final Bytes VALUE = Bytes.copyOf(new byte[48]);
 
   private final EngineFixture shard = new EngineFixture();
@@ -288,13 +283,9 @@ class FairRoomTest {
   void shouldWriteAndRestoreTheGoldenSnapshot() throws IOException {
     drawTwice();
     String file = "behaviour-14/snapshot.txt";
-    List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
-    Golden.assertSame(file, snapshot);
+    Golden.assertSame(file, Golden.snapshot(shard.engine));
 
-    Iterator<String> frames = Golden.lines(file).iterator();
-    SeatEngine restored =
-        SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
+    SeatEngine restored = Golden.restore(file);
 
     assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
   }

@@ -11,13 +11,10 @@ import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.RoomCommand.SetRoom;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.ShardView;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,8 +57,7 @@ final class GoldenArchiveTest {
   }
 
   private static SeatEngine restoreGolden() throws IOException {
-    Iterator<String> frames = Golden.lines(SNAPSHOT).iterator();
-    return SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
+    return Golden.restore(SNAPSHOT);
   }
 
   private void useGoldenFiles() {
@@ -86,10 +82,7 @@ final class GoldenArchiveTest {
     archives.archiveGroup("season");
     archives.archiveDocuments("season");
 
-    List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
-
-    Golden.assertSame(SNAPSHOT, snapshot);
+    Golden.assertSame(SNAPSHOT, Golden.snapshot(shard.engine));
   }
 
   @Test

@@ -13,18 +13,12 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.GroupActivated;
 import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HexFormat;
-import java.util.Iterator;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** An event that has a newer chart takes it into snapshots and to other shards. */
 class GoldenChartChangeTest {
-  private static final HexFormat HEX = HexFormat.of();
   private static final String FILE = "behaviour-8/snapshot.txt";
   private static final int NEW_SEAT = 14;
 
@@ -46,13 +40,9 @@ class GoldenChartChangeTest {
 
   @Test
   void shouldWriteAndRestoreTheGoldenSnapshot() throws IOException {
-    List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
-    Golden.assertSame(FILE, snapshot);
-    Iterator<String> frames = Golden.lines(FILE).iterator();
+    Golden.assertSame(FILE, Golden.snapshot(shard.engine));
 
-    SeatEngine restored =
-        SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
+    SeatEngine restored = Golden.restore(FILE);
 
     assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
     restored.verify();

@@ -10,19 +10,14 @@ import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.EventRevenueView;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Snapshots have all that corrections made of an order, in bytes that stay. */
 class GoldenCorrectionTest {
-  private static final HexFormat HEX = HexFormat.of();
   private static final String FILE = "behaviour-9/snapshot.txt";
 
   @Test
@@ -39,12 +34,8 @@ class GoldenCorrectionTest {
         new CorrectOrder(event, "o1", 0, List.of(seat(event, 0, "")), List.of(other), 500, 100));
     shard.done(new RecordPayment(event, "o1", "till-1", true, 2000));
 
-    List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
-    Golden.assertSame(FILE, snapshot);
-    Iterator<String> frames = Golden.lines(FILE).iterator();
-    SeatEngine restored =
-        SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
+    Golden.assertSame(FILE, Golden.snapshot(shard.engine));
+    SeatEngine restored = Golden.restore(FILE);
 
     assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
     assertThat(restored.view().revenue(event))

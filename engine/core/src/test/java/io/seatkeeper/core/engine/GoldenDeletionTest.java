@@ -5,19 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HexFormat;
-import java.util.Iterator;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Snapshots have events that are deleted, in bytes that stay. */
 class GoldenDeletionTest {
-  private static final HexFormat HEX = HexFormat.of();
   private static final String FILE = "behaviour-11/snapshot.txt";
 
   @Test
@@ -28,12 +22,8 @@ class GoldenDeletionTest {
     shard.done(new DeleteEvent(event));
     int next = shard.event("show");
 
-    List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
-    Golden.assertSame(FILE, snapshot);
-    Iterator<String> frames = Golden.lines(FILE).iterator();
-    SeatEngine restored =
-        SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
+    Golden.assertSame(FILE, Golden.snapshot(shard.engine));
+    SeatEngine restored = Golden.restore(FILE);
 
     assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
     assertThat(restored.view().events()).extracting(EventView::event).containsExactly(next);

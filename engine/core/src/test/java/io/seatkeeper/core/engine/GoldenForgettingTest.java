@@ -11,11 +11,9 @@ import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.snapshot.PlacementGroupExport;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -50,20 +48,18 @@ class GoldenForgettingTest {
     step(new Command.FreezeGroup("season", 2, "s2"));
 
     Golden.assertSame(FOLDER + "log.txt", lines);
-    Golden.assertSame(FOLDER + "snapshot.txt", snapshot(shard.engine));
+    Golden.assertSame(FOLDER + "snapshot.txt", Golden.snapshot(shard.engine));
     Golden.assertSame(FOLDER + "group.txt", List.of(group(shard.engine)));
   }
 
   @Test
   void shouldRestoreTheSnapshotThatWasWritten() throws IOException {
-    Iterator<String> frames = Golden.lines(FOLDER + "snapshot.txt").iterator();
 
-    SeatEngine restored =
-        SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
+    SeatEngine restored = Golden.restore(FOLDER + "snapshot.txt");
 
     restored.verify();
     assertThat(restored.view().pinnedRequestCount()).isLessThan(restored.view().requestCount());
-    assertThat(snapshot(restored)).isEqualTo(Golden.lines(FOLDER + "snapshot.txt"));
+    assertThat(Golden.snapshot(restored)).isEqualTo(Golden.lines(FOLDER + "snapshot.txt"));
     assertThat(group(restored)).isEqualTo(Golden.lines(FOLDER + "group.txt").getFirst());
   }
 
@@ -81,12 +77,6 @@ class GoldenForgettingTest {
             HEX.formatHex(CommandCodec.encode(request)),
             HEX.formatHex(OutcomeCodec.encode(applied.outcome())),
             Golden.printable(command)));
-  }
-
-  private static List<String> snapshot(SeatEngine engine) throws IOException {
-    List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
-    return snapshot;
   }
 
   private static String group(SeatEngine engine) {

@@ -3,20 +3,14 @@ package io.seatkeeper.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.Golden;
-import io.seatkeeper.core.codec.ChangeCodec;
 import io.seatkeeper.core.codec.CommandCodec;
-import io.seatkeeper.core.codec.OutcomeCodec;
 import io.seatkeeper.core.codec.VenueCodec;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.ApplyResult;
-import io.seatkeeper.core.outcome.Change;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -44,7 +38,8 @@ class GoldenLogTest {
     for (String line : Golden.lines("log.txt")) {
       GoldenSale.Step step = step(line);
       ApplyResult applied = apply(engine, step);
-      replayed.add(line(step, applied, engine.view().stateHash()));
+      String position = step.index() + " " + step.logMillis() + " " + step.wallMillis();
+      replayed.add(GoldenRecorder.line(position, engine, step.request(), applied));
       assertThat(engine.computeStateHash()).isEqualTo(engine.view().stateHash());
     }
 
@@ -61,11 +56,9 @@ class GoldenLogTest {
 
   @Test
   void shouldRestoreTheSnapshotThatWasWritten() throws IOException {
-    Iterator<String> frames = Golden.lines("snapshot.txt").iterator();
     SeatEngine replayed = replayed();
 
-    SeatEngine restored =
-        SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
+    SeatEngine restored = Golden.restore("snapshot.txt");
 
     restored.verify();
     assertThat(restored.view().stateHash()).isEqualTo(replayed.view().stateHash());
@@ -91,24 +84,5 @@ class GoldenLogTest {
     Request request = CommandCodec.decode(bytes, 0, bytes.length);
     return new GoldenSale.Step(
         Long.parseLong(fields[0]), Long.parseLong(fields[1]), Long.parseLong(fields[2]), request);
-  }
-
-  private static String line(GoldenSale.Step step, ApplyResult applied, long hash) {
-    String changes =
-        applied.changes().stream().map(GoldenLogTest::hex).collect(Collectors.joining(","));
-    return String.join(
-        " ",
-        Long.toString(step.index()),
-        Long.toString(step.logMillis()),
-        Long.toString(step.wallMillis()),
-        "%016x".formatted(hash),
-        HEX.formatHex(CommandCodec.encode(step.request())),
-        HEX.formatHex(OutcomeCodec.encode(applied.outcome())),
-        "[" + changes + "]",
-        Golden.printable(step.request().command()));
-  }
-
-  private static String hex(Change change) {
-    return HEX.formatHex(ChangeCodec.encode(change));
   }
 }

@@ -14,18 +14,13 @@ import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.order.PromoCodeUsage;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Snapshots have codes, more time, receipts and failed refunds of orders, in bytes that stay. */
 class GoldenMarksTest {
-  private static final HexFormat HEX = HexFormat.of();
   private static final String FILE = "behaviour-10/snapshot.txt";
 
   @Test
@@ -46,12 +41,8 @@ class GoldenMarksTest {
     shard.done(refunded(event, "o2"));
     shard.done(new RecordRefundFailure(event, "o2", "refund-o2"));
 
-    List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
-    Golden.assertSame(FILE, snapshot);
-    Iterator<String> frames = Golden.lines(FILE).iterator();
-    SeatEngine restored =
-        SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
+    Golden.assertSame(FILE, Golden.snapshot(shard.engine));
+    SeatEngine restored = Golden.restore(FILE);
 
     assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
     assertThat(restored.view().orders(event)).isEqualTo(shard.engine.view().orders(event));

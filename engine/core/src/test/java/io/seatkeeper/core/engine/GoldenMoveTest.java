@@ -1,24 +1,16 @@
 package io.seatkeeper.core.engine;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.seatkeeper.core.Golden;
-import io.seatkeeper.core.codec.ChangeCodec;
 import io.seatkeeper.core.codec.CommandCodec;
-import io.seatkeeper.core.codec.OutcomeCodec;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.snapshot.PlacementGroupExport;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,9 +25,7 @@ class GoldenMoveTest {
   private static final String LOG = "behaviour-2/move.txt";
 
   private final SeatEngine[] shards = {new SeatEngine(), new SeatEngine()};
-  private final List<String> replayed = new ArrayList<>();
-  private List<String> exported = List.of();
-  private List<String> snapshot = List.of();
+  private final GoldenRecorder recorder = new GoldenRecorder();
 
   @Test
   void shouldReplayTheLogToTheSameOutcomesHashesAndBytes() throws IOException {
@@ -91,16 +81,7 @@ class GoldenMoveTest {
     for (SeatEngine shard : shards) {
       shard.verify();
     }
-    Golden.assertSame(LOG, replayed);
-    Golden.assertSame("behaviour-2/group.txt", exported);
-    Golden.assertSame("behaviour-2/snapshot.txt", snapshot);
-    Iterator<String> frames = Golden.lines("behaviour-2/snapshot.txt").iterator();
-    SeatEngine restored =
-        SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
-    restored.verify();
-    PlacementGroupExport again =
-        Objects.requireNonNull(PlacementGroupExport.capture(restored, "season", 2));
-    assertThat(HEX.formatHex(again.bytes())).isEqualTo(exported.getFirst());
+    recorder.assertSame(LOG);
   }
 
   private void step(int shard, long index, long logMillis, Command command) throws IOException {
@@ -110,28 +91,6 @@ class GoldenMoveTest {
   private void step(int shard, long index, long logMillis, Request request) throws IOException {
     SeatEngine engine = shards[shard - 1];
     ApplyResult applied = engine.apply(index, logMillis, logMillis, request);
-    long hash = engine.view().stateHash();
-    assertThat(engine.computeStateHash()).isEqualTo(hash);
-    replayed.add(
-        String.join(
-            " ",
-            Integer.toString(shard),
-            Long.toString(index),
-            Long.toString(logMillis),
-            "%016x".formatted(hash),
-            HEX.formatHex(CommandCodec.encode(request)),
-            HEX.formatHex(OutcomeCodec.encode(applied.outcome())),
-            applied.changes().stream()
-                .map(change -> HEX.formatHex(ChangeCodec.encode(change)))
-                .collect(Collectors.joining(",", "[", "]")),
-            Golden.printable(request.command())));
-    if (request.command() instanceof Command.FreezeGroup freeze) {
-      PlacementGroupExport export =
-          Objects.requireNonNull(
-              PlacementGroupExport.capture(engine, freeze.group(), freeze.epoch()));
-      exported = List.of(HEX.formatHex(export.bytes()));
-      snapshot = new ArrayList<>();
-      SnapshotCodec.capture(engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
-    }
+    recorder.add(shard + " " + index + " " + logMillis, engine, request, applied);
   }
 }

@@ -1,12 +1,9 @@
 package io.seatkeeper.core.engine;
 
 import static io.seatkeeper.core.engine.OrderFixture.seat;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.Golden;
-import io.seatkeeper.core.codec.ChangeCodec;
 import io.seatkeeper.core.codec.CommandCodec;
-import io.seatkeeper.core.codec.OutcomeCodec;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
@@ -23,15 +20,9 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.SettingsChange;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.ApplyResult;
-import io.seatkeeper.core.snapshot.PlacementGroupExport;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -49,9 +40,7 @@ class GoldenOrdersTest {
   private static final long WALL = 1_700_000_000_000L;
 
   private final SeatEngine engine = new SeatEngine();
-  private final List<String> replayed = new ArrayList<>();
-  private List<String> exported = List.of();
-  private List<String> snapshot = List.of();
+  private final GoldenRecorder recorder = new GoldenRecorder();
   private long index;
   private long logMillis;
 
@@ -65,7 +54,7 @@ class GoldenOrdersTest {
       step(CommandCodec.decode(bytes, 0, bytes.length));
     }
 
-    assertSameAsLogged();
+    recorder.assertSame(LOG);
   }
 
   @Test
@@ -74,7 +63,7 @@ class GoldenOrdersTest {
     sell();
     settle();
 
-    assertSameAsLogged();
+    recorder.assertSame(LOG);
   }
 
   private void prepare() throws IOException {
@@ -181,41 +170,7 @@ class GoldenOrdersTest {
 
   private void step(Request request) throws IOException {
     ApplyResult applied = engine.apply(++index, logMillis, WALL + logMillis, request);
-    long hash = engine.view().stateHash();
-    assertThat(engine.computeStateHash()).isEqualTo(hash);
     engine.verify();
-    replayed.add(
-        String.join(
-            " ",
-            Long.toString(index),
-            Long.toString(logMillis),
-            "%016x".formatted(hash),
-            HEX.formatHex(CommandCodec.encode(request)),
-            HEX.formatHex(OutcomeCodec.encode(applied.outcome())),
-            applied.changes().stream()
-                .map(change -> HEX.formatHex(ChangeCodec.encode(change)))
-                .collect(Collectors.joining(",", "[", "]")),
-            Golden.printable(request.command())));
-    if (request.command() instanceof Command.FreezeGroup freeze) {
-      PlacementGroupExport export =
-          Objects.requireNonNull(
-              PlacementGroupExport.capture(engine, freeze.group(), freeze.epoch()));
-      exported = List.of(HEX.formatHex(export.bytes()));
-      snapshot = new ArrayList<>();
-      SnapshotCodec.capture(engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
-    }
-  }
-
-  private void assertSameAsLogged() throws IOException {
-    Golden.assertSame(LOG, replayed);
-    Golden.assertSame("behaviour-3/group.txt", exported);
-    Golden.assertSame("behaviour-3/snapshot.txt", snapshot);
-    Iterator<String> frames = Golden.lines("behaviour-3/snapshot.txt").iterator();
-    SeatEngine restored =
-        SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
-    restored.verify();
-    PlacementGroupExport again =
-        Objects.requireNonNull(PlacementGroupExport.capture(restored, "season", 2));
-    assertThat(HEX.formatHex(again.bytes())).isEqualTo(exported.getFirst());
+    recorder.add(index + " " + logMillis, engine, request, applied);
   }
 }

@@ -10,20 +10,16 @@ import io.seatkeeper.core.command.RoomCommand.MoveDoor;
 import io.seatkeeper.core.engine.RoomFixture.Joined;
 import io.seatkeeper.core.outcome.Outcome.Entered;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ImageVariants;
 import io.seatkeeper.core.state.ImageVariants.Variant;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A waiting room goes with its event: into snapshots and to other shards. */
 class GoldenRoomTest {
-  private static final HexFormat HEX = HexFormat.of();
   private static final String FILE = "behaviour-7/snapshot.txt";
 
   private final MoveFixture shards = new MoveFixture();
@@ -49,13 +45,9 @@ class GoldenRoomTest {
   @Test
   void shouldWriteAndRestoreTheGoldenSnapshot() throws IOException {
     letSomebodyIn();
-    List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
-    Golden.assertSame(FILE, snapshot);
-    Iterator<String> frames = Golden.lines(FILE).iterator();
+    Golden.assertSame(FILE, Golden.snapshot(shard.engine));
 
-    SeatEngine restored =
-        SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
+    SeatEngine restored = Golden.restore(FILE);
 
     restored.verify();
     assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());

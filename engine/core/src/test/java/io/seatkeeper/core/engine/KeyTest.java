@@ -4,8 +4,6 @@ import static io.seatkeeper.core.engine.EngineFixture.WORKSPACE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.Golden;
-import io.seatkeeper.core.codec.CommandCodec;
-import io.seatkeeper.core.codec.OutcomeCodec;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.AddKey;
@@ -14,24 +12,17 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Command.RevokeKey;
 import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.KeyRole;
-import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.KeyAdded;
 import io.seatkeeper.core.outcome.Outcome.KeyRevoked;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.core.workspace.WorkspaceKey;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The keys of a workspace. */
 class KeyTest {
-  private static final HexFormat HEX = HexFormat.of();
   private static final String HASH = "0123456789abcdef".repeat(4);
 
   private final EngineFixture shard = new EngineFixture();
@@ -123,7 +114,6 @@ class KeyTest {
   @Test
   void shouldWriteTheSameBytesAndHashes() throws IOException {
     SeatEngine engine = new SeatEngine();
-    List<String> written = new ArrayList<>();
     Bytes tokenSecret = Bytes.copyOf(new byte[] {1, 2, 3});
     List<Command> commands =
         List.of(
@@ -132,24 +122,9 @@ class KeyTest {
             new AddKey("hall", "shop", true, HASH),
             new AddKey("hall", "door", false, "c".repeat(64)),
             new RevokeKey("hall", "secret"));
-    for (int index = 1; index <= commands.size(); index++) {
-      Request request = Request.unkeyed(commands.get(index - 1));
-      ApplyResult applied = engine.apply(index, 10L * index, 1_700_000_000_000L + index, request);
-      written.add(
-          "%s %s %016x"
-              .formatted(
-                  HEX.formatHex(CommandCodec.encode(request)),
-                  HEX.formatHex(OutcomeCodec.encode(applied.outcome())),
-                  engine.view().stateHash()));
-    }
-    List<byte[]> frames = new ArrayList<>();
-    SnapshotCodec.capture(engine).writeFrames(frames::add);
-    frames.forEach(frame -> written.add(HEX.formatHex(frame)));
 
-    Golden.assertSame("behaviour-4/keys.txt", written);
+    SeatEngine restored = Golden.assertSameRun("behaviour-4/keys.txt", engine, commands);
 
-    Iterator<byte[]> stored = frames.iterator();
-    SeatEngine restored = SnapshotCodec.restore(() -> stored.hasNext() ? stored.next() : null);
     assertThat(restored.view().workspaces()).isEqualTo(engine.view().workspaces());
   }
 

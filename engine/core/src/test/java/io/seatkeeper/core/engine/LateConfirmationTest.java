@@ -17,12 +17,8 @@ import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -254,16 +250,9 @@ class LateConfirmationTest {
   void shouldConfirmAfterRestoringTheGoldenSnapshot() throws IOException {
     shard.done(opening("late", 0, OrderCode.NONE, "ref=poster"));
     expire(event);
-    List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(shard.engine)
-        .writeFrames(frame -> snapshot.add(HexFormat.of().formatHex(frame)));
-    Golden.assertSame(GOLDEN, snapshot);
+    Golden.assertSame(GOLDEN, Golden.snapshot(shard.engine));
 
-    Iterator<String> frames = Golden.lines(GOLDEN).iterator();
-    EngineFixture restored =
-        new EngineFixture(
-            SnapshotCodec.restore(
-                () -> frames.hasNext() ? HexFormat.of().parseHex(frames.next()) : null));
+    EngineFixture restored = new EngineFixture(Golden.restore(GOLDEN));
     restored.keys = shard.keys;
     assertThat(restored.engine.view().orders(event)).containsExactly(show.order("late"));
     restored.done(confirm);

@@ -7,14 +7,11 @@ import static io.seatkeeper.core.engine.OrderFixture.refunded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.Golden;
-import io.seatkeeper.core.codec.CommandCodec;
-import io.seatkeeper.core.codec.OutcomeCodec;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.SwitchFeatureVersion;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
-import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
@@ -23,7 +20,6 @@ import io.seatkeeper.core.state.EventRevenueView;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +28,6 @@ import org.junit.jupiter.api.Test;
 /** Money that comes twice, and money that goes back in parts. */
 final class OrderLedgerTest {
   private static final long TOTAL = 10_500;
-  private static final HexFormat HEX = HexFormat.of();
 
   private final OrderFixture orders = new OrderFixture();
   private final EngineFixture shard = orders.shard;
@@ -140,15 +135,10 @@ final class OrderLedgerTest {
             new DeleteEvent(event, true));
     for (Command command : commands) {
       if (command.equals(new DeleteEvent(event, true))) {
-        SnapshotCodec.capture(shard.engine).writeFrames(frame -> written.add(HEX.formatHex(frame)));
+        written.addAll(Golden.snapshot(shard.engine));
       }
       ApplyResult applied = shard.apply(command);
-      written.add(
-          "%s %s %016x"
-              .formatted(
-                  HEX.formatHex(CommandCodec.encode(Request.unkeyed(command))),
-                  HEX.formatHex(OutcomeCodec.encode(applied.outcome())),
-                  shard.engine.view().stateHash()));
+      written.add(Golden.line(command, applied, shard.engine));
     }
 
     Golden.assertSame("behaviour-5/money.txt", written);

@@ -13,13 +13,9 @@ import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.command.Prices.Tier;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -140,23 +136,15 @@ final class PriceTierTest {
   @Test
   void shouldWriteTheSnapshotOfVersion20() throws IOException {
     shard.done(order("o1", "", 0, 1, 2));
-    List<String> snapshot = new ArrayList<>();
 
-    SnapshotCodec.capture(shard.engine)
-        .writeFrames(frame -> snapshot.add(HexFormat.of().formatHex(frame)));
-
-    Golden.assertSame("behaviour-20/snapshot.txt", snapshot);
+    Golden.assertSame("behaviour-20/snapshot.txt", Golden.snapshot(shard.engine));
   }
 
   @Test
   void shouldCountTheTiersOfAVersion20Snapshot() throws IOException {
     shard.done(order("o1", "", 0, 1, 2));
-    Iterator<String> frames = Golden.lines("behaviour-20/snapshot.txt").iterator();
 
-    EngineFixture restored =
-        new EngineFixture(
-            SnapshotCodec.restore(
-                () -> frames.hasNext() ? HexFormat.of().parseHex(frames.next()) : null));
+    EngineFixture restored = new EngineFixture(Golden.restore("behaviour-20/snapshot.txt"));
 
     assertThat(restored.engine.view().contentHash()).isEqualTo(shard.engine.view().contentHash());
     assertThat(restored.view(event).ticketsOrdered("early")).isEqualTo(2);

@@ -13,11 +13,9 @@ import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Outcome.SaleStateSet;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,8 +113,7 @@ final class StoppedSaleTest {
     List<String> written = new ArrayList<>();
     written.add("%016x".formatted(shard.engine.view().stateHash()));
 
-    SnapshotCodec.capture(shard.engine)
-        .writeFrames(frame -> written.add(HexFormat.of().formatHex(frame)));
+    written.addAll(Golden.snapshot(shard.engine));
 
     Golden.assertSame("behaviour-5/stop.txt", written);
   }

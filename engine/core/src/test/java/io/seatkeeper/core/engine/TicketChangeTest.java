@@ -8,14 +8,10 @@ import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ImageVariants;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** Returns and transfers. A seat in row A costs 51.50 with its fee, and an order 2.00. */
 final class TicketChangeTest {
-  private static final HexFormat HEX = HexFormat.of();
   private static final String FILE = "behaviour-22/snapshot.txt";
 
   private final ResaleFixture resale = new ResaleFixture();
@@ -214,13 +209,9 @@ final class TicketChangeTest {
   @Test
   void shouldWriteAndRestoreTheSnapshotOfItsVersion() throws IOException {
     doSomeOfEverything();
-    List<String> snapshot = new ArrayList<>();
-    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
 
-    Golden.assertSame(FILE, snapshot);
-    Iterator<String> frames = Golden.lines(FILE).iterator();
-    SeatEngine restored =
-        SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
+    Golden.assertSame(FILE, Golden.snapshot(shard.engine));
+    SeatEngine restored = Golden.restore(FILE);
     assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
     assertThat(restored.view().orders(event)).isEqualTo(shard.engine.view().orders(event));
     assertThat(Objects.requireNonNull(restored.view().event(event)).waitingList().snapshot())
