@@ -1,8 +1,10 @@
 package io.seatkeeper.simulation.cluster;
 
 import io.seatkeeper.simulation.cluster.SimulatedCluster.Result;
-import java.util.ArrayList;
+import io.seatkeeper.simulation.modelcheck.Shrinker;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes a failed seed: the violated invariant, how to reproduce it, and a minimised list of
@@ -13,8 +15,6 @@ public final class FailureReport {
   private static final int STEPS_SHOWN = 20;
   private static final int FAULTS_SHOWN = 8;
 
-  private int attempts = ATTEMPTS;
-
   private FailureReport() {}
 
   /**
@@ -23,10 +23,6 @@ public final class FailureReport {
    * @param replay the command that shows it again
    */
   public static String of(Result failure, String replay) {
-    return new FailureReport().explain(failure, replay);
-  }
-
-  private String explain(Result failure, String replay) {
     StringBuilder text = new StringBuilder();
     List<LoggedStep> log = failure.log();
     text.append("seed ").append(failure.seed()).append(", step ").append(log.size());
@@ -43,7 +39,9 @@ public final class FailureReport {
     List<LoggedStep> steps = log;
     int prefix = StepReplay.run(log);
     if (prefix > 0) {
-      steps = shrink(log.subList(0, prefix));
+      Shrinker<LoggedStep, List<LoggedStep>> shrinker =
+          new Shrinker<>(Function.identity(), FailureReport::failingPrefix, ATTEMPTS);
+      steps = shrinker.shrink(log.subList(0, prefix));
       text.append("shrunk from ").append(log.size()).append(" to ").append(steps.size());
       text.append(" steps, which fail by themselves; the last of them:\n");
     } else {
@@ -65,33 +63,9 @@ public final class FailureReport {
             step.step().request().key() == null ? "" : ", with a key");
   }
 
-  /** Leaves out runs of steps, long ones first, for as long as what remains still fails. */
-  private List<LoggedStep> shrink(List<LoggedStep> failing) {
-    List<LoggedStep> best = failing;
-    for (int length = failing.size() / 2; length >= 1; length /= 2) {
-      best = removeStepRuns(best, length);
-    }
-    int before;
-    do {
-      before = best.size();
-      best = removeStepRuns(best, 1);
-    } while (best.size() < before);
-    return best;
-  }
-
-  private List<LoggedStep> removeStepRuns(List<LoggedStep> failing, int length) {
-    List<LoggedStep> best = failing;
-    int start = best.size() - 1 - length;
-    while (start >= 0 && attempts > 0) {
-      attempts--;
-      List<LoggedStep> shorter = new ArrayList<>(best);
-      shorter.subList(start, start + length).clear();
-      int prefix = StepReplay.run(shorter);
-      if (prefix > 0) {
-        best = shorter.subList(0, prefix);
-      }
-      start = Math.min(start, best.size() - 1) - length;
-    }
-    return best;
+  /** The steps up to the one that fails; null if none does. */
+  private static @Nullable List<LoggedStep> failingPrefix(List<LoggedStep> steps) {
+    int length = StepReplay.run(steps);
+    return length > 0 ? steps.subList(0, length) : null;
   }
 }

@@ -50,7 +50,9 @@ public final class SeedRun {
 
   /** The shortest failing steps that can be found in bounded time. */
   public ModelCheckFailure shrink(ModelCheckFailure failure) {
-    return new Shrinker(this::run, SHRINKING_ATTEMPTS).shrink(failure);
+    Shrinker<SimulationStep, ModelCheckFailure> shrinker =
+        new Shrinker<>(ModelCheckFailure::steps, this::run, SHRINKING_ATTEMPTS);
+    return shrinker.shrink(failure);
   }
 
   private @Nullable ModelCheckFailure replay(ModelComparisonRun comparison) {

@@ -69,11 +69,6 @@ public record TicketCode(
     return FORMAT + "0".repeat(DIGITS - number.length()) + number;
   }
 
-  /** Whether a text has the form of a ticket's code; it may still be forged. */
-  public static boolean isCode(String text) {
-    return decodeDigits(text) != null;
-  }
-
   /** Decodes a code; null if it is malformed or its signature is invalid. */
   public static @Nullable TicketCode verify(String text, PublicKey key) {
     byte[] code = decodeDigits(text);
@@ -102,7 +97,8 @@ public record TicketCode(
         && text.chars().allMatch(letter -> letter >= '0' && letter <= '9');
   }
 
-  private static byte @Nullable [] decodeDigits(String text) {
+  /** The bytes of a code, which may still be forged; null if it is malformed. */
+  static byte @Nullable [] decodeDigits(String text) {
     if (!isWellFormed(text)) {
       return null;
     }

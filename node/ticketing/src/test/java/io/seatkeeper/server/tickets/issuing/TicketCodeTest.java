@@ -59,7 +59,7 @@ class TicketCodeTest {
   void shouldRejectCodesOfAnotherWorkspace() {
     String digits = CODE.signed(key("another secret"));
 
-    assertThat(TicketCode.isCode(digits)).isTrue();
+    assertThat(TicketCode.decodeDigits(digits)).isNotNull();
     assertThat(TicketCode.verify(digits, KEY.publicKey())).isNull();
   }
 
@@ -80,7 +80,7 @@ class TicketCodeTest {
               "1" + "٣".repeat(200)
             })
         .allSatisfy(text -> {
-          assertThat(TicketCode.isCode(text)).isFalse();
+          assertThat(TicketCode.decodeDigits(text)).isNull();
           assertThat(TicketCode.verify(text, KEY.publicKey())).isNull();
         });
   }
