@@ -54,7 +54,6 @@ class GoldenForgettingTest {
 
   @Test
   void shouldRestoreTheSnapshotThatWasWritten() throws IOException {
-
     SeatEngine restored = Golden.restore(FOLDER + "snapshot.txt");
 
     restored.verify();

@@ -194,6 +194,6 @@ public record TestResale(TestShop shop) {
   }
 
   public String path(Opened order, String rest) {
-    return shop.path("/orders/" + order.order() + rest);
+    return shop.path(order, rest);
   }
 }

@@ -158,6 +158,10 @@ public record TestShop(TestServer server, String event, long holdMillis) {
     return "/v1/events/" + event + rest;
   }
 
+  public String path(Opened order, String rest) {
+    return path("/orders/" + order.order() + rest);
+  }
+
   /** The response, which must not be a rejection. */
   public static Response succeeded(Response response) {
     if (response.status() >= 300) {

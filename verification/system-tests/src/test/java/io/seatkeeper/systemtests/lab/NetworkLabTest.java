@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.testbed.faults.NetworkFaultInjector;
+import io.seatkeeper.testsupport.Until;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,7 @@ class NetworkLabTest {
     for (String node : injector.nodes()) {
       startProbe(node);
     }
-    until("all listen", () -> heard.containsAll(injector.nodes()));
+    Until.holds("all listen", TIMEOUT, () -> heard.containsAll(injector.nodes()));
   }
 
   @AfterEach
@@ -109,7 +109,8 @@ class NetworkLabTest {
     injector.close();
 
     assertThat(namespaces()).isEmpty();
-    until("the probes end", () -> probes.values().stream().noneMatch(Process::isAlive));
+    Until.holds(
+        "the probes end", TIMEOUT, () -> probes.values().stream().noneMatch(Process::isAlive));
   }
 
   private List<String> namespaces() throws IOException {
@@ -171,7 +172,7 @@ class NetworkLabTest {
       probe.getOutputStream().flush();
     }
     NetworkProbe.send(client, injector.nodes().stream().map(injector::address).toList(), text);
-    until(expected + " are heard", () -> pairsOf(number).containsAll(expected));
+    Until.holds(expected + " are heard", TIMEOUT, () -> pairsOf(number).containsAll(expected));
   }
 
   private Set<String> pairsOf(int number) {
@@ -212,18 +213,6 @@ class NetworkLabTest {
   private static void connect(InetSocketAddress address, int millis) throws IOException {
     try (Socket socket = new Socket()) {
       socket.connect(address, millis);
-    }
-  }
-
-  private interface Condition {
-    boolean holds() throws IOException;
-  }
-
-  private static void until(String what, Condition condition) throws IOException {
-    long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
-    while (!condition.holds()) {
-      assertThat(System.nanoTime()).as(what).isLessThan(deadlineNanos);
-      LockSupport.parkNanos(5_000_000);
     }
   }
 }

@@ -75,7 +75,7 @@ public final class Drawings {
     return tuple(place, label, code);
   }
 
-  static List<String> labels(Venue venue) {
+  public static List<String> labels(Venue venue) {
     return IntStream.range(0, venue.objectCount())
         .mapToObj(object -> venue.object(object).label())
         .toList();

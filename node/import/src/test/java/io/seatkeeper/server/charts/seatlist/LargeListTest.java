@@ -12,12 +12,9 @@ import io.seatkeeper.server.charts.drawing.ImportResult.Success;
 import io.seatkeeper.server.sheets.formats.RowCollector;
 import io.seatkeeper.server.sheets.formats.TableFile;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.function.ObjIntConsumer;
-import org.assertj.core.api.ThrowingConsumer;
-import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -47,9 +44,10 @@ class LargeListTest {
   @Test
   void shouldRejectFormatsFarToTheRightInThousandsOfLines() throws IOException {
     byte[] formatted =
-        book(sheet -> {
+        Lists.oneSheet(sheet -> {
           for (int line = 0; line < 13_000; line++) {
             sheet.style(line, LAST_COLUMN_OF_EXCEL).bold().set();
+            // The writer would otherwise keep and measure all 16,384 cells of each line.
             sheet.flush();
           }
         });
@@ -150,7 +148,7 @@ class LargeListTest {
   @Test
   void shouldCountTheLinesOfAWorkbookBeforeItReadsThem() throws IOException {
     byte[] endless =
-        book(sheet -> {
+        Lists.oneSheet(sheet -> {
           for (int line = 0; line <= RowCollector.MAX_LINES; line++) {
             sheet.value(line, 0, line);
           }
@@ -187,7 +185,7 @@ class LargeListTest {
 
   /** A row of seats, each in a line with something more. */
   private static byte[] seats(int seats, ObjIntConsumer<Worksheet> more) throws IOException {
-    return book(sheet -> {
+    return Lists.oneSheet(sheet -> {
       sheet.value(0, 0, "Row");
       sheet.value(0, 1, "Seat");
       for (int line = 1; line <= seats; line++) {
@@ -197,14 +195,5 @@ class LargeListTest {
         sheet.flush();
       }
     });
-  }
-
-  /** Wide sheets flush each line: the writer would keep and measure all 16,384 cells of each. */
-  private static byte[] book(ThrowingConsumer<Worksheet> content) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (Workbook book = new Workbook(bytes, "test", "1.0")) {
-      content.accept(book.newWorksheet("Saal"));
-    }
-    return bytes.toByteArray();
   }
 }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.charts.seatlist;
 
+import static io.seatkeeper.server.charts.jsonformats.Drawings.labels;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,8 +18,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
@@ -50,20 +49,6 @@ class SeatListTest {
     return (Success) result;
   }
 
-  private static List<String> labels(Venue venue) {
-    return IntStream.range(0, venue.objectCount())
-        .mapToObj(object -> venue.object(object).label())
-        .toList();
-  }
-
-  private static byte[] book(Consumer<Worksheet> content) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (Workbook book = new Workbook(bytes, "test", "1.0")) {
-      content.accept(book.newWorksheet("Saal"));
-    }
-    return bytes.toByteArray();
-  }
-
   private static void row(Worksheet sheet, int row, Object... cells) {
     for (int column = 0; column < cells.length; column++) {
       if (cells[column] instanceof Number number) {
@@ -91,7 +76,7 @@ class SeatListTest {
         "Seat,Category,Section,Row\n10,Gold,Größe,A\n1,Gold,Größe,A\n2,Gold,Größe,A\n1,Silver,Größe,B\n"
             .getBytes(UTF_8),
         "Bloc;Rang;Place;Catégorie\nGröße;A;1-2;Gold\n;;10;\n;B;1;Silver\n".getBytes(UTF_8),
-        book(sheet -> {
+        Lists.oneSheet(sheet -> {
           row(sheet, 0, "Unser Saal");
           row(sheet, 2, "Bereich", "Reihe", "Platz", "Kategorie");
           row(sheet, 3, "Größe", "A", 1, "Gold");
@@ -164,7 +149,7 @@ class SeatListTest {
   @Test
   void shouldNotLoseSeatsWithADateInAnotherColumn() throws IOException {
     byte[] list =
-        book(sheet -> {
+        Lists.oneSheet(sheet -> {
           row(sheet, 0, "Row", "Seat", "Repaired");
           row(sheet, 1, "A", 1, 46_000);
           row(sheet, 2, "A", 2);
@@ -192,7 +177,7 @@ class SeatListTest {
   @Test
   void shouldReportThatExcelHasMadeADateOfASeat() throws IOException {
     byte[] list =
-        book(sheet -> {
+        Lists.oneSheet(sheet -> {
           row(sheet, 0, "Row", "Seat");
           row(sheet, 1, "A", 46_000);
           sheet.style(1, 1).format("d. mmm").set();

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.charts.spreadsheetplan;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.chart.Venue;
@@ -15,8 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.Test;
@@ -123,21 +120,10 @@ class PlanColoursTest {
     assertThat(categories(imported.venue())).isEqualTo("Gold | Silver | Seats");
   }
 
-  private static byte[] packed(Map<String, String> files) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-      for (Map.Entry<String, String> file : files.entrySet()) {
-        zip.putNextEntry(new ZipEntry(file.getKey()));
-        zip.write(file.getValue().getBytes(UTF_8));
-      }
-    }
-    return bytes.toByteArray();
-  }
-
   @Test
   void shouldResolveThemeAndPaletteColours() throws IOException {
     byte[] book =
-        packed(
+        Lists.zip(
             Map.of(
                 "xl/workbook.xml",
                 "<workbook xmlns:r='r'><sheets><sheet name='Hall' r:id='one'/></sheets></workbook>",
@@ -164,7 +150,7 @@ class PlanColoursTest {
   @Test
   void shouldResolveTheColoursOfLibreOffice() throws IOException {
     byte[] book =
-        packed(
+        Lists.zip(
             Map.of(
                 "styles.xml",
                 "<styles><style name='Good'><table-cell-properties"

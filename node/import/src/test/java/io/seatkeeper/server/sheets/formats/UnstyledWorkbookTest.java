@@ -1,17 +1,14 @@
 package io.seatkeeper.server.sheets.formats;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.seatkeeper.server.charts.seatlist.Lists;
 import io.seatkeeper.server.sheets.values.SheetRow;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,17 +30,6 @@ class UnstyledWorkbookTest {
   private static final String CELLS =
       "<c r=\"A1\" t=\"inlineStr\"><is><t>Zoë</t></is></c><c r=\"B1\" s=\"1\"><v>7</v></c>";
 
-  private static byte[] zip(Map<String, String> parts) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-      for (Map.Entry<String, String> part : parts.entrySet()) {
-        zip.putNextEntry(new ZipEntry(part.getKey()));
-        zip.write(part.getValue().getBytes(UTF_8));
-      }
-    }
-    return bytes.toByteArray();
-  }
-
   private static byte[] xlsx(String declared, Map<String, String> more, String cells)
       throws IOException {
     Map<String, String> parts = new HashMap<>(more);
@@ -60,7 +46,7 @@ class UnstyledWorkbookTest {
     parts.put(
         "xl/list.xml",
         "<worksheet><sheetData><row r=\"1\">" + cells + "</row></sheetData></worksheet>");
-    return zip(parts);
+    return Lists.zip(parts);
   }
 
   private static List<SheetRow> rows(byte[] workbook) throws IOException {
@@ -133,6 +119,6 @@ class UnstyledWorkbookTest {
         </t:table-row></t:table></document-content>
         """;
 
-    assertThat(cells(zip(Map.of("content.xml", content)))).containsExactly("Zoë");
+    assertThat(cells(Lists.zip(Map.of("content.xml", content)))).containsExactly("Zoë");
   }
 }

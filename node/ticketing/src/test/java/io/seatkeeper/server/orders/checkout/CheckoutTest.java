@@ -55,13 +55,9 @@ class CheckoutTest {
     return shop;
   }
 
-  private static String buyerOf(TestShop shop, Opened order) {
-    return shop.path("/orders/" + order.order() + "/buyer");
-  }
-
   private static Response pay(TestShop shop, Opened order, String buyer) {
     String body = new JsonObject(buyer.replace('\'', '"')).put("key", order.key()).encode();
-    succeeded(server.send("PUT", buyerOf(shop, order), server.publicKey(), body, Map.of()));
+    succeeded(server.send("PUT", shop.path(order, "/buyer"), server.publicKey(), body, Map.of()));
     return shop.pay(order, TestCard.SUCCEEDS);
   }
 
@@ -145,7 +141,9 @@ class CheckoutTest {
     String body = JsonObject.of("key", nameless.key(), "mail", "late@example.org").encode();
 
     assertThat(
-            server.send("PUT", buyerOf(shop, nameless), server.publicKey(), body, Map.of()).code())
+            server
+                .send("PUT", shop.path(nameless, "/buyer"), server.publicKey(), body, Map.of())
+                .code())
         .isEqualTo("PURCHASE_LIMIT_EXCEEDED");
   }
 
@@ -164,7 +162,7 @@ class CheckoutTest {
     Opened order = shop.order("Stalls-A-1");
 
     for (String mail : List.of("Jürgen@example.org", "a\\b/c@example.org", "𠮷田@example.org")) {
-      succeeded(server.put(buyerOf(shop, order), JsonObject.of("mail", mail).encode()));
+      succeeded(server.put(shop.path(order, "/buyer"), JsonObject.of("mail", mail).encode()));
 
       assertThat(copyOf(mail)).as(mail).contains(order.order());
     }
@@ -175,7 +173,7 @@ class CheckoutTest {
     TestShop shop = TestShop.open(server, "hashes");
     Opened order = shop.order("Stalls-A-1");
 
-    succeeded(put(buyerOf(shop, order), "{'mail':'an@example.org'}"));
+    succeeded(put(shop.path(order, "/buyer"), "{'mail':'an@example.org'}"));
 
     assertThat("c0@example.org").hasSameHashCodeAs("an@example.org");
     assertThat(copyOf("c0@example.org")).doesNotContain(order.order());
@@ -188,7 +186,7 @@ class CheckoutTest {
     succeeded(pay(shop, first, "{'mail':'ada@example.org'}"));
 
     String body = JsonObject.of("key", first.key(), "name", "Ada", "mail", "").encode();
-    succeeded(server.send("PUT", buyerOf(shop, first), server.publicKey(), body, Map.of()));
+    succeeded(server.send("PUT", shop.path(first, "/buyer"), server.publicKey(), body, Map.of()));
 
     assertThat(pay(shop, shop.order("Stalls-A-3"), "{'mail':'ada@example.org'}").code())
         .isEqualTo("PURCHASE_LIMIT_EXCEEDED");
@@ -201,9 +199,10 @@ class CheckoutTest {
     succeeded(pay(shop, first, "{'mail':'removed@example.org'}"));
     JsonObject body = JsonObject.of("key", first.key(), "name", "Ada", "mail", "");
     succeeded(
-        server.send("PUT", buyerOf(shop, first), server.publicKey(), body.encode(), Map.of()));
+        server.send(
+            "PUT", shop.path(first, "/buyer"), server.publicKey(), body.encode(), Map.of()));
 
-    succeeded(server.put(buyerOf(shop, first), body.put("mail", "new@example.org").encode()));
+    succeeded(server.put(shop.path(first, "/buyer"), body.put("mail", "new@example.org").encode()));
 
     assertThat(pay(shop, shop.order("Stalls-A-3"), "{'mail':'removed@example.org'}").status())
         .isEqualTo(200);
@@ -241,7 +240,7 @@ class CheckoutTest {
   @Test
   void shouldSaveABuyerWhoseRecordChangesMeanwhile() {
     TestShop shop = open("concurrent", "{}");
-    String path = buyerOf(shop, shop.order("Stalls-A-1"));
+    String path = shop.path(shop.order("Stalls-A-1"), "/buyer");
 
     List<Integer> statuses =
         IntStream.range(0, 8)
@@ -269,7 +268,7 @@ class CheckoutTest {
 
     assertThat(pay(shop, order, "{'name':'Ada'}").code()).isEqualTo("CHECKOUT_INCOMPLETE");
     succeeded(pay(shop, order, "{'name':'Ada','acceptsTerms':true}"));
-    assertThat(server.get(buyerOf(shop, order)).body())
+    assertThat(server.get(shop.path(order, "/buyer")).body())
         .contains("https://club.example/terms", "termsAcceptedAt");
   }
 
@@ -289,7 +288,7 @@ class CheckoutTest {
     assertThat(server.get(shop.path("/attendees.csv")).body())
         .contains("bea@example.org", "Diet", "'=No nuts");
 
-    succeeded(server.delete(buyerOf(shop, order)));
+    succeeded(server.delete(shop.path(order, "/buyer")));
 
     assertThat(server.get(shop.path("/attendees.csv")).body())
         .contains(order.order())
@@ -304,7 +303,7 @@ class CheckoutTest {
     succeeded(pay(shop, shop.order("Stalls-A-2"), "{'mail':'silent@example.org'}"));
     succeeded(
         put(
-            buyerOf(shop, shop.order("Stalls-A-3")),
+            shop.path(shop.order("Stalls-A-3"), "/buyer"),
             "{'mail':'left@example.org','marketingConsent':true}"));
 
     assertThat(server.get(CONSENTS).body())
@@ -328,7 +327,7 @@ class CheckoutTest {
     server.advanceUntil(
         "the buyer is deleted",
         Duration.ofDays(5),
-        () -> !server.get(buyerOf(shop, order)).body().contains("fan@"));
+        () -> !server.get(shop.path(order, "/buyer")).body().contains("fan@"));
 
     assertThat(server.get(CONSENTS).body()).contains("fan@example.org");
   }
@@ -374,8 +373,7 @@ class CheckoutTest {
 
     assertThat(put(shop.path("/checkout"), "{'shortReceiptNumbers':false}").code())
         .isEqualTo("VALUE_INVALID");
-    assertThat(server.get(shop.path("/orders/" + order.order() + "/receipt")).body())
-        .containsPattern("\"E\\d+/0001\"");
+    assertThat(server.get(shop.path(order, "/receipt")).body()).containsPattern("\"E\\d+/0001\"");
   }
 
   @Test

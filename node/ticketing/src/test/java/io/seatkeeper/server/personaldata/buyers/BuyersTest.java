@@ -19,14 +19,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BuyersTest {
   @Started private static TestServer server;
 
-  private static String path(TestShop shop, Opened order) {
-    return shop.path("/orders/" + order.order() + "/buyer");
-  }
-
   private static Response say(TestShop shop, Opened order, String name, String mail) {
     String body =
         "{\"name\":\"%s\",\"mail\":\"%s\",\"key\":\"%s\"}".formatted(name, mail, order.key());
-    return server.send("PUT", path(shop, order), server.publicKey(), body, Map.of());
+    return server.send("PUT", shop.path(order, "/buyer"), server.publicKey(), body, Map.of());
   }
 
   private static Response find(String text) {
@@ -41,8 +37,8 @@ class BuyersTest {
     Response said = say(shop, order, " Zoë Müller ", "zoe@example.org");
 
     assertThat(said.status()).isEqualTo(200);
-    assertThat(server.get(path(shop, order)).json("name")).isEqualTo("Zoë Müller");
-    String own = path(shop, order) + "?key=" + order.key();
+    assertThat(server.get(shop.path(order, "/buyer")).json("name")).isEqualTo("Zoë Müller");
+    String own = shop.path(order, "/buyer") + "?key=" + order.key();
     assertThat(server.send("GET", own, null, null, Map.of()).json("mail"))
         .isEqualTo("zoe@example.org");
     Instant until = Instant.parse(String.valueOf(said.json("keptUntil")));
@@ -58,11 +54,12 @@ class BuyersTest {
 
     Response changed =
         say(shop, new Opened("", order.order(), other.key()), "Eve", "eve@example.org");
-    Response seen = server.send("GET", path(shop, order), server.publicKey(), null, Map.of());
+    Response seen =
+        server.send("GET", shop.path(order, "/buyer"), server.publicKey(), null, Map.of());
 
     assertThat(changed.code()).isEqualTo("ORDER_KEY_NEEDED");
     assertThat(seen.code()).isEqualTo("ORDER_KEY_NEEDED");
-    assertThat(server.get(path(shop, order)).json("name")).isEqualTo("Ada");
+    assertThat(server.get(shop.path(order, "/buyer")).json("name")).isEqualTo("Ada");
   }
 
   @Test
@@ -93,8 +90,8 @@ class BuyersTest {
     assertThat(succeeded(server.post("/v1/people/removal", ida)).number("records")).isEqualTo(2);
 
     assertThat(server.post("/v1/people/copy", ida).list("items")).isEmpty();
-    assertThat(server.get(path(shop, first)).json("name")).isEqualTo("");
-    assertThat(server.get(path(shop, other)).json("name")).isEqualTo("Bob");
+    assertThat(server.get(shop.path(first, "/buyer")).json("name")).isEqualTo("");
+    assertThat(server.get(shop.path(other, "/buyer")).json("name")).isEqualTo("Bob");
   }
 
   @Test
@@ -140,7 +137,7 @@ class BuyersTest {
           .contains("/mail", "name@example.org");
     }
     assertThat(say(shop, order, "Ada\\nBcc: all", "").body()).contains("/name", "one line");
-    assertThat(server.get(path(shop, order)).json("name")).isEqualTo("");
+    assertThat(server.get(shop.path(order, "/buyer")).json("name")).isEqualTo("");
   }
 
   @Test
@@ -149,12 +146,11 @@ class BuyersTest {
     Opened order = shop.buy("Stalls-A-1");
     succeeded(say(shop, order, "Ada", "ada@example.org"));
 
-    Response asked =
-        server.post(shop.path("/orders/" + order.order() + "/mails"), "{\"kind\":\"tickets\"}");
+    Response asked = server.post(shop.path(order, "/mails"), "{\"kind\":\"tickets\"}");
 
     assertThat(asked.code()).isEqualTo("MAIL_NOT_POSSIBLE");
     assertThat(asked.body()).contains("'mail' in the configuration");
-    assertThat(server.get(path(shop, order)).json()).doesNotContainKey("mails");
+    assertThat(server.get(shop.path(order, "/buyer")).json()).doesNotContainKey("mails");
     assertThat(server.get("/v1/mails/reminder").json("sends")).isEqualTo(false);
   }
 }

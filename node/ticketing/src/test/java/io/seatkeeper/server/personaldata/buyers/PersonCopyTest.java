@@ -27,11 +27,7 @@ class PersonCopyTest {
 
   private static void say(TestShop shop, Opened order, String name, String mail) {
     String body = new JsonObject().put("name", name).put("mail", mail).encode();
-    succeeded(server.put(buyer(shop, order), body));
-  }
-
-  private static String buyer(TestShop shop, Opened order) {
-    return shop.path("/orders/" + order.order() + "/buyer");
+    succeeded(server.put(shop.path(order, "/buyer"), body));
   }
 
   private static JsonObject copy(String mail) {
@@ -61,7 +57,7 @@ class PersonCopyTest {
     String address = "山".repeat(390) + "\n2";
     succeeded(
         server.put(
-            shop.path("/orders/" + order.order() + "/receipt/recipient"),
+            shop.path(order, "/receipt/recipient"),
             new JsonObject().put("name", name + " Ltd").put("address", address).encode()));
 
     JsonArray items = copy(mail).getJsonArray("items");
@@ -170,8 +166,8 @@ class PersonCopyTest {
     delete(shop, forgotten);
 
     assertThat(found(name)).hasSize(1);
-    assertThat(server.get(buyer(shop, order)).json("name")).isEqualTo(name);
-    succeeded(server.delete(buyer(shop, order)));
+    assertThat(server.get(shop.path(order, "/buyer")).json("name")).isEqualTo(name);
+    succeeded(server.delete(shop.path(order, "/buyer")));
 
     assertThat(found(name)).isEmpty();
   }
@@ -180,15 +176,15 @@ class PersonCopyTest {
   void shouldFindAndEraseTheReceiptRecipientOfADeletedEvent() {
     TestShop shop = TestShop.open(server, "invoiced");
     Opened order = shop.buy("Stalls-A-1");
-    String recipient = shop.path("/orders/" + order.order() + "/receipt/recipient");
+    String recipient = shop.path(order, "/receipt/recipient");
     succeeded(server.put(recipient, "{\"name\":\"山田 & Söhne\"}"));
     delete(shop, true);
 
     assertThat(found("山田 soehne").getJsonObject(0).getString("order")).isEqualTo(order.order());
-    succeeded(server.delete(buyer(shop, order)));
+    succeeded(server.delete(shop.path(order, "/buyer")));
 
     assertThat(found("山田 soehne")).isEmpty();
-    String receipt = shop.path("/orders/" + order.order() + "/receipt");
+    String receipt = shop.path(order, "/receipt");
     assertThat(server.get(receipt).body()).contains("山田");
     succeeded(server.put(recipient, "{\"name\":\"\"}"));
     assertThat(succeeded(server.get(receipt)).body()).doesNotContain("山田");

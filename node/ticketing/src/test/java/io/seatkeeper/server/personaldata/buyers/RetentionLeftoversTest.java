@@ -129,7 +129,7 @@ class RetentionLeftoversTest {
   @Test
   void shouldKeepTheInvoiceOfAPurgedEvent() {
     Opened order = paidOrder();
-    put(path(order, "/receipt/recipient"), "{'name':'Example Ltd'}");
+    put(shop.path(order, "/receipt/recipient"), "{'name':'Example Ltd'}");
     passDays(2);
     shop.delete();
     succeeded(server.delete("/v1/deleted-events/gala"));
@@ -137,20 +137,20 @@ class RetentionLeftoversTest {
     passDays(40);
 
     assertThat(copyOfAda()).isEmpty();
-    assertThat(succeeded(server.get(path(order, "/receipt"))).body()).contains("Example Ltd");
+    assertThat(succeeded(server.get(shop.path(order, "/receipt"))).body()).contains("Example Ltd");
   }
 
   @Test
   void shouldKeepTheInvoiceOfARefundedOrder() {
     Opened order = paidOrder();
-    put(path(order, "/receipt/recipient"), "{'name':'Example Ltd'}");
+    put(shop.path(order, "/receipt/recipient"), "{'name':'Example Ltd'}");
     succeeded(shop.step(order, "cancellation", "{}"));
     succeeded(shop.step(order, "refunds", "{\"refund\":\"back-1\"}"));
 
     passDays(40);
 
     assertThat(copyOfAda()).isEmpty();
-    assertThat(succeeded(server.get(path(order, "/receipt"))).body()).contains("Example Ltd");
+    assertThat(succeeded(server.get(shop.path(order, "/receipt"))).body()).contains("Example Ltd");
   }
 
   private void limitByAddress() {
@@ -160,7 +160,7 @@ class RetentionLeftoversTest {
 
   private Opened orderForAda() {
     Opened order = shop.order("Stalls-A-1");
-    put(path(order, "/buyer"), "{'name':'Ada','mail':'ada@example.org'}");
+    put(shop.path(order, "/buyer"), "{'name':'Ada','mail':'ada@example.org'}");
     return order;
   }
 
@@ -210,12 +210,8 @@ class RetentionLeftoversTest {
     }
   }
 
-  private String path(Opened order, String rest) {
-    return shop.path("/orders/" + order.order() + rest);
-  }
-
   private Object name(Opened order) {
-    return succeeded(server.get(path(order, "/buyer"))).json("name");
+    return succeeded(server.get(shop.path(order, "/buyer"))).json("name");
   }
 
   private Response put(String path, String body) {

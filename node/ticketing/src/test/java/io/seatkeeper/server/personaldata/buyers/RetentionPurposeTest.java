@@ -291,7 +291,7 @@ class RetentionPurposeTest {
   }
 
   private String path(String rest) {
-    return shop.path("/orders/" + order.order() + rest);
+    return shop.path(order, rest);
   }
 
   private Object name() {

@@ -152,7 +152,7 @@ final class RestoreFixture implements AutoCloseable {
   }
 
   String path(Opened order, String rest) {
-    return gala.path("/orders/" + order.order() + rest);
+    return gala.path(order, rest);
   }
 
   Response get(String path) {
