@@ -38,17 +38,14 @@ final class AddedSeatPricer {
   private final TicketCounts added = new TicketCounts();
 
   AddedSeatPricer(
-      ShardState state,
-      SelectionCheck selectionCheck,
-      OrderView order,
-      List<OrderLine> returnedLines) {
+      ShardState state, SelectionCheck selectionCheck, OrderView order, List<OrderLine> returns) {
     this.state = state;
     this.selectionCheck = selectionCheck;
     this.order = order;
     this.keepsTerms = VersionedFeature.EXCHANGE_TERMS.isEnabledAt(state.featureVersion());
 
-    this.unpaired = new ArrayList<>(keepsTerms ? returnedLines : List.of());
-    added.subtract(returnedLines);
+    this.unpaired = new ArrayList<>(keepsTerms ? returns : List.of());
+    added.subtract(returns);
   }
 
   List<OrderLine> lines() {

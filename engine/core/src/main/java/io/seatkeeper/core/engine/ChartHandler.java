@@ -182,9 +182,8 @@ final class ChartHandler {
 
   private @Nullable Rejected checkUploadCapacity(ChartPiece piece) {
     long others = catalogue.uploadBytes(uploadExpiryCutoff());
-    long replacedBytes =
-        piece.chunk() == 0 ? catalogue.uploadBytes(piece, uploadExpiryCutoff()) : 0;
-    return others - replacedBytes + piece.bytes().length() > Limits.UPLOAD_BYTES
+    long oldBytes = piece.chunk() == 0 ? catalogue.uploadBytes(piece, uploadExpiryCutoff()) : 0;
+    return others - oldBytes + piece.bytes().length() > Limits.UPLOAD_BYTES
         ? new Rejected(Rejection.TOO_MUCH_STATE, "chart uploads")
         : null;
   }

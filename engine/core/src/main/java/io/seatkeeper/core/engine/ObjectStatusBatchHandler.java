@@ -162,11 +162,8 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
       return reject(Rejection.AREA_HAS_NO_STATUS, event, step);
     }
     long sum = step.quantity();
-    for (ObjectStatusStep earlierStep : before) {
-      sum +=
-          isSamePlace(earlierStep, step) && isSameSource(earlierStep, step)
-              ? earlierStep.quantity()
-              : 0;
+    for (ObjectStatusStep other : before) {
+      sum += isSamePlace(other, step) && isSameSource(other, step) ? other.quantity() : 0;
     }
     int quantity = (int) Math.min(sum, Integer.MAX_VALUE);
     int object = step.object();

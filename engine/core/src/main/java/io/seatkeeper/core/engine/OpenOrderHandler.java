@@ -49,10 +49,8 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
 
   @Override
   public @Nullable Outcome check(OpenOrder command) {
-    Outcome earlyOutcome = checkNew(command, command.items());
-    return earlyOutcome == null
-        ? checkOrder(command, command.items(), PendingHold.NONE)
-        : earlyOutcome;
+    Outcome outcome = checkNew(command, command.items());
+    return outcome == null ? checkOrder(command, command.items(), PendingHold.NONE) : outcome;
   }
 
   /**
@@ -79,20 +77,18 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
    * @param requestedItems empty for all that the token holds
    */
   @Nullable Rejected checkOrder(
-      OpenOrder command, List<OrderItem> requestedItems, PendingHold pendingHold) {
+      OpenOrder command, List<OrderItem> requestedItems, PendingHold hold) {
     String group = groupOf(command);
     int slot = tokens.slotOf(command.token());
     Rejected rejection =
-        slot == TokenTable.UNKNOWN && !pendingHold.isNone()
-            ? null
-            : checkToken(command, slot, group);
+        slot == TokenTable.UNKNOWN && !hold.isNone() ? null : checkToken(command, slot, group);
     if (rejection != null) {
       return rejection;
     }
     List<OrderItem> items = requestedItems.isEmpty() ? heldItems(slot, group) : requestedItems;
-    rejection = checkItems(items, command, group, pendingHold);
+    rejection = checkItems(items, command, group, hold);
     rejection = rejection == null ? checkPromoCode(command) : rejection;
-    return rejection == null ? priceAndCheck(items, command, pendingHold) : rejection;
+    return rejection == null ? priceAndCheck(items, command, hold) : rejection;
   }
 
   private String groupOf(OpenOrder command) {
@@ -202,25 +198,24 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
             && code.ticketTypes().size() <= Limits.TICKET_TYPES);
   }
 
-  private Outcome retryOutcome(
-      OrderView existingOrder, OpenOrder command, List<OrderItem> expected) {
+  private Outcome retryOutcome(OrderView order, OpenOrder command, List<OrderItem> expected) {
     boolean same =
-        existingOrder.token() == command.token()
-            && existingOrder.hasEvent(command.event())
-            && existingOrder.idempotencyId().equals(command.idempotencyId())
-            && existingOrder.code().equals(command.code().code())
+        order.token() == command.token()
+            && order.hasEvent(command.event())
+            && order.idempotencyId().equals(command.idempotencyId())
+            && order.code().equals(command.code().code())
             && (expected.isEmpty()
-                || hasSellersTypes(existingOrder)
+                || hasSellersTypes(order)
                 || Quote.matchesItems(
-                    existingOrder.lines(),
+                    order.lines(),
                     expected,
                     VersionedFeature.PRICE_TIERS.isEnabledAt(state.featureVersion())));
     if (!same) {
       return new Rejected(Rejection.ORDER_EXISTS, command.order());
     }
-    return existingOrder.state() == OrderState.OPEN || existingOrder.state().isBooked()
-        ? openedOutcome(existingOrder)
-        : new Rejected(Rejection.ORDER_ENDED, existingOrder.state().name());
+    return order.state() == OrderState.OPEN || order.state().isBooked()
+        ? openedOutcome(order)
+        : new Rejected(Rejection.ORDER_ENDED, order.state().name());
   }
 
   /** Returned tickets can have other types than those that were asked for. */

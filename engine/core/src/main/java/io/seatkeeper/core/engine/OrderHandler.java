@@ -153,10 +153,9 @@ final class OrderHandler implements Handler<OrderCommand> {
       case ExtendReservation extend -> prolonging.apply(extend, order);
       case AdvanceOrderLink advance -> tickets.apply(advance, order);
       case RecordRefundFailure failure -> {
-        OrderView updatedOrder =
-            OrderAccounting.failRefund(order, failure.refund(), state.wallMillis());
-        transitions.storeAndPublish(updatedOrder);
-        yield new RefundFailureRecorded(reference, updatedOrder.state());
+        OrderView result = OrderAccounting.failRefund(order, failure.refund(), state.wallMillis());
+        transitions.storeAndPublish(result);
+        yield new RefundFailureRecorded(reference, result.state());
       }
       case RecordPayment payment when isExtraPayment(payment, order) -> {
         long now = state.wallMillis();

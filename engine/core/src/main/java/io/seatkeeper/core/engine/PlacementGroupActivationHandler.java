@@ -76,10 +76,8 @@ final class PlacementGroupActivationHandler {
     if (command.epoch() <= group.moveEpoch()) {
       return new Rejected(Rejection.EPOCH_STALE, command.group());
     }
-    Outcome earlyOutcome = uploads.check(command);
-    return earlyOutcome == null && GroupUploads.isLastChunk(command)
-        ? decodeAndCheck(command)
-        : earlyOutcome;
+    Outcome outcome = uploads.check(command);
+    return outcome == null && GroupUploads.isLastChunk(command) ? decodeAndCheck(command) : outcome;
   }
 
   Outcome apply(ActivateGroupChunk command) {

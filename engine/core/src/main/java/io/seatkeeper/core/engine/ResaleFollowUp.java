@@ -114,24 +114,23 @@ final class ResaleFollowUp {
       }
     } else if (event.waitingList().size() > 0
         || state.orders().returns().hasOffers(event.number())) {
-      PendingChanges eventChanges =
-          touched.computeIfAbsent(event.number(), _ -> new PendingChanges());
+      PendingChanges changes = touched.computeIfAbsent(event.number(), _ -> new PendingChanges());
       if (change instanceof ObjectChanged object) {
-        eventChanges.changes.add(object);
-        eventChanges.objects.add(object.object());
+        changes.changes.add(object);
+        changes.objects.add(object.object());
         if (object.reason() != Reason.HELD && object.reason() != Reason.BOOKED) {
-          eventChanges.returned.add(object.object());
-          eventChanges.reallocate = true;
+          changes.returned.add(object.object());
+          changes.reallocate = true;
         }
       } else if (change instanceof EventChanged fact) {
-        eventChanges.reallocate |=
+        changes.reallocate |=
             REALLOCATING.contains(fact.fact())
                 || (fact.fact() == EventFact.PRICED && supportsClaims());
         for (int object = 0;
             fact.fact() == EventFact.CHART_CHANGED && object < event.objects().size();
             object++) {
-          eventChanges.objects.add(object);
-          eventChanges.returned.add(object);
+          changes.objects.add(object);
+          changes.returned.add(object);
         }
       }
     }
@@ -204,15 +203,15 @@ final class ResaleFollowUp {
    * claimed. The others were booked by a shop or a restore, and are resold.
    */
   private void settleReturns(EventState event, int object, List<ObjectChanged> objectChanges) {
-    Map<String, Integer> claimsByBuyer = new TreeMap<>();
+    Map<String, Integer> claims = new TreeMap<>();
     for (Offer offer : claimedOffers(event, object)) {
       String buyer = offer.ticket().buyerOrder();
       OrderView claimingOrder = openClaimingOrder(event, offer);
-      if (claimsByBuyer.merge(buyer, 1, Integer::sum)
+      if (claims.merge(buyer, 1, Integer::sum)
           > (claimingOrder == null
               ? event.bookedBy(object, buyer)
               : claimingOrder.quantityOf(event.number(), object))) {
-        claimsByBuyer.merge(buyer, -1, Integer::sum);
+        claims.merge(buyer, -1, Integer::sum);
         assignClaim(event, offer, "");
       }
     }
@@ -221,10 +220,9 @@ final class ResaleFollowUp {
         int max =
             Math.min(
                 change.quantity(),
-                event.bookedBy(object, change.order())
-                    - claimsByBuyer.getOrDefault(change.order(), 0));
+                event.bookedBy(object, change.order()) - claims.getOrDefault(change.order(), 0));
         for (Offer offer : offersWithoutPlace(event, object).stream().limit(max).toList()) {
-          claimsByBuyer.merge(change.order(), 1, Integer::sum);
+          claims.merge(change.order(), 1, Integer::sum);
           assignClaim(event, offer, change.order());
         }
       }

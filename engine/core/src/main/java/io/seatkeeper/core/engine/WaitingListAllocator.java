@@ -56,10 +56,9 @@ final class WaitingListAllocator {
             demand.categories().isEmpty()
                 || demand.categories().contains(categories.get(category).key()))
         .anyMatch(category -> {
-          int unsoldCount = budget.sellableUnsold(category);
+          int supply = budget.sellableUnsold(category);
           return places
-              .inCategory(
-                  category, demand.quantity() <= unsoldCount ? TierBudget.UNLIMITED : unsoldCount)
+              .inCategory(category, demand.quantity() <= supply ? TierBudget.UNLIMITED : supply)
               .fits(demand);
         });
   }

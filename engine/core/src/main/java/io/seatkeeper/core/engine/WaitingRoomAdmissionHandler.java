@@ -161,9 +161,8 @@ final class WaitingRoomAdmissionHandler {
 
   /** A visitor who rejoins after being admitted queues behind the draw, like any late arrival. */
   private static boolean hasJoinedAgain(
-      MerkleProof proof, AdmittedVisitor admission, WaitingRoomState room) {
-    return proof.batch() > admission.proof().batch()
-        && proof.batch() >= room.latestDraw().batches();
+      MerkleProof proof, AdmittedVisitor visitor, WaitingRoomState room) {
+    return proof.batch() > visitor.proof().batch() && proof.batch() >= room.latestDraw().batches();
   }
 
   /** Checks that the entry is in the queue, and that its position has been called. */

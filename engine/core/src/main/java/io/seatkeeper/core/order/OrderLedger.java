@@ -49,9 +49,8 @@ public record OrderLedger(
     return new OrderLedger(secondPayments, append(refunds, refund), corrections);
   }
 
-  public OrderLedger withoutRefund(String failedRefund) {
-    List<Refund> left =
-        refunds.stream().filter(refund -> !refund.refund().equals(failedRefund)).toList();
+  public OrderLedger withoutRefund(String id) {
+    List<Refund> left = refunds.stream().filter(refund -> !refund.refund().equals(id)).toList();
     return new OrderLedger(secondPayments, left, corrections);
   }
 

@@ -279,9 +279,8 @@ public final class CheckoutPricer {
             .map(offer -> soldLine(offer).withQuantity(1))
             .toList();
     for (int i = 0; i < claims.size(); i++) {
-      OrderLine soldLine = refundedLines.get(i);
-      if (countCostingAtLeast(soldLine, quote.lines())
-          < countCostingAtLeast(soldLine, refundedLines)) {
+      OrderLine sale = refundedLines.get(i);
+      if (countCostingAtLeast(sale, quote.lines()) < countCostingAtLeast(sale, refundedLines)) {
         return claims.get(i);
       }
     }

@@ -79,20 +79,19 @@ public final class TierBudget {
   /**
    * Rejects the first of some new lines that takes a ticket which an offer needs.
    *
-   * @param addedTickets by how many tickets each type grows
+   * @param counts by how many tickets each type grows
    */
   public static @Nullable Rejected checkOffers(
-      ShardView view, long ownToken, List<OrderLine> lines, TicketCounts addedTickets) {
+      ShardView view, long ownToken, List<OrderLine> lines, TicketCounts counts) {
     Map<Integer, List<String>> exhaustedTiers = new TreeMap<>();
     for (OrderLine line : lines) {
       EventView event = Objects.requireNonNull(view.event(line.event()));
       if (event.prices().hasTiers()
           && event.waitingList().header().joins() > 0
-          && addedTickets.count(line.event(), line.ticketType()) > 0
+          && counts.count(line.event(), line.ticketType()) > 0
           && exhaustedTiers
               .computeIfAbsent(
-                  line.event(),
-                  _ -> new TierBudget(view, event, ownToken).typesExhaustedBy(addedTickets))
+                  line.event(), _ -> new TierBudget(view, event, ownToken).typesExhaustedBy(counts))
               .contains(line.ticketType())) {
         return new Rejected(Rejection.TICKET_TYPE_SOLD_OUT, line.ticketType());
       }
@@ -184,9 +183,9 @@ public final class TierBudget {
     if (byCategory.isEmpty()) {
       promisedByObject()
           .forEach((object, places) -> {
-            int unsoldCount = places - event.returnOffers(object, false).size();
-            if (unsoldCount > 0) {
-              byCategory.merge(event.venue().object(object).category(), unsoldCount, Integer::sum);
+            int supply = places - event.returnOffers(object, false).size();
+            if (supply > 0) {
+              byCategory.merge(event.venue().object(object).category(), supply, Integer::sum);
             }
           });
     }

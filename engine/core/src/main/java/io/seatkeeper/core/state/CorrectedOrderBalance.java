@@ -45,12 +45,9 @@ final class CorrectedOrderBalance {
   /** The refund due on one payment; earlier payments are refunded first. */
   long refundDueOf(String payment) {
     long amountDue = refundDue();
-    for (FurtherPayment furtherPayment : payments) {
-      long share =
-          Math.min(
-              amountDue,
-              furtherPayment.amount() - order.ledger().refundedOf(furtherPayment.payment()));
-      if (furtherPayment.payment().equals(payment)) {
+    for (FurtherPayment entry : payments) {
+      long share = Math.min(amountDue, entry.amount() - order.ledger().refundedOf(entry.payment()));
+      if (entry.payment().equals(payment)) {
         return share;
       }
       amountDue -= share;

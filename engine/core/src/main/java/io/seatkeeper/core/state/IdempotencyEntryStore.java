@@ -137,15 +137,13 @@ final class IdempotencyEntryStore {
    */
   void mergeArrivals(IdempotencyEntryStore arrivals, IntConsumer onRemoved, IntConsumer onAdded) {
     for (int kind = 0; kind <= EVICTABLE; kind += EVICTABLE) {
-      IdempotencyEntrySequence earlierArrivals = rows[kind | ARRIVED];
-      for (long at = earlierArrivals.firstOffset();
-          at < earlierArrivals.endOffset();
-          at = earlierArrivals.nextOffset(at)) {
+      IdempotencyEntrySequence source = rows[kind | ARRIVED];
+      for (long at = source.firstOffset(); at < source.endOffset(); at = source.nextOffset(at)) {
         onRemoved.accept(entryNumber(kind | ARRIVED, at));
       }
       IdempotencyEntrySequence sequence = new IdempotencyEntrySequence();
       IdempotencyEntryStore result = new IdempotencyEntryStore();
-      result.rows[kind] = earlierArrivals;
+      result.rows[kind] = source;
       result.rows[kind | ARRIVED] = arrivals.rows[kind];
       Cursor cursor = result.cursor(kind != 0);
       for (int number = cursor.next(); number != NONE; number = cursor.next()) {

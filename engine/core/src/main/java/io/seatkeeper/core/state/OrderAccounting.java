@@ -71,34 +71,29 @@ public final class OrderAccounting {
 
   /** Adds a partial refund, or a refund of a payment other than the order's own. */
   public static OrderView addRefund(OrderView order, OrderLedger.Refund refund, long wallMillis) {
-    OrderView updatedOrder = order.withLedger(order.ledger().with(refund), wallMillis);
+    OrderView result = order.withLedger(order.ledger().with(refund), wallMillis);
     boolean settled =
-        order.isCorrected()
-            && order.state() == OrderState.REFUND_DUE
-            && ownRefundDue(updatedOrder) == 0;
+        order.isCorrected() && order.state() == OrderState.REFUND_DUE && ownRefundDue(result) == 0;
     return settled
-        ? updatedOrder.withPayment(
-            OrderState.REFUNDED, wallMillis, order.payment(), refund.refund())
-        : updatedOrder;
+        ? result.withPayment(OrderState.REFUNDED, wallMillis, order.payment(), refund.refund())
+        : result;
   }
 
   /** Records a failed refund, whose amount is due again. */
-  public static OrderView failRefund(OrderView order, String failedRefund, long wallMillis) {
-    OrderView markedOrder =
-        order.withAnnotations(order.annotations().withFailedRefund(failedRefund));
+  public static OrderView failRefund(OrderView order, String refund, long wallMillis) {
+    OrderView markedOrder = order.withAnnotations(order.annotations().withFailedRefund(refund));
     if (order.state() == OrderState.REFUNDED) {
       OrderView updatedOrder =
           markedOrder
-              .withLedger(
-                  ledgerWith(order, order.corrections()).withoutRefund(failedRefund), wallMillis)
+              .withLedger(ledgerWith(order, order.corrections()).withoutRefund(refund), wallMillis)
               .withPayment(OrderState.REFUND_DUE, wallMillis, order.payment(), "");
       if (ownRefundDue(updatedOrder) > 0) {
         return updatedOrder;
       }
     }
-    String settledBy = order.refund().equals(failedRefund) ? "" : order.refund();
+    String settledBy = order.refund().equals(refund) ? "" : order.refund();
     return markedOrder
-        .withLedger(order.ledger().withoutRefund(failedRefund), wallMillis)
+        .withLedger(order.ledger().withoutRefund(refund), wallMillis)
         .withPayment(order.state(), wallMillis, order.payment(), settledBy);
   }
 

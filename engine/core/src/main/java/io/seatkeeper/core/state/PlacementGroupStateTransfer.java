@@ -35,12 +35,10 @@ public final class PlacementGroupStateTransfer {
       return;
     }
     events(group).forEach(event -> state.events().setFrozen(event, true));
-    List<ParkedToken> parkedTokens = parkHolds();
+    List<ParkedToken> tokens = parkHolds();
     state
         .groups()
-        .put(
-            PlacementGroupMoveRecord.frozen(
-                before, epoch, toShard, state.logMillis(), parkedTokens));
+        .put(PlacementGroupMoveRecord.frozen(before, epoch, toShard, state.logMillis(), tokens));
     state.orders().freeze(group);
   }
 

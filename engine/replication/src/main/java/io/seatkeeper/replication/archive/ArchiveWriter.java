@@ -84,11 +84,9 @@ public final class ArchiveWriter {
     long index = request.number();
     byte[] bytes = request.bytes();
     Drop command = (Drop) CommandCodec.decode(bytes, 0, bytes.length).command();
-    CausalToken ownToken = shard.status().token();
+    CausalToken token = shard.status().token();
     shard
-        .await(
-            new CausalToken(ownToken.incarnation(), ownToken.group(), ownToken.epoch(), index),
-            CATCH_UP)
+        .await(new CausalToken(token.incarnation(), token.group(), token.epoch(), index), CATCH_UP)
         .get();
     ArchiveContent content = contents.apply(command);
     if (content == null || content.archive().contentHash() != command.contentHash()) {

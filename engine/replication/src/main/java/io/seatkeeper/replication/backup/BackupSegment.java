@@ -164,16 +164,15 @@ final class BackupSegment {
   }
 
   /** Writes the head of a plain file, and has each batch of an encrypted one appended to it. */
-  static void decrypt(Path file, OutputStream plaintext, BatchDecryption batches)
-      throws IOException {
+  static void decrypt(Path file, OutputStream out, BatchDecryption batches) throws IOException {
     long incarnation = incarnationOf(file);
-    plaintext.write(fileHeader(false, incarnation));
+    out.write(fileHeader(false, incarnation));
     try (BackupSegmentReader reader = new BackupSegmentReader(file, incarnation)) {
       while (true) {
         Entry batch = reader.nextEntry();
         if (reader.skippedDamage()) {
           // An invalid entry, so that the copy is damaged in the same place.
-          plaintext.write(new byte[8 + PLACE_BYTES]);
+          out.write(new byte[8 + PLACE_BYTES]);
         }
         if (batch == null) {
           return;

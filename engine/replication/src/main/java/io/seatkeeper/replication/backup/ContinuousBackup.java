@@ -253,8 +253,8 @@ public final class ContinuousBackup implements AutoCloseable {
 
   /** A failure here does not make this cluster's backup fail. */
   private void deleteReplacedClusters() {
-    UUID replacedCluster = node.identity().replaces();
-    if (replacedCluster == null) {
+    UUID predecessor = node.identity().replaces();
+    if (predecessor == null) {
       return;
     }
     boolean current =
@@ -263,10 +263,7 @@ public final class ContinuousBackup implements AutoCloseable {
     replacedNanos = time.nanos();
     try {
       cleaner.deleteReplaced(
-          ownFolder(generation),
-          replacedCluster,
-          current && released.getAsBoolean(),
-          time.millis());
+          ownFolder(generation), predecessor, current && released.getAsBoolean(), time.millis());
     } catch (IOException e) {
       LOGGER.warn("Could not delete the backups of earlier clusters; will retry: {}", e.toString());
       replacedNanos += CLEANUP_NANOS;

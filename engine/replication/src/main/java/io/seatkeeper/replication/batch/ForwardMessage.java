@@ -39,14 +39,13 @@ public final class ForwardMessage {
   public record ForwardRequest(String group, List<byte[]> commands, List<String> contexts) {
     public byte[] toBytes() {
       PeerWriter writer = new PeerWriter().text(group).list(commands, PeerWriter::bytes);
-      List<Integer> tracedPositions =
+      List<Integer> positions =
           IntStream.range(0, contexts.size())
               .filter(position -> !contexts.get(position).isEmpty())
               .boxed()
               .toList();
-      if (!tracedPositions.isEmpty()) {
-        writer.list(
-            tracedPositions, (to, position) -> to.number(position).text(contexts.get(position)));
+      if (!positions.isEmpty()) {
+        writer.list(positions, (to, position) -> to.number(position).text(contexts.get(position)));
       }
       return writer.toBytes();
     }

@@ -388,13 +388,12 @@ public final class LeaderForwarder implements AutoCloseable {
    * Commands wait out an election, which takes a second or two. After a longer time without a
    * leader they are rejected at once, because they use capacity that other shards' requests need.
    */
-  private boolean isTimedOut(PendingCommand pendingCommand, long now) {
-    if (pendingCommand.uncertain) {
-      return now - pendingCommand.enqueuedNanos
-          > Duration.ofMillis(bounds.answerMillis()).toNanos();
+  private boolean isTimedOut(PendingCommand command, long now) {
+    if (command.uncertain) {
+      return now - command.enqueuedNanos > Duration.ofMillis(bounds.answerMillis()).toNanos();
     }
     long timeout = Math.min(bounds.answerMillis(), NO_LEADER_MILLIS);
-    long leaderless = Math.max(now - pendingCommand.enqueuedNanos, now - ledNanos);
+    long leaderless = Math.max(now - command.enqueuedNanos, now - ledNanos);
     return leaderless > Duration.ofMillis(timeout).toNanos();
   }
 

@@ -73,13 +73,11 @@ public final class CellAttachment {
       throw new PeerRejectedException("The node is starting, or its cluster has no cells.");
     }
     data.requirePromoted();
-    Cell ownCell = registry.describeOwnCell();
+    Cell self = registry.describeOwnCell();
     List<Cell> introducedCells = new ArrayList<>();
     for (Cell other :
-        directory.isPrimary()
-            ? directory.without(ownCell).active()
-            : List.of(directory.primary())) {
-      Cell current = introduce(ownCell, other);
+        directory.isPrimary() ? directory.without(self).active() : List.of(directory.primary())) {
+      Cell current = introduce(self, other);
       registry.replace(current);
       introducedCells.add(current);
     }
@@ -96,7 +94,7 @@ public final class CellAttachment {
       }
     }
     // Until now this cell has rejected the others' calls, so none has copied its older data.
-    registry.replace(ownCell);
+    registry.replace(self);
     return new byte[0];
   }
 
@@ -127,19 +125,18 @@ public final class CellAttachment {
       throw new PeerRejectedException("This node does not lead that cell.");
     }
     Cell restoredCell = Cell.parse(request.text());
-    Cell knownCell =
+    Cell original =
         directory
             .find(restoredCell.number())
             .filter(cell -> !Collections.disjoint(cell.incarnations(), restoredCell.incarnations()))
             .orElse(null);
-    if (knownCell == null) {
+    if (original == null) {
       return rejection(
           "The cell " + restoredCell.name() + " was removed, or belongs to another cluster.");
     }
-    if (!knownCell.cluster().equals(restoredCell.cluster())
-        && registry.channels().isLed(knownCell)) {
+    if (!original.cluster().equals(restoredCell.cluster()) && registry.channels().isLed(original)) {
       return rejection(
-          "The original cell " + knownCell.name() + " is still running. Stop it first.");
+          "The original cell " + original.name() + " is still running. Stop it first.");
     }
     registry.replace(restoredCell);
     return new PeerWriter().bool(true).text(registry.describeOwnCell().toLine()).toBytes();

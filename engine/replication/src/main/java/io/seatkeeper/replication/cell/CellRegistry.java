@@ -232,10 +232,9 @@ public final class CellRegistry implements AutoCloseable {
 
   private synchronized byte[] add(PeerReader request) throws InterruptedException {
     String name = request.text();
-    CellDirectory storedDirectory = latest();
+    CellDirectory oldDirectory = latest();
     ShardSetup.requireMinimumVersion(catalogue.shard());
-    CellDirectory directory =
-        storedDirectory.others().isEmpty() ? becomePrimary() : storedDirectory;
+    CellDirectory directory = oldDirectory.others().isEmpty() ? becomePrimary() : oldDirectory;
     if (directory.find(identity.cluster()).isEmpty()) {
       throw new PeerRejectedException(
           "The primary cell was restored. Run 'admin cells --attach' on it first.");

@@ -154,11 +154,10 @@ public final class ClusterBackup {
   }
 
   private static void requireConsistent(
-      List<ShardPlacementView> before, List<ShardPlacementView> after, Set<String> copiedShards) {
+      List<ShardPlacementView> before, List<ShardPlacementView> after, Set<String> shards) {
     requireNoMoves(before, after);
     if (!after.stream()
-        .allMatch(placement ->
-            copiedShards.contains(placement.shard()) || Cell.ofPlacement(placement).isPresent())) {
+        .allMatch(entry -> shards.contains(entry.shard()) || Cell.ofPlacement(entry).isPresent())) {
       throw new PeerRejectedException(
           "A shard was added during the backup, which was not finished. Try again.");
     }

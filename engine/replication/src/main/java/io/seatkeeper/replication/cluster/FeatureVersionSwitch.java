@@ -59,8 +59,7 @@ final class FeatureVersionSwitch {
       }
     }
     requireSupport(own.get(), version);
-    calls.forEach(
-        (member, response) -> requireSupport(awaitStatus(group, member, response), version));
+    calls.forEach((member, reply) -> requireSupport(awaitStatus(group, member, reply), version));
     submit(replica, version);
     LOGGER.info("{} is now at feature version {}", group, version);
   }

@@ -95,13 +95,12 @@ final class HungDiskDetector implements AutoCloseable {
         probation.recordStall(now);
       }
       if (stillMillis >= hungMillis && last != null && division.getInfo().isLeader()) {
-        List<RaftPeer> candidates = group.votersWithEntry(last.getIndex());
-        if (2 * candidates.size() > group.members().getCurrentPeers().size()
-            && handingOver.add(group)) {
+        List<RaftPeer> peers = group.votersWithEntry(last.getIndex());
+        if (2 * peers.size() > group.members().getCurrentPeers().size() && handingOver.add(group)) {
           probation.recordFailure(now);
           group.setAvoidsLeading(true);
           // The library may wait for the disk itself.
-          Thread.startVirtualThread(() -> transferLeadership(group, candidates));
+          Thread.startVirtualThread(() -> transferLeadership(group, peers));
         }
       }
     } catch (IOException | IllegalStateException e) {

@@ -201,17 +201,15 @@ final class MembershipController implements AutoCloseable {
   }
 
   /** Changes a log's members, unless they have changed since the decision. */
-  void changeMembers(RaftGroupMember member, RaftMembers members, String description)
-      throws IOException {
-    changeMembers(member, members, 0, description);
+  void changeMembers(RaftGroupMember member, RaftMembers members, String note) throws IOException {
+    changeMembers(member, members, 0, note);
   }
 
   private synchronized void changeMembers(
-      RaftGroupMember member, RaftMembers newMembers, int priority, String description)
-      throws IOException {
-    newMembers.updateAddress(node.self());
-    RaftMembers members = newMembers.withPriority(priority);
-    LOGGER.atInfo().addKeyValue("shard", member.group()).log("{} {}", member.group(), description);
+      RaftGroupMember member, RaftMembers target, int priority, String note) throws IOException {
+    target.updateAddress(node.self());
+    RaftMembers members = target.withPriority(priority);
+    LOGGER.atInfo().addKeyValue("shard", member.group()).log("{} {}", member.group(), note);
     steps.onStep(member.group(), MembershipStep.DECIDED);
     Throwable failure;
     try {
@@ -324,13 +322,11 @@ final class MembershipController implements AutoCloseable {
   }
 
   private RaftPeer bestReplacement(
-      RaftGroupMember member, List<RaftPeer> candidates, @Nullable RaftPeer leavingVoter) {
+      RaftGroupMember member, List<RaftPeer> peers, @Nullable RaftPeer leaver) {
     Comparator<String> order =
         new PlacementPlanner(topology.get(), Map.of())
-            .replacementOrder(
-                member.group(), leavingVoter == null ? "" : leavingVoter.getId().toString());
-    return Collections.min(
-        candidates, Comparator.comparing(peer -> peer.getId().toString(), order));
+            .replacementOrder(member.group(), leaver == null ? "" : leaver.getId().toString());
+    return Collections.min(peers, Comparator.comparing(peer -> peer.getId().toString(), order));
   }
 
   /**
@@ -364,10 +360,9 @@ final class MembershipController implements AutoCloseable {
    * @param successor the node that must get the vote; null for any, if there is one
    */
   synchronized void removeMember(
-      RaftGroupMember member, RaftPeer leavingVoter, @Nullable RaftPeer successor)
-      throws IOException {
+      RaftGroupMember member, RaftPeer leaver, @Nullable RaftPeer successor) throws IOException {
     RaftMembers members = RaftMembers.of(member.members());
-    if (members.isVoter(leavingVoter.getId())) {
+    if (members.isVoter(leaver.getId())) {
       List<RaftPeer> candidates = promotablePeers(member, members);
       // Where the heir has a vote already, any other node keeps the number of voters up.
       if (successor != null && !members.isVoter(successor.getId())) {
@@ -378,16 +373,12 @@ final class MembershipController implements AutoCloseable {
         }
       }
       if (!candidates.isEmpty()) {
-        promote(
-            member,
-            bestReplacement(member, candidates, leavingVoter),
-            leavingVoter,
-            "which is leaving");
+        promote(member, bestReplacement(member, candidates, leaver), leaver, "which is leaving");
         return;
       }
     }
-    members.remove(leavingVoter.getId());
-    changeMembers(member, members, "removes " + leavingVoter.getId() + " permanently");
+    members.remove(leaver.getId());
+    changeMembers(member, members, "removes " + leaver.getId() + " permanently");
   }
 
   /** The silence of each of some members, other than this node. */

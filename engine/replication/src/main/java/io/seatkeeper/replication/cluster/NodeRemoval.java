@@ -110,11 +110,9 @@ final class NodeRemoval {
   }
 
   /** A majority of the remaining voters must be reachable. */
-  private void requireMajority(RaftGroupMember member, RaftMembers members, RaftPeer leavingVoter) {
+  private void requireMajority(RaftGroupMember member, RaftMembers members, RaftPeer leaver) {
     List<RaftPeer> others =
-        members.voters().stream()
-            .filter(voter -> !voter.getId().equals(leavingVoter.getId()))
-            .toList();
+        members.voters().stream().filter(voter -> !voter.getId().equals(leaver.getId())).toList();
     long liveCount =
         others.stream().filter(voter -> member.isSelf(voter) || isReachable(voter)).count();
     if (2 * liveCount <= others.size()) {

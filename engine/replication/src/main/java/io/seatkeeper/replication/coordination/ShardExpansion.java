@@ -90,9 +90,8 @@ public final class ShardExpansion {
     if (shards == 1) {
       ShardSetup.prepareSoleShard(catalogue.shard());
     }
-    int activeCount = identity.salesLogs(addedShards.activated()::containsKey).size();
-    List<String> names =
-        identity.salesLogs(_ -> true).subList(activeCount, activeCount + (int) count);
+    int start = identity.salesLogs(addedShards.activated()::containsKey).size();
+    List<String> names = identity.salesLogs(_ -> true).subList(start, start + (int) count);
     for (String name : names) {
       if (!addedShards.announced().containsKey(name)) {
         documents.create(

@@ -80,19 +80,17 @@ final class ShardLoader implements AutoCloseable {
   /** Takes the steps that are possible now. */
   void loadAddedShards() throws InterruptedException {
     try {
-      AddedShards addedShards = addedShards();
-      List<String> names = identity.salesLogs(addedShards.announced()::containsKey);
+      AddedShards shards = addedShards();
+      List<String> names = identity.salesLogs(shards.announced()::containsKey);
       for (int ordinal = identity.salesLogs().size();
           ordinal < names.size() && !task.isCancelled();
           ordinal++) {
         String name = names.get(ordinal);
         serveWhenReady(
-            open(name, Objects.requireNonNull(addedShards.announced().get(name))),
-            ordinal,
-            addedShards);
+            open(name, Objects.requireNonNull(shards.announced().get(name))), ordinal, shards);
       }
       if (expansion != null) {
-        expansion.activate(addedShards);
+        expansion.activate(shards);
       }
     } catch (PeerRejectedException | ShardException e) {
       LOGGER.info("Could not set up an added shard; will retry: {}", e.getMessage());

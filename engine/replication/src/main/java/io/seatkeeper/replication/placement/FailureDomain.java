@@ -32,10 +32,9 @@ public enum FailureDomain {
 
   /** The largest domain whose loss leaves a majority of all {@code voters}. */
   static FailureDomain largestSurvivedBy(List<Machine> machines, int voters) {
-    int spareCount = machines.size() - majorityOf(voters);
+    int slack = machines.size() - majorityOf(voters);
     return Stream.of(REGION, ZONE, NODE)
-        .filter(domain ->
-            spareCount > 0 && domain.nodeCounts(machines).allMatch(size -> size <= spareCount))
+        .filter(domain -> slack > 0 && domain.nodeCounts(machines).allMatch(size -> size <= slack))
         .findFirst()
         .orElse(NONE);
   }

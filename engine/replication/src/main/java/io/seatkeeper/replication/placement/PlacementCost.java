@@ -54,17 +54,11 @@ record PlacementCost(List<Long> terms) implements Comparable<PlacementCost> {
 
   /** First the voters that a zone or region has too many to be lost, then any that share one. */
   static PlacementCost ofConcentration(List<Machine> selection, int voters) {
-    int spareCount = voters - FailureDomain.majorityOf(voters);
+    int slack = voters - FailureDomain.majorityOf(voters);
     return new PlacementCost(
         List.of(
-            FailureDomain.ZONE
-                .nodeCounts(selection)
-                .map(size -> Math.max(0, size - spareCount))
-                .sum(),
-            FailureDomain.REGION
-                .nodeCounts(selection)
-                .map(size -> Math.max(0, size - spareCount))
-                .sum(),
+            FailureDomain.ZONE.nodeCounts(selection).map(size -> Math.max(0, size - slack)).sum(),
+            FailureDomain.REGION.nodeCounts(selection).map(size -> Math.max(0, size - slack)).sum(),
             FailureDomain.REGION.nodeCounts(selection).map(size -> size * size).sum(),
             FailureDomain.ZONE.nodeCounts(selection).map(size -> size * size).sum()));
   }

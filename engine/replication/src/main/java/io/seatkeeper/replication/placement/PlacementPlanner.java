@@ -43,9 +43,7 @@ public record PlacementPlanner(Topology topology, Map<String, String> preferredR
     return topology.logs().reversed().stream()
         .filter(this::isHealthy)
         .flatMap(this::improvements)
-        .min(
-            Comparator.comparing(Improvement::change)
-                .thenComparingInt(improvement -> improvement.steps.size()))
+        .min(Comparator.comparing(Improvement::change).thenComparingInt(plan -> plan.steps.size()))
         .map(best -> best.steps.getFirst());
   }
 

@@ -199,20 +199,19 @@ final class LogReplicator extends LogAppenderBase {
         () -> progress.onLost(sentRequest));
   }
 
-  private void onAppendReply(
-      FollowerProgress.SentRequest sentRequest, AppendEntriesReplyProto reply) {
+  private void onAppendReply(FollowerProgress.SentRequest request, AppendEntriesReplyProto reply) {
     switch (reply.getResult()) {
       case SUCCESS -> {
-        if (progress.onAcknowledged(sentRequest, reply.getMatchIndex())) {
+        if (progress.onAcknowledged(request, reply.getMatchIndex())) {
           getLeaderState().onFollowerSuccessAppendEntries(getFollower());
         }
         getLeaderState().onFollowerCommitIndex(getFollower(), reply.getFollowerCommit());
       }
       case INCONSISTENCY ->
           progress.onMismatch(
-              sentRequest, getNextIndexForInconsistency(sentRequest.first(), reply.getNextIndex()));
+              request, getNextIndexForInconsistency(request.first(), reply.getNextIndex()));
       default -> {
-        progress.onLost(sentRequest);
+        progress.onLost(request);
         reportFollowerTerm(reply.getTerm());
       }
     }

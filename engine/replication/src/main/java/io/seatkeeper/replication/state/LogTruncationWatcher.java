@@ -35,10 +35,10 @@ public final class LogTruncationWatcher implements StateMachine.DataApi {
 
   @Override
   public CompletableFuture<Void> truncate(long from) {
-    String copyNote;
+    String note;
     try {
       Path copy = directory.saveEntriesFrom(from);
-      copyNote = copy == null ? "no copy of personal data is kept" : "kept in " + copy;
+      note = copy == null ? "no copy of personal data is kept" : "kept in " + copy;
     } catch (IOException e) {
       health.failNode(
           StopReason.DISK,
@@ -54,9 +54,7 @@ public final class LogTruncationWatcher implements StateMachine.DataApi {
           .atInfo()
           .addKeyValue("shard", directory.group())
           .log(
-              "Entries from {} on did not reach a majority and are being replaced: {}",
-              from,
-              copyNote);
+              "Entries from {} on did not reach a majority and are being replaced: {}", from, note);
       return CompletableFuture.completedFuture(null);
     }
     String line =
@@ -68,7 +66,7 @@ public final class LogTruncationWatcher implements StateMachine.DataApi {
             + acknowledgedIndex
             + " were acknowledged, but the leader has different entries at those indexes. Seats may"
             + " have been sold twice. Replaced entries: "
-            + copyNote
+            + note
             + ". This node stays out of the cluster until an operator has compared both: see"
             + " docs/OPERATIONS.md.";
     health.failNode(StopReason.LOG, line, null);

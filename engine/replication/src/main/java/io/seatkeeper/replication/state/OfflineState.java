@@ -82,19 +82,15 @@ public final class OfflineState implements AutoCloseable {
 
   /** Applies the next entry; one without bytes has no commands, and gives null. */
   public AppliedShard.@Nullable Entry apply(SnapshotId entry, byte[] bytes) throws IOException {
-    AppliedShard.Entry appliedEntry = null;
+    AppliedShard.Entry result = null;
     if (bytes.length == 0) {
       applied.skipEntry(entry);
     } else {
-      appliedEntry = applied.apply(entry, bytes);
+      result = applied.apply(entry, bytes);
       ShardAuditLogs writes = logs;
       if (writes != null) {
-        appliedEntry.deleted().forEach(writes::saveDeletedEvent);
-        writes.append(
-            appliedEntry.index(),
-            appliedEntry.logMillis(),
-            appliedEntry.wallMillis(),
-            appliedEntry.changes());
+        result.deleted().forEach(writes::saveDeletedEvent);
+        writes.append(result.index(), result.logMillis(), result.wallMillis(), result.changes());
         archives.flush();
       }
     }
@@ -103,7 +99,7 @@ public final class OfflineState implements AutoCloseable {
     if (failure != null) {
       throw failure;
     }
-    return appliedEntry;
+    return result;
   }
 
   /** The positions of the audit logs in the snapshot that it began with. */

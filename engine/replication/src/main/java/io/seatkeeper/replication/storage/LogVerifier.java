@@ -172,12 +172,11 @@ public final class LogVerifier {
 
   private static void addSegment(List<Segment> segments, Path file) {
     String name = String.valueOf(file.getFileName());
-    Matcher closedMatch = CLOSED.matcher(name);
+    Matcher match = CLOSED.matcher(name);
     Matcher openMatch = OPEN.matcher(name);
-    if (closedMatch.matches()) {
+    if (match.matches()) {
       segments.add(
-          new Segment(
-              file, Long.parseLong(closedMatch.group(1)), Long.parseLong(closedMatch.group(2))));
+          new Segment(file, Long.parseLong(match.group(1)), Long.parseLong(match.group(2))));
     } else if (openMatch.matches()) {
       segments.add(new Segment(file, Long.parseLong(openMatch.group(1)), -1));
     }

@@ -83,11 +83,10 @@ public record NodeIdentity(
     return restored(oldIdentity.shards(), oldIdentity.cluster());
   }
 
-  private static NodeIdentity newCluster(
-      int shards, Origin origin, @Nullable UUID replacedCluster) {
+  private static NodeIdentity newCluster(int shards, Origin origin, @Nullable UUID predecessor) {
     long incarnation = new SecureRandom().nextLong() >>> 1;
     return new NodeIdentity(
-        UUID.randomUUID(), UUID.randomUUID(), incarnation, shards, origin, replacedCluster);
+        UUID.randomUUID(), UUID.randomUUID(), incarnation, shards, origin, predecessor);
   }
 
   /** Whether this node is its cluster's first; the others joined it. */

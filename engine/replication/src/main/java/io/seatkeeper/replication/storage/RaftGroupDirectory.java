@@ -125,12 +125,11 @@ public final class RaftGroupDirectory {
    */
   public long recordAppliedIndex(long index) throws IOException {
     Path file = root.resolve("applied");
-    long storedIndex =
-        Files.exists(file) ? Long.parseLong(Files.readString(file, UTF_8).strip()) : 0;
-    if (index > Math.max(storedIndex, promisedIndex)) {
+    long oldIndex = Files.exists(file) ? Long.parseLong(Files.readString(file, UTF_8).strip()) : 0;
+    if (index > Math.max(oldIndex, promisedIndex)) {
       DurableFiles.replace(file, (index + "\n").getBytes(UTF_8));
     }
-    return Math.max(index, storedIndex);
+    return Math.max(index, oldIndex);
   }
 
   /**

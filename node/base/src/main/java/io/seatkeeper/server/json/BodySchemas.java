@@ -92,9 +92,8 @@ public final class BodySchemas {
     StringShorthand text = type.getAnnotation(StringShorthand.class);
     Map<String, Object> fullSchema = text == null ? schema : new LinkedHashMap<>();
     if (text != null) {
-      JsonShape textShape = new JsonShape.Text(1, text.max(), List.of());
-      fullSchema.put(
-          "oneOf", List.of(valueSchema(textShape, text.description(), "", false), schema));
+      JsonShape variant = new JsonShape.Text(1, text.max(), List.of());
+      fullSchema.put("oneOf", List.of(valueSchema(variant, text.description(), "", false), schema));
     }
     putDescription(fullSchema, type.getAnnotation(ApiDoc.class));
     return fullSchema;

@@ -53,21 +53,19 @@ final class ForwardedHeaders {
 
   /** Passes on the host, address and protocol of the client's own connection. */
   static void identifyClient(
-      HttpServerRequest request, TrustedProxies proxies, HttpClientRequest upstreamRequest) {
+      HttpServerRequest request, TrustedProxies proxies, HttpClientRequest upstream) {
     HostAndPort host = request.authority();
     if (host != null) {
-      upstreamRequest.authority(host);
+      upstream.authority(host);
     }
     ClientConnection client = proxies.clientConnection(request);
     if (client != null) {
-      upstreamRequest.headers().set("x-forwarded-for", client.address().getHostAddress());
+      upstream.headers().set("x-forwarded-for", client.address().getHostAddress());
       if (client.port() > 0) {
-        upstreamRequest.headers().set(TrustedProxies.CLIENT_PORT, Integer.toString(client.port()));
+        upstream.headers().set(TrustedProxies.CLIENT_PORT, Integer.toString(client.port()));
       }
     }
-    upstreamRequest
-        .headers()
-        .set("x-forwarded-proto", SessionCookie.isHttps(request) ? "https" : "http");
+    upstream.headers().set("x-forwarded-proto", SessionCookie.isHttps(request) ? "https" : "http");
   }
 
   private static boolean isListedInConnection(String connection, String name) {

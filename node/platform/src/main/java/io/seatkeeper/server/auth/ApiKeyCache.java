@@ -123,16 +123,14 @@ public final class ApiKeyCache {
   /** Returns null on a cache miss; does not block. */
   public @Nullable Credential lookUp(String key) {
     String hash = WorkspaceKeys.hash(key);
-    Credential credential = findByHash(hash);
-    if (credential == null) {
-      credential = findByHash(WorkspaceKeys.verifierOf(hash));
-      if (credential != null && keyring != null && keyring.lacksBuyerSecret(credential.keyHash())) {
-        presented.put(
-            credential.keyHash(),
-            new PresentedKey(credential.workspace(), credential.keyHash(), hash));
+    Credential match = findByHash(hash);
+    if (match == null) {
+      match = findByHash(WorkspaceKeys.verifierOf(hash));
+      if (match != null && keyring != null && keyring.lacksBuyerSecret(match.keyHash())) {
+        presented.put(match.keyHash(), new PresentedKey(match.workspace(), match.keyHash(), hash));
       }
     }
-    return credential;
+    return match;
   }
 
   private @Nullable Credential findByHash(String hash) {

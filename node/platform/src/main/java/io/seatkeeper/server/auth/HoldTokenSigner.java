@@ -101,14 +101,10 @@ public final class HoldTokenSigner {
     content.put((byte) name.length).put(name);
     content.put((byte) origin.length()).put(origin.getBytes(UTF_8));
     content.put((byte) buyerName.length).put(buyerName);
-    byte[] signedBytes = Arrays.copyOf(content.array(), content.capacity() + SIGNATURE_BYTES);
+    byte[] bytes = Arrays.copyOf(content.array(), content.capacity() + SIGNATURE_BYTES);
     System.arraycopy(
-        Hmac.sign(keys.current(), content.array()),
-        0,
-        signedBytes,
-        content.capacity(),
-        SIGNATURE_BYTES);
-    String text = Base64.getUrlEncoder().withoutPadding().encodeToString(signedBytes);
+        Hmac.sign(keys.current(), content.array()), 0, bytes, content.capacity(), SIGNATURE_BYTES);
+    String text = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     return new HoldToken(text, lease(token, deadline, buyer), holdMillis, origin);
   }
 

@@ -62,10 +62,9 @@ public final class ScannerCodeSigner {
       content.putInt(access.series());
     }
     byte[] payload = Arrays.copyOf(content.array(), content.position());
-    byte[] signedBytes = Arrays.copyOf(payload, payload.length + SIGNATURE_BYTES);
-    System.arraycopy(
-        sign(keys.current(), payload), 0, signedBytes, payload.length, SIGNATURE_BYTES);
-    String text = Base64.getUrlEncoder().withoutPadding().encodeToString(signedBytes);
+    byte[] bytes = Arrays.copyOf(payload, payload.length + SIGNATURE_BYTES);
+    System.arraycopy(sign(keys.current(), payload), 0, bytes, payload.length, SIGNATURE_BYTES);
+    String text = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     return new ScannerCode(text, workspace, issuer, accesses, entrance, until);
   }
 

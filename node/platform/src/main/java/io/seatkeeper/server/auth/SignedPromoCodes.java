@@ -37,12 +37,9 @@ public final class SignedPromoCodes {
 
   public String code(int number) {
     byte[] signature = Hmac.sign(key, ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
-    String signatureText = encodeNumber(ByteBuffer.wrap(signature).getLong() >>> 1, 2 * GROUP);
+    String digits = encodeNumber(ByteBuffer.wrap(signature).getLong() >>> 1, 2 * GROUP);
     return String.join(
-        "-",
-        encodeNumber(number, GROUP),
-        signatureText.substring(0, GROUP),
-        signatureText.substring(GROUP));
+        "-", encodeNumber(number, GROUP), digits.substring(0, GROUP), digits.substring(GROUP));
   }
 
   /** Whether a text without dashes is the code with the number that it says. */

@@ -61,10 +61,9 @@ public final class ConnectionLimits {
   /** HTTP/2 ends the connection with a request whose headers are far too large. */
   private static void allowLargeHeaders(HttpConnection connection) {
     if (connection.protocolVersion() == HttpVersion.HTTP_2
-        && connection.settings() instanceof Http2Settings settings) {
+        && connection.settings() instanceof Http2Settings base) {
       var _ =
-          connection.updateSettings(
-              new Http2Settings(settings).setMaxHeaderListSize(PROXY_HEADERS));
+          connection.updateSettings(new Http2Settings(base).setMaxHeaderListSize(PROXY_HEADERS));
     }
   }
 

@@ -211,9 +211,8 @@ public final class LiveFeed implements AutoCloseable {
       watcher.startWithFullMap();
     } else {
       executor.execute(() -> {
-        EncodedChanges missedChanges =
-            readMissedChanges(opening.feed().shard(), channel, lastEventId);
-        opening.context().runOnContext(_ -> watcher.resume(missedChanges));
+        EncodedChanges replay = readMissedChanges(opening.feed().shard(), channel, lastEventId);
+        opening.context().runOnContext(_ -> watcher.resume(replay));
       });
     }
   }

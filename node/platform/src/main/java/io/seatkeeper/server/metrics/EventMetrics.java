@@ -227,9 +227,7 @@ final class EventMetrics implements ChangeListener {
     decayScores();
     List<TrackedEvent> byScore =
         events.values().stream()
-            .sorted(
-                Comparator.comparingDouble((TrackedEvent trackedEvent) -> trackedEvent.score)
-                    .reversed())
+            .sorted(Comparator.comparingDouble((TrackedEvent entry) -> entry.score).reversed())
             .toList();
     List<TrackedEvent> rising =
         byScore.stream().filter(event -> event.own == null && !event.shares).toList();

@@ -290,14 +290,13 @@ final class BackupInput {
     warn(folder, rejections);
     try {
       BackupSource source = openSource(folder, signatures, reading);
-      BackupCondition condition = source.condition();
-      warn(folder, condition.damage());
-      warn(folder, condition.losses());
-      List<String> damage =
-          Stream.concat(rejections.stream(), condition.damage().stream()).toList();
+      BackupCondition health = source.condition();
+      warn(folder, health.damage());
+      warn(folder, health.losses());
+      List<String> damage = Stream.concat(rejections.stream(), health.damage().stream()).toList();
       return reading.use.run(
           source,
-          new BackupCondition(condition.intactUntil(), damage, condition.losses()),
+          new BackupCondition(health.intactUntil(), damage, health.losses()),
           reading.scratch);
     } catch (DamagedBackupException e) {
       warn(folder, e.condition().damage());
@@ -344,18 +343,17 @@ final class BackupInput {
 
   private BackupSource openSource(Path backup, BackupCopier.Report signatures, Reading reading)
       throws IOException, InterruptedException {
-    Instant targetTime = reading.wanted;
+    Instant target = reading.wanted;
     if (RestorePoint.isContinuousBackup(backup)) {
       try {
-        return RestorePoint.find(
-            backup, targetTime == null ? null : targetTime.toEpochMilli(), acceptLoss);
+        return RestorePoint.find(backup, target == null ? null : target.toEpochMilli(), acceptLoss);
       } catch (StorageException e) {
-        throw targetTime == null || signatures.omitted().isEmpty()
+        throw target == null || signatures.omitted().isEmpty()
             ? e
             : new StorageException(e.getMessage() + OMITTED_FOLDERS, e);
       }
     }
-    if (targetTime != null) {
+    if (target != null) {
       throw reading.noTime;
     }
     return new FullBackup(backup);

@@ -72,13 +72,8 @@ final class ClusterStatusTableFormatter {
     }
     List<String> lines = new ArrayList<>();
     zones.forEach((zone, names) -> lines.add("Zone " + zone + ": " + names));
-    for (ClusterResponses.PreferredRegion preferredRegion : placement.preferredRegions()) {
-      lines.add(
-          "Shard "
-              + preferredRegion.shard()
-              + " prefers a leader in region "
-              + preferredRegion.region()
-              + ".");
+    for (ClusterResponses.PreferredRegion entry : placement.preferredRegions()) {
+      lines.add("Shard " + entry.shard() + " prefers a leader in region " + entry.region() + ".");
     }
     lines.add(
         placement.survives().equals(FailureDomain.NONE.apiName())

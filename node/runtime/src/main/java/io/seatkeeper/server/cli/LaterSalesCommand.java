@@ -78,10 +78,9 @@ final class LaterSalesCommand implements Callable<Integer> {
       throws InterruptedException {
     Configuration configuration = Configuration.read(config);
     StripeSettings settings = configuration.stripe();
-    StripeKeys storedKeys = report.stripeKeys(backup.sealingKeys());
-    if (settings == null && storedKeys != null) {
-      settings =
-          StripeSettings.of(storedKeys).withFake(configuration.integrations().stripeStandIn());
+    StripeKeys keys = report.stripeKeys(backup.sealingKeys());
+    if (settings == null && keys != null) {
+      settings = StripeSettings.of(keys).withFake(configuration.integrations().stripeStandIn());
     }
     if (settings == null) {
       throw new CommandException(

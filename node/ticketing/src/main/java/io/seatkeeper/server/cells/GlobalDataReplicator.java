@@ -199,14 +199,13 @@ public final class GlobalDataReplicator implements WorkspacePropagation {
     return digests;
   }
 
-  private Differences compare(Digests remoteDigests) throws InterruptedException {
-    CellDirectory directory = cells.registry().update(Cell.parse(remoteDigests.cell));
+  private Differences compare(Digests peerDigests) throws InterruptedException {
+    CellDirectory directory = cells.registry().update(Cell.parse(peerDigests.cell));
     Map<String, Long> ownDigests = digests();
     Map<String, List<Item>> differences = new HashMap<>();
     for (GlobalData type : data) {
       Long digest = ownDigests.get(type.name());
-      if (digest != null
-          && !digest.equals(remoteDigests.byType.getOrDefault(type.name(), digest))) {
+      if (digest != null && !digest.equals(peerDigests.byType.getOrDefault(type.name(), digest))) {
         differences.put(type.name(), type.list().items());
       }
     }

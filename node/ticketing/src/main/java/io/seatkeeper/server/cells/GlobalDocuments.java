@@ -98,11 +98,10 @@ final class GlobalDocuments implements GlobalData {
 
   @Override
   public void store(Item item, byte[] content) throws InterruptedException {
-    byte[] ownBytes = StoredSigningKey.KIND.matches(item.name()) ? read(item) : null;
-    if (ownBytes != null
-        && StoredSigningKey.parse(ownBytes).supersedes(StoredSigningKey.parse(content))) {
+    byte[] copy = StoredSigningKey.KIND.matches(item.name()) ? read(item) : null;
+    if (copy != null && StoredSigningKey.parse(copy).supersedes(StoredSigningKey.parse(content))) {
       // The primary cell was restored to the middle of a rotation.
-      returnToPrimary(item, StoredSigningKey.parse(ownBytes));
+      returnToPrimary(item, StoredSigningKey.parse(copy));
       return;
     }
     // A kind from a later release is copied once this cell is upgraded.

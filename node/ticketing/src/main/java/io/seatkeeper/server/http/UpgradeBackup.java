@@ -82,16 +82,12 @@ record UpgradeBackup(Path dataDirectory, TimeSource time) {
     }
     Map<String, SnapshotId> snapshots = ClusterBackup.takeSnapshotsAtRest(node.logs());
     requireSpace(snapshots);
-    NodeIdentity identity = node.identity();
+    NodeIdentity self = node.identity();
     var _ =
         ClusterBackup.copyDirectory(
             dataDirectory,
             new BackupManifest(
-                identity.cluster().toString(),
-                identity.incarnation(),
-                identity.shards(),
-                snapshots,
-                Map.of()),
+                self.cluster().toString(), self.incarnation(), self.shards(), snapshots, Map.of()),
             FullBackupWriter.unencrypted(folder()),
             SealingKeys.readIn(dataDirectory).backupKeys());
     Files.setLastModifiedTime(folder(), FileTime.fromMillis(time.millis()));

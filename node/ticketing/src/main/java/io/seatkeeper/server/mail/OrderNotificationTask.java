@@ -162,14 +162,13 @@ public final class OrderNotificationTask implements AutoCloseable {
     }
     checkResumedGroups();
     checkChangedOrders();
-    List<LoadedOrder> mailedOrders = new ArrayList<>();
-    for (Waiting sentMail = outboxSender.pollSentMail();
-        sentMail != null;
-        sentMail = outboxSender.pollSentMail()) {
-      findOrder(sentMail.workspace(), sentMail.mail().event(), sentMail.mail().order())
-          .ifPresent(mailedOrders::add);
+    List<LoadedOrder> orders = new ArrayList<>();
+    for (Waiting item = outboxSender.pollSentMail();
+        item != null;
+        item = outboxSender.pollSentMail()) {
+      findOrder(item.workspace(), item.mail().event(), item.mail().order()).ifPresent(orders::add);
     }
-    queueDueMails(mailedOrders);
+    queueDueMails(orders);
     if (time.nanos() - remindedNanos > REMINDERS_NANOS) {
       PeriodicTask.runLoggingFailure("reminders", reminders::queueDueReminders);
       remindedNanos = time.nanos();
@@ -258,8 +257,7 @@ public final class OrderNotificationTask implements AutoCloseable {
       personalData
           .index()
           .unconfirmedBuyersMailedSince(workspace, time.millis() - MailRateLimiter.HOUR_MILLIS)
-          .forEach(
-              record -> outboxSender.rateLimiter().recoverCounts(record.group(), record.buyer()));
+          .forEach(entry -> outboxSender.rateLimiter().recoverCounts(entry.group(), entry.buyer()));
     }
   }
 

@@ -192,20 +192,16 @@ public record OrderAccess(OrderService orders) {
   }
 
   private @Nullable AuthorisedOrder findInDeletedEvents(
-      String eventKey,
-      String reference,
-      @Nullable Credential credential,
-      @Nullable String linkKey) {
+      String eventKey, String reference, @Nullable Credential credential, @Nullable String key) {
     for (EventArchive.PastEvent event :
         orders.archive().findDeleted(WorkspaceScope.any(), eventKey)) {
       String workspace = event.name().workspace();
       OrderKeys itsKeys = orders.keysOf(workspace);
       boolean secret =
           credential != null && credential.secret() && credential.workspace().equals(workspace);
-      OrderView order = linkKey != null || secret ? event.order(reference) : null;
-      if (order != null
-          && (linkKey == null || itsKeys.isOrderKey(OrderKeys.Subject.of(order), linkKey))) {
-        if (linkKey != null) {
+      OrderView order = key != null || secret ? event.order(reference) : null;
+      if (order != null && (key == null || itsKeys.isOrderKey(OrderKeys.Subject.of(order), key))) {
+        if (key != null) {
           CurrentApiKey.grantBuyerView();
         }
         return ofPurgedEvent(order, secret);

@@ -68,21 +68,17 @@ public final class OrderOpener {
   /**
    * Opens an order.
    *
-   * @param requestKey the key from which its reference is derived
+   * @param key the key from which its reference is derived
    * @throws io.seatkeeper.server.problem.ProblemException if it is rejected
    */
   public Reply open(
-      Exchange exchange,
-      EventMetadata event,
-      HoldToken token,
-      OrderSpec spec,
-      RequestKey requestKey)
+      Exchange exchange, EventMetadata event, HoldToken token, OrderSpec spec, RequestKey key)
       throws InterruptedException {
     return submit(
         event,
         spec,
-        sender(event, requestKey),
-        requestKey,
+        sender(event, key),
+        key,
         exchange.credential().secret(),
         codes.resolveCaller(exchange, List.of(event), spec.presaleCode),
         () -> codes.codeForOrder(exchange, event, token, spec.items, spec.code));
@@ -114,8 +110,7 @@ public final class OrderOpener {
         event,
         spec,
         (_, openOrder) ->
-            request.submitAndWait(
-                target -> withHold.apply(target.shard(), openOrder.apply(target))),
+            request.submitAndWait(home -> withHold.apply(home.shard(), openOrder.apply(home))),
         requestKey,
         request.exchange().credential().secret(),
         request.access().caller(),
@@ -136,13 +131,13 @@ public final class OrderOpener {
       EventMetadata event,
       OrderSpec spec,
       Sender sender,
-      RequestKey requestKey,
+      RequestKey key,
       boolean secret,
       Caller requester,
       Supplier<OrderCode> promoCode)
       throws InterruptedException {
     long token = spec.token;
-    OrderKeys.OrderIds ids = orderService.keysOf(event).deriveIds(event.group(), requestKey, 0);
+    OrderKeys.OrderIds ids = orderService.keysOf(event).deriveIds(event.group(), key, 0);
     Rules rules = readRules(event, requester, ids.reference());
     if (!secret
         && rules.existing() == null
@@ -161,8 +156,7 @@ public final class OrderOpener {
             : codeOfExistingOrder(rules.existing(), token, first);
     OrderCode code = existingCode == null ? promoCode.get() : existingCode;
     for (int attempt = 0; ; attempt++) {
-      OrderKeys.OrderIds orderIds =
-          attempt == 0 ? first : idsAfterCollision(event, requestKey, attempt);
+      OrderKeys.OrderIds orderIds = attempt == 0 ? first : idsAfterCollision(event, key, attempt);
       ShopNote note = orderService.metadata().detach(event, orderIds.reference(), spec.note);
       Reply reply =
           sender.send(
@@ -188,16 +182,13 @@ public final class OrderOpener {
     }
   }
 
-  private OrderKeys.OrderIds idsAfterCollision(
-      EventMetadata event, RequestKey requestKey, int attempt) {
-    OrderKeys.OrderIds ids =
-        orderService.keysOf(event).deriveIds(event.group(), requestKey, attempt);
+  private OrderKeys.OrderIds idsAfterCollision(EventMetadata event, RequestKey key, int attempt) {
+    OrderKeys.OrderIds ids = orderService.keysOf(event).deriveIds(event.group(), key, attempt);
     return ids.orThoseOf(event.shard().read(view -> view.order(event.number(), ids.reference())));
   }
 
-  private static long paymentTimeoutMillis(
-      EventMetadata event, @Nullable Long requestedMillis, long max) {
-    if (requestedMillis != null && requestedMillis > max) {
+  private static long paymentTimeoutMillis(EventMetadata event, @Nullable Long millis, long max) {
+    if (millis != null && millis > max) {
       throw Problem.of(
               ProblemCode.OUT_OF_RANGE,
               "Event %s holds places for at most %d milliseconds. Request less, or raise its maxHoldMillis."
@@ -205,7 +196,7 @@ public final class OrderOpener {
           .withPointer("/payMillis")
           .toException();
     }
-    return requestedMillis == null ? Math.min(PAY_MILLIS, max) : requestedMillis;
+    return millis == null ? Math.min(PAY_MILLIS, max) : millis;
   }
 
   /**

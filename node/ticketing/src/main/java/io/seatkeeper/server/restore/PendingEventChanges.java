@@ -99,13 +99,12 @@ record PendingEventChanges(
    */
   void raiseCapacities(String workspace, BiPredicate<String, EventChange> filter)
       throws InterruptedException {
-    for (Versioned<LaterEventChanges> document : store.list(workspace).values()) {
-      if (document.record().changes().contains(EventChange.CAPACITY)
-          && filter.test(document.name(), EventChange.CAPACITY)) {
-        EventMetadata event = events.findOrNull(WorkspaceScope.of(workspace), document.name());
+    for (Versioned<LaterEventChanges> entry : store.list(workspace).values()) {
+      if (entry.record().changes().contains(EventChange.CAPACITY)
+          && filter.test(entry.name(), EventChange.CAPACITY)) {
+        EventMetadata event = events.findOrNull(WorkspaceScope.of(workspace), entry.name());
         if (event != null) {
-          var _ =
-              changeCapacities(event, document.record(), area -> area.later() > area.restored());
+          var _ = changeCapacities(event, entry.record(), area -> area.later() > area.restored());
         }
       }
     }

@@ -112,9 +112,8 @@ record TicketHolderEndpoint(
             all.resold().getOrDefault(resale.corrections(), at < 0 ? 0 : all.numbers().get(at));
         toBody(place, number, ResaleStatus.RESOLD, null).ifPresent(items::add);
       }
-      Set<String> listedNumbers =
-          items.stream().map(TicketHolder::number).collect(Collectors.toSet());
-      cancelledHolders.removeIf(ticket -> listedNumbers.contains(ticket.number()));
+      Set<String> numbers = items.stream().map(TicketHolder::number).collect(Collectors.toSet());
+      cancelledHolders.removeIf(ticket -> numbers.contains(ticket.number()));
       return new TicketHolderList(items, cancelledHolders);
     }
 
@@ -160,8 +159,7 @@ record TicketHolderEndpoint(
       Map<PhoneScans.Ticket, List<TicketScan>> byTicket =
           scansByEvent.computeIfAbsent(event, this::readScans);
       return all.withPredecessors(place)
-          .map(candidate ->
-              new PhoneScans.Ticket(candidate.object(), candidate.ordinal(), orderNumber))
+          .map(scan -> new PhoneScans.Ticket(scan.object(), scan.ordinal(), orderNumber))
           .distinct()
           .flatMap(ticket -> byTicket.getOrDefault(ticket, List.of()).stream())
           .sorted(Comparator.comparing(TicketScan::at))

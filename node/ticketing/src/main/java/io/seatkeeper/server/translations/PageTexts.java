@@ -58,8 +58,7 @@ public final class PageTexts {
         overrides
             .getOrDefault(language, Map.of())
             .forEach((name, forms) ->
-                texts.computeIfPresent(
-                    name, (_, defaults) -> overrideIfCompatible(defaults, forms)));
+                texts.computeIfPresent(name, (_, base) -> overrideIfCompatible(base, forms)));
         byLanguage.put(language, texts);
         Map<String, String> parts = jsonByPart(texts);
         parts

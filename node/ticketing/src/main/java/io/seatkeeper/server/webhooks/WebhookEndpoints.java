@@ -155,7 +155,7 @@ final class WebhookEndpoints {
     // A lost secret signs nothing, so it has no overlap.
     long untilMillis =
         time.millis() + (store.hasSecret(before) ? Duration.ofHours(hours).toMillis() : 0);
-    Hook rotatedHook =
+    Hook newHook =
         new Hook(
             before.url(),
             before.types(),
@@ -163,11 +163,10 @@ final class WebhookEndpoints {
             before.paused(),
             store.newSalt(),
             new PreviousSecret(before.salt(), untilMillis));
-    Reply reply =
-        store.hooks.store(workspace, storedHook.name(), storedHook.revision(), rotatedHook);
+    Reply reply = store.hooks.store(workspace, storedHook.name(), storedHook.revision(), newHook);
     RotatedSecret response =
         new RotatedSecret(
-            store.deriveSecret(workspace, rotatedHook).text(),
+            store.deriveSecret(workspace, newHook).text(),
             Instant.ofEpochMilli(untilMillis).toString());
     return CommandDispatcher.withCausalToken(ApiResponse.json(200, response), reply);
   }
@@ -183,9 +182,8 @@ final class WebhookEndpoints {
     for (Versioned<Hook> storedHook : store.hooks.list(test).values()) {
       Hook hook = storedHook.record();
       resetProgress(liveWorkspace, storedHook.name());
-      Hook pausedHook =
-          new Hook(hook.url(), hook.types(), hook.events(), true, store.newSalt(), null);
-      store.hooks.store(liveWorkspace, storedHook.name(), DocumentCommand.ANY_REVISION, pausedHook);
+      Hook copy = new Hook(hook.url(), hook.types(), hook.events(), true, store.newSalt(), null);
+      store.hooks.store(liveWorkspace, storedHook.name(), DocumentCommand.ANY_REVISION, copy);
     }
   }
 
@@ -226,9 +224,7 @@ final class WebhookEndpoints {
     Optional<Parcel> parcel =
         id == null
             ? Optional.of(Parcel.of(testChange()))
-            : deliveriesOf(hook).stream()
-                .filter(delivery -> delivery.change().id().equals(id))
-                .findFirst();
+            : deliveriesOf(hook).stream().filter(item -> item.change().id().equals(id)).findFirst();
     if (hook.revision() == 0 || parcel.isEmpty()) {
       throw Problem.of(
               ProblemCode.WEBHOOK_UNKNOWN,

@@ -190,16 +190,12 @@ record WebhookProgress(
   int freeRetryCapacity(Set<String> types) {
     return MAX_WAITING
         - (int)
-            pendingDeliveries().stream()
-                .filter(parcel -> types.contains(parcel.change.type()))
-                .count();
+            pendingDeliveries().stream().filter(item -> types.contains(item.change.type())).count();
   }
 
   /** The wanted types that go by the main cursor. */
-  Set<String> undeferredTypes(Set<String> wantedTypes) {
-    return wantedTypes.stream()
-        .filter(type -> !deferred.containsKey(type))
-        .collect(Collectors.toSet());
+  Set<String> undeferredTypes(Set<String> types) {
+    return types.stream().filter(type -> !deferred.containsKey(type)).collect(Collectors.toSet());
   }
 
   /**
@@ -227,18 +223,14 @@ record WebhookProgress(
    * whether the receiver has recovered.
    */
   List<Parcel> dueRetries(long nowMillis) {
-    List<Parcel> pendingParcels = pendingDeliveries();
+    List<Parcel> parcels = pendingDeliveries();
     List<Parcel> dueParcels =
-        pendingParcels.stream()
-            .filter(each -> each.nextMillis <= nowMillis)
-            .limit(batchSize())
-            .toList();
+        parcels.stream().filter(each -> each.nextMillis <= nowMillis).limit(batchSize()).toList();
     boolean stuck =
-        pendingParcels.size() >= MAX_WAITING
-            && pendingParcels.stream()
-                .allMatch(parcel -> nowMillis - parcel.triedMillis >= PROBE_MILLIS);
+        parcels.size() >= MAX_WAITING
+            && parcels.stream().allMatch(parcel -> nowMillis - parcel.triedMillis >= PROBE_MILLIS);
     return dueParcels.isEmpty() && stuck
-        ? List.of(Collections.min(pendingParcels, Comparator.comparingLong(Parcel::triedMillis)))
+        ? List.of(Collections.min(parcels, Comparator.comparingLong(Parcel::triedMillis)))
         : dueParcels;
   }
 

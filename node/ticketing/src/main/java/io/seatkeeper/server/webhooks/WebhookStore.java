@@ -128,8 +128,7 @@ public final class WebhookStore {
   /** The secret of a webhook that {@linkplain #hasSecret has one}. */
   WebhookSecret deriveSecret(String workspace, Hook hook) {
     SecretKeySpec key = Hmac.key(keyring.of(workspace).salt());
-    Function<String, byte[]> derivation =
-        salt -> Hmac.sign(key, ("webhook " + salt).getBytes(UTF_8));
+    Function<String, byte[]> deriver = salt -> Hmac.sign(key, ("webhook " + salt).getBytes(UTF_8));
     String salt = keyring.open(hook.salt());
     if (salt == null) {
       throw Problem.of(
@@ -139,8 +138,8 @@ public final class WebhookStore {
     }
     return hook.validPreviousSecret(time.millis())
         .map(previous -> keyring.open(previous.salt))
-        .map(previous -> new WebhookSecret(derivation.apply(salt), derivation.apply(previous)))
-        .orElseGet(() -> new WebhookSecret(derivation.apply(salt)));
+        .map(previous -> new WebhookSecret(deriver.apply(salt), deriver.apply(previous)))
+        .orElseGet(() -> new WebhookSecret(deriver.apply(salt)));
   }
 
   /** Each webhook's stored source of its secret, by name. */
@@ -173,26 +172,23 @@ public final class WebhookStore {
   }
 
   /** Pauses a webhook, unless somebody has changed it since it was read. */
-  void pause(Versioned<Hook> storedHook) throws InterruptedException {
-    var _ =
-        pause.onPrimary(new Pause(storedHook.workspace(), storedHook.name(), storedHook.record()));
+  void pause(Versioned<Hook> document) throws InterruptedException {
+    var _ = pause.onPrimary(new Pause(document.workspace(), document.name(), document.record()));
   }
 
   @io.avaje.jsonb.Json
   record Pause(String workspace, String name, Hook hook) {}
 
   private Empty pauseUnlessChanged(Pause request) throws InterruptedException {
-    Versioned<Hook> storedHook = hooks.get(request.workspace, request.name);
-    Hook hook = storedHook.record();
+    Versioned<Hook> current = hooks.get(request.workspace, request.name);
+    Hook hook = current.record();
     if (!hook.equals(request.hook)) {
       return new Empty();
     }
     Hook pausedHook = new Hook(hook.url, hook.types, hook.events, true, hook.salt, hook.previous);
     var _ =
         CommandDispatcher.tryRun(
-            () ->
-                hooks.store(
-                    storedHook.workspace(), storedHook.name(), storedHook.revision(), pausedHook),
+            () -> hooks.store(current.workspace(), current.name(), current.revision(), pausedHook),
             Rejection.PAPER_CHANGED);
     return new Empty();
   }

@@ -66,8 +66,7 @@ final class AcknowledgedBookings {
           }
         }
         case OrderCommand.ChangeTicket ticket -> {
-          if (result.outcome() instanceof Outcome.OrderConfirmed orderConfirmed
-              && orderConfirmed.objects() > 0) {
+          if (result.outcome() instanceof Outcome.OrderConfirmed outcome && outcome.objects() > 0) {
             add(
                 new HeldObjectRef(ticket.event(), ticket.object()),
                 ticket.order(),

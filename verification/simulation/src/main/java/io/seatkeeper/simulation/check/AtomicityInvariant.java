@@ -45,8 +45,7 @@ final class AtomicityInvariant {
     }
     int promisedCount =
         switch (result.outcome()) {
-          case ObjectsHeld objectsHeld ->
-              objectsHeld.selections().stream().mapToInt(Selection::size).sum();
+          case ObjectsHeld outcome -> outcome.selections().stream().mapToInt(Selection::size).sum();
           case ObjectsBooked booking -> booking.objects();
           case Outcome.ObjectsReleased release -> release.objects();
           case Outcome.StatusChanged statusChange -> statusChange.objects();

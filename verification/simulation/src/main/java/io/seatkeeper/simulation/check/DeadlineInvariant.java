@@ -170,13 +170,12 @@ final class DeadlineInvariant {
       recordResponse(Request.unkeyed(start.open()), result, groupOfOrder, logMillis, faults);
     }
     if (result.outcome() instanceof OrderOpened opening
-        && request.command() instanceof OpenOrder openOrder
+        && request.command() instanceof OpenOrder order
         && hasOpenedOrder(result)
         && opening.payByLogMillis() > logMillis) {
       setOrderDeadline(
-          new OpenOrderKey(openOrder.token(), groupOfOrder, opening.order()),
-          opening.payByLogMillis());
-      extendTokenDeadline(openOrder.token(), opening.payByLogMillis() + AFTER_ORDER_MILLIS);
+          new OpenOrderKey(order.token(), groupOfOrder, opening.order()), opening.payByLogMillis());
+      extendTokenDeadline(order.token(), opening.payByLogMillis() + AFTER_ORDER_MILLIS);
     }
     if (result.outcome() instanceof OrderOpened orderOpened
         && request.command() instanceof ProlongOrder
@@ -215,13 +214,12 @@ final class DeadlineInvariant {
 
   /** A waiting room may add at most the requested time, and none to an ended token. */
   void recordAddedTime(TokenView token, long millis, List<String> faults) {
-    Long knownDeadline = tokens.get(token.token());
+    Long oldDeadline = tokens.get(token.token());
     long deadline = token.deadlineLogMillis();
     long allowedMillis = ended.contains(token.token()) ? 0 : millis;
-    if (knownDeadline != null
-        && (deadline < knownDeadline || deadline - knownDeadline > allowedMillis)) {
+    if (oldDeadline != null && (deadline < oldDeadline || deadline - oldDeadline > allowedMillis)) {
       faults.add(
-          "I4: " + millis + " more moved a deadline from " + knownDeadline + " to " + deadline);
+          "I4: " + millis + " more moved a deadline from " + oldDeadline + " to " + deadline);
     }
     extendTokenDeadline(token.token(), deadline);
   }

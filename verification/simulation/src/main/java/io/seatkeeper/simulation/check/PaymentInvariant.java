@@ -96,12 +96,11 @@ final class PaymentInvariant {
     return fact.fact() == Change.EventFact.DELETED || fact.fact() == Change.EventFact.FORGOTTEN;
   }
 
-  private static void checkOrderChange(
-      OrderChanged orderChange, ShardView view, List<String> faults) {
-    OrderView order = view.order(orderChange.event(), orderChange.order());
-    EventView event = view.event(orderChange.event());
-    if (order == null || event == null || order.state() != orderChange.state()) {
-      faults.add("money: " + orderChange + ", but it is " + order);
+  private static void checkOrderChange(OrderChanged change, ShardView view, List<String> faults) {
+    OrderView order = view.order(change.event(), change.order());
+    EventView event = view.event(change.event());
+    if (order == null || event == null || order.state() != change.state()) {
+      faults.add("money: " + change + ", but it is " + order);
     } else {
       checkOrder(order, event, faults);
     }

@@ -89,8 +89,7 @@ final class PurchaseLimitInvariant {
           case Command.HoldCommand hold -> hold.lease().buyer();
           case StartPurchase start -> start.hold().lease().buyer();
           case BookObjects book -> book.buyer();
-          case ConfirmExpiredOrder confirmation when isBooking(result) ->
-              orderOf(confirmation, view).buyer();
+          case ConfirmExpiredOrder command when isBooking(result) -> orderOf(command, view).buyer();
           case CorrectOrder correct ->
               buyerOfOrder.getOrDefault(new OrderKey(correct.event(), correct.order()), "");
           case OrderCommand.ChangeTicket ticket ->

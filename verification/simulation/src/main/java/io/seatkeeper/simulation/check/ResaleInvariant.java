@@ -34,9 +34,8 @@ final class ResaleInvariant {
       }
     }
     for (Change change : result.changes()) {
-      if (change instanceof OrderChanged orderChange
-          && orderChange.action() == TicketAction.RESELL) {
-        checkSeller(view.order(orderChange.event(), orderChange.order()), faults);
+      if (change instanceof OrderChanged update && update.action() == TicketAction.RESELL) {
+        checkSeller(view.order(update.event(), update.order()), faults);
       }
     }
   }

@@ -43,9 +43,7 @@ final class TokenHoldingsInvariant {
   }
 
   void removeEvent(int event) {
-    byToken
-        .values()
-        .forEach(holdings -> holdings.keySet().removeIf(place -> place.event() == event));
+    byToken.values().forEach(places -> places.keySet().removeIf(place -> place.event() == event));
     byToken.values().removeIf(Map::isEmpty);
   }
 

@@ -205,8 +205,7 @@ final class CatalogueRules {
   /** The versions of a chart, the oldest first. */
   List<ChartView> chartVersions(String workspace, String chart) {
     return charts.stream()
-        .filter(storedChart ->
-            storedChart.workspace().equals(workspace) && storedChart.chart().equals(chart))
+        .filter(version -> version.workspace().equals(workspace) && version.chart().equals(chart))
         .toList();
   }
 

@@ -125,20 +125,16 @@ final class CorrectionRules {
   /** An order without a resold ticket. */
   OrderView withoutTicket(TicketChange ticket, OrderView order) {
     List<OrderLine> left = new ArrayList<>(order.lines());
-    List<OrderLine> returnedLines = new ArrayList<>();
+    List<OrderLine> returns = new ArrayList<>();
     returnTickets(
-        new OrderItem(ticket.event(), ticket.object(), 1, ticket.ticketType()),
-        left,
-        returnedLines);
+        new OrderItem(ticket.event(), ticket.object(), 1, ticket.ticketType()), left, returns);
     long keptAmount =
-        left.isEmpty()
-            ? 0
-            : Math.max(0, cost(returnedLines.getFirst()) - order.amountIn(ticket.event()));
+        left.isEmpty() ? 0 : Math.max(0, cost(returns.getFirst()) - order.amountIn(ticket.event()));
     CorrectOrder command =
         new CorrectOrder(ticket.event(), "", 0, List.of(), List.of(), keptAmount, 0);
     return left.isEmpty()
         ? fullyReturnedOrder(command, order)
-        : correctedOrder(command, order, left, returnedLines, List.of());
+        : correctedOrder(command, order, left, returns, List.of());
   }
 
   private static boolean isUnpaid(OrderView order) {

@@ -169,13 +169,11 @@ final class EventRules {
     int rest = object.definition.capacity();
     int takenInChannels = 0;
     for (ChannelCapacity capacity : capacities) {
-      int takenCount = object.takenInChannel(capacity.channel());
+      int count = object.takenInChannel(capacity.channel());
       ModelRejection.throwIf(
-          takenCount > capacity.capacity(),
-          Rejection.CHANNEL_CAPACITY_TAKEN,
-          object.definition.label());
+          count > capacity.capacity(), Rejection.CHANNEL_CAPACITY_TAKEN, object.definition.label());
       rest -= capacity.capacity();
-      takenInChannels += takenCount;
+      takenInChannels += count;
     }
     int takenElsewhere = object.areaHeld() + object.areaBooked() - takenInChannels;
     boolean inRemovedChannel = takenElsewhere > object.takenInChannel("");

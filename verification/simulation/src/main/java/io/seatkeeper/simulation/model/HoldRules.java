@@ -53,14 +53,13 @@ final class HoldRules {
     }
     List<Runnable> undo = new ArrayList<>();
     try {
-      List<OrderItem> heldItems = new ArrayList<>();
+      List<OrderItem> items = new ArrayList<>();
       for (Pick pick : holdUndoably(command.hold(), undo)) {
-        heldItems.add(
+        items.add(
             new OrderItem(
                 pick.object().event.number, pick.index(), pick.quantity(), command.ticketType()));
       }
-      return openRules.openNew(
-          openOrder, openOrder.items().isEmpty() ? heldItems : openOrder.items());
+      return openRules.openNew(openOrder, openOrder.items().isEmpty() ? items : openOrder.items());
     } catch (ModelRejection e) {
       undo.reversed().forEach(Runnable::run);
       throw e;

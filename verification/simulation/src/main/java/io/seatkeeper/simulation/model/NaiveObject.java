@@ -139,8 +139,7 @@ public final class NaiveObject {
     String oldBuyer = buyer;
     List<Share> oldShares =
         shares.stream()
-            .map(share ->
-                new Share(share.channel, share.token, share.order, share.buyer, share.quantity))
+            .map(part -> new Share(part.channel, part.token, part.order, part.buyer, part.quantity))
             .toList();
     return () -> {
       status = oldStatus;

@@ -307,10 +307,8 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
 
   @Override
   public @Nullable Outcome outcomeOf(RequestKey key) {
-    CachedResponse cachedResponse = findCachedResponse(key);
-    return cachedResponse != null && cachedResponse.key().equals(key)
-        ? cachedResponse.outcome()
-        : null;
+    CachedResponse response = findCachedResponse(key);
+    return response != null && response.key().equals(key) ? response.outcome() : null;
   }
 
   @Override

@@ -89,11 +89,10 @@ final class OpenOrderRules {
             .max(Comparator.naturalOrder())
             .orElseThrow();
     List<OrderLine> lines = withFees(command, pricedOrder.listed());
-    List<OrderLine> reducedLines =
-        new ArrayList<>(OrderAnnotationRules.applyDiscount(command, lines));
+    List<OrderLine> netLines = new ArrayList<>(OrderAnnotationRules.applyDiscount(command, lines));
     for (OrderLine returnedLine : withFees(command, pricedOrder.returned())) {
       returnedLine.appendTo(lines);
-      returnedLine.appendTo(reducedLines);
+      returnedLine.appendTo(netLines);
     }
     ModelRejection.throwIf(
         command.payByLogMillis() <= shard.now, Rejection.MALFORMED_COMMAND, "payByLogMillis");
@@ -110,7 +109,7 @@ final class OpenOrderRules {
     }
 
     shard.beginChange();
-    OrderView order = buildOrder(command, token, group, reducedLines, currency);
+    OrderView order = buildOrder(command, token, group, netLines, currency);
     if (!command.code().equals(OrderCode.NONE)) {
       long discount = buildOrder(command, token, group, lines, currency).total() - order.total();
       String code = command.code().code();

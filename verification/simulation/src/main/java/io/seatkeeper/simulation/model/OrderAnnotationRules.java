@@ -260,19 +260,18 @@ final class OrderAnnotationRules {
 
   /** An order after a refund came back; the same one when that is known. */
   OrderView withFailedRefund(RecordRefundFailure command, OrderView order) {
-    String failedRefund = command.refund();
+    String refundId = command.refund();
     OrderAnnotations marks = order.annotations();
-    if (marks.failedRefunds().contains(failedRefund)) {
+    if (marks.failedRefunds().contains(refundId)) {
       return order;
     }
-    boolean known =
-        order.refunds().stream().anyMatch(refund -> refund.refund().equals(failedRefund));
+    boolean known = order.refunds().stream().anyMatch(refund -> refund.refund().equals(refundId));
     ModelRejection.throwIf(
         !known && BalanceRules.refundDue(order) == 0, Rejection.REFUND_NOT_DUE, order.reference());
     ModelRejection.throwIf(
         marks.failedRefunds().size() >= 50, Rejection.TOO_MUCH_STATE, "refunds of an order");
     List<String> refundIds = new ArrayList<>(marks.failedRefunds());
-    refundIds.add(failedRefund);
+    refundIds.add(refundId);
     OrderView markedOrder =
         withAnnotations(
             order,
@@ -293,8 +292,7 @@ final class OrderAnnotationRules {
     OrderView openOrder =
         markedOrder
             .withPayment(OrderState.REFUND_DUE, shard.wallMillis, order.payment(), "")
-            .withLedger(
-                ledgerWithoutRefund(failedRefund, order.refunds(), order), shard.wallMillis);
+            .withLedger(ledgerWithoutRefund(refundId, order.refunds(), order), shard.wallMillis);
     long amountDue = openOrder.total();
     for (Refund refund : openOrder.ledger().refunds()) {
       amountDue -= refund.payment().equals(order.payment()) ? refund.amount() : 0;
@@ -303,17 +301,15 @@ final class OrderAnnotationRules {
     if (order.state() == OrderState.REFUNDED && amountDue > 0) {
       return openOrder;
     }
-    String settledBy = order.refund().equals(failedRefund) ? "" : order.refund();
+    String settledBy = order.refund().equals(refundId) ? "" : order.refund();
     return markedOrder
         .withLedger(
-            ledgerWithoutRefund(failedRefund, order.ledger().refunds(), order), shard.wallMillis)
+            ledgerWithoutRefund(refundId, order.ledger().refunds(), order), shard.wallMillis)
         .withPayment(order.state(), shard.wallMillis, order.payment(), settledBy);
   }
 
-  private static OrderLedger ledgerWithoutRefund(
-      String failedRefund, List<Refund> refunds, OrderView order) {
-    List<Refund> left =
-        refunds.stream().filter(refund -> !refund.refund().equals(failedRefund)).toList();
+  private static OrderLedger ledgerWithoutRefund(String id, List<Refund> refunds, OrderView order) {
+    List<Refund> left = refunds.stream().filter(refund -> !refund.refund().equals(id)).toList();
     return new OrderLedger(order.ledger().secondPayments(), left, order.ledger().corrections());
   }
 

@@ -34,7 +34,7 @@ final class OrphanSeatRules {
     if (!event.settings.refusesLoneSeats()) {
       return;
     }
-    Set<Integer> chosenSpots =
+    Set<Integer> spots =
         picks.stream()
             .filter(pick -> pick.event() == event)
             .map(pick -> event.venue.spotOf(pick.index()))
@@ -42,9 +42,8 @@ final class OrphanSeatRules {
     OrphanSeatRules rules = new OrphanSeatRules(event, access);
     for (int seat = 0; seat < event.venue.spotCount(); seat++) {
       boolean rejected =
-          rules.isOrphan(seat, chosenSpots)
-              && (rules.canShiftToFill(seat, -1, chosenSpots)
-                  || rules.canShiftToFill(seat, 1, chosenSpots));
+          rules.isOrphan(seat, spots)
+              && (rules.canShiftToFill(seat, -1, spots) || rules.canShiftToFill(seat, 1, spots));
       ModelRejection.throwIf(
           rejected, Rejection.SEAT_LEFT_ALONE, event.venue.objectAtSpot(seat).label());
     }

@@ -180,15 +180,14 @@ final class RestoreRules {
 
   private void checkCapacity(Claim claim) {
     NaiveObject object = object(claim);
-    int delta = 0;
+    int sum = 0;
     for (Claim other : wanted.keySet()) {
-      delta +=
-          other.event == claim.event && other.object == claim.object ? quantityDelta(other) : 0;
+      sum += other.event == claim.event && other.object == claim.object ? quantityDelta(other) : 0;
     }
     ModelRejection.throwIf(
-        delta > 1 && !object.isArea(), Rejection.OBJECT_NOT_FREE, object.definition.label());
-    if (delta > 0) {
-      SelectionRules.checkFree(object, delta, ChannelAccess.EVERY);
+        sum > 1 && !object.isArea(), Rejection.OBJECT_NOT_FREE, object.definition.label());
+    if (sum > 0) {
+      SelectionRules.checkFree(object, sum, ChannelAccess.EVERY);
     }
   }
 

@@ -297,10 +297,8 @@ final class SaleRules {
 
   /** Returns the scheduled opening; {@code Long.MAX_VALUE} if there is none. */
   static long openingWallMillis(NaiveEvent event) {
-    long onSaleMillis = event.sale.schedule().onSaleWallMillis();
-    return event.sale.state() == SaleState.SCHEDULED && onSaleMillis > 0
-        ? onSaleMillis
-        : Long.MAX_VALUE;
+    long opening = event.sale.schedule().onSaleWallMillis();
+    return event.sale.state() == SaleState.SCHEDULED && opening > 0 ? opening : Long.MAX_VALUE;
   }
 
   /** The parts of an event that are on sale to a caller at a given wall time. */

@@ -67,8 +67,7 @@ final class TicketRules {
     OrderView order = shard.requireOrder(command);
     NaiveEvent event = shard.requireUndeletedEvent(command.event());
     TicketHistory history = order.annotations().tickets();
-    if (history.transfers().stream()
-        .anyMatch(transfer -> transfer.transfer() == command.transfer())) {
+    if (history.transfers().stream().anyMatch(other -> other.transfer() == command.transfer())) {
       return new Outcome.OrderConfirmed(order.reference(), 0);
     }
     ModelRejection.throwIf(!hasTickets(order), Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
@@ -157,15 +156,13 @@ final class TicketRules {
             shard.wallMillis,
             command.transfer(),
             "");
-    List<TicketChange> keptChanges = new ArrayList<>(history.changes());
-    keptChanges.removeIf(other ->
+    List<TicketChange> changes = new ArrayList<>(history.changes());
+    changes.removeIf(other ->
         returning
             && other.action() == TicketAction.EXPIRE_RETURN
             && other.isForTicket(event.number, command.object(), command.ordinal()));
     shard.replaceOrder(
-        order,
-        withHistory(order, new TicketHistory(keptChanges).withChange(change)),
-        command.action());
+        order, withHistory(order, new TicketHistory(changes).withChange(change)), command.action());
     return returning ? 1 : 0;
   }
 

@@ -34,21 +34,20 @@ final class TokenRules {
     if (token == null || token.ended) {
       throw ModelRejection.of(Rejection.TOKEN_EXPIRED, "");
     }
-    long extraMillis = command.deadlineLogMillis() - token.deadlineLogMillis;
+    long millis = command.deadlineLogMillis() - token.deadlineLogMillis;
     if (command.deadlineLogMillis() > token.deadlineLogMillis) {
       for (NaiveObject object : token.held) {
-        checkExtension(token, command, extraMillis, object.event.settings, object.event.key);
+        checkExtension(token, command, millis, object.event.settings, object.event.key);
       }
       if (token.held.isEmpty()) {
-        checkExtension(token, command, extraMillis, EventSettings.DEFAULT, "");
+        checkExtension(token, command, millis, EventSettings.DEFAULT, "");
       }
 
       shard.beginChange();
       token.deadlineLogMillis = command.deadlineLogMillis();
       TokenLifecycle use = token.lifecycle;
       token.lifecycle =
-          new TokenLifecycle(
-              use.extensions() + 1, use.extendedMillis() + extraMillis, use.orders());
+          new TokenLifecycle(use.extensions() + 1, use.extendedMillis() + millis, use.orders());
     }
     return new Outcome.TokenExtended(token.token, token.deadlineLogMillis);
   }
@@ -82,11 +81,7 @@ final class TokenRules {
   }
 
   private void checkExtension(
-      NaiveToken token,
-      ExtendToken command,
-      long extraMillis,
-      EventSettings settings,
-      String event) {
+      NaiveToken token, ExtendToken command, long millis, EventSettings settings, String event) {
     ModelRejection.throwIf(
         command.deadlineLogMillis() - shard.now > settings.maxHoldMillis(),
         Rejection.TOKEN_LEASE_TOO_LONG,
@@ -96,7 +91,7 @@ final class TokenRules {
         Rejection.TOKEN_EXTENSIONS_USED_UP,
         settings.maxExtensions());
     ModelRejection.throwIf(
-        token.lifecycle.extendedMillis() + extraMillis > settings.maxExtendedMillis(),
+        token.lifecycle.extendedMillis() + millis > settings.maxExtendedMillis(),
         Rejection.TOKEN_LIFE_USED_UP,
         settings.maxExtendedMillis());
   }

@@ -129,22 +129,20 @@ public record EngineMutant(String name, String description, int seeds, List<Edit
   }
 
   String applyEdits(String source, String text) {
-    String mutatedText = text;
+    String result = text;
     for (Edit edit : edits) {
       if (edit.source().equals(source)) {
-        int at = mutatedText.indexOf(edit.before());
-        if (at < 0 || mutatedText.indexOf(edit.before(), at + 1) >= 0) {
+        int at = result.indexOf(edit.before());
+        if (at < 0 || result.indexOf(edit.before(), at + 1) >= 0) {
           throw new IllegalStateException(
               "The broken engine %s replaces a text that occurs %s in %s:%n%s"
                   .formatted(name, at < 0 ? "nowhere" : "twice", source, edit.before()));
         }
-        mutatedText =
-            mutatedText.substring(0, at)
-                + edit.after()
-                + mutatedText.substring(at + edit.before().length());
+        result =
+            result.substring(0, at) + edit.after() + result.substring(at + edit.before().length());
       }
     }
-    return mutatedText;
+    return result;
   }
 
   public static String ownClassPath() {

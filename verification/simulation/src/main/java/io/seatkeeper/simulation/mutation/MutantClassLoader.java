@@ -30,9 +30,8 @@ final class MutantClassLoader extends URLClassLoader {
   }
 
   /** Passes a search on the mutated classes in a folder to a function, then closes their loader. */
-  static <T extends @Nullable Object> T withSearch(
-      Path mutantFolder, Function<MutantSearch, T> use) {
-    try (MutantClassLoader loader = new MutantClassLoader(mutantFolder)) {
+  static <T extends @Nullable Object> T withSearch(Path folder, Function<MutantSearch, T> use) {
+    try (MutantClassLoader loader = new MutantClassLoader(folder)) {
       MutantSearch mutantSearch =
           ServiceLoader.load(MutantSearch.class, loader).stream()
               .filter(provider -> provider.type().getClassLoader() == loader)

@@ -52,10 +52,7 @@ public final class NaiveWaitingList implements WaitingListView {
 
   @Override
   public int position(WaitingListEntry entry) {
-    return entries.stream()
-            .filter(other -> other.status() == Status.WAITING)
-            .toList()
-            .indexOf(entry)
+    return entries.stream().filter(item -> item.status() == Status.WAITING).toList().indexOf(entry)
         + 1;
   }
 

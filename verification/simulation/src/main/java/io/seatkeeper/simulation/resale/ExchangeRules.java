@@ -62,18 +62,15 @@ public record ExchangeRules(
   }
 
   private List<OrderLine> priceTickets(List<Ticket> tickets) {
-    List<OrderLine> typedLines = new ArrayList<>();
-    tickets.forEach(entry ->
-        typedLines.add(new OrderLine(entry.place.item().event(), 0, 1, entry.type(), 0, 0)));
+    List<OrderLine> lines = new ArrayList<>();
+    tickets.forEach(
+        entry -> lines.add(new OrderLine(entry.place.item().event(), 0, 1, entry.type(), 0, 0)));
     List<OrderLine> takenLines = new ArrayList<>();
     for (int i = 0; i < tickets.size(); i++) {
       Ticket ticket = tickets.get(i);
-      typedLines.set(
-          i,
-          ticket.kept == null
-              ? pricer.apply(ticket.place, typedLines).withQuantity(1)
-              : ticket.kept);
-      typedLines.get(i).appendTo(takenLines);
+      lines.set(
+          i, ticket.kept == null ? pricer.apply(ticket.place, lines).withQuantity(1) : ticket.kept);
+      lines.get(i).appendTo(takenLines);
     }
     return takenLines;
   }

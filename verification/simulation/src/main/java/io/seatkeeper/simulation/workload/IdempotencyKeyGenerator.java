@@ -38,15 +38,12 @@ final class IdempotencyKeyGenerator {
 
   /** Another command under the key of an earlier request. */
   Request withReusedKey(Command command) {
-    RequestKey earlierKey = keyOf(random.oneOf(sent));
-    long digestHigh = earlierKey.digestHigh() + (random.chance(50) ? 1 : 0);
+    RequestKey oldKey = keyOf(random.oneOf(sent));
+    long digestHigh = oldKey.digestHigh() + (random.chance(50) ? 1 : 0);
     return new Request(
         command,
         new RequestKey(
-            earlierKey.identityHigh(),
-            earlierKey.identityLow(),
-            digestHigh,
-            earlierKey.digestLow() ^ 1));
+            oldKey.identityHigh(), oldKey.identityLow(), digestHigh, oldKey.digestLow() ^ 1));
   }
 
   /** A key that shares one half of its identity with an earlier one: another request. */

@@ -56,9 +56,8 @@ final class OrderAnnotationCommandGenerator {
   /** More time for an open order, or the end of a refund that had succeeded. */
   Command nextCommand(int event, OrderView order) {
     if (order.state() == OrderState.OPEN || random.onceIn(12)) {
-      long extraMillis =
-          random.chance(85) ? random.between(0, 20_000) : random.oneOf(-300, 100_000_000);
-      return new ProlongOrder(event, order.reference(), order.payByLogMillis() + extraMillis);
+      long millis = random.chance(85) ? random.between(0, 20_000) : random.oneOf(-300, 100_000_000);
+      return new ProlongOrder(event, order.reference(), order.payByLogMillis() + millis);
     }
     String refund =
         order.refunds().isEmpty() || random.onceIn(12)

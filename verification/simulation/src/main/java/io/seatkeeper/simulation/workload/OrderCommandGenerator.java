@@ -125,14 +125,10 @@ final class OrderCommandGenerator {
     long token = hold == null ? tokenOf(event) : hold.lease().token();
     List<OrderItem> items = new ArrayList<>(random.chance(35) ? List.of() : items(event, token));
     if (hold instanceof HoldObjects objects && random.chance(60)) {
-      for (Selection selection : objects.selections()) {
-        for (int i = 0; i < selection.size(); i++) {
+      for (Selection part : objects.selections()) {
+        for (int i = 0; i < part.size(); i++) {
           items.add(
-              new OrderItem(
-                  selection.event(),
-                  selection.object(i),
-                  selection.quantity(i),
-                  ticketType(event)));
+              new OrderItem(part.event(), part.object(i), part.quantity(i), ticketType(event)));
         }
       }
     }

@@ -102,21 +102,20 @@ public final class RestoreCommandGenerator {
         random.onceIn(200) ? 0 : random.between(1, 2));
   }
 
-  private RestoredOrder restoredOrder(OrderView earlierOrder, List<OrderView> presentOrders) {
+  private RestoredOrder restoredOrder(OrderView original, List<OrderView> presentOrders) {
     if (random.onceIn(30)) {
       return new RestoredOrder(Bytes.copyOf(new byte[] {1, 7}), 0);
     }
     if (random.chance(40)) {
-      return new RestoredOrder(
-          OrderCodec.encode(copyOrder(earlierOrder)), random.onceIn(20) ? 1 : 0);
+      return new RestoredOrder(OrderCodec.encode(copyOrder(original)), random.onceIn(20) ? 1 : 0);
     }
     long replaces =
         presentOrders.stream()
-            .filter(order -> order.reference().equals(earlierOrder.reference()))
+            .filter(order -> order.reference().equals(original.reference()))
             .mapToLong(OrderView::changedWallMillis)
             .findFirst()
             .orElse(0);
-    return new RestoredOrder(OrderCodec.encode(earlierOrder), random.onceIn(10) ? 0 : replaces);
+    return new RestoredOrder(OrderCodec.encode(original), random.onceIn(10) ? 0 : replaces);
   }
 
   private OrderView copyOrder(OrderView order) {

@@ -16,8 +16,7 @@ final class NameSuggestions {
     return names.stream()
         .distinct()
         .sorted(
-            Comparator.comparingInt(
-                    (String candidate) -> distance(query, candidate.toLowerCase(Locale.ROOT)))
+            Comparator.comparingInt((String word) -> distance(query, word.toLowerCase(Locale.ROOT)))
                 .thenComparing(Comparator.naturalOrder()))
         .limit(MAX_SUGGESTIONS)
         .toList();

@@ -73,9 +73,7 @@ final class PomFile {
   Map<Path, Path> resources() throws IOException {
     Map<Path, Path> files = new TreeMap<>();
     List<Element> entries =
-        elementsIn(project, "build")
-            .filter(element -> element.getTagName().equals("resources"))
-            .toList();
+        elementsIn(project, "build").filter(node -> node.getTagName().equals("resources")).toList();
     if (entries.isEmpty()) {
       addMatchingFiles(files, folder.resolve("src/main/resources"), Path.of(""), List.of("**"));
     }

@@ -13,15 +13,14 @@ final class BaselineQueueHandler {
   /** Takes a port, and the files with a node's responses to a poll and to a join. */
   public static void main(String[] arguments) throws IOException {
     RecordedResponse line = RecordedResponse.parse(Files.readAllBytes(Path.of(arguments[1])));
-    RecordedResponse joinResponse =
-        RecordedResponse.parse(Files.readAllBytes(Path.of(arguments[2])));
+    RecordedResponse response = RecordedResponse.parse(Files.readAllBytes(Path.of(arguments[2])));
     BaselineHttpPeer.serve(
         Integer.parseInt(arguments[0]),
         request -> {
           if (request.method().equals(HttpMethod.GET)) {
             line.replayTo(request.response());
           } else {
-            request.body().onSuccess(_ -> joinResponse.replayTo(request.response()));
+            request.body().onSuccess(_ -> response.replayTo(request.response()));
           }
         });
   }

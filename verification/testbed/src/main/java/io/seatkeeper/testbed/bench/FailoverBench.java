@@ -176,7 +176,7 @@ public final class FailoverBench {
 
   /** Waits until a restarted node has reached the leader's current index. */
   private void awaitCaughtUp(String name) throws IOException, InterruptedException {
-    long targetIndex =
+    long target =
         cluster
             .status()
             .leader(SHARD)
@@ -185,8 +185,7 @@ public final class FailoverBench {
             .orElse(0L);
     boolean caughtUp =
         cluster.await(
-            CAUGHT_UP_MILLIS,
-            status -> status.ready() && hasReachedIndex(status, name, targetIndex));
+            CAUGHT_UP_MILLIS, status -> status.ready() && hasReachedIndex(status, name, target));
     if (!caughtUp) {
       throw new IOException(
           name + " did not catch up. " + cluster.supervisor(name).status().lastOutput());
@@ -201,14 +200,9 @@ public final class FailoverBench {
         .isPresent();
   }
 
-  private void reportRun(int run, int runs, String description, double gapMillis) {
+  private void reportRun(int run, int runs, String label, double gapMillis) {
     progress.accept(
         String.format(
-            Locale.ROOT,
-            "%2d of %d  %s: %.0f ms without a hold",
-            run,
-            runs,
-            description,
-            gapMillis));
+            Locale.ROOT, "%2d of %d  %s: %.0f ms without a hold", run, runs, label, gapMillis));
   }
 }

@@ -93,9 +93,8 @@ final class WatchersBench {
     try (SimulatedMapWatchers watchers =
         SimulatedMapWatchers.open(gateway.url(), EVENT, watcherCount)) {
       try (SteadyHoldWorkload _ = SteadyHoldWorkload.start(sale)) {
-        int shownCount = awaitAllWatchers(watchers, 0, SimulatedMapWatchers.Count::shown);
-        progress.accept(
-            shownCount + " see the map; it sells for " + seconds + " s beside them ...");
+        int viewers = awaitAllWatchers(watchers, 0, SimulatedMapWatchers.Count::shown);
+        progress.accept(viewers + " see the map; it sells for " + seconds + " s beside them ...");
         Thread.sleep(TimeUnit.SECONDS.toMillis(seconds));
       }
       int notifiedCount =

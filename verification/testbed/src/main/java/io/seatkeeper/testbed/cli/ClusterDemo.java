@@ -141,7 +141,7 @@ sealed class ClusterDemo extends Demo permits RegionsDemo {
     }
   }
 
-  final boolean kill(LocalClusterStatus.Member member, String description) {
+  final boolean kill(LocalClusterStatus.Member member, String role) {
     long pid = cluster.supervisor(member.name()).kill();
     if (pid == 0) {
       return false;
@@ -149,12 +149,7 @@ sealed class ClusterDemo extends Demo permits RegionsDemo {
     kills++;
     killed = new KilledNode(member.name(), pid, System.nanoTime());
     display.println(
-        "Killed "
-            + member.name()
-            + description
-            + " process "
-            + pid
-            + ", with SIGKILL. It starts again.");
+        "Killed " + member.name() + role + " process " + pid + ", with SIGKILL. It starts again.");
     return true;
   }
 }

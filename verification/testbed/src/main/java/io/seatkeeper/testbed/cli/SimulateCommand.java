@@ -176,7 +176,7 @@ public final class SimulateCommand implements Callable<Integer> {
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }
-    int escapeCount = 0;
+    int escapes = 0;
     int cores = Runtime.getRuntime().availableProcessors();
     try (ExecutorService workers = Executors.newFixedThreadPool(cores)) {
       List<Future<MutantSearch.@Nullable Detection>> hunts = new ArrayList<>();
@@ -186,7 +186,7 @@ public final class SimulateCommand implements Callable<Integer> {
       for (int i = 0; i < hunts.size(); i++) {
         MutantSearch.Detection caught = hunts.get(i).get();
         System.out.println(formatMutantResult(engines.get(i), caught));
-        escapeCount += caught == null ? 1 : 0;
+        escapes += caught == null ? 1 : 0;
         if (caught != null && engines.size() == 1) {
           System.out.println(MutantRunner.explain(engines.getFirst(), caught.seed()));
         }
@@ -195,9 +195,8 @@ public final class SimulateCommand implements Callable<Integer> {
       throw new CommandException(
           ExitCode.USAGE, "The broken engines cannot be built: " + e.getMessage(), e);
     }
-    System.out.printf(
-        "%d of %d broken engines caught%n", engines.size() - escapeCount, engines.size());
-    return escapeCount == 0 ? ExitCode.OK : ExitCode.NOT_VERIFIED;
+    System.out.printf("%d of %d broken engines caught%n", engines.size() - escapes, engines.size());
+    return escapes == 0 ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }
 
   private static String formatMutantResult(

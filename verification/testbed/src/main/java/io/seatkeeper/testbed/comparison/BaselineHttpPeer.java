@@ -36,12 +36,11 @@ public final class BaselineHttpPeer extends VerticleBase {
    * Starts a main class that calls {@link #serve}, on the nodes' Java. Its arguments are the port
    * and the paths.
    */
-  public static AttachedProcess startProcess(
-      Class<?> program, int port, Path log, Path... extraPaths)
+  public static AttachedProcess startProcess(Class<?> program, int port, Path log, Path... paths)
       throws IOException, InterruptedException {
     List<String> command = NodeLauncher.javaCommand(program);
     command.add(String.valueOf(port));
-    for (Path path : extraPaths) {
+    for (Path path : paths) {
       command.add(path.toString());
     }
     AttachedProcess server = AttachedProcess.start(command, log);

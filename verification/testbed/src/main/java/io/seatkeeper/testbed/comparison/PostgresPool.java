@@ -41,12 +41,9 @@ public final class PostgresPool {
 
   /** Opens all connections now, so that no measured request waits for one. */
   public Future<?> connect() {
-    List<Future<SqlConnection>> connections =
-        Stream.generate(pool::getConnection).limit(size).toList();
-    return Future.all(connections)
-        .compose(_ ->
-            Future.all(
-                connections.stream().map(connection -> connection.result().close()).toList()));
+    List<Future<SqlConnection>> futures = Stream.generate(pool::getConnection).limit(size).toList();
+    return Future.all(futures)
+        .compose(_ -> Future.all(futures.stream().map(future -> future.result().close()).toList()));
   }
 
   /** Runs a statement as one transaction. */

@@ -151,12 +151,11 @@ record PublicQueueDraw(
   }
 
   /** The draws that have closed, by a node's answer. */
-  static List<Draw> draws(JsonObject drawJson) {
-    List<JsonObject> laterDraws =
-        drawJson.getValue("later") == null ? List.of() : items(drawJson, "later");
-    return drawJson.getValue("line") == null
+  static List<Draw> draws(JsonObject json) {
+    List<JsonObject> laterDraws = json.getValue("later") == null ? List.of() : items(json, "later");
+    return json.getValue("line") == null
         ? List.of()
-        : Stream.concat(Stream.of(drawJson), laterDraws.stream())
+        : Stream.concat(Stream.of(json), laterDraws.stream())
             .map(PublicQueueDraw::parseDraw)
             .toList();
   }

@@ -58,10 +58,9 @@ public final class LinearizabilityCheckCommand implements Callable<Integer> {
     if (verdict.undecided() > 0 && verdict.undecided() == verdict.clashes().size()) {
       return verdict.undecided() + " objects NOT DECIDED, the others are well";
     }
-    String undecidedNote =
-        verdict.undecided() > 0 ? ", " + verdict.undecided() + " not decided" : "";
+    String note = verdict.undecided() > 0 ? ", " + verdict.undecided() + " not decided" : "";
     return (verdict.linearizable() ? "linearizable" : "NOT LINEARIZABLE")
         + (verdict.sessionsHold() ? "" : ", SESSIONS BROKEN")
-        + undecidedNote;
+        + note;
   }
 }

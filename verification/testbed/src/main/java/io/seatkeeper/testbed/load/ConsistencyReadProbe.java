@@ -109,19 +109,18 @@ final class ConsistencyReadProbe {
   }
 
   private static JsonObject ownerShare(
-      JsonObject area, String label, String status, String ownerField, String owner) {
+      JsonObject area, String label, String status, String field, String owner) {
     int quantity = 0;
     for (Object item : area.getJsonArray("owners", new JsonArray())) {
       JsonObject share = (JsonObject) item;
-      if (share.getString("status", "").equals(status)
-          && owner.equals(share.getString(ownerField))) {
+      if (share.getString("status", "").equals(status) && owner.equals(share.getString(field))) {
         quantity += share.getInteger("quantity", 1);
       }
     }
     return new JsonObject()
         .put("label", label)
         .put("status", status)
-        .put(ownerField, owner)
+        .put(field, owner)
         .put("quantity", quantity);
   }
 

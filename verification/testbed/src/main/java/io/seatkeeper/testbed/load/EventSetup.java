@@ -122,9 +122,8 @@ public final class EventSetup implements AutoCloseable {
   }
 
   /** Limits the duration of an event's holds and open orders. */
-  public void limitHolds(String event, Duration maxHold)
-      throws OnSaleException, InterruptedException {
-    JsonObject settings = new JsonObject().put("maxHoldMillis", maxHold.toMillis());
+  public void limitHolds(String event, Duration max) throws OnSaleException, InterruptedException {
+    JsonObject settings = new JsonObject().put("maxHoldMillis", max.toMillis());
     String path = "/v1/events/" + event;
     String body = new JsonObject().put("settings", settings).encode();
     require(LoadHttpRequest.patch(path, randomKey(), body), "The event's rules were refused");

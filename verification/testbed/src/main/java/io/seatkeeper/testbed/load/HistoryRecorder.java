@@ -115,22 +115,21 @@ final class HistoryRecorder implements AutoCloseable {
    *
    * @param saw the places named in the response
    */
-  void endRequest(WriteRequest request, List<ObjectQuantity> saw, FinalReply reply)
+  void endRequest(WriteRequest write, List<ObjectQuantity> saw, FinalReply reply)
       throws InterruptedException {
     if (isRecording()) {
-      JsonObject line = newEntry(request.fan(), request.operation(), reply);
-      line.put("key", request.key()).put("subject", request.subject());
-      if (!request.holdToken().isEmpty()) {
-        line.put("holdToken", request.holdToken());
+      JsonObject line = newEntry(write.fan(), write.operation(), reply);
+      line.put("key", write.key()).put("subject", write.subject());
+      if (!write.holdToken().isEmpty()) {
+        line.put("holdToken", write.holdToken());
       }
-      if (request.operation().equals("token")) {
-        line.put("name", HoldTokenShortId.of(request.subject()));
+      if (write.operation().equals("token")) {
+        line.put("name", HoldTokenShortId.of(write.subject()));
       }
-      line.put("asked", ObjectQuantity.json(request.places())).put("saw", ObjectQuantity.json(saw));
+      line.put("asked", ObjectQuantity.json(write.places())).put("saw", ObjectQuantity.json(saw));
       if (reply.ok()) {
         // Ending a token concerns every shard: what its answer stands for is not the event's.
-        boolean ofEvent =
-            !request.operation().equals("token") && !request.operation().equals("end");
+        boolean ofEvent = !write.operation().equals("token") && !write.operation().equals("end");
         line.put("causal", ofEvent ? reply.causalToken() : "");
       }
       addResponseFields(line, reply);

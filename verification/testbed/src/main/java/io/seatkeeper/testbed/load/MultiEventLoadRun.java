@@ -47,12 +47,11 @@ public final class MultiEventLoadRun implements AutoCloseable {
       // All events' fans together open no more than one process can.
       OnSaleOptions cappedOptions =
           options.withMaxConnections(SimulatedBuyerPool.maxConnections(options.urls().size()));
-      for (OnSaleOptions onSaleOptions : cappedOptions.splitByEvent(events, urlsByEvent)) {
-        if (run.sales.containsKey(onSaleOptions.event())) {
-          throw new OnSaleException(
-              "The event " + onSaleOptions.event() + " is named twice. Name it once.");
+      for (OnSaleOptions part : cappedOptions.splitByEvent(events, urlsByEvent)) {
+        if (run.sales.containsKey(part.event())) {
+          throw new OnSaleException("The event " + part.event() + " is named twice. Name it once.");
         }
-        run.sales.put(onSaleOptions.event(), OnSaleLoadRun.open(onSaleOptions));
+        run.sales.put(part.event(), OnSaleLoadRun.open(part));
       }
       return run;
     } catch (OnSaleException | InterruptedException | RuntimeException e) {

@@ -32,14 +32,13 @@ final class NewestCausalToken {
       return candidate;
     }
     try {
-      CausalToken currentToken = CausalToken.parse(current);
+      CausalToken token = CausalToken.parse(current);
       CausalToken other = CausalToken.parse(candidate);
       boolean comparable =
-          currentToken.incarnation() == other.incarnation()
-              && currentToken.group().equals(other.group());
+          token.incarnation() == other.incarnation() && token.group().equals(other.group());
       boolean older =
-          currentToken.epoch() > other.epoch()
-              || (currentToken.epoch() == other.epoch() && currentToken.index() > other.index());
+          token.epoch() > other.epoch()
+              || (token.epoch() == other.epoch() && token.index() > other.index());
       return comparable && older ? current : candidate;
     } catch (CausalTokenException _) {
       return candidate;

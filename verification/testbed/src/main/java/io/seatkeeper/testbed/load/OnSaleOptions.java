@@ -96,9 +96,8 @@ public record OnSaleOptions(
 
   List<OnSaleOptions> splitByEvent(List<String> events, Function<String, List<URI>> urlsByEvent) {
     if (events.size() == 1) {
-      String onlyEvent = events.getFirst();
-      return List.of(
-          copyWith(onlyEvent, urlsByEvent.apply(onlyEvent), fans, connections, seed, history));
+      String event = events.getFirst();
+      return List.of(copyWith(event, urlsByEvent.apply(event), fans, connections, seed, history));
     }
     List<OnSaleOptions> runs = new ArrayList<>();
     for (int number = 0; number < events.size(); number++) {

@@ -209,19 +209,15 @@ final class SaleVerifier {
     long[] nothing = new long[2];
     for (int object = 0; object < ownership.venue().objectCount(); object++) {
       String label = ownership.venue().label(object);
-      long[] ownedCounts = shares.getOrDefault(label, nothing);
+      long[] counts = shares.getOrDefault(label, nothing);
       SeatMapSnapshot.AreaCount area = ownership.map().areas().get(object);
       long heldCount = area != null ? area.held() : ownership.map().isHeld(object) ? 1 : 0;
       long bookedCount = area != null ? area.booked() : ownership.map().isBooked(object) ? 1 : 0;
       boolean twice = soldTwice.contains(label);
-      if (!twice && (ownedCounts[0] != heldCount || ownedCounts[1] != bookedCount)) {
+      if (!twice && (counts[0] != heldCount || counts[1] != bookedCount)) {
         addFault(
             label
-                + (" has "
-                    + ownedCounts[0]
-                    + " held and "
-                    + ownedCounts[1]
-                    + " booked by its owners, but ")
+                + (" has " + counts[0] + " held and " + counts[1] + " booked by its owners, but ")
                 + (heldCount + " and " + bookedCount + " on the map"));
       }
     }

@@ -71,14 +71,10 @@ public final class PurchaseBench {
 
   private void takeTurn(PurchaseTarget target, PurchaseReport report)
       throws IOException, OnSaleException, InterruptedException {
-    double purchaseRate = measurePurchases(target, report);
+    double rate = measurePurchases(target, report);
     progress.accept(
         String.format(
-            Locale.ROOT,
-            "  %s, %s: %,.0f paid/s",
-            target.system(),
-            report.workload(),
-            purchaseRate));
+            Locale.ROOT, "  %s, %s: %,.0f paid/s", target.system(), report.workload(), rate));
     if (options.eachStep()) {
       measureSteps(target, report);
     }

@@ -102,10 +102,10 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
     NumberBounds.check("--purchases", purchases, 1, 50_000);
     NumberBounds.check("--turns", turns, 1, 100);
     NumberBounds.check("--warm", warmSeconds, 0, 3_600);
-    Set<PurchaseSystem> wantedSystems = EnumSet.copyOf(systems);
+    Set<PurchaseSystem> selection = EnumSet.copyOf(systems);
     if (earlier != null) {
-      wantedSystems.add(PurchaseSystem.EARLIER);
-    } else if (wantedSystems.contains(PurchaseSystem.EARLIER)) {
+      selection.add(PurchaseSystem.EARLIER);
+    } else if (selection.contains(PurchaseSystem.EARLIER)) {
       throw new CommandException(ExitCode.USAGE, "Name the other build with --earlier.");
     }
     PurchaseBench.Options options =
@@ -122,13 +122,11 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
         launcher -> {
           long before = FsyncProbe.durableWritesPerSecond(launcher.folder());
           List<PurchaseTarget> targets =
-              new PurchaseSetup(earlier, System.out::println)
-                  .start(wantedSystems, launcher.cleanup());
+              new PurchaseSetup(earlier, System.out::println).start(selection, launcher.cleanup());
           List<PurchaseReport> reports =
               new PurchaseBench(options, System.out::println).measure(targets);
           reports.forEach(report -> System.out.println(report.text()));
-          if (targets.stream()
-              .anyMatch(candidate -> candidate.deployment() instanceof PostgresDeployment)) {
+          if (targets.stream().anyMatch(item -> item.deployment() instanceof PostgresDeployment)) {
             System.out.printf("%n%s%n", PurchaseReport.PEERS);
           }
           System.out.println(FsyncProbe.describeMachine(before, launcher.folder()));

@@ -39,20 +39,19 @@ final class FocalPointFinder {
   }
 
   private @Nullable Position find() {
-    Position estimate = initialEstimate();
+    Position point = initialEstimate();
     for (int round = 0; round < ROUNDS; round++) {
-      estimate = refineEstimate(estimate);
+      point = refineEstimate(point);
     }
     for (double step : STEPS) {
       Position roundedPoint =
           new Position(
-              Math.round(estimate.x() / 10 / step) * step,
-              Math.round(estimate.y() / 10 / step) * step);
+              Math.round(point.x() / 10 / step) * step, Math.round(point.y() / 10 / step) * step);
       if (matchesDistances(roundedPoint, 0)) {
         return roundedPoint;
       }
     }
-    Position exactPoint = new Position(estimate.x() / 10, estimate.y() / 10);
+    Position exactPoint = new Position(point.x() / 10, point.y() / 10);
     return matchesDistances(exactPoint, 1) ? exactPoint : null;
   }
 

@@ -220,11 +220,10 @@ public final class VenueAssembler {
             part.zone(),
             part.entrance(),
             displayedLabel(part.section(), part.displayed()));
-    Section knownSection = sections.putIfAbsent(part.section(), section);
+    Section first = sections.putIfAbsent(part.section(), section);
     boolean differs =
-        knownSection != null
-            && !(knownSection.zone().equals(part.zone())
-                && knownSection.entrance().equals(part.entrance()));
+        first != null
+            && !(first.zone().equals(part.zone()) && first.entrance().equals(part.entrance()));
     if (differs) {
       errors.add(
           part.place(),
@@ -357,7 +356,7 @@ public final class VenueAssembler {
     return floor.focalPoint() != null ? floor.focalPoint() : extent.middle();
   }
 
-  private @Nullable Decoration decoration(Scenery scenery, int offsetY) {
+  private @Nullable Decoration decoration(Scenery scenery, int shift) {
     Position center = scenery.shape().center();
     if (!center.isDrawable()
         || !scenery.shape().corners().stream().allMatch(Position::isDrawable)
@@ -378,14 +377,13 @@ public final class VenueAssembler {
     List<Outline.Point> corners = List.of();
     if (points.size() > 2 && !extent.matchesCorners(points)) {
       corners =
-          DrawingObjectPositioner.corners(
-              new Position(0, offsetY / 10.0), scenery.shape().corners());
+          DrawingObjectPositioner.corners(new Position(0, shift / 10.0), scenery.shape().corners());
     }
     String text = scenery.text();
     return new Decoration(
         truncateLabel(text),
         extent.left,
-        extent.upper + offsetY,
+        extent.upper + shift,
         extent.right - extent.left,
         extent.lower - extent.upper,
         sanitiseColour(scenery.color()),

@@ -144,9 +144,8 @@ public final class VenueJson {
       VenueObject venueObject = venue.objectAtSpot(spot);
       int accessibleFlag = venueObject.accessible() ? ACCESSIBLE : 0;
       int companion = venueObject.companion() ? COMPANION : 0;
-      int restrictedFlag = venueObject.restrictedView() ? RESTRICTED_VIEW : 0;
-      flags[spot] =
-          (byte) (venueObject.kind().number() | accessibleFlag | companion | restrictedFlag);
+      int viewFlag = venueObject.restrictedView() ? RESTRICTED_VIEW : 0;
+      flags[spot] = (byte) (venueObject.kind().number() | accessibleFlag | companion | viewFlag);
     }
     json.writeBinaryField("flags", flags);
     json.writeObjectFieldStart("capacities");

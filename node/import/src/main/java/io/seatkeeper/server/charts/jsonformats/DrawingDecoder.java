@@ -32,10 +32,8 @@ final class DrawingDecoder extends FilterReader {
     byte[] first = drawing.readNBytes(UnicodeText.PREFIX_BYTES);
     Charset charset = UnicodeText.charsetOf(first);
     String mark = UnicodeText.BYTE_ORDER_MARK;
-    int markLength =
-        new String(first, charset).startsWith(mark) ? mark.getBytes(charset).length : 0;
-    InputStream rest =
-        new ByteArrayInputStream(Arrays.copyOfRange(first, markLength, first.length));
+    int markSize = new String(first, charset).startsWith(mark) ? mark.getBytes(charset).length : 0;
+    InputStream rest = new ByteArrayInputStream(Arrays.copyOfRange(first, markSize, first.length));
     InputStream in = new SequenceInputStream(rest, drawing);
     return new DrawingDecoder(new InputStreamReader(in, charset.newDecoder()), charset);
   }

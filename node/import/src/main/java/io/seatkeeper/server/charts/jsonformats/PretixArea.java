@@ -19,7 +19,7 @@ record PretixArea(
 
   /** Reads an area, and reports unknown fields. */
   static PretixArea read(DrawingCursor cursor, Consumer<String> onUnknownField) throws IOException {
-    var fields =
+    var data =
         new Object() {
           String text = "";
           String name = "";
@@ -31,12 +31,11 @@ record PretixArea(
     ShapeReader shape = new ShapeReader(cursor);
     cursor.readObject(field -> {
       switch (field) {
-        case "color" -> fields.color = cursor.truncatedText();
-        case "text" ->
-            fields.text = cursor.isObject() ? nestedText(cursor) : cursor.truncatedText();
-        case "name" -> fields.name = cursor.truncatedText();
-        case "category" -> fields.category = cursor.truncatedText();
-        case "capacity" -> fields.capacity = cursor.number();
+        case "color" -> data.color = cursor.truncatedText();
+        case "text" -> data.text = cursor.isObject() ? nestedText(cursor) : cursor.truncatedText();
+        case "name" -> data.name = cursor.truncatedText();
+        case "category" -> data.category = cursor.truncatedText();
+        case "capacity" -> data.capacity = cursor.number();
         case "position",
             "rotation",
             "rectangle",
@@ -50,9 +49,8 @@ record PretixArea(
         default -> onUnknownField.accept(field);
       }
     });
-    String text = fields.text.isEmpty() ? fields.name : fields.text;
-    return new PretixArea(
-        place, text, fields.color, shape.shape(), fields.capacity, fields.category);
+    String text = data.text.isEmpty() ? data.name : data.text;
+    return new PretixArea(place, text, data.color, shape.shape(), data.capacity, data.category);
   }
 
   private static String nestedText(DrawingCursor cursor) throws IOException {
@@ -74,10 +72,9 @@ record PretixArea(
   }
 
   /** The same in a zone that stands somewhere. */
-  PretixArea translate(Position offset) {
+  PretixArea translate(Position delta) {
     return withShape(
-        new Shape(
-            shape.center().plus(offset), shape.corners().stream().map(offset::plus).toList()));
+        new Shape(shape.center().plus(delta), shape.corners().stream().map(delta::plus).toList()));
   }
 
   PretixArea withShape(Shape other) {

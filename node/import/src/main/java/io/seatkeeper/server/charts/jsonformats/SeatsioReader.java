@@ -130,25 +130,23 @@ final class SeatsioReader {
 
   private Floor floor(boolean oneOfSeveral) throws IOException {
     String place = cursor.jsonPath();
-    SubChart subChart = subChart(true);
+    SubChart plan = subChart(true);
     List<Part> parts = new ArrayList<>();
-    parts.add(
-        partOutsideSections(
-            place, "", "", subChart.rows, subChart.tables, subChart.booths, subChart.areas));
-    subChart.rowsOfSections.forEach((section, rows) ->
+    parts.add(partOutsideSections(place, "", "", plan.rows, plan.tables, plan.booths, plan.areas));
+    plan.rowsOfSections.forEach((section, rows) ->
         parts.add(
             partOutsideSections(
                 place,
                 section,
-                subChart.displayedSections.getOrDefault(section, ""),
+                plan.displayedSections.getOrDefault(section, ""),
                 rows,
                 List.of(),
                 List.of(),
                 List.of())));
-    parts.addAll(subChart.sections);
-    Floor floor = new Floor(place, subChart.focalPoint, parts, subChart.scenery);
+    parts.addAll(plan.sections);
+    Floor floor = new Floor(place, plan.focalPoint, parts, plan.scenery);
     if (oneOfSeveral) {
-      features.recordFloor(floor, subChart.floorName, subChart.floorDisplayName);
+      features.recordFloor(floor, plan.floorName, plan.floorDisplayName);
     }
     return floor;
   }
@@ -206,7 +204,7 @@ final class SeatsioReader {
   }
 
   private Part section() throws IOException {
-    var fields =
+    var data =
         new Object() {
           String label = "";
           String displayed = "";
@@ -219,29 +217,29 @@ final class SeatsioReader {
     String place = cursor.jsonPath();
     cursor.readObject(field -> {
       switch (field) {
-        case "label" -> fields.label = cursor.text();
-        case "displayLabel" -> fields.displayed = cursor.text();
-        case "zone" -> fields.zone = cursor.text();
-        case "entrance" -> fields.entrance = cursor.text();
-        case "categoryKey" -> fields.category = cursor.text();
-        case "topLeft" -> fields.topLeft = cursor.isNull() ? Position.ORIGIN : cursor.position();
-        case "subChart" -> fields.subChart = subChart(false);
+        case "label" -> data.label = cursor.text();
+        case "displayLabel" -> data.displayed = cursor.text();
+        case "zone" -> data.zone = cursor.text();
+        case "entrance" -> data.entrance = cursor.text();
+        case "categoryKey" -> data.category = cursor.text();
+        case "topLeft" -> data.topLeft = cursor.isNull() ? Position.ORIGIN : cursor.position();
+        case "subChart" -> data.subChart = subChart(false);
         default -> {}
       }
     });
     return new Part(
         place,
-        fields.label,
-        fields.displayed,
-        fields.label,
-        fields.zone,
-        fields.entrance,
-        fields.category,
-        fields.topLeft,
-        fields.subChart.rows,
-        fields.subChart.tables,
-        fields.subChart.booths,
-        fields.subChart.areas);
+        data.label,
+        data.displayed,
+        data.label,
+        data.zone,
+        data.entrance,
+        data.category,
+        data.topLeft,
+        data.subChart.rows,
+        data.subChart.tables,
+        data.subChart.booths,
+        data.subChart.areas);
   }
 
   private void row(SubChart chart, boolean mayNameSection) throws IOException {

@@ -44,11 +44,10 @@ record SeatListHeaderRow(
   /** Finds it; null, with a fault, if the list has nothing to ask about. */
   static @Nullable SeatListHeaderRow of(
       List<SheetRow> lines, SeatListImportOptions options, ImportErrors errors) {
-    int headerIndex = find(lines);
-    SeatListColumnMapping columns =
-        headerIndex < 0 ? null : SeatListColumnMapping.of(lines.get(headerIndex));
+    int index = find(lines);
+    SeatListColumnMapping columns = index < 0 ? null : SeatListColumnMapping.of(lines.get(index));
     if (columns != null) {
-      return new SeatListHeaderRow(headerIndex, columns, false, false);
+      return new SeatListHeaderRow(index, columns, false, false);
     }
     int header = guessHeaderIndex(lines);
     return options.columns().isEmpty() || lines.isEmpty()

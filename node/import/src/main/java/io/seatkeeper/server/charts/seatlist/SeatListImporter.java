@@ -64,23 +64,21 @@ public final class SeatListImporter {
       DrawingImporter.Source source, SeatListImportOptions options, IntConsumer onPlaces) {
     ImportErrors errors = new ImportErrors();
     try {
-      ParsedList parsedList =
-          parseList(TableFile.readBytes(source.open()), options, errors, onPlaces);
-      Venue venue =
-          parsedList == null || !errors.isEmpty() ? null : parsedList.assembler.assemble();
+      ParsedList list = parseList(TableFile.readBytes(source.open()), options, errors, onPlaces);
+      Venue venue = list == null || !errors.isEmpty() ? null : list.assembler.assemble();
       if (venue != null) {
         noteOverlaps(venue, errors);
       }
-      return parsedList == null || venue == null || !errors.isEmpty()
+      return list == null || venue == null || !errors.isEmpty()
           ? new Failure(errors.list(), errors.question())
           : new Success(
               venue,
               errors.notes(),
-              parsedList.sample,
-              parsedList.prices,
+              list.sample,
+              list.prices,
               ChartDetails.NONE,
               errors.openQuestions(),
-              parsedList.answers);
+              list.answers);
     } catch (RowCollector.TooMuchException e) {
       return toFailure("", ImportError.Code.TOO_LARGE, e);
     } catch (TableFile.UnreadableException e) {
@@ -176,12 +174,11 @@ public final class SeatListImporter {
             || (headerIndex >= 0 && row.equals(sheet.lines().get(headerIndex))));
   }
 
-  private static void reportHiddenRows(
-      TableFile file, List<SheetRow> readRows, ImportErrors errors) {
+  private static void reportHiddenRows(TableFile file, List<SheetRow> rows, ImportErrors errors) {
     for (NamedSheet sheet : file.sheets()) {
       boolean isRead =
-          readRows.equals(sheet.lines())
-              || file.sheets().stream().noneMatch(other -> readRows.equals(other.lines()));
+          rows.equals(sheet.lines())
+              || file.sheets().stream().noneMatch(other -> rows.equals(other.lines()));
       if (errors.isEmpty() && isRead) {
         sheet.reportHiddenRows(errors::addNote);
       }

@@ -50,15 +50,14 @@ final class SeatOrderResolver {
           SeatOrder numbers = row.numbers();
           rows.put(row, new RowInfo((section + " " + name).strip(), row, numbers, numbers.kind()));
         }));
-    List<RowInfo> sampleRows =
+    List<RowInfo> samples =
         rows.values().stream()
             .filter(info -> info.row().seats.size() >= MIN_SEATS_FOR_ORDER)
             .toList();
     hasOrder =
-        2 * sampleRows.stream().filter(info -> info.kind() == Kind.NONE).count()
-            <= sampleRows.size();
+        2 * samples.stream().filter(info -> info.kind() == Kind.NONE).count() <= samples.size();
     hasSides =
-        sampleRows.stream()
+        samples.stream()
             .anyMatch(
                 info -> info.numbers().hasSingleParity() || hasOddAndEvenSides(info, order(info)));
   }
@@ -120,20 +119,19 @@ final class SeatOrderResolver {
    * @param asks whether an unclear order is a fault
    */
   void reportOrder(ImportErrors errors, boolean asks, ListSample list) {
-    RowInfo unclearRow = rows.values().stream().filter(this::isUnclear).findFirst().orElse(null);
-    if (unclearRow != null) {
+    RowInfo example = rows.values().stream().filter(this::isUnclear).findFirst().orElse(null);
+    if (example != null) {
       String doubt =
           "The order of the seats in "
-              + describeRow(unclearRow)
+              + describeRow(example)
               + " is not clear. Specify order=listed, order=counted, or order=sides for odd and"
               + " even numbers on two sides.";
       if (asks) {
-        errors.add(unclearRow.row().seats.getFirst().place(), "", ImportError.Code.UNCLEAR, doubt);
-        errors.setQuestion(question(unclearRow, list));
+        errors.add(example.row().seats.getFirst().place(), "", ImportError.Code.UNCLEAR, doubt);
+        errors.setQuestion(question(example, list));
       } else {
-        errors.addNote(
-            doubt + " They were read as " + previewRow(layoutOf(unclearRow.row())) + ".");
-        errors.addOpenQuestion(question(unclearRow, list), doubt);
+        errors.addNote(doubt + " They were read as " + previewRow(layoutOf(example.row())) + ".");
+        errors.addOpenQuestion(question(example, list), doubt);
       }
     }
     reportMatchingRows(

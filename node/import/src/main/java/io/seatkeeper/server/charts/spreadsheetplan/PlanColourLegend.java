@@ -64,25 +64,23 @@ public final class PlanColourLegend {
     this.fills = fills;
     SpreadsheetSeatPlan withKey = SpreadsheetSeatPlan.of(lines, asks, hasTotals);
     Map<String, Set<Integer>> ofSections = new HashMap<>();
-    Set<Integer> usedColours = new LinkedHashSet<>();
+    Set<Integer> colours = new LinkedHashSet<>();
     for (SpreadsheetSeatPlan.Place place : withKey.places()) {
-      usedColours.add(colourOf(place));
+      colours.add(colourOf(place));
       ofSections.computeIfAbsent(place.section(), _ -> new HashSet<>()).add(colourOf(place));
     }
-    if (usedColours.size() < 2 || fills.isFull()) {
+    if (colours.size() < 2 || fills.isFull()) {
       plan = withKey;
       return;
     }
-    usedColours.remove(CellFills.NONE);
+    colours.remove(CellFills.NONE);
     plan =
         SpreadsheetSeatPlan.of(
-            lines.stream()
-                .map(row -> extractLegend(row, withKey, usedColours, ofSections))
-                .toList(),
+            lines.stream().map(row -> extractLegend(row, withKey, colours, ofSections)).toList(),
             asks,
             hasTotals);
     Set<Integer> left = plan.places().stream().map(this::colourOf).collect(Collectors.toSet());
-    usedColours.forEach(
+    colours.forEach(
         colour -> meanings.putIfAbsent(colour, new Meaning(colourName(colour), "", false)));
     meanings.keySet().retainAll(left.size() < 2 ? Set.of() : left);
     numberDuplicateNames();
@@ -91,13 +89,12 @@ public final class PlanColourLegend {
   private SheetRow extractLegend(
       SheetRow row,
       SpreadsheetSeatPlan withKey,
-      Set<Integer> usedColours,
+      Set<Integer> colours,
       Map<String, Set<Integer>> ofSections) {
     List<String> cells = new ArrayList<>(row.cells());
     for (int column = 0; column < row.width(); column++) {
       int colour = fills.colourAt(row.number(), column);
-      boolean mayBeLegend =
-          usedColours.contains(colour) && !withKey.isPartOfRow(row.number(), column);
+      boolean mayBeLegend = colours.contains(colour) && !withKey.isPartOfRow(row.number(), column);
       int end = mayBeLegend ? endOfLegendEntry(row, column) : column;
       List<String> texts = cells.subList(column, end);
       List<String> labels = texts.stream().filter(text -> !text.isEmpty()).toList();

@@ -189,10 +189,8 @@ final class PlanLabelSeries {
     List<Candidate> firsts = new ArrayList<>();
     List<Candidate> lasts = new ArrayList<>();
     for (List<Candidate> row : rows) {
-      row.forEach(candidate ->
-          columns
-              .computeIfAbsent(candidate.cell().column(), _ -> new ArrayList<>())
-              .add(candidate));
+      row.forEach(
+          item -> columns.computeIfAbsent(item.cell().column(), _ -> new ArrayList<>()).add(item));
       if (!row.isEmpty() && isOutermost(row.getFirst(), -1)) {
         firsts.add(row.getFirst());
       }
@@ -275,8 +273,7 @@ final class PlanLabelSeries {
 
   private static boolean areTotals(List<Candidate> series) {
     long totals = series.stream().filter(Candidate::isTotal).count();
-    long others =
-        series.stream().filter(candidate -> !candidate.isTotal() && !candidate.fits()).count();
+    long others = series.stream().filter(entry -> !entry.isTotal() && !entry.fits()).count();
     return totals > 1 && totals > 3 * others;
   }
 

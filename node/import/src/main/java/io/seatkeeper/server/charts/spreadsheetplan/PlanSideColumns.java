@@ -51,15 +51,13 @@ final class PlanSideColumns {
       PlanFindings findings) {
     List<SpreadsheetSeatPlanRow> rows =
         lines.stream().filter(SpreadsheetSeatPlanRow::isRow).toList();
-    Set<Integer> sideColumns = findStrayColumns(rows, headedColumns);
-    Set<Integer> reportedColumns = new TreeSet<>(sideColumns);
+    Set<Integer> margins = findStrayColumns(rows, headedColumns);
+    Set<Integer> reportedColumns = new TreeSet<>(margins);
     for (SpreadsheetSeatPlanRow row : rows) {
       if (!row.has(Role.MARK)) {
         row.setRole(
             cell ->
-                cell.role() == Role.SEAT
-                    && cell.isPlainNumber()
-                    && sideColumns.contains(cell.column()),
+                cell.role() == Role.SEAT && cell.isPlainNumber() && margins.contains(cell.column()),
             Role.SKIPPED);
       }
     }
@@ -73,7 +71,7 @@ final class PlanSideColumns {
       for (Cell cell : row.filled()) {
         lastSeatColumn = cell.isSeat() ? Math.max(lastSeatColumn, cell.column()) : lastSeatColumn;
         if (cell.role() == Role.TEXT && cell.isPlainNumber()) {
-          sideColumns.add(cell.column());
+          margins.add(cell.column());
           reportedColumns.add(cell.column());
         }
       }
@@ -82,7 +80,7 @@ final class PlanSideColumns {
     reportedColumns.forEach(column -> findings.addUnreadNumbers("column " + (column + 1)));
     for (SpreadsheetSeatPlanRow line : lines) {
       if (!line.isRow()) {
-        skipHeadings(line, sideColumns, lastSeatColumn, findings);
+        skipHeadings(line, margins, lastSeatColumn, findings);
       }
     }
   }

@@ -143,10 +143,9 @@ public final class ColumnReview {
       return false;
     }
     for (int other = 0; other < detected.size(); other++) {
-      int readColumn = other;
-      if (!proposed.get(readColumn).isEmpty()
-          && lines.stream()
-              .allMatch(row -> row.cell(column).equalsIgnoreCase(row.cell(readColumn)))) {
+      int source = other;
+      if (!proposed.get(source).isEmpty()
+          && lines.stream().allMatch(row -> row.cell(column).equalsIgnoreCase(row.cell(source)))) {
         return true;
       }
     }

@@ -204,10 +204,8 @@ final class OdsReader {
       return CellText.normalise(text(element));
     }
     // The numbers of members often have zeros in front, which only the text has.
-    String displayText = text(element);
-    return displayText.startsWith("0") && PADDED.matcher(displayText).matches()
-        ? displayText
-        : typedValue;
+    String display = text(element);
+    return display.startsWith("0") && PADDED.matcher(display).matches() ? display : typedValue;
   }
 
   /** A cell's attributes, scanned once: a list has a million cells. */

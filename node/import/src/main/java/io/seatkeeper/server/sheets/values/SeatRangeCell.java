@@ -67,11 +67,9 @@ public record SeatRangeCell(
   }
 
   private static SeatRangeCell parseSeats(String text, SheetRow sheetRow) {
-    Matcher countMatch = HOW_MANY.matcher(text);
+    Matcher count = HOW_MANY.matcher(text);
     String range =
-        countMatch.matches()
-            ? "1-" + Objects.requireNonNullElse(countMatch.group(1), countMatch.group(2))
-            : text;
+        count.matches() ? "1-" + Objects.requireNonNullElse(count.group(1), count.group(2)) : text;
     boolean isRange = RANGE.matcher(range).find();
     if (!TWO_NUMBERS.matcher(range).find()
         || DECIMAL.matcher(range).matches()

@@ -76,18 +76,16 @@ public final class OrderChargeReplay {
   }
 
   private void replayPayment(OrderRevisions revisions) {
-    List<TaxedPriceComponent> paidCharges =
-        new ArrayList<>(chargesForLines(revisions.originalLines()));
+    List<TaxedPriceComponent> charges = new ArrayList<>(chargesForLines(revisions.originalLines()));
     if (order.orderFee() > 0) {
-      paidCharges.add(
+      charges.add(
           new TaxedPriceComponent(Kind.FEE, null, feeRate(order.event()), order.orderFee(), 1));
     }
-    long rest = revisions.originalTotal() - sum(paidCharges);
+    long rest = revisions.originalTotal() - sum(charges);
     if (rest != 0) {
-      paidCharges.add(
-          new TaxedPriceComponent(Kind.ALLOWANCE, null, feeRate(order.event()), rest, 1));
+      charges.add(new TaxedPriceComponent(Kind.ALLOWANCE, null, feeRate(order.event()), rest, 1));
     }
-    addStatement(revisions.wallMillis(), paidCharges);
+    addStatement(revisions.wallMillis(), charges);
   }
 
   private void replayCorrection(Correction correction) {

@@ -53,12 +53,9 @@ public record OrderRevisions(
             new Correction(revision.wallMillis(), newReturns, addedLines, adjustment));
       }
     }
-    OrderRevision firstRevision = history.getFirst();
+    OrderRevision original = history.getFirst();
     return new OrderRevisions(
-        firstRevision.wallMillis(),
-        List.copyOf(lines),
-        firstRevision.total(),
-        List.copyOf(corrections));
+        original.wallMillis(), List.copyOf(lines), original.total(), List.copyOf(corrections));
   }
 
   /** The time at which an event first appeared on a receipt. */

@@ -98,14 +98,13 @@ public final class ReceiptEndpoints {
 
   private ApiResponse renderPdf(Exchange exchange) {
     int correction = (int) exchange.query(CORRECTION, 0, MAX_CORRECTIONS, 0);
-    Receipts receipts = findReceipts(exchange);
-    if (correction >= receipts.receipts().size()) {
-      throw Problem.of(ProblemCode.RECEIPT_NOT_READY, missingReceiptMessage(receipts))
-          .toException();
+    Receipts result = findReceipts(exchange);
+    if (correction >= result.receipts().size()) {
+      throw Problem.of(ProblemCode.RECEIPT_NOT_READY, missingReceiptMessage(result)).toException();
     }
     String language = Objects.requireNonNullElse(exchange.query("lang"), "en");
-    Receipt receipt = receipts.receipts().get(correction);
-    byte[] pdf = new ReceiptPdf(new ReceiptTexts(texts, language)).print(receipts, receipt);
+    Receipt receipt = result.receipts().get(correction);
+    byte[] pdf = new ReceiptPdf(new ReceiptTexts(texts, language)).print(result, receipt);
     String name = receipt.number().replace('/', '-');
     return ApiResponse.of(200, "application/pdf", pdf)
         .withHeader("content-disposition", "inline; filename=\"" + name + ".pdf\"");

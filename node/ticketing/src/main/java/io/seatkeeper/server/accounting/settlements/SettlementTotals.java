@@ -205,8 +205,7 @@ final class SettlementTotals {
 
   BooksSheet toSheet() {
     BooksSums sums = rows.values().stream().reduce(BooksSums.NONE, BooksSums::plus);
-    long netAmount =
-        money.values().stream().mapToLong(entry -> entry.taken() - entry.returned()).sum();
+    long net = money.values().stream().mapToLong(entry -> entry.taken() - entry.returned()).sum();
     return new BooksSheet(
         currency,
         Math.max(0, Currencies.decimals(currency)),
@@ -222,7 +221,7 @@ final class SettlementTotals {
         List.copyOf(money.values()),
         toPay,
         toReturn,
-        sums.total() - netAmount - toPay + toReturn,
+        sums.total() - net - toPay + toReturn,
         Stream.concat(
                 eventsOfSheets.stream(),
                 byEvent.entrySet().stream()

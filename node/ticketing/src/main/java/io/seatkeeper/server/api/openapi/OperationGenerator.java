@@ -123,20 +123,19 @@ final class OperationGenerator {
             .toList();
   }
 
-  private JsonObject parameter(RouteParameter routeParameter, JsonObject ownTexts) {
+  private JsonObject parameter(RouteParameter declaration, JsonObject ownTexts) {
     JsonObject texts =
         expand(
             ownTexts.getValue(
-                routeParameter.name(),
-                commonParameters.getValue(
-                    routeParameter.location() + " " + routeParameter.name())));
+                declaration.name(),
+                commonParameters.getValue(declaration.location() + " " + declaration.name())));
     if (texts.containsKey("$ref")) {
       return texts;
     }
     JsonObject parameter =
-        JsonObject.of("name", routeParameter.name(), "in", routeParameter.location())
-            .put("required", routeParameter.required())
-            .put("schema", JsonObject.of("type", routeParameter.type()))
+        JsonObject.of("name", declaration.name(), "in", declaration.location())
+            .put("required", declaration.required())
+            .put("schema", JsonObject.of("type", declaration.type()))
             .mergeIn(texts, true);
     parameter.getMap().values().removeIf(Objects::isNull);
     return parameter;

@@ -54,13 +54,12 @@ public final class ArchiveFeature extends ApiFeature {
   }
 
   /** A failure ends the shard's round: a full disk or a lost majority would fail the rest too. */
-  private static void archive(Shard shard, Supplier<List<Drop>> dueCommands)
-      throws InterruptedException {
+  private static void archive(Shard shard, Supplier<List<Drop>> drops) throws InterruptedException {
     if (shard.isLedHere()) {
       PeriodicTask.runLoggingFailure(
           "archive",
           () -> {
-            for (Drop command : dueCommands.get()) {
+            for (Drop command : drops.get()) {
               if (shard.isLedHere()) {
                 var _ = shard.archive(command);
               }

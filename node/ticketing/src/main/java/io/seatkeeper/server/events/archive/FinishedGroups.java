@@ -57,11 +57,10 @@ final class FinishedGroups {
   List<Drop> archiveCommands(Shard shard, ArchiveDelays delays, Instant now) {
     List<EventSummary> events =
         shard.read(view -> view.residentEvents().stream().map(EventSummary::of).toList());
-    Map<EventSummary, Instant> changeTimes =
-        lastChanges.computeIfAbsent(shard, _ -> new HashMap<>());
-    changeTimes.keySet().retainAll(new HashSet<>(events));
+    Map<EventSummary, Instant> times = lastChanges.computeIfAbsent(shard, _ -> new HashMap<>());
+    times.keySet().retainAll(new HashSet<>(events));
     Function<EventSummary, Instant> lastChange =
-        event -> changeTimes.computeIfAbsent(event, _ -> lastChange(shard, event, now));
+        event -> times.computeIfAbsent(event, _ -> lastChange(shard, event, now));
     Map<String, List<EventSummary>> groups = new LinkedHashMap<>();
     for (EventSummary event : events) {
       groups.computeIfAbsent(EventDirectory.groupOf(event.key), _ -> new ArrayList<>()).add(event);

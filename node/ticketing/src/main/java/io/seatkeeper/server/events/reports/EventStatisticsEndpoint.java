@@ -174,11 +174,7 @@ public final class EventStatisticsEndpoint {
     }
 
     Figures toFigures(
-        List<Money> moneys,
-        long soldTwice,
-        int watcherCount,
-        Series series,
-        long standstillMillis) {
+        List<Money> moneys, long soldTwice, int watchers, Series series, long standstillMillis) {
       return new Figures(
           version,
           seats,
@@ -190,7 +186,7 @@ public final class EventStatisticsEndpoint {
           free,
           soldTwice,
           moneys.getFirst(),
-          watcherCount,
+          watchers,
           series,
           onSale.free(),
           onSale.hasSignificantStock(booked) ? standstillMillis : 0,

@@ -54,8 +54,7 @@ record DeadlineMover(
   Plan plan(EventMetadata event, Baseline baseline, Instant to) {
     List<Instant> starts = baseline.deadlineStarts().stream().map(Instant::parse).toList();
     Map<String, Extension> byOrder =
-        baseline.extensions().stream()
-            .collect(Collectors.toMap(Extension::order, extension -> extension));
+        baseline.extensions().stream().collect(Collectors.toMap(Extension::order, entry -> entry));
     List<Move> moves = new ArrayList<>();
     List<Extension> extensions = new ArrayList<>();
     for (OrderView order : event.shard().read(view -> view.orders(event.number()))) {

@@ -92,14 +92,13 @@ public record PendingFollowUp(
     }
     // A document without a baseline has left the other times of a withdrawn start in the details.
     String withdrawnStart = show.startsAt() == null ? lastStart : null;
-    String followedStart =
-        appliesTo(show) && deadlinesFrom != null ? deadlinesFrom : withdrawnStart;
+    String oldStart = appliesTo(show) && deadlinesFrom != null ? deadlinesFrom : withdrawnStart;
     return new Baseline(
         withdrawnStart == null
             ? null
             : new WithdrawnTimes(withdrawnStart, show.endsAt(), show.doorsAt(), show.saleEndsAt()),
         List.of(),
-        Stream.ofNullable(followedStart).toList(),
+        Stream.ofNullable(oldStart).toList(),
         List.of());
   }
 

@@ -62,7 +62,7 @@ final class RunListEndpoint {
   private ApiResponse list(Exchange exchange) {
     String workspace = exchange.credential().workspace();
     int limit = parseLimit(exchange);
-    List<Position> positions =
+    List<Position> page =
         index.findRuns(
             workspace,
             isPast(exchange),
@@ -70,16 +70,13 @@ final class RunListEndpoint {
             time.instant(),
             limit + 1);
     List<Run> runs =
-        positions.stream()
+        page.stream()
             .limit(limit)
             .flatMap(position -> describe(workspace, position).stream())
             .toList();
     return ApiResponse.json(
         200,
-        new Runs(
-            runs,
-            positions.size() > limit ? positions.get(limit - 1).toCursor() : null,
-            List.of()));
+        new Runs(runs, page.size() > limit ? page.get(limit - 1).toCursor() : null, List.of()));
   }
 
   private Optional<Run> describe(String workspace, Position position) {

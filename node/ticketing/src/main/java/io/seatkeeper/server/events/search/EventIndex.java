@@ -285,9 +285,8 @@ public final class EventIndex implements Mirror {
     for (Shard shard : shards.eventShards()) {
       Changes<Integer> changes =
           shard.read(view -> view.indexes().changedEvents(cursors.get(shard)));
-      List<Integer> changedEvents = changes.keys();
-      for (int number :
-          changedEvents == null ? findStaleEvents(sql, shard) : new TreeSet<>(changedEvents)) {
+      List<Integer> numbers = changes.keys();
+      for (int number : numbers == null ? findStaleEvents(sql, shard) : new TreeSet<>(numbers)) {
         update(sql, shard, number);
       }
       cursors.put(shard, changes.next());

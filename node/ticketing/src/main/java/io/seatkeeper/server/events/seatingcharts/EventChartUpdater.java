@@ -158,11 +158,10 @@ public final class EventChartUpdater {
   private Reply resize(ChartView now, EventMetadata metadata, Map<String, Integer> capacities)
       throws InterruptedException {
     capacities.keySet().forEach(label -> requireArea(now.venue(), label));
-    Venue resizedVenue = CapacityOverrides.resize(now.venue(), capacities);
+    Venue venue = CapacityOverrides.resize(now.venue(), capacities);
     // The engine decides, but a hopeless request should not leave versions behind.
-    requireNoneInUse(conflictingLabels(metadata, resizedVenue));
-    ChartView next =
-        isSameLayout(now.venue(), resizedVenue) ? now : charts.storeForEvent(now, resizedVenue);
+    requireNoneInUse(conflictingLabels(metadata, venue));
+    ChartView next = isSameLayout(now.venue(), venue) ? now : charts.storeForEvent(now, venue);
     Reply reply = submit(metadata, next, Request::unkeyed);
     Venue latest = latestVenue(metadata);
     overrides.update(

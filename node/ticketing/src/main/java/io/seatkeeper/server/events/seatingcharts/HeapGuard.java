@@ -110,10 +110,9 @@ final class HeapGuard implements CommandDispatcher.BeforeCommand {
     if (limit - usedBytes >= bytes) {
       return;
     }
-    long freeBytes = freeAfterCollection(limit);
-    if (freeBytes < bytes) {
-      throw tooLarge(
-          bytes, freeBytes, "Import at most %d %s".formatted(freeBytes / bytesPerItem, items));
+    long room = freeAfterCollection(limit);
+    if (room < bytes) {
+      throw tooLarge(bytes, room, "Import at most %d %s".formatted(room / bytesPerItem, items));
     }
   }
 

@@ -80,16 +80,14 @@ public final class ImportAnswerStore {
         .filter(item -> answers.stream().noneMatch(next -> next.layout().equals(item.layout())))
         .forEach(items::add);
     items.removeIf(item -> item.entries().isEmpty());
-    int keptCount = 0;
-    for (int bytes = 0;
-        keptCount < Math.min(items.size(), MAX_LAYOUTS) && bytes < MAX_BYTES;
-        keptCount++) {
+    int count = 0;
+    for (int bytes = 0; count < Math.min(items.size(), MAX_LAYOUTS) && bytes < MAX_BYTES; count++) {
       bytes +=
-          items.get(keptCount).entries().stream()
+          items.get(count).entries().stream()
               .mapToInt(
                   entry -> BYTES_PER_ENTRY + entry.answer().length() + entry.warnings().length())
               .sum();
     }
-    return new Layouts(List.copyOf(items.subList(0, keptCount)));
+    return new Layouts(List.copyOf(items.subList(0, count)));
   }
 }

@@ -31,19 +31,18 @@ final class CodeColumnHints implements ColumnHints {
   private static final Pattern HOW_OFTEN = Pattern.compile("times|quantit|qty|anzahl|count$");
 
   @Override
-  public @Nullable ImportColumnKind propose(
-      ColumnProfile column, Set<ImportColumnKind> knownKinds) {
-    if (!knownKinds.contains(USED) && column.headingHas(SPENT) && column.emptyRows() > 0) {
+  public @Nullable ImportColumnKind propose(ColumnProfile column, Set<ImportColumnKind> kinds) {
+    if (!kinds.contains(USED) && column.headingHas(SPENT) && column.emptyRows() > 0) {
       return USED;
     }
     if (column.shape() == ValueShape.DATE) {
       ImportColumnKind kind =
           column.headingHas(STARTS) ? FROM : column.headingHas(ENDS) ? UNTIL : null;
-      return kind == null || knownKinds.contains(kind) ? null : kind;
+      return kind == null || kinds.contains(kind) ? null : kind;
     }
     return column.shape() == ValueShape.SMALL_NUMBER
             && column.mayMatter()
-            && !knownKinds.contains(USES)
+            && !kinds.contains(USES)
             && column.headingHas(HOW_OFTEN)
         ? USES
         : null;

@@ -262,21 +262,19 @@ final class GuestBooker {
         : next;
   }
 
-  void updateBuyer(EventMetadata event, ImportedOrder importedOrder, Buyer next)
+  void updateBuyer(EventMetadata event, ImportedOrder guestOrder, Buyer next)
       throws InterruptedException {
-    PersonalDataStore.StoredBuyer before = Objects.requireNonNull(importedOrder.buyer);
+    PersonalDataStore.StoredBuyer before = Objects.requireNonNull(guestOrder.buyer);
     OrderService.LoadedOrder order =
-        reissuer.complete(orders.find(event, importedOrder.order.reference()), before);
+        reissuer.complete(orders.find(event, guestOrder.order.reference()), before);
     if (!next.mail().equalsIgnoreCase(before.buyer().mail())) {
       checkoutGuard.changeAddress(order, before.buyer().mail(), next.mail(), false);
     }
     var _ =
-        reissuer.saveBuyer(
-            order, before, updatedBuyer(importedOrder, next), before.endsWallMillis());
+        reissuer.saveBuyer(order, before, updatedBuyer(guestOrder, next), before.endsWallMillis());
   }
 
-  void sendTickets(EventMetadata metadata, ImportedOrder importedOrder)
-      throws InterruptedException {
-    notifications.sendTickets(orders.find(metadata, importedOrder.order.reference()));
+  void sendTickets(EventMetadata metadata, ImportedOrder guestOrder) throws InterruptedException {
+    notifications.sendTickets(orders.find(metadata, guestOrder.order.reference()));
   }
 }

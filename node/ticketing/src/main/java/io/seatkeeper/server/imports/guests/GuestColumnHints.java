@@ -48,24 +48,23 @@ final class GuestColumnHints implements ColumnHints {
   }
 
   @Override
-  public @Nullable ImportColumnKind propose(
-      ColumnProfile column, Set<ImportColumnKind> knownKinds) {
+  public @Nullable ImportColumnKind propose(ColumnProfile column, Set<ImportColumnKind> kinds) {
     if (keepsBarcodes
-        && !knownKinds.contains(BARCODE)
+        && !kinds.contains(BARCODE)
         && column.shape() == ValueShape.IDENTIFIER
         && column.isUnique()) {
       return BARCODE;
     }
     if (column.shape() == ValueShape.SMALL_NUMBER) {
-      return quantities.propose(column, knownKinds);
+      return quantities.propose(column, kinds);
     }
     if (!column.mayMatter()) {
       return null;
     }
-    if (!knownKinds.contains(TYPE) && column.allMatch(text -> types.exact(text) != null)) {
+    if (!kinds.contains(TYPE) && column.allMatch(text -> types.exact(text) != null)) {
       return TYPE;
     }
-    if (!knownKinds.contains(COMPANIONS)
+    if (!kinds.contains(COMPANIONS)
         && column.headingHas(QuantityHints.BRINGS)
         && column.allMatch(CellWords::isYesOrNo)) {
       return COMPANIONS;

@@ -198,23 +198,21 @@ final class GuestListImportEndpoint {
       }
       difference.addNotes(report);
       run.noteFailures(report);
-      List<PartyOrder> bookedOrders = run.booked();
+      List<PartyOrder> orders = run.booked();
       long mailCount =
-          bookedOrders.stream()
-              .filter(each -> options.mails() && !each.party().mail().isEmpty())
-              .count();
+          orders.stream().filter(each -> options.mails() && !each.party().mail().isEmpty()).count();
       return ApiResponse.json(
           200,
           new BroughtGuests(
-              bookedOrders.size(),
-              bookedOrders.stream().mapToInt(order -> order.party().quantity()).sum(),
+              orders.size(),
+              orders.stream().mapToInt(order -> order.party().quantity()).sum(),
               difference.matchedOrders().size(),
               (int) mailCount + unsentOrders.size(),
               run.failedCount(),
               report.notes(),
               run.changedCount(),
               difference.outdatedCount(),
-              barcodesOf(difference, bookedOrders).size(),
+              barcodesOf(difference, orders).size(),
               list.preview,
               list.openQuestions));
     }
@@ -284,8 +282,7 @@ final class GuestListImportEndpoint {
                 parseChoice(exchange, UnpaidRule.OPTION, UnpaidRule.BOOK, UnpaidRule.SKIP),
                 memory::reserveForRows),
             report);
-    ImportedOrders importedOrders =
-        new ImportedOrders(event, earlierOrders, personalData, removals);
+    ImportedOrders imports = new ImportedOrders(event, earlierOrders, personalData, removals);
     GuestListReader.Result result =
         new GuestListReader(
                 list,
@@ -295,13 +292,13 @@ final class GuestListImportEndpoint {
                     keepsBarcodes,
                     memory::reserveForPlaces),
                 report)
-            .read(importedOrders);
+            .read(imports);
     int maxPerOrder = Math.min(Limits.OBJECTS_PER_COMMAND, settings.objectsPerToken());
     GuestListDifference difference =
         new GuestListDifference(
             event,
             booker,
-            importedOrders,
+            imports,
             new GuestListDifference.Options(
                 SeatListQuery.parseFlag(exchange, UPDATE, false),
                 parseChoice(exchange, GuestListDifference.SIMILAR, "same", "new"),

@@ -232,25 +232,23 @@ final class GuestListReader {
     String name = list.personName(row);
     boolean namesPerson = !(name + list.cell(row, MAIL) + list.cell(row, ORDER)).isEmpty();
     String cancellation = list.cancellationReason(row);
-    String skipReason =
+    String reason =
         cancellation.isEmpty() && places.hasNoTickets(row) ? "No tickets" : cancellation;
     String status =
         list.doubtfulStatuses(row).stream()
             .map(DoubtfulStatus::text)
             .min(Comparator.comparing(text -> !isSkipped(text)))
             .orElse("");
-    if (!skipReason.isEmpty() || (!status.isEmpty() && isSkipped(status))) {
-      (skipReason.isEmpty()
+    if (!reason.isEmpty() || (!status.isEmpty() && isSkipped(status))) {
+      (reason.isEmpty()
               ? skipped
               : cancellation.isEmpty()
                   ? withoutTickets
                   : list.saysCancelled(row) ? cancelledRows : byAnswer)
           .add(() -> "line " + row.number());
       report.addSkippedRow(
-          row,
-          name,
-          skipReason.isEmpty() ? "Not paid: " + ExampleCollector.truncate(status) : skipReason);
-      if (namesPerson && !skipReason.isEmpty()) {
+          row, name, reason.isEmpty() ? "Not paid: " + ExampleCollector.truncate(status) : reason);
+      if (namesPerson && !reason.isEmpty()) {
         GuestParty party = parseParty(row, name);
         if (parties.putIfAbsent(party.key(), party) == null) {
           withOnlyEndedRows.add(party.key());

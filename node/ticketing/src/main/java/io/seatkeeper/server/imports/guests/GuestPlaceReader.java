@@ -156,8 +156,8 @@ final class GuestPlaceReader {
     String seats = seatText(row);
     String placeName =
         ((list.cell(row, SECTION) + " " + list.cell(row, ROW)).strip() + " " + seats).strip();
-    String corruption = CorruptedCellDetector.describeCorruption(seats, "seat", true);
-    List<Integer> objects = corruption != null ? List.of() : findObjects(row);
+    String damage = CorruptedCellDetector.describeCorruption(seats, "seat", true);
+    List<Integer> objects = damage != null ? List.of() : findObjects(row);
     if (objects.isEmpty()
         && choosesSeats
         && placeName.isEmpty() == namesNoPlaces
@@ -177,8 +177,7 @@ final class GuestPlaceReader {
                   + " as in the seating chart, such as "
                   + venue.objectAtSpot(0).label()
                   + ".";
-      addError(
-          row, placeName, ImportError.Code.PLACE_UNKNOWN, corruption == null ? fault : corruption);
+      addError(row, placeName, ImportError.Code.PLACE_UNKNOWN, damage == null ? fault : damage);
       return;
     }
     addObjects(row, party, placeName, objects);

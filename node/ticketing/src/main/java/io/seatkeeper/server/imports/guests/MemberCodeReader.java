@@ -275,14 +275,13 @@ final class MemberCodeReader {
 
   /** Returns the reason that a code is no longer usable; empty if it is usable. */
   private String unusableReason(SheetRow row) {
-    String usedCell = list.cell(row, USED);
-    boolean isCounted =
-        usedCell.isEmpty() || ListCells.parseWhole(usedCell) >= 0 || CellWords.isNo(usedCell);
+    String text = list.cell(row, USED);
+    boolean isCounted = text.isEmpty() || ListCells.parseWhole(text) >= 0 || CellWords.isNo(text);
     // "Yes" or a date does not say how often, so only a code for one order is certainly used up.
     if (!isCounted && !list.hasColumn(REMAINING) && allowedUses(row) > 1) {
       report.addError(
           row.number(),
-          usedCell,
+          text,
           ImportError.Code.UNCLEAR,
           "This code has several uses. In column %s, enter how many are used."
               .formatted(list.header(USED)));

@@ -76,12 +76,12 @@ final class PlaceColumnHints {
     if (venue.spotCount() == 1) {
       return;
     }
-    SortedMap<Integer, ImportColumnKind> readKinds = new TreeMap<>();
+    SortedMap<Integer, ImportColumnKind> kinds = new TreeMap<>();
     PlaceTrial.KINDS.forEach(
-        kind -> columnsOf(review, kind.parameterName()).forEach(at -> readKinds.put(at, kind)));
-    Map<ImportColumnKind, List<Integer>> fittingColumns = fittingColumns(review, readKinds);
+        kind -> columnsOf(review, kind.parameterName()).forEach(at -> kinds.put(at, kind)));
+    Map<ImportColumnKind, List<Integer>> fittingColumns = fittingColumns(review, kinds);
     if (fittingColumns.values().stream().allMatch(List::isEmpty)
-        && !readKinds.containsValue(FIRST_SEAT)) {
+        && !kinds.containsValue(FIRST_SEAT)) {
       return;
     }
     PlaceSample sample =
@@ -91,22 +91,20 @@ final class PlaceColumnHints {
             resolver,
             currentLines(review),
             Stream.concat(
-                    readKinds.keySet().stream(),
-                    fittingColumns.values().stream().flatMap(List::stream))
+                    kinds.keySet().stream(), fittingColumns.values().stream().flatMap(List::stream))
                 .distinct()
                 .toList());
-    Map<ImportColumnKind, List<Integer>> candidates = nearest(fittingColumns, readKinds.keySet());
+    Map<ImportColumnKind, List<Integer>> candidates = nearest(fittingColumns, kinds.keySet());
 
-    PlaceTrial asRead = sample.trial(readKinds);
+    PlaceTrial asRead = sample.trial(kinds);
     List<PlaceTrial> trials =
-        Stream.concat(
-                combinations(readKinds, candidates).stream(), neighbours(readKinds, fittingColumns))
+        Stream.concat(combinations(kinds, candidates).stream(), neighbours(kinds, fittingColumns))
             .distinct()
             .map(columns -> sample.trial(columns))
             .filter(trial -> mayReplace(trial, asRead))
             .toList();
     PlaceTrial best = choose(review, trials, asRead);
-    SeatBlockHints blocks = new SeatBlockHints(review, sample, readKinds);
+    SeatBlockHints blocks = new SeatBlockHints(review, sample, kinds);
     best = blocks.complete(best, fittingColumns.getOrDefault(LAST_SEAT, List.of()));
     SortedMap<Integer, ImportColumnKind> bestColumns = new TreeMap<>(best.columns());
     for (ImportColumnKind kind : List.of(SECTION, ROW)) {
@@ -121,7 +119,7 @@ final class PlaceColumnHints {
     }
     blocks.findQuantity(best).ifPresent(column -> bestColumns.putIfAbsent(column, COUNT));
     blocks.doubtNeighbours(bestColumns);
-    bestColumns.keySet().removeAll(readKinds.keySet());
+    bestColumns.keySet().removeAll(kinds.keySet());
     bestColumns.forEach((column, kind) -> propose(review, column, kind));
   }
 
@@ -261,8 +259,7 @@ final class PlaceColumnHints {
 
   /** Adjacent columns in the usual order are tried wherever they stand in a wide list. */
   private static Stream<SortedMap<Integer, ImportColumnKind>> neighbours(
-      SortedMap<Integer, ImportColumnKind> readKinds,
-      Map<ImportColumnKind, List<Integer>> candidates) {
+      SortedMap<Integer, ImportColumnKind> kinds, Map<ImportColumnKind, List<Integer>> candidates) {
     return candidates.getOrDefault(SEAT, List.of()).stream()
         .flatMap(seat -> {
           Map<ImportColumnKind, List<Integer>> nearColumns =
@@ -270,7 +267,7 @@ final class PlaceColumnHints {
                   SECTION, within(candidates.getOrDefault(SECTION, List.of()), seat - 2, seat),
                   ROW, within(candidates.getOrDefault(ROW, List.of()), seat - 1, seat),
                   SEAT, List.of(seat));
-          return combinations(readKinds, nearColumns).stream()
+          return combinations(kinds, nearColumns).stream()
               .filter(columns -> columns.get(seat) == SEAT);
         });
   }
@@ -309,9 +306,8 @@ final class PlaceColumnHints {
 
   /** The columns that are read, with at most one more for each of section, row and seat. */
   private static List<SortedMap<Integer, ImportColumnKind>> combinations(
-      SortedMap<Integer, ImportColumnKind> readKinds,
-      Map<ImportColumnKind, List<Integer>> candidates) {
-    List<SortedMap<Integer, ImportColumnKind>> result = new ArrayList<>(List.of(readKinds));
+      SortedMap<Integer, ImportColumnKind> kinds, Map<ImportColumnKind, List<Integer>> candidates) {
+    List<SortedMap<Integer, ImportColumnKind>> result = new ArrayList<>(List.of(kinds));
     for (ImportColumnKind kind : List.of(SECTION, ROW, SEAT)) {
       for (SortedMap<Integer, ImportColumnKind> columns : List.copyOf(result)) {
         candidates.getOrDefault(kind, List.of()).stream()

@@ -81,10 +81,9 @@ final class SeatNameResolver {
     if (namesLeft < 0) {
       throw tooManySeats(sheetRow);
     }
-    int singleSeat =
-        row.isEmpty() || cell.names().size() < 2 ? resolveSeat(section, row, seats) : NONE;
-    if (singleSeat >= 0) {
-      return List.of(singleSeat);
+    int seat = row.isEmpty() || cell.names().size() < 2 ? resolveSeat(section, row, seats) : NONE;
+    if (seat >= 0) {
+      return List.of(seat);
     }
     String itsSection = section.isEmpty() ? cell.section() : section;
     String itsRow = cell.row().isEmpty() ? row : cell.row();

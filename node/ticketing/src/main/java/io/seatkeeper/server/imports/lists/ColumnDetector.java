@@ -75,12 +75,11 @@ public final class ColumnDetector {
       columns.setKind(column, detectKind(column));
     }
     for (ImportColumnKind kind : columns.kinds()) {
-      List<Integer> filledColumns =
+      List<Integer> candidates =
           columns.indexesOf(kind).stream()
               .filter(column -> columnValues(column).findAny().isPresent())
               .toList();
-      int best =
-          filledColumns.isEmpty() ? Integer.MAX_VALUE : columns.rank(filledColumns.getFirst());
+      int best = candidates.isEmpty() ? Integer.MAX_VALUE : columns.rank(candidates.getFirst());
       columns.indexesOf(kind).stream()
           .filter(column -> !kind.isNameOrEmail() && columns.rank(column) > best)
           .forEach(column -> columns.setKind(column, null));
@@ -92,11 +91,9 @@ public final class ColumnDetector {
 
   private @Nullable ImportColumnKind detectKind(int column) {
     String header = headers.cell(column);
-    ImportColumnKind formatKind = format.columnKind(header);
-    if (formatKind != null
-        && kinds.contains(formatKind)
-        && !(format.isComplete && columns.has(formatKind))) {
-      return formatKind;
+    ImportColumnKind match = format.columnKind(header);
+    if (match != null && kinds.contains(match) && !(format.isComplete && columns.has(match))) {
+      return match;
     }
     if (format.isComplete) {
       return null;

@@ -52,11 +52,10 @@ final class MailAllowances {
   }
 
   private SequencedMap<String, Long> mailsInLastHour(String scope, long nowMillis) {
-    SequencedMap<String, Long> recentMails = scopes.getOrDefault(scope, new LinkedHashMap<>());
-    while (!recentMails.isEmpty()
-        && nowMillis - recentMails.firstEntry().getValue() >= HOUR_MILLIS) {
-      recentMails.pollFirstEntry();
+    SequencedMap<String, Long> sendTimes = scopes.getOrDefault(scope, new LinkedHashMap<>());
+    while (!sendTimes.isEmpty() && nowMillis - sendTimes.firstEntry().getValue() >= HOUR_MILLIS) {
+      sendTimes.pollFirstEntry();
     }
-    return recentMails;
+    return sendTimes;
   }
 }

@@ -122,9 +122,8 @@ public final class EventReminders {
 
   /** Returns an event's override, or else the workspace's setting. */
   int leadHours(EventMetadata metadata) {
-    DocumentStore.Versioned<Reminder> override =
-        overrides.get(metadata.workspace(), metadata.key());
-    return override.revision() == 0 ? leadHours(metadata.workspace()) : override.record().hours();
+    DocumentStore.Versioned<Reminder> setting = overrides.get(metadata.workspace(), metadata.key());
+    return setting.revision() == 0 ? leadHours(metadata.workspace()) : setting.record().hours();
   }
 
   boolean hasOverride(EventMetadata metadata) {

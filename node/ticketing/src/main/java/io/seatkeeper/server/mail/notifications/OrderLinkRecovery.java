@@ -146,9 +146,7 @@ public final class OrderLinkRecovery {
       }
     }
     return recoveredOrders.stream()
-        .sorted(
-            Comparator.comparingLong(
-                recoveredOrder -> -recoveredOrder.access.order().openedWallMillis()))
+        .sorted(Comparator.comparingLong(candidate -> -candidate.access.order().openedWallMillis()))
         .limit(MAX_LINKS)
         .toList();
   }

@@ -66,28 +66,22 @@ public final class OrderLinksEmail {
         List.of(MailRateLimiter.addressKey(buyer.mail())));
   }
 
-  private void addOrderLink(EmailBody body, RecoveredOrder recoveredOrder, EmailTexts emailTexts) {
-    OrderAccess.AuthorisedOrder authorisedOrder = recoveredOrder.access();
+  private void addOrderLink(EmailBody body, RecoveredOrder entry, EmailTexts emailTexts) {
+    OrderAccess.AuthorisedOrder access = entry.access();
     Order order =
-        authorisedOrder
+        access
             .mapper()
-            .toBody(
-                authorisedOrder.order(),
-                authorisedOrder.keys(),
-                authorisedOrder.logMillis(),
-                false,
-                settings.pages());
+            .toBody(access.order(), access.keys(), access.logMillis(), false, settings.pages());
     ShowTimeParser parser =
-        ShowTimeParser.of(eventDetails.get(authorisedOrder.workspace(), order.event()).record());
+        ShowTimeParser.of(eventDetails.get(access.workspace(), order.event()).record());
     Instant starts = parser.starts();
     Instant ends = parser.lastsSeveralDays() ? parser.ends() : null;
-    String dateText =
+    String date =
         starts == null
             ? ""
             : ", " + emailTexts.ticketTexts().formatTimes(starts, ends, parser.zone());
     body.link(
-        emailTexts.orderLinkLabel(order.eventName(), order.order()) + dateText,
-        orderUrl(recoveredOrder, order));
+        emailTexts.orderLinkLabel(order.eventName(), order.order()) + date, orderUrl(entry, order));
   }
 
   /** The same link lets buyers confirm the address, where they have not done so yet. */

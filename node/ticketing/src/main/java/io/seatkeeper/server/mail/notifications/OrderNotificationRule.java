@@ -38,10 +38,9 @@ final class OrderNotificationRule {
     }
     NotifiedState notifiedState = buyer.told();
     if (TicketEligibility.hasTickets(order)) {
-      DueMail dueMail = dueTicketMail(order, buyer);
-      dueMail =
-          dueMail == null ? dueNotice(order, buyer, NotificationService.TRANSFERRED) : dueMail;
-      return dueMail == null ? dueNotice(order, buyer, NotificationService.NOT_RESOLD) : dueMail;
+      DueMail mail = dueTicketMail(order, buyer);
+      mail = mail == null ? dueNotice(order, buyer, NotificationService.TRANSFERRED) : mail;
+      return mail == null ? dueNotice(order, buyer, NotificationService.NOT_RESOLD) : mail;
     }
     if (isReserved(order)) {
       boolean known =
@@ -218,11 +217,9 @@ final class OrderNotificationRule {
                 "%d/%d/%s/%d"
                     .formatted(line.event(), line.object(), line.ticketType(), line.quantity()))
             .collect(Collectors.joining(" "));
-    long extendedUntil = order.annotations().extendedUntilWallMillis();
+    long deadline = order.annotations().extendedUntilWallMillis();
     String terms =
-        isReserved(order)
-            ? " " + order.total() + (extendedUntil == 0 ? "" : " " + extendedUntil)
-            : "";
+        isReserved(order) ? " " + order.total() + (deadline == 0 ? "" : " " + deadline) : "";
     return new NotifiedState((places + terms).hashCode(), totalRefund(order));
   }
 }

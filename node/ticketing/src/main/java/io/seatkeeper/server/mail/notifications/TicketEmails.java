@@ -164,9 +164,8 @@ final class TicketEmails {
 
   /** A ticket's place, with its type unless that repeats the place. */
   static String formatTicket(Ticket ticket, EmailTexts words) {
-    String placeName =
-        words.formatPlace(ticket.kind(), ticket.section(), ticket.row(), ticket.seat());
-    String place = placeName.isEmpty() ? ticket.label() : placeName;
+    String label = words.formatPlace(ticket.kind(), ticket.section(), ticket.row(), ticket.seat());
+    String place = label.isEmpty() ? ticket.label() : label;
     String type = ticket.ticketTypeName();
     return place
         + (type.isEmpty() || type.equals(place) ? "" : " (" + type + ")")

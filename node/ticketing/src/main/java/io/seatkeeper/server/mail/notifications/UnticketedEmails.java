@@ -167,7 +167,7 @@ final class UnticketedEmails {
     List<EventDescription> shows = eventsOf(loadedOrder);
     List<CalledOff> cancellations =
         shows.stream().map(EventDescription::cancellation).filter(Objects::nonNull).toList();
-    OfflinePayment deferredPayment = order.wasCaptured() ? null : OfflinePayment.deferredOf(order);
+    OfflinePayment payment = order.wasCaptured() ? null : OfflinePayment.deferredOf(order);
     EmailBody body =
         new EmailBody().title(name).paragraph(OrderEmailComposer.greeting(buyer, texts));
     String subject = texts.cancelledSubject(name);
@@ -187,18 +187,17 @@ final class UnticketedEmails {
     } else if (OrderService.wasResoldLast(order)) {
       subject = texts.resoldSubject(name);
       body.paragraph(texts.resoldNotice(order.reference()));
-    } else if (deferredPayment != null
-        && order.changedWallMillis() >= deferredPayment.deadlineMillis(order)) {
+    } else if (payment != null && order.changedWallMillis() >= payment.deadlineMillis(order)) {
       subject = texts.expiredSubject(name);
       body.paragraph(texts.expiredNotice(order.reference()));
-    } else if (deferredPayment != null) {
+    } else if (payment != null) {
       body.paragraph(texts.reservationCancelled(order.reference()));
     } else {
       body.paragraph(texts.cancelledNotice(order.reference()));
     }
     cancellations.stream().map(CalledOff::note).distinct().forEach(body::paragraph);
     shows.forEach(show -> body.panel(formatEvent(order.workspace(), show, texts)));
-    body.paragraph(deferredPayment == null ? "" : texts.doNotPay());
+    body.paragraph(payment == null ? "" : texts.doNotPay());
     if (lateMethod == null) {
       addRefundDetails(body, order, buyer, texts);
     }

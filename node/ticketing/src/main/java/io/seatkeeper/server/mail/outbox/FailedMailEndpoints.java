@@ -98,8 +98,7 @@ public final class FailedMailEndpoints {
     return new FailedMailList(
         mails
             .sorted(
-                Comparator.comparing(
-                        (FailedMail failedMail) -> Instant.parse(failedMail.mail().at()))
+                Comparator.comparing((FailedMail entry) -> Instant.parse(entry.mail().at()))
                     .reversed())
             .limit(MAX_LISTED)
             .toList(),

@@ -97,8 +97,7 @@ record GroupEraser(
       log.sendAll(
           shard,
           groupDocuments.stream()
-              .map(document ->
-                  new RemoveDocument(document.workspace(), document.name(), document.revision()))
+              .map(entry -> new RemoveDocument(entry.workspace(), entry.name(), entry.revision()))
               .toList());
     }
   }

@@ -138,25 +138,24 @@ record MoveSource(
     return log.readGroup(shard, group);
   }
 
-  private void commit(CellMove frozenMove, Cell to) throws InterruptedException {
-    PlacementGroupExport export =
-        log.shardOf(frozenMove).export(frozenMove.group(), frozenMove.epoch());
+  private void commit(CellMove move, Cell to) throws InterruptedException {
+    PlacementGroupExport export = log.shardOf(move).export(move.group(), move.epoch());
     if (export == null) {
       throw MoveLog.superseded();
     }
     List<Bytes> chunks = export.chunks();
-    CellMove committingMove = frozenMove.in(Phase.COMMITTING);
+    CellMove committingMove = move.in(Phase.COMMITTING);
     for (int number = 0; number < chunks.size(); number++) {
-      requireShortPause(frozenMove.group());
+      requireShortPause(move.group());
       if (number == chunks.size() - 1) {
-        log.advance(frozenMove, committingMove);
+        log.advance(move, committingMove);
       }
       var _ =
           destination.chunk.on(
               to,
               new Chunk(
-                  idOf(frozenMove),
-                  frozenMove.epoch(),
+                  idOf(move),
+                  move.epoch(),
                   number,
                   chunks.size(),
                   Binary.of(chunks.get(number).toArray())));
@@ -168,11 +167,10 @@ record MoveSource(
    * Asks for the outcome of a commit whose response was lost. The group stays frozen until it is
    * known.
    */
-  CellMove resolve(CellMove committingMove) throws InterruptedException {
-    Cell to = cells.directory().find(committingMove.peer()).orElse(null);
-    boolean arrived = to != null && destination.decide.on(to, idOf(committingMove)).arrived();
-    return log.advance(
-        committingMove, committingMove.in(arrived ? Phase.DEPARTED : Phase.ABORTING));
+  CellMove resolve(CellMove move) throws InterruptedException {
+    Cell to = cells.directory().find(move.peer()).orElse(null);
+    boolean arrived = to != null && destination.decide.on(to, idOf(move)).arrived();
+    return log.advance(move, move.in(arrived ? Phase.DEPARTED : Phase.ABORTING));
   }
 
   /** Needs no other cell. */

@@ -117,11 +117,10 @@ record BasketOperations(BasketService baskets) {
     boolean known = false;
     boolean retry = false;
     for (Member member : orders) {
-      for (Refund recordedRefund : Objects.requireNonNull(member.body().refunds())) {
-        if (recordedRefund.refund().equals(refund)) {
+      for (Refund oldRefund : Objects.requireNonNull(member.body().refunds())) {
+        if (oldRefund.refund().equals(refund)) {
           known = true;
-          retry |=
-              baskets.wasApplied(member.cell(), change.apply(member, recordedRefund.payment()));
+          retry |= baskets.wasApplied(member.cell(), change.apply(member, oldRefund.payment()));
         }
       }
     }

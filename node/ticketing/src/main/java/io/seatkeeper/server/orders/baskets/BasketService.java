@@ -38,18 +38,16 @@ final class BasketService {
   /**
    * @param orderKeys by workspace
    */
-  BasketService(
-      HomeCalls calls, LocalBasketOrders localOrders, Function<String, OrderKeys> orderKeys) {
+  BasketService(HomeCalls calls, LocalBasketOrders orders, Function<String, OrderKeys> orderKeys) {
     this.calls = calls;
     this.orderKeys = orderKeys;
     Cells cells = calls.cells();
-    this.find = cells.define("basket-find", Query.class, Found.class, localOrders::find);
-    this.validate =
-        cells.define("basket-validate", Opening.class, Empty.class, localOrders::validate);
-    this.open = cells.define("basket-open", Opening.class, Empty.class, localOrders::open);
-    this.apply = cells.define("basket-apply", Change.class, Empty.class, localOrders::apply);
+    this.find = cells.define("basket-find", Query.class, Found.class, orders::find);
+    this.validate = cells.define("basket-validate", Opening.class, Empty.class, orders::validate);
+    this.open = cells.define("basket-open", Opening.class, Empty.class, orders::open);
+    this.apply = cells.define("basket-apply", Change.class, Empty.class, orders::apply);
     this.wasApplied =
-        cells.define("basket-applied", Change.class, Applied.class, localOrders::wasApplied);
+        cells.define("basket-applied", Change.class, Applied.class, orders::wasApplied);
   }
 
   /** Returns all of a basket's orders, free ones last, or fails if some may be unreachable. */
@@ -98,8 +96,7 @@ final class BasketService {
     OrderKeys keys = orderKeys.apply(requester.workspace());
     return !orders.isEmpty()
         && orders.stream()
-            .allMatch(
-                member -> keys.deriveIds(member.group(), seed, 0).opened(member.idempotencyId()));
+            .allMatch(part -> keys.deriveIds(part.group(), seed, 0).opened(part.idempotencyId()));
   }
 
   Found findInAll(Query query) throws InterruptedException {

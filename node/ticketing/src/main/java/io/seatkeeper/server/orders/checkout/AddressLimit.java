@@ -111,21 +111,15 @@ public final class AddressLimit {
     long ends = retention.endWallMillis(workspace, event.key, true);
     while (true) {
       List<PersonalDataRecord> records = personalData.records(workspace, KIND, prefix);
-      PersonalDataRecord ownRecord = findOwn(records, reference);
+      PersonalDataRecord record = findOwn(records, reference);
       if (enforced) {
         requireWithin(order, event, records);
       }
-      String key =
-          ownRecord == null ? recordKey(prefix, nextNumber(prefix, records)) : ownRecord.key();
+      String key = record == null ? recordKey(prefix, nextNumber(prefix, records)) : record.key();
       if (CommandDispatcher.tryRun(
           () ->
               personalData.store(
-                  workspace,
-                  KIND,
-                  key,
-                  ownRecord == null ? 0 : ownRecord.revision(),
-                  ends,
-                  purchase),
+                  workspace, KIND, key, record == null ? 0 : record.revision(), ends, purchase),
           Rejection.PAPER_CHANGED)) {
         return;
       }
@@ -156,10 +150,9 @@ public final class AddressLimit {
   }
 
   /** Counts those orders that have an address but no record yet, even above the limit. */
-  void countMissing(EventMetadata home, LimitedEvent event, List<OrderView> wantedOrders)
+  void countMissing(EventMetadata home, LimitedEvent event, List<OrderView> orders)
       throws InterruptedException {
-    for (List<OrderView> batch :
-        wantedOrders.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+    for (List<OrderView> batch : orders.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
       while (!CommandDispatcher.tryRun(
           () -> personalData.apply(missingRecords(home, event, batch)), Rejection.PAPER_CHANGED)) {
         personalData.catchUp(home.workspace());
@@ -171,7 +164,7 @@ public final class AddressLimit {
       EventMetadata home, LimitedEvent event, List<OrderView> batch) {
     String workspace = home.workspace();
     Map<String, Integer> lastNumbers = new HashMap<>();
-    Map<String, Set<String>> countedOrders = new HashMap<>();
+    Map<String, Set<String>> references = new HashMap<>();
     List<PersonalDataChange> changes = new ArrayList<>();
     for (OrderView order : batch) {
       String reference = order.reference();
@@ -182,9 +175,7 @@ public final class AddressLimit {
       }
       String prefix = keyPrefix(home, event, mail);
       List<PersonalDataRecord> records = personalData.records(workspace, KIND, prefix);
-      if (!countedOrders
-          .computeIfAbsent(prefix, _ -> orderReferences(records))
-          .contains(reference)) {
+      if (!references.computeIfAbsent(prefix, _ -> orderReferences(records)).contains(reference)) {
         int number = lastNumbers.merge(prefix, nextNumber(prefix, records), (last, _) -> last + 1);
         changes.add(
             KIND.put(

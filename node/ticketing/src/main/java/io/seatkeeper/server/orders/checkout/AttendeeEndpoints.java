@@ -124,7 +124,7 @@ final class AttendeeEndpoints {
           .flatMap(order -> Stream.ofNullable(buyerOf(order)))
           .flatMap(buyer -> buyer.checkoutOrNone().answers().stream())
           .forEach(answer -> questions.putIfAbsent(answer.key(), answer.question()));
-      Stream<String> fixedColumns =
+      Stream<String> headings =
           Stream.of(
               "name",
               "email",
@@ -139,8 +139,7 @@ final class AttendeeEndpoints {
               "language",
               "marketing consent" + table.timeZoneSuffix(),
               "terms accepted" + table.timeZoneSuffix());
-      table.headerRow(
-          Stream.concat(fixedColumns, questions.values().stream()).toArray(String[]::new));
+      table.headerRow(Stream.concat(headings, questions.values().stream()).toArray(String[]::new));
     }
 
     private @Nullable Buyer buyerOf(OrderView order) {

@@ -145,17 +145,15 @@ public final class CheckoutGuard {
   /** Whether an address could also have the tickets of an order that has ended. */
   boolean isWithinLimit(LoadedOrder order, String mail) {
     return limitedEvents(order).stream()
-        .allMatch(limitedEvent ->
-            limit.usedQuantity(order.event(), limitedEvent, mail)
-                    + limitedEvent.orderedIn(order.order())
-                <= limitedEvent.limit());
+        .allMatch(entry ->
+            limit.usedQuantity(order.event(), entry, mail) + entry.orderedIn(order.order())
+                <= entry.limit());
   }
 
   /** Whether an address can still buy so many tickets for an event. */
   public boolean isWithinLimit(EventMetadata event, String mail, int tickets) {
     return AddressLimit.limitedEvents(event, List.of(event.number())).stream()
-        .allMatch(limitedEvent ->
-            limit.usedQuantity(event, limitedEvent, mail) + tickets <= limitedEvent.limit());
+        .allMatch(entry -> limit.usedQuantity(event, entry, mail) + tickets <= entry.limit());
   }
 
   /**

@@ -117,23 +117,22 @@ public final class OrderLists {
     Stream<OrderView> candidates =
         archive.read(exchange.param("event"), exchange.credential(), (_, orders) -> orders.get());
     Stream<OrderView> left = candidates.filter(filter);
-    List<OrderView> matches =
-        (newest ? left.sorted(NEWEST_FIRST) : left).limit(limit + 1L).toList();
+    List<OrderView> page = (newest ? left.sorted(NEWEST_FIRST) : left).limit(limit + 1L).toList();
     OrderKeys keys = orderService.keysOf(exchange.credential().workspace());
     // A deleted event has no order with a running deadline.
     Shard home = findEventShard(exchange);
     OrderMapper mapper = orderService.mapper(home);
     long now = home == null ? 0 : home.logMillis();
     List<Order> items =
-        matches.stream()
+        page.stream()
             .limit(limit)
             .map(order -> mapper.toBody(order, keys, now, true, exchange.buyersOrigin()))
             .toList();
-    String next = matches.size() > limit ? place.apply(matches.get(limit - 1)) : null;
+    String next = page.size() > limit ? place.apply(page.get(limit - 1)) : null;
     return ApiResponse.json(
         200,
         new OrderPage(
-            items, next, OrderPages.buyerNames(personalData, matches.subList(0, items.size()))));
+            items, next, OrderPages.buyerNames(personalData, page.subList(0, items.size()))));
   }
 
   /** Orders are exported without their buyers while personal data is unavailable. */

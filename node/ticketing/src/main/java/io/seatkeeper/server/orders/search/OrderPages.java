@@ -111,8 +111,7 @@ public final class OrderPages {
             .flatMap(order ->
                 Stream.ofNullable(
                     personalData.buyer(order.workspace(), order.group(), order.reference())))
-            .map(storedBuyer ->
-                new BuyerName(storedBuyer.buyer().order(), storedBuyer.buyer().name()))
+            .map(record -> new BuyerName(record.buyer().order(), record.buyer().name()))
             .filter(buyer -> !buyer.name().isEmpty())
             .toList();
     return names.isEmpty() ? null : names;

@@ -100,9 +100,8 @@ public final class PageDocument {
   }
 
   private String readSource() {
-    byte[] newSource = liveReload.read(file);
-    return new String(
-        newSource == null ? WebLibrary.read(StaticFiles.PAGE + file) : newSource, UTF_8);
+    byte[] source = liveReload.read(file);
+    return new String(source == null ? WebLibrary.read(StaticFiles.PAGE + file) : source, UTF_8);
   }
 
   private static PageFile shippedFile(String path) {

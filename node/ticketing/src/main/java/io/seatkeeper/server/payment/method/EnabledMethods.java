@@ -50,12 +50,9 @@ public record EnabledMethods(
   }
 
   /** Another choice, without a new check. */
-  public EnabledMethods withMethods(List<String> chosenMethods) {
+  public EnabledMethods withMethods(List<String> methods) {
     return new EnabledMethods(
-        chosenMethods,
-        account,
-        country,
-        suspended.stream().filter(chosenMethods::contains).toList());
+        methods, account, country, suspended.stream().filter(methods::contains).toList());
   }
 
   /** The same choice after a check. */

@@ -76,9 +76,7 @@ public enum PaymentMethod {
     String domestic = KLARNA_DOMESTIC.get(country);
     return domestic != null
         ? List.of(domestic)
-        : currencies().stream()
-            .filter(currency -> !KLARNA_DOMESTIC.containsValue(currency))
-            .toList();
+        : currencies().stream().filter(code -> !KLARNA_DOMESTIC.containsValue(code)).toList();
   }
 
   /** Whether an account in a country can take a currency with it. */

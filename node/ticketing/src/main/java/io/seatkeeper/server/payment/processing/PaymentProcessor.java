@@ -214,13 +214,12 @@ public final class PaymentProcessor implements AutoCloseable {
     if (context != null && isPollDeferred(name, context)) {
       return ReconcileResult.RECONCILED;
     }
-    OfflinePayment offlinePayment = context == null ? null : OfflinePayment.of(context.order());
-    if (context == null || offlinePayment == null) {
+    OfflinePayment payment = context == null ? null : OfflinePayment.of(context.order());
+    if (context == null || payment == null) {
       return reconcileWithProvider(name);
     }
-    if (!offlinePayment.method().isDeferred() && AWAITS_RECORD.contains(context.order().state())) {
-      submitWithRetry(
-          name, (event, order) -> new RecordPayment(event, order, offlinePayment.reference()));
+    if (!payment.method().isDeferred() && AWAITS_RECORD.contains(context.order().state())) {
+      submitWithRetry(name, (event, order) -> new RecordPayment(event, order, payment.reference()));
     }
     return context.order().annotations().attempt().isNone()
         ? ReconcileResult.NO_PAYMENT

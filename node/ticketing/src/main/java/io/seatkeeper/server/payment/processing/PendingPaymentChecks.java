@@ -79,8 +79,7 @@ final class PendingPaymentChecks implements AutoCloseable {
         hint.drainPermits();
         if (!tryCheck(order)) {
           failures = hinted ? 1 : failures + 1;
-        } else if (hints.computeIfPresent(order, (_, semaphore) -> keepIfSignalled(semaphore))
-            == null) {
+        } else if (hints.computeIfPresent(order, (_, signal) -> keepIfSignalled(signal)) == null) {
           return;
         }
       }

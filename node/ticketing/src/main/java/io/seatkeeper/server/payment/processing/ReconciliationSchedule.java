@@ -221,16 +221,15 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   }
 
   /** Schedules an order's next check, unless the order has changed in the meantime. */
-  void reschedule(DueCheck check, PaymentProcessor.ReconcileResult result) {
-    if (!check.equals(current.get(check.ref()))) {
+  void reschedule(DueCheck task, PaymentProcessor.ReconcileResult result) {
+    if (!task.equals(current.get(task.ref()))) {
       return;
     }
     switch (result) {
-      case NO_PAYMENT -> current.remove(check.ref(), check);
-      case UNKNOWN -> scheduleNext(check, check.checks, check.failures + 1);
-      case ON_HOLD ->
-          scheduleNext(check, check.checks, Math.min(check.failures + 1, MAX_DOUBLINGS));
-      case RECONCILED -> scheduleNext(check, check.checks + 1, 0);
+      case NO_PAYMENT -> current.remove(task.ref(), task);
+      case UNKNOWN -> scheduleNext(task, task.checks, task.failures + 1);
+      case ON_HOLD -> scheduleNext(task, task.checks, Math.min(task.failures + 1, MAX_DOUBLINGS));
+      case RECONCILED -> scheduleNext(task, task.checks + 1, 0);
     }
   }
 

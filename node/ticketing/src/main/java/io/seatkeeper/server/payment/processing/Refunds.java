@@ -85,9 +85,7 @@ final class Refunds {
     }
     OrderView order = context.order();
     List<String> payments =
-        order.paymentsToRefund().stream()
-            .filter(candidate -> obstacle(context, candidate) == null)
-            .toList();
+        order.paymentsToRefund().stream().filter(part -> obstacle(context, part) == null).toList();
     PaymentProvider provider = providers.of(context.mode());
     if (payments.isEmpty() || provider == null) {
       rejectUnlessRefunded(name, context);

@@ -89,12 +89,11 @@ final class UnpaidOrderDeadlines extends LeaderOrderTracker {
     return unpaidOrders;
   }
 
-  private static void addIfUnpaid(
-      List<UnpaidOrder> unpaidOrders, EventView event, OrderView order) {
+  private static void addIfUnpaid(List<UnpaidOrder> orders, EventView event, OrderView order) {
     OfflinePayment payment =
         order.state() == OrderState.CONFIRMED ? OfflinePayment.of(order) : null;
     if (payment != null && payment.method().isDeferred()) {
-      unpaidOrders.add(
+      orders.add(
           new UnpaidOrder(
               new OrderName(event.key(), order.reference()), payment.deadlineMillis(order)));
     }

@@ -83,17 +83,13 @@ final class AccountErrorCounter {
     LOG.error("{} cannot be paid. {} Correct the prices.", order, fault);
   }
 
-  private void countAndLog(String subject, StripeException e) {
+  private void countAndLog(String action, StripeException e) {
     count.incrementAndGet();
     long now = time.nanos();
     long before = loggedNanos.get();
     if (now - before >= QUIET_NANOS && loggedNanos.compareAndSet(before, now)) {
       LOG.error(
-          "{}: {} (HTTP {}, request {})",
-          subject,
-          e.getCode(),
-          e.getStatusCode(),
-          e.getRequestId());
+          "{}: {} (HTTP {}, request {})", action, e.getCode(), e.getStatusCode(), e.getRequestId());
     }
   }
 

@@ -106,12 +106,9 @@ final class StaleAuthorisationSweep {
   private void reportAuthorised(Consumer<OrderName> listener, PaymentIntent intent) {
     OrderName name = orderNameOf(intent);
     if (name != null) {
-      CachedPayment cacheEntry = cache.get(name);
+      CachedPayment entry = cache.get(name);
       notifyListener(
-          listener,
-          name,
-          intent,
-          cacheEntry == null || !(cacheEntry.standing() instanceof Authorised));
+          listener, name, intent, entry == null || !(entry.standing() instanceof Authorised));
     }
   }
 

@@ -100,11 +100,8 @@ final class StripeAccount implements MerchantAccount {
             () -> client.v1().paymentMethodConfigurations().list(params))
         .objects("data")
         .stream()
-        .filter(
-            configuration -> configuration.isTrue("is_default") && configuration.isTrue("active"))
-        .min(
-            Comparator.comparing(
-                configuration -> configuration.has("application") || configuration.has("parent")))
+        .filter(candidate -> candidate.isTrue("is_default") && candidate.isTrue("active"))
+        .min(Comparator.comparing(entry -> entry.has("application") || entry.has("parent")))
         .orElseGet(() -> new StripeFields(Map.of()));
   }
 

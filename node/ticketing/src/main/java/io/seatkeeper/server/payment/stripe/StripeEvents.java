@@ -115,11 +115,9 @@ final class StripeEvents {
 
   private void onPayment(StripeFields intent) {
     StripeFields metadata = intent.object("metadata");
-    OrderName orderName = orderOf(metadata);
+    OrderName name = orderOf(metadata);
     OrderName order =
-        orderName == null
-            ? null
-            : orderName.withDifference(metadata.text(StripeApiClient.DIFFERENCE));
+        name == null ? null : name.withDifference(metadata.text(StripeApiClient.DIFFERENCE));
     Standing standing = paymentStatus(intent);
     if (order == null || standing instanceof Pending) {
       return;

@@ -80,7 +80,7 @@ public record StripeKeys(String secret, String publishable, List<String> signing
    * @throws IllegalArgumentException if it is incomplete, with a message for its author
    */
   public static StripeKeys read(Path file) throws IOException {
-    Map<String, List<String>> keysByName = new HashMap<>();
+    Map<String, List<String>> keys = new HashMap<>();
     int number = 0;
     for (String line : readLines(file)) {
       number++;
@@ -97,14 +97,12 @@ public record StripeKeys(String secret, String publishable, List<String> signing
                 + " is not valid. Each line must have a name (secret, publishable or webhook) and a"
                 + " key, such as \"secret: sk_live_...\".");
       }
-      keysByName
-          .computeIfAbsent(name, _ -> new ArrayList<>())
-          .add(unquote(text.substring(colon + 1)));
+      keys.computeIfAbsent(name, _ -> new ArrayList<>()).add(unquote(text.substring(colon + 1)));
     }
     return new StripeKeys(
-        singleValue(keysByName, SECRET),
-        singleValue(keysByName, PUBLISHABLE),
-        keysByName.getOrDefault(WEBHOOK, List.of()));
+        singleValue(keys, SECRET),
+        singleValue(keys, PUBLISHABLE),
+        keys.getOrDefault(WEBHOOK, List.of()));
   }
 
   private static List<String> readLines(Path file) throws IOException {

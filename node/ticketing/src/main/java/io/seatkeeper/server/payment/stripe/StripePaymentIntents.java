@@ -59,12 +59,11 @@ final class StripePaymentIntents {
   /**
    * Authorises a payment with a card, unless one has already been tried.
    *
-   * @param knownPayment the ID of the order's payment; empty if none is known
+   * @param payment the ID of the order's payment; empty if none is known
    */
-  Standing authorise(Charge charge, String knownPayment, Card card, List<PaymentMethod> methods)
+  Standing authorise(Charge charge, String payment, Card card, List<PaymentMethod> methods)
       throws StripeException, InterruptedException {
-    PaymentIntent intent =
-        knownPayment.isEmpty() ? create(charge) : client.fetchPayment(knownPayment);
+    PaymentIntent intent = payment.isEmpty() ? create(charge) : client.fetchPayment(payment);
     cache.invalidate(charge.name(), intent.getId());
     boolean fresh = intent.getStatus().equals(UNPAID) && intent.getLastPaymentError() == null;
     boolean mayEnd = charge.name().difference().isEmpty();

@@ -101,19 +101,17 @@ public final class StripeSandboxCheck {
   /**
    * Returns whether there was no mismatch.
    *
-   * @param chosenMethods the methods beside cards; null for all that the account has
+   * @param methods the methods beside cards; null for all that the account has
    * @param currency for cards, and for each method that takes it
    * @param approvalTime how long to wait for a person to approve each redirect; zero to only cancel
    *     them
    */
-  public boolean run(
-      @Nullable List<PaymentMethod> chosenMethods, String currency, Duration approvalTime)
+  public boolean run(@Nullable List<PaymentMethod> methods, String currency, Duration approvalTime)
       throws InterruptedException {
     checkCards(currency);
-    if (chosenMethods == null || !chosenMethods.isEmpty()) {
+    if (methods == null || !methods.isEmpty()) {
       try {
-        checkMethods(
-            chosenMethods, provider.merchantAccount().capabilities(), currency, approvalTime);
+        checkMethods(methods, provider.merchantAccount().capabilities(), currency, approvalTime);
       } catch (AccountException e) {
         report(Result.MISMATCH, "Account: " + e.getMessage());
       }
@@ -161,20 +159,19 @@ public final class StripeSandboxCheck {
   }
 
   private void checkMethods(
-      @Nullable List<PaymentMethod> chosenMethods,
+      @Nullable List<PaymentMethod> selection,
       Capabilities account,
       String preferredCurrency,
       Duration approvalTime)
       throws InterruptedException {
     List<PaymentMethod> availableMethods = new ArrayList<>();
-    for (PaymentMethod method :
-        chosenMethods == null ? List.of(PaymentMethod.values()) : chosenMethods) {
+    for (PaymentMethod method : selection == null ? List.of(PaymentMethod.values()) : selection) {
       String advice = account.unavailable().get(method);
       if (advice == null) {
         availableMethods.add(method);
       } else {
         report(
-            chosenMethods == null ? Result.SKIPPED : Result.MISMATCH,
+            selection == null ? Result.SKIPPED : Result.MISMATCH,
             method.displayName() + ": not available. " + advice);
       }
     }
@@ -186,9 +183,7 @@ public final class StripeSandboxCheck {
               ? preferredCurrency
               : method.currenciesIn(country).getFirst();
       List<PaymentMethod> form =
-          availableMethods.stream()
-              .filter(candidate -> candidate.acceptsIn(country, currency))
-              .toList();
+          availableMethods.stream().filter(option -> option.acceptsIn(country, currency)).toList();
       if (currencies.add(currency)) {
         check(
             "Card beside the methods for " + currency + ": pay and refund",

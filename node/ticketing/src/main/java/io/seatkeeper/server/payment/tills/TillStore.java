@@ -303,10 +303,9 @@ public final class TillStore {
   private Empty storeTotals(TillId till) throws InterruptedException {
     while (true) {
       Versioned<KeptTill> record = tills.get(till.workspace, till.id);
-      KeptTill countedTill =
-          record.record().withSums(clusterTotals.sumClosed(till.workspace, till.id));
+      KeptTill result = record.record().withSums(clusterTotals.sumClosed(till.workspace, till.id));
       if (CommandDispatcher.tryRun(
-          () -> tills.store(till.workspace, till.id, record.revision(), countedTill),
+          () -> tills.store(till.workspace, till.id, record.revision(), result),
           Rejection.PAPER_CHANGED)) {
         return new Empty();
       }

@@ -406,9 +406,8 @@ public final class BuyerEndpoints {
   }
 
   private static FoundBuyers mergeMatches(List<FoundBuyers> parts) {
-    List<KeptBuyer> buyers = parts.stream().flatMap(part -> part.items().stream()).toList();
-    boolean more =
-        buyers.size() > MAX_FOUND || parts.stream().anyMatch(part -> part.more() != null);
-    return new FoundBuyers(buyers.stream().limit(MAX_FOUND).toList(), more ? true : null);
+    List<KeptBuyer> items = parts.stream().flatMap(part -> part.items().stream()).toList();
+    boolean more = items.size() > MAX_FOUND || parts.stream().anyMatch(part -> part.more() != null);
+    return new FoundBuyers(items.stream().limit(MAX_FOUND).toList(), more ? true : null);
   }
 }

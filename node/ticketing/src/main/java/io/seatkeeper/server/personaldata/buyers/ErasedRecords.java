@@ -13,11 +13,10 @@ public final class ErasedRecords {
   private ErasedRecords() {}
 
   public static List<PersonalDataRecord> among(
-      Collection<PersonalDataRecord> records, Set<Name> erasedNames) {
+      Collection<PersonalDataRecord> records, Set<Name> names) {
     return records.stream()
         .filter(record ->
-            erasedNames.contains(Erasure.nameOf(record))
-                || erasedNames.contains(confirmedName(record)))
+            names.contains(Erasure.nameOf(record)) || names.contains(confirmedName(record)))
         .toList();
   }
 

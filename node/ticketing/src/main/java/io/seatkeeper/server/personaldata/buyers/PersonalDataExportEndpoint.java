@@ -160,13 +160,11 @@ public final class PersonalDataExportEndpoint {
   }
 
   private static ApiResponse mergeExports(CellResponses responses) {
-    JsonObject result = JsonObject.of("items", new JsonArray(), "orders", new JsonArray());
+    JsonObject union = JsonObject.of("items", new JsonArray(), "orders", new JsonArray());
     for (Buffer body : responses.requireAll()) {
       JsonObject part = new JsonObject(body);
-      result
-          .fieldNames()
-          .forEach(list -> result.getJsonArray(list).addAll(part.getJsonArray(list)));
+      union.fieldNames().forEach(list -> union.getJsonArray(list).addAll(part.getJsonArray(list)));
     }
-    return ApiResponse.json(200, result.toBuffer().getBytes());
+    return ApiResponse.json(200, union.toBuffer().getBytes());
   }
 }

@@ -30,9 +30,8 @@ public record KeptMetadata(String event, String order, Map<String, String> value
 
   /** Whether a value has a normalised email address, and not merely a longer one. */
   boolean mentions(String address) {
-    Pattern pattern =
-        Pattern.compile("(?<![\\w.+-])" + Pattern.quote(address) + "(?![\\w-]|\\.\\w)");
+    Pattern regex = Pattern.compile("(?<![\\w.+-])" + Pattern.quote(address) + "(?![\\w-]|\\.\\w)");
     return values.values().stream()
-        .anyMatch(value -> pattern.matcher(PersonalDataStore.normaliseAddress(value)).find());
+        .anyMatch(value -> regex.matcher(PersonalDataStore.normaliseAddress(value)).find());
   }
 }

@@ -181,13 +181,10 @@ public final class TicketRecipientStore {
       List<StoredRecipient> invitations, TimeSource time) {
     UndeliveredMails failures = new UndeliveredMails(personalData, time);
     List<PersonalDataChange> changes = new ArrayList<>();
-    for (StoredRecipient storedRecipient : invitations) {
-      changes.add(storedRecipient.eraseChange());
+    for (StoredRecipient entry : invitations) {
+      changes.add(entry.eraseChange());
       changes.addAll(
-          failures.erasureChanges(
-              storedRecipient.workspace(),
-              storedRecipient.group(),
-              storedRecipient.recipient().outboxKey()));
+          failures.erasureChanges(entry.workspace(), entry.group(), entry.recipient().outboxKey()));
     }
     return changes;
   }

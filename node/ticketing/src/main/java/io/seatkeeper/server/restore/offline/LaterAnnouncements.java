@@ -260,8 +260,7 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
   }
 
   /** An intruder may have written these texts, and they go to a terminal. */
-  private void addNotice(EventView event, String notice) {
-    cluster.notices.add(
-        "The event %s %s.".formatted(event.key(), notice.replaceAll("\\p{Cc}", " ")));
+  private void addNotice(EventView event, String text) {
+    cluster.notices.add("The event %s %s.".formatted(event.key(), text.replaceAll("\\p{Cc}", " ")));
   }
 }

@@ -75,16 +75,15 @@ final class LaterEvents {
     if (end != null && restored.find(event) == null && !numbers.containsKey(event)) {
       int number = recreate(end);
       numbers.put(event, number);
-      String notice =
+      String intro =
           "The event %s was created after the restore point and has sales. "
               .formatted(end.event().key());
       if (number == 0) {
         cluster.losses.add(
-            notice
-                + "It cannot be recreated, because its workspace, key or seating chart differs.");
+            intro + "It cannot be recreated, because its workspace, key or seating chart differs.");
       } else {
         cluster.notices.add(
-            notice
+            intro
                 + "It is recreated %s, without blocks or channels."
                     .formatted(
                         end.event().sale().isUnannounced()
@@ -264,8 +263,7 @@ final class LaterEvents {
         corrections.charged(),
         renumberEvents(corrections.returned()),
         corrections.adjustments().stream()
-            .map(adjustment ->
-                new Adjustment(restoredNumber(adjustment.event()), adjustment.amount()))
+            .map(entry -> new Adjustment(restoredNumber(entry.event()), entry.amount()))
             .toList(),
         corrections.retainedAtEnd(),
         corrections.payments());

@@ -172,14 +172,14 @@ public final class LaterSalesReport {
         order != null
             && ((order.wasCaptured() && order.payment().equals(payment.payment()))
                 || order.extraPaymentAmount(payment.payment()) > 0);
-    long refundedAmount =
+    long refundSum =
         order == null
             ? 0
             : order.refunds().stream()
                 .filter(refund -> refund.payment().equals(payment.payment()))
                 .mapToLong(OrderLedger.Refund::amount)
                 .sum();
-    if (recorded && refundedAmount >= payment.refunded()) {
+    if (recorded && refundSum >= payment.refunded()) {
       return;
     }
     int digits = Currencies.decimals(payment.currency());
@@ -193,10 +193,7 @@ public final class LaterSalesReport {
         .timeCell(order == null ? payment.created().toEpochMilli() : order.openedWallMillis());
     addBuyer(table, home == null ? null : home.event(), reference);
     table
-        .cell(
-            payment.pending()
-                ? "pending"
-                : payment.refunded() > refundedAmount ? "refunded" : "paid")
+        .cell(payment.pending() ? "pending" : payment.refunded() > refundSum ? "refunded" : "paid")
         .cell("provider")
         .cell(stateName(order))
         .cell(stateName(order == null ? null : SaleDifference.findOrder(restored, order)))

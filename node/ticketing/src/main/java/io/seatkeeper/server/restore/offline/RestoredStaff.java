@@ -226,8 +226,7 @@ public final class RestoredStaff {
         || (role == KeyRole.BOX_OFFICE && other != KeyRole.OWNER);
   }
 
-  private void addNotice(StaffAccount account, String notice) {
-    notices.accept(
-        "The staff account %s (%s) %s.".formatted(account.id(), account.login(), notice));
+  private void addNotice(StaffAccount account, String text) {
+    notices.accept("The staff account %s (%s) %s.".formatted(account.id(), account.login(), text));
   }
 }

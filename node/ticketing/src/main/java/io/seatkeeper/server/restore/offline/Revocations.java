@@ -182,10 +182,9 @@ record Revocations(OfflineCluster cluster, ShardView later) {
         .toList();
   }
 
-  private void revokeIntegrationSecrets(String workspace, SealingKeys sealingKeys)
-      throws IOException {
+  private void revokeIntegrationSecrets(String workspace, SealingKeys keys) throws IOException {
     for (Map.Entry<String, String> entry :
-        RestoredConnections.withdrawnSecrets(cluster.catalogue(), later, workspace, sealingKeys)
+        RestoredConnections.withdrawnSecrets(cluster.catalogue(), later, workspace, keys)
             .entrySet()) {
       cluster.storeDocument(
           new RemoveDocument(workspace, entry.getKey(), DocumentCommand.ANY_REVISION));

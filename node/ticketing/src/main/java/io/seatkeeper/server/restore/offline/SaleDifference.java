@@ -40,17 +40,15 @@ record SaleDifference(
 
   /** All differences, by event and reference. Abandoned checkouts are not among them. */
   static List<SaleDifference> between(BackupEvents restoredEvents, BackupEvents laterEvents) {
-    Map<String, SaleDifference> differences = new LinkedHashMap<>();
+    Map<String, SaleDifference> result = new LinkedHashMap<>();
     for (LocatedEvent end : laterEvents.all()) {
       LocatedEvent start = restoredEvents.find(end.event().event());
       if (start == null || !start.isSameAs(end)) {
-        end.orders()
-            .get()
-            .forEach(order -> addOrder(differences, restoredEvents, laterEvents, order));
-        addBookings(differences, start, end);
+        end.orders().get().forEach(order -> addOrder(result, restoredEvents, laterEvents, order));
+        addBookings(result, start, end);
       }
     }
-    return differences.values().stream()
+    return result.values().stream()
         .sorted(
             Comparator.comparing((SaleDifference difference) -> difference.event.key())
                 .thenComparing(SaleDifference::reference))

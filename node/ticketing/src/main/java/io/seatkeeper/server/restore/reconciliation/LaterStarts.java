@@ -77,15 +77,14 @@ public record LaterStarts(DocumentStore<LaterEventChanges> undecided, RunSchedul
   private boolean waitsFor(
       String workspace,
       String key,
-      String awaitedKey,
+      String target,
       Map<Instant, List<String>> dates,
       Set<String> seenKeys) {
     return isLeaving(workspace, key)
         && seenKeys.add(key)
         && obstaclesOf(workspace, key, dates).stream()
             .anyMatch(other ->
-                other.equals(awaitedKey)
-                    || waitsFor(workspace, other, awaitedKey, dates, seenKeys));
+                other.equals(target) || waitsFor(workspace, other, target, dates, seenKeys));
   }
 
   /** The dates that have a date's later start, and did not share it at the end of the backup. */

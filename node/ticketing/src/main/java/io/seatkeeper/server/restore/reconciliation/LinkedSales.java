@@ -22,10 +22,9 @@ final class LinkedSales {
     Map<String, List<L>> linksBySale = new HashMap<>();
     Map<L, List<LaterSale>> salesByLink = new HashMap<>();
     for (LaterSale sale : sales) {
-      List<L> saleLinks = links.apply(sale);
-      linksBySale.put(sale.key(), saleLinks);
-      saleLinks.forEach(
-          link -> salesByLink.computeIfAbsent(link, _ -> new ArrayList<>()).add(sale));
+      List<L> ownLinks = links.apply(sale);
+      linksBySale.put(sale.key(), ownLinks);
+      ownLinks.forEach(link -> salesByLink.computeIfAbsent(link, _ -> new ArrayList<>()).add(sale));
     }
     Set<String> seenKeys = new HashSet<>();
     List<List<LaterSale>> components = new ArrayList<>();

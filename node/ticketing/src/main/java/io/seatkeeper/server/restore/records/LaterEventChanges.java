@@ -118,8 +118,7 @@ public record LaterEventChanges(
   public boolean raises(VenueObject area) {
     return changes().contains(EventChange.CAPACITY)
         && capacities.stream()
-            .anyMatch(capacity ->
-                capacity.label.equals(area.label()) && capacity.later > area.capacity());
+            .anyMatch(entry -> entry.label.equals(area.label()) && entry.later > area.capacity());
   }
 
   public LaterEventChanges without(EventChange change) {

@@ -161,8 +161,7 @@ public final class LaterSales implements MoveParticipant {
         records.stream()
             .filter(record ->
                 !record.change().by().startsWith(LaterSale.BY_RESTORE)
-                    && appliedRecords.stream()
-                        .noneMatch(laterRecord -> isSameResale(record, laterRecord)));
+                    && appliedRecords.stream().noneMatch(other -> isSameResale(record, other)));
     return Stream.concat(ownRecords, appliedRecords.stream())
         .sorted(Comparator.comparingLong(AuditRecord::wallMillis))
         .toList();

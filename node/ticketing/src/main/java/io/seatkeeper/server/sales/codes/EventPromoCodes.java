@@ -75,9 +75,8 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
     String plainCode = normalise(input);
     for (KeptCode code : codes) {
       if (code.plain().equals(plainCode)) {
-        Integer maxOrders = code.terms().mostOrders();
-        return new CodeMatch(
-            code.code(), code.terms(), maxOrders == null ? 0 : maxOrders, code.ended());
+        Integer limit = code.terms().mostOrders();
+        return new CodeMatch(code.code(), code.terms(), limit == null ? 0 : limit, code.ended());
       }
     }
     KeptList list = listContaining(SignedPromoCodes.parseNumber(plainCode));

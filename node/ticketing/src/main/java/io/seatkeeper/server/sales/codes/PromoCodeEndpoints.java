@@ -230,9 +230,9 @@ public final class PromoCodeEndpoints {
 
   /** Returns a new list, or the existing one with new terms and the same codes. */
   private static KeptList buildList(
-      EventPromoCodes promoCodes, String key, NewCodeList request, String signingKey) {
+      EventPromoCodes codes, String key, NewCodeList request, String signingKey) {
     int next = 0;
-    for (KeptList list : promoCodes.lists()) {
+    for (KeptList list : codes.lists()) {
       if (list.list().equals(key)) {
         if (list.codes() != request.codes()) {
           throw Problems.invalidValue(
@@ -249,8 +249,7 @@ public final class PromoCodeEndpoints {
       }
       next = list.isImported() ? next : Math.max(next, list.first() + list.codes());
     }
-    if (promoCodes.lists().size() >= MAX_LISTS
-        || next + request.codes() > SignedPromoCodes.MAX_CODES) {
+    if (codes.lists().size() >= MAX_LISTS || next + request.codes() > SignedPromoCodes.MAX_CODES) {
       throw limitExceeded(
           "An event can have at most "
               + MAX_LISTS

@@ -98,18 +98,16 @@ public final class OnlineSaleGate {
 
   /** Returns null to the one request that must refresh it; others use the old value meanwhile. */
   private @Nullable Closure cachedClosure(EventMetadata event) {
-    CacheEntry cacheEntry = cache.get(event.number());
-    if (cacheEntry == null || cacheEntry.changes != changes.getAsLong()) {
+    CacheEntry entry = cache.get(event.number());
+    if (entry == null || entry.changes != changes.getAsLong()) {
       return null;
     }
     long now = time.millis();
     boolean renews =
-        Math.abs(now - cacheEntry.atMillis) > FRESH_MILLIS
+        Math.abs(now - entry.atMillis) > FRESH_MILLIS
             && cache.replace(
-                event.number(),
-                cacheEntry,
-                new CacheEntry(cacheEntry.closed, now, cacheEntry.changes));
-    return renews ? null : cacheEntry.closed;
+                event.number(), entry, new CacheEntry(entry.closed, now, entry.changes));
+    return renews ? null : entry.closed;
   }
 
   private Closure evaluateRule(EventMetadata event) {

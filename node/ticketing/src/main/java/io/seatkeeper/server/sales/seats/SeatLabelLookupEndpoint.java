@@ -61,16 +61,15 @@ public final class SeatLabelLookupEndpoint {
       return List.of(text.strip());
     }
     Set<String> parts = new LinkedHashSet<>();
-    List<String> unknownLabels = new ArrayList<>();
+    List<String> misses = new ArrayList<>();
     for (String part : text.split(separators.getFirst(), -1)) {
-      unknownLabels.addAll(
-          matchLabels(metadata, part, separators.subList(1, separators.size()), parts));
+      misses.addAll(matchLabels(metadata, part, separators.subList(1, separators.size()), parts));
     }
     // Split at spaces only if every part is a label, so that "row 5" is reported as written.
-    if (separators.size() == 1 && !unknownLabels.isEmpty()) {
+    if (separators.size() == 1 && !misses.isEmpty()) {
       return List.of(text.strip());
     }
     labels.addAll(parts);
-    return unknownLabels;
+    return misses;
   }
 }

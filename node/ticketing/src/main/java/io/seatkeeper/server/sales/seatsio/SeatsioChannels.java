@@ -83,10 +83,9 @@ final class SeatsioChannels {
   /** The channels that were named here, then those that only the engine has. */
   static List<NamedChannel> all(SeatsioEventConfig config, SeatsioInventory inventory) {
     List<NamedChannel> channels = new ArrayList<>(config.channels());
-    Set<String> unnamedChannels = inventory.channels();
-    channels.forEach(channel -> unnamedChannels.remove(channel.key()));
-    unnamedChannels.forEach(
-        key -> channels.add(new NamedChannel("ch_" + key, key, key, DEFAULT_COLOR, null)));
+    Set<String> keys = inventory.channels();
+    channels.forEach(channel -> keys.remove(channel.key()));
+    keys.forEach(key -> channels.add(new NamedChannel("ch_" + key, key, key, DEFAULT_COLOR, null)));
     return channels;
   }
 
@@ -123,10 +122,9 @@ final class SeatsioChannels {
 
   static Edit replace(List<SeatsioRequest> requests) {
     return (config, inventory) -> {
-      Set<String> assignedChannels = inventory.channels();
+      Set<String> channels = inventory.channels();
       for (int object = 0; object < inventory.venue.objectCount(); object++) {
-        for (String key :
-            inventory.isArea(object) ? assignedChannels : Set.of(inventory.channel(object))) {
+        for (String key : inventory.isArea(object) ? channels : Set.of(inventory.channel(object))) {
           inventory.removeFromChannel(object, key);
         }
       }

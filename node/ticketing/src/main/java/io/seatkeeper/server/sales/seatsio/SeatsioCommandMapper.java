@@ -221,7 +221,7 @@ final class SeatsioCommandMapper {
     EventMetadata first = targets.getFirst().event();
     RequestKey key = exchange.keys().requestKey(first.group(), null);
     boolean repeated = first.shard().read(view -> view.outcomeOf(key)) != null;
-    Map<Integer, Map<Integer, Integer>> quantities = new LinkedHashMap<>();
+    Map<Integer, Map<Integer, Integer>> counts = new LinkedHashMap<>();
     List<NoteUpdate> notes = new ArrayList<>();
     for (Target target : targets) {
       SeatsioStatusChange targetChange = target.change();
@@ -238,15 +238,13 @@ final class SeatsioCommandMapper {
       }
       notes.add(heldNote(target, now));
       if (now.token() != change.tokenNumber()) {
-        quantities
+        counts
             .computeIfAbsent(target.event().number(), _ -> new LinkedHashMap<>())
             .merge(target.object(), target.quantity(), target.isArea() ? Integer::sum : Math::max);
       }
     }
     List<Selection> selections =
-        quantities.entrySet().stream()
-            .map(entry -> selection(entry.getKey(), entry.getValue()))
-            .toList();
+        counts.entrySet().stream().map(pair -> selection(pair.getKey(), pair.getValue())).toList();
     HoldToken token = Objects.requireNonNull(change.token());
     if (!selections.isEmpty()) {
       ChannelAccess access = change.channelAccessFor(eventsOf(targets));
@@ -358,11 +356,10 @@ final class SeatsioCommandMapper {
       EventMetadata event,
       HoldToken token,
       SeatsioStatusChange change,
-      SeatsioBestAvailable bestAvailable)
+      SeatsioBestAvailable criteria)
       throws InterruptedException {
     RequestKey key = exchange.keys().requestKey(event.group(), null, 1);
-    List<String> sections =
-        bestAvailable.sections().isEmpty() ? List.of("") : bestAvailable.sections();
+    List<String> sections = criteria.sections().isEmpty() ? List.of("") : criteria.sections();
     for (String section : sections) {
       try {
         Reply reply =
@@ -373,11 +370,11 @@ final class SeatsioCommandMapper {
                     new HoldBestAvailable(
                         leaseOn(at.shard(), token),
                         at.number(),
-                        bestAvailable.number(),
-                        bestAvailable.categories(),
+                        criteria.number(),
+                        criteria.categories(),
                         section.isEmpty() ? null : section,
-                        bestAvailable.zone().isEmpty() ? null : bestAvailable.zone(),
-                        bestAvailable.accessible(),
+                        criteria.zone().isEmpty() ? null : criteria.zone(),
+                        criteria.accessible(),
                         true,
                         true,
                         true,

@@ -62,9 +62,7 @@ record SeatsioEventConfig(
     return Stream.concat(
             venue.categories().stream(),
             categories.stream()
-                .map(category ->
-                    new Category(
-                        category.key, category.label, category.color, category.accessible)))
+                .map(entry -> new Category(entry.key, entry.label, entry.color, entry.accessible)))
         .toList();
   }
 
@@ -95,12 +93,11 @@ record SeatsioEventConfig(
     Map<String, String> byLabel =
         new LinkedHashMap<>(
             request.json().containsKey("objectCategories") ? Map.of() : objectCategories);
-    JsonObject assignments = request.object("objectCategories");
-    if (assignments != null) {
-      for (String label : assignments.fieldNames()) {
+    JsonObject json = request.object("objectCategories");
+    if (json != null) {
+      for (String label : json.fieldNames()) {
         var _ = SeatsioInventory.indexOf(venue, label);
-        byLabel.put(
-            label, SeatsioRequest.text("Each of objectCategories", assignments.getValue(label)));
+        byLabel.put(label, SeatsioRequest.text("Each of objectCategories", json.getValue(label)));
       }
     }
     SeatsioEventConfig next = new SeatsioEventConfig(channels, forSale, ownCategories, byLabel);

@@ -159,9 +159,8 @@ final class SeatsioEventEndpoints {
               parseDate(request),
               request.text("name").isEmpty(),
               null);
-      EventMetadata existingEvent = events.findOrNull(workspace, outer.key());
-      if (existingEvent != null
-          && existingEvent.shard().read(view -> view.outcomeOf(key)) == null) {
+      EventMetadata namesake = events.findOrNull(workspace, outer.key());
+      if (namesake != null && namesake.shard().read(view -> view.outcomeOf(key)) == null) {
         throw Problem.of(Rejection.EVENT_EXISTS, outer.key()).toException();
       }
       if (outers.stream().anyMatch(other -> other.key().equals(outer.key()))) {

@@ -52,8 +52,7 @@ final class SeatsioEventList {
             "seatsio-describe",
             Summaries.class,
             Binary.class,
-            request ->
-                Binary.of(new JsonArray(describeLocal(request.events)).toBuffer().getBytes()));
+            query -> Binary.of(new JsonArray(describeLocal(query.events)).toBuffer().getBytes()));
   }
 
   /** The events of a workspace, by descending number. */
@@ -94,7 +93,7 @@ final class SeatsioEventList {
     if (!cells.directory().isDivided()) {
       return describeLocal(summaries);
     }
-    Map<EventSummary, JsonObject> descriptions = new HashMap<>();
+    Map<EventSummary, JsonObject> jsonByEvent = new HashMap<>();
     for (List<EventSummary> ofCell :
         summaries.stream().collect(Collectors.groupingBy(EventSummary::cell)).values()) {
       Cell cell = cells.numbered(ofCell.getFirst().cell);
@@ -103,13 +102,11 @@ final class SeatsioEventList {
         JsonArray items =
             new JsonArray(Buffer.buffer(describe.on(cell, new Summaries(batch)).toBytes()));
         for (int i = 0; i < batch.size(); i++) {
-          descriptions.put(batch.get(i), items.getJsonObject(i));
+          jsonByEvent.put(batch.get(i), items.getJsonObject(i));
         }
       }
     }
-    return summaries.stream()
-        .map(event -> Objects.requireNonNull(descriptions.get(event)))
-        .toList();
+    return summaries.stream().map(event -> Objects.requireNonNull(jsonByEvent.get(event))).toList();
   }
 
   private List<JsonObject> describeLocal(List<EventSummary> summaries) {

@@ -266,10 +266,9 @@ final class SeatsioForSale {
           namedObjects.add(object);
           if (inventory.isArea(object) && item.has("quantity")) {
             int capacity = inventory.venue.object(object).capacity();
-            int listedCount = objects.remove(label) ? capacity : places.getOrDefault(label, 0);
+            int oldCount = objects.remove(label) ? capacity : places.getOrDefault(label, 0);
             long quantity = Math.max(0, item.number("quantity", 0));
-            places.put(
-                label, Math.clamp(listedCount + (lists ? quantity : -quantity), 0, capacity));
+            places.put(label, Math.clamp(oldCount + (lists ? quantity : -quantity), 0, capacity));
             places.remove(label, 0);
           } else {
             var _ = lists ? objects.add(label) : objects.remove(label);

@@ -193,17 +193,16 @@ final class SeatsioHomes {
   }
 
   private List<Match> search(Lookup request) throws InterruptedException {
-    List<Match> localMatches = findAllLocal(request);
-    if (allMatch(request, localMatches, Set.of(OWN_GROUP))) {
-      return localMatches;
+    List<Match> matches = findAllLocal(request);
+    if (allMatch(request, matches, Set.of(OWN_GROUP))) {
+      return matches;
     }
     try {
       return searchCells(request);
     } catch (ProblemException e) {
       // An isolated cell keeps selling the events that were created with these keys.
-      if (e.problem().status() == 503
-          && allMatch(request, localMatches, Set.of(OWN_GROUP, GONE_LIVE))) {
-        return localMatches;
+      if (e.problem().status() == 503 && allMatch(request, matches, Set.of(OWN_GROUP, GONE_LIVE))) {
+        return matches;
       }
       throw e;
     }

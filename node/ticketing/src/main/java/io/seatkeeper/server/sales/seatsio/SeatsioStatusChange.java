@@ -54,9 +54,9 @@ record SeatsioStatusChange(
   }
 
   /**
-   * @param fixedStatus the status that the path stands for; empty when the body says it
+   * @param override the status that the path stands for; empty when the body says it
    */
-  static SeatsioStatusChange of(Exchange exchange, SeatsioRequest request, String fixedStatus) {
+  static SeatsioStatusChange of(Exchange exchange, SeatsioRequest request, String override) {
     String type = request.text("type");
     if (List.of("OVERRIDE_SEASON_STATUS", "USE_SEASON_STATUS").contains(type)) {
       throw SeatsioRequest.rejection(
@@ -68,9 +68,7 @@ record SeatsioStatusChange(
     request.rejectUnsupported("It has no seasons.", "season");
     request.rejectUnsupported("It has no resale in this API.", "resaleListingId");
     String outer =
-        !fixedStatus.isEmpty()
-            ? fixedStatus
-            : type.equals("RELEASE") ? "free" : request.text("status");
+        !override.isEmpty() ? override : type.equals("RELEASE") ? "free" : request.text("status");
     if (outer.isEmpty()) {
       throw SeatsioRequest.rejection("Set status, or set type to RELEASE.");
     }

@@ -103,13 +103,12 @@ public final class QueueEndpoints {
         status -> {
           EventMetadata event = status.event();
           event.checkAccess(exchange.credential());
-          String registeredBuyer = status.registrations().buyerOf(secret);
-          if (signedBuyers && registeredBuyer == null) {
+          String registrant = status.registrations().buyerOf(secret);
+          if (signedBuyers && registrant == null) {
             PublicKeyRestrictions.requireSignature(
                 exchange.credential(), event.mode(), body.buyerSignature());
           }
-          String buyer =
-              signedBuyer.isEmpty() && registeredBuyer != null ? registeredBuyer : signedBuyer;
+          String buyer = signedBuyer.isEmpty() && registrant != null ? registrant : signedBuyer;
           long insideMillis = status.insideMillis();
           HoldToken token =
               tokenLeaseConverter.issue(

@@ -101,16 +101,15 @@ public final class QueueStatusCache {
   /** Passes a queue's status to a callback, at once or after a refresh. Call on the event loop. */
   void withStatus(Exchange exchange, String key, Consumer<Status> callback) {
     Slot slot = slots.computeIfAbsent(key, _ -> new Slot());
-    Status cachedStatus = slot.status;
-    long ageNanos =
-        cachedStatus == null ? Long.MAX_VALUE : time.nanos() - cachedStatus.createdNanos();
-    if (cachedStatus != null && ageNanos < FRESH_NANOS) {
-      callback.accept(cachedStatus);
+    Status oldStatus = slot.status;
+    long ageNanos = oldStatus == null ? Long.MAX_VALUE : time.nanos() - oldStatus.createdNanos();
+    if (oldStatus != null && ageNanos < FRESH_NANOS) {
+      callback.accept(oldStatus);
       return;
     }
     CompletableFuture<Status> making = slot.refresh(() -> loadStatus(key, slot));
-    if (cachedStatus != null && ageNanos < MAX_STALE_NANOS) {
-      callback.accept(cachedStatus);
+    if (oldStatus != null && ageNanos < MAX_STALE_NANOS) {
+      callback.accept(oldStatus);
       return;
     }
     var _ =

@@ -194,10 +194,9 @@ public final class DocumentStore<T> {
   private void sweepCache() {
     cache
         .values()
-        .removeIf(cacheEntry ->
+        .removeIf(entry ->
             catalogue.read(view ->
-                view.indexes()
-                        .residentDocument(cacheEntry.workspace, kind.prefix() + cacheEntry.name)
+                view.indexes().residentDocument(entry.workspace, kind.prefix() + entry.name)
                     == null));
     sweepAbove = Math.max(MIN_SWEEP, 2 * cache.size());
   }

@@ -64,8 +64,7 @@ public final class EventDirectory implements AutoCloseable {
             ? CompletableFuture.completedStage(Optional.of(metadata))
             : CompletableFuture.supplyAsync(
                 () -> Optional.ofNullable(cache.tryLoad(key)), Thread::startVirtualThread);
-    return lookup.thenApply(
-        event -> event.filter(candidate -> scope.includes(candidate.workspace())));
+    return lookup.thenApply(event -> event.filter(match -> scope.includes(match.workspace())));
   }
 
   /** The number of an event, 0 when none with that key is known here. Does not block. */

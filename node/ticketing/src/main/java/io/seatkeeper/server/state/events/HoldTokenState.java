@@ -109,12 +109,10 @@ public record HoldTokenState(
   public long maxExtensionMillis() {
     long maxMillis = Long.MAX_VALUE;
     for (EventSettings rules : eventSettings()) {
-      long headroom =
-          lifecycle.extensions() < rules.maxExtensions() ? leaseHeadroomMillis(rules) : 0;
+      long room = lifecycle.extensions() < rules.maxExtensions() ? leaseHeadroomMillis(rules) : 0;
       maxMillis =
           Math.min(
-              maxMillis,
-              Math.min(headroom, rules.maxExtendedMillis() - lifecycle.extendedMillis()));
+              maxMillis, Math.min(room, rules.maxExtendedMillis() - lifecycle.extendedMillis()));
     }
     return maxMillis;
   }

@@ -78,9 +78,8 @@ public final class DocumentMirror implements Mirror {
   @Override
   public void catchUp(Sql sql) throws SQLException {
     Changes<DocumentKey> changes = catalogue.read(view -> view.indexes().changedDocuments(cursor));
-    List<DocumentKey> changedKeys = changes.keys();
-    Set<DocumentKey> keys =
-        changedKeys == null ? findStaleKeys(sql) : new LinkedHashSet<>(changedKeys);
+    List<DocumentKey> dirtyKeys = changes.keys();
+    Set<DocumentKey> keys = dirtyKeys == null ? findStaleKeys(sql) : new LinkedHashSet<>(dirtyKeys);
     keys.addAll(unreadable);
     unreadable.clear();
     for (DocumentKey key : keys) {

@@ -249,15 +249,14 @@ record CheckInList(
           changedPlaces.getOrDefault(order.reference(), TicketPlaces.of(order.lines()));
       places.addAll(snapshot.ticketRunsOf(order, tickets.apply(order)));
       long number = TicketCode.orderNumber(order.reference());
-      for (TicketPlaces.FormerTicket formerTicket : orderPlaces.former()) {
-        if (formerTicket.ticket().event() == snapshot.event) {
+      for (TicketPlaces.FormerTicket oldTicket : orderPlaces.former()) {
+        if (oldTicket.ticket().event() == snapshot.event) {
           parts
               .get((int) (number % PARTS))
-              .add(number, formerTicket, snapshot.event, order.annotations().tickets());
-          if (formerTicket.replacement().event() == snapshot.event) {
+              .add(number, oldTicket, snapshot.event, order.annotations().tickets());
+          if (oldTicket.replacement().event() == snapshot.event) {
             moves.putIfAbsent(
-                ticketId(number, formerTicket.ticket()),
-                ticketId(number, formerTicket.replacement()));
+                ticketId(number, oldTicket.ticket()), ticketId(number, oldTicket.replacement()));
           }
         }
       }

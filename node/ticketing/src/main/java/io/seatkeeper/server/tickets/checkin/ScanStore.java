@@ -79,11 +79,10 @@ public final class ScanStore implements MoveParticipant {
       List<StoredDocument> documents = catalogue.read(view -> view.documents(workspace, prefix));
       StoredDocument last = documents.isEmpty() ? null : documents.getLast();
       ScanChunk chunk = last == null ? new ScanChunk(entrance, List.of()) : readForAppend(last);
-      int storedCount =
-          Math.max(0, documents.size() - 1) * ScanChunk.MAX_SCANS + chunk.scans().size();
-      int knownCount = storedCount - from;
+      int count = Math.max(0, documents.size() - 1) * ScanChunk.MAX_SCANS + chunk.scans().size();
+      int knownCount = count - from;
       if (knownCount < 0 || knownCount >= scans.size()) {
-        return storedCount;
+        return count;
       }
       boolean full = chunk.scans().size() == ScanChunk.MAX_SCANS;
       if (full || last == null) {
@@ -92,7 +91,7 @@ public final class ScanStore implements MoveParticipant {
       ScanChunk next =
           (full ? new ScanChunk(entrance, List.of()) : chunk)
               .withScans(scans.subList(knownCount, scans.size()));
-      String name = prefix + "%04d".formatted(storedCount / ScanChunk.MAX_SCANS);
+      String name = prefix + "%04d".formatted(count / ScanChunk.MAX_SCANS);
       storeChunk(workspace, name, full || last == null ? 0 : last.revision(), next);
     }
   }

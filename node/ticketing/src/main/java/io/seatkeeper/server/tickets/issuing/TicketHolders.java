@@ -92,21 +92,18 @@ public final class TicketHolders {
 
   /** An invitation without a number names the place that its ticket had then; 0 if that is gone. */
   private int invitedTicketNumber(
-      Recipient recipient, Shard home, TicketPlaces places, TicketHistory history) {
-    if (recipient.number() != null) {
-      return recipient.number();
+      Recipient invitee, Shard home, TicketPlaces places, TicketHistory history) {
+    if (invitee.number() != null) {
+      return invitee.number();
     }
     Predicate<TicketPlace> isInvited =
         place ->
-            place.name().equals(recipient.ticket())
-                && recipient
-                    .event()
-                    .equals(events.readUnpurged(home, place.event(), EventView::key));
+            place.name().equals(invitee.ticket())
+                && invitee.event().equals(events.readUnpurged(home, place.event(), EventView::key));
     return Stream.concat(
             places.places().stream().filter(isInvited),
             places.former().stream()
-                .filter(formerTicket ->
-                    isInvited.test(formerTicket.ticket()) && !formerTicket.isTransferred(history))
+                .filter(entry -> isInvited.test(entry.ticket()) && !entry.isTransferred(history))
                 .map(TicketPlaces.FormerTicket::replacement))
         .mapToInt(places.places()::indexOf)
         .filter(at -> at >= 0)

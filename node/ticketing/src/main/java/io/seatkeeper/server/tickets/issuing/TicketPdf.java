@@ -175,19 +175,15 @@ public final class TicketPdf {
       if (logo == null && letterhead.name().isEmpty()) {
         return top;
       }
-      float logoWidth = 0;
+      float indent = 0;
       if (logo != null) {
         float scale = Math.min(LOGO_HEIGHT / logo.height(), MAX_LOGO_WIDTH / logo.width());
         float height = logo.height() * scale;
         page.drawImage(logo, left, top - (LOGO_HEIGHT + height) / 2, logo.width() * scale, height);
-        logoWidth = logo.width() * scale + 8;
+        indent = logo.width() * scale + 8;
       }
       writer.write(
-          letterhead.name(),
-          left + logoWidth,
-          top - LOGO_HEIGHT / 2 - 3.5f,
-          plain,
-          width - logoWidth);
+          letterhead.name(), left + indent, top - LOGO_HEIGHT / 2 - 3.5f, plain, width - indent);
       return top - LOGO_HEIGHT;
     }
 

@@ -363,9 +363,9 @@ public final class TicketService {
       PlaceLabels labels = event.labelsOf(place.object());
       HeldTicket heldTicket = valid && booking.order != null ? booking.held.get(count - 1) : null;
       OrderLine line = heldTicket == null ? null : heldTicket.line();
-      EventMetadata bookingEvent = booking.event;
+      EventMetadata source = booking.event;
       OrderView order = booking.order;
-      String link = access.ticketLink(bookingEvent, booking.reference, order, event.key(), place);
+      String link = access.ticketLink(source, booking.reference, order, event.key(), place);
       return new Ticket(
           place.name(),
           count == 0
@@ -375,8 +375,7 @@ public final class TicketService {
           event.name(),
           showsByEvent.computeIfAbsent(
               event.key(),
-              show ->
-                  event.toTicketShow(eventDetails.get(bookingEvent.workspace(), show).record())),
+              show -> event.toTicketShow(eventDetails.get(source.workspace(), show).record())),
           labels.label(),
           labels.kind(),
           labels.entrance(),
@@ -386,7 +385,7 @@ public final class TicketService {
           event.categoryName(place.object()),
           place.ticketType(),
           line == null ? event.ticketTypeName(place.ticketType()) : line.typeNameIn(event.prices()),
-          bookingEvent.mode() == Mode.TEST,
+          source.mode() == Mode.TEST,
           code,
           code == null || !paths ? null : TicketQrCode.of(code).svgPath(),
           link,

@@ -44,13 +44,12 @@ record OrderTicket(LoadedOrder order, HeldTicket held, TicketPlaces places) {
   }
 
   /** Whether it was scanned under its current or an earlier code. */
-  boolean wasScanned(Set<PhoneScans.Ticket> scannedTickets) {
+  boolean wasScanned(Set<PhoneScans.Ticket> scans) {
     long number = TicketCode.orderNumber(order.order().reference());
     return places
         .withPredecessors(place())
-        .anyMatch(ticket ->
-            scannedTickets.contains(
-                new PhoneScans.Ticket(ticket.object(), ticket.ordinal(), number)));
+        .anyMatch(
+            item -> scans.contains(new PhoneScans.Ticket(item.object(), item.ordinal(), number)));
   }
 
   /** Applying the order's pending later sale would undo a change of the ticket. */

@@ -195,8 +195,7 @@ public final class TransferService {
   }
 
   private List<PersonalDataChange> cancellationChanges(List<StoredRecipient> invitations) {
-    if (invitations.stream()
-        .anyMatch(invitation -> invitation.recipient().isAccepting(time.millis()))) {
+    if (invitations.stream().anyMatch(entry -> entry.recipient().isAccepting(time.millis()))) {
       throw Problem.of(
               ProblemCode.TRANSFER_PENDING,
               "The recipient is accepting this ticket right now. Read the tickets again.")

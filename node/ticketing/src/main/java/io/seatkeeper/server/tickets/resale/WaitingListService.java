@@ -165,8 +165,7 @@ final class WaitingListService {
         (_, eventView) -> !eventView.waitingList().header().hiddenTypes().equals(hiddenTypes))) {
       submit(event, new WaitingListCommand.HideTicketTypes(event.number(), hiddenTypes));
     }
-    if (readEvent(event, (_, eventView) -> eventView.waitingList().header().mode())
-        != effectiveMode(event)) {
+    if (readEvent(event, (_, view) -> view.waitingList().header().mode()) != effectiveMode(event)) {
       // A node that lags behind must not undo a pause.
       ShardReads.catchUp(List.of(catalogue), CATCH_UP_TIMEOUT);
       submit(event, new SetWaitingList(event.number(), effectiveMode(event)));
@@ -287,12 +286,11 @@ final class WaitingListService {
     }
     applySettings(event);
     long ends = retention.endWallMillis(event.workspace(), event.key(), true);
-    Contact confirmedContact =
-        new Contact(contact.mail(), event.key(), contact.request(), true, 0, null);
+    Contact newContact = new Contact(contact.mail(), event.key(), contact.request(), true, 0, null);
     personalData.apply(
         List.of(
             WaitingContacts.storeChange(
-                event, id, PersonalDataChange.ANY_REVISION, ends, confirmedContact)));
+                event, id, PersonalDataChange.ANY_REVISION, ends, newContact)));
     QueuePlace queue = contact.request().queue();
     submit(
         event,

@@ -112,15 +112,13 @@ public final class CustomTextStore {
       String workspace, String language, String name, @Nullable Wording wording)
       throws InterruptedException {
     Versioned<OwnTexts> current = documents.get(workspace, language);
-    NavigableMap<String, Wording> byName = indexByName(current);
-    Wording before = wording == null ? byName.remove(name) : byName.put(name, wording);
+    NavigableMap<String, Wording> index = indexByName(current);
+    Wording before = wording == null ? index.remove(name) : index.put(name, wording);
     if (wording == null ? before == null : wording.equals(before)) {
       return true;
     }
     List<OwnText> texts =
-        byName.entrySet().stream()
-            .map(text -> new OwnText(text.getKey(), text.getValue()))
-            .toList();
+        index.entrySet().stream().map(text -> new OwnText(text.getKey(), text.getValue())).toList();
     try {
       documents.store(workspace, language, current.revision(), new OwnTexts(texts));
       return true;

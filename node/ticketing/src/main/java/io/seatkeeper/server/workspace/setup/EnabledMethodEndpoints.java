@@ -177,19 +177,18 @@ final class EnabledMethodEndpoints {
   }
 
   private static PaymentMethodSetting toSetting(
-      PaymentMethod method, EnabledMethods enabledMethods, Check check) {
+      PaymentMethod method, EnabledMethods selection, Check check) {
     Capabilities capabilities = check.capabilities;
     String advice = capabilities == null ? null : capabilities.unavailable().get(method);
     Duration refundPeriod = method.refundPeriod();
     return new PaymentMethodSetting(
         method.apiName(),
         method.displayName(),
-        method.currenciesIn(
-            capabilities == null ? enabledMethods.country() : capabilities.country()),
+        method.currenciesIn(capabilities == null ? selection.country() : capabilities.country()),
         method.isImmediate(),
         refundPeriod == null ? null : refundPeriod.toDays(),
-        enabledMethods.methods().contains(method.apiName()),
-        enabledMethods.offers(method, check.account),
+        selection.methods().contains(method.apiName()),
+        selection.offers(method, check.account),
         check.failure != null ? null : capabilities != null && advice == null,
         advice);
   }

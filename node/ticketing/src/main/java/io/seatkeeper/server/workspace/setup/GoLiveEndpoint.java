@@ -179,8 +179,7 @@ public final class GoLiveEndpoint {
   private void migrateWorkspace(String test, WorkspaceKeys liveKeys, String requestId)
       throws InterruptedException {
     boolean liveExists =
-        catalogue.read(ShardView::workspaces).stream()
-            .anyMatch(workspace -> workspace.mode() == Mode.LIVE);
+        catalogue.read(ShardView::workspaces).stream().anyMatch(other -> other.mode() == Mode.LIVE);
     Progress state = progress.get(test, NAME).record();
     if (state.asked().equals(requestId) && hasKeys(liveKeys)) {
       return;

@@ -81,16 +81,15 @@ final class GoLiveEventMover {
   }
 
   /** Idempotent: the deleted event retains everything that the draft is created from. */
-  void move(String test, int number, String liveWorkspace) throws InterruptedException {
+  void move(String test, int number, String target) throws InterruptedException {
     Shard shard = shards.shardWithEvent(number);
     String key = archive.readUnpurged(shard, number, EventView::key);
     if (shard != null && key != null) {
       if (numberOf(shard, test, key) == number) {
         deleteTestEvent(eventDirectory.find(WorkspaceScope.of(test), key));
       }
-      int draft =
-          copier.recreateAsDraft(shard, number, liveWorkspace, numberOf(shard, liveWorkspace, key));
-      taxes.copyTaxes(test, number, liveWorkspace, draft);
+      int draft = copier.recreateAsDraft(shard, number, target, numberOf(shard, target, key));
+      taxes.copyTaxes(test, number, target, draft);
     }
   }
 

@@ -52,13 +52,10 @@ public final class KeyAudit {
    * @param accounts the workspace's records of staff accounts
    */
   public static List<KeyToReplace> of(
-      ShardView catalogue,
-      String workspace,
-      List<PersonalDataRecord> accounts,
-      SealingKeys sealingKeys) {
+      ShardView catalogue, String workspace, List<PersonalDataRecord> accounts, SealingKeys keys) {
     KeyAudit audit = new KeyAudit();
     WorkspaceView view = Workspaces.find(catalogue, workspace);
-    if (SigningKeys.of(view, StoredSigningKey.listOf(catalogue, workspace), sealingKeys)
+    if (SigningKeys.of(view, StoredSigningKey.listOf(catalogue, workspace), keys)
         .accepted()
         .anyMatch(version -> version.id().equals(SigningKeys.ORIGINAL))) {
       audit.add(Kind.SIGNING_KEY, "", Condition.EXPOSED);
@@ -69,20 +66,16 @@ public final class KeyAudit {
       }
     }
     audit.add(
-        Kind.STRIPE,
-        "",
-        sealingKeys.conditionOf(RestoredConnections.stripeSecret(catalogue, workspace)));
+        Kind.STRIPE, "", keys.conditionOf(RestoredConnections.stripeSecret(catalogue, workspace)));
     audit.add(
         Kind.STRIPE_WEBHOOK,
         "",
-        sealingKeys.conditionOf(RestoredConnections.stripeWebhookSecret(catalogue, workspace)));
-    audit.add(
-        Kind.MAIL, "", sealingKeys.conditionOf(RestoredConnections.mailPasswordInUse(catalogue)));
+        keys.conditionOf(RestoredConnections.stripeWebhookSecret(catalogue, workspace)));
+    audit.add(Kind.MAIL, "", keys.conditionOf(RestoredConnections.mailPasswordInUse(catalogue)));
     WebhookStore.storedSecrets(catalogue, workspace)
-        .forEach((name, secret) -> audit.add(Kind.WEBHOOK, name, sealingKeys.conditionOf(secret)));
+        .forEach((name, secret) -> audit.add(Kind.WEBHOOK, name, keys.conditionOf(secret)));
     StaffStore.storedSecrets(accounts)
-        .forEach(
-            (name, secret) -> audit.add(Kind.SECOND_FACTOR, name, sealingKeys.conditionOf(secret)));
+        .forEach((name, secret) -> audit.add(Kind.SECOND_FACTOR, name, keys.conditionOf(secret)));
     return List.copyOf(audit.found);
   }
 

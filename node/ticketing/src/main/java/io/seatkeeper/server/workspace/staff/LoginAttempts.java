@@ -49,10 +49,9 @@ record LoginAttempts(List<String> trusted, List<Failures> failures) {
   }
 
   LoginAttempts afterFailure(String source, long nowMillis) {
-    Failures newFailures =
-        new Failures(source, failuresFrom(source, nowMillis).count + 1, nowMillis);
+    Failures failures = new Failures(source, failuresFrom(source, nowMillis).count + 1, nowMillis);
     return new LoginAttempts(
-        trusted, Stream.concat(failuresExcept(source, nowMillis), Stream.of(newFailures)).toList());
+        trusted, Stream.concat(failuresExcept(source, nowMillis), Stream.of(failures)).toList());
   }
 
   LoginAttempts afterSuccess(String source, long nowMillis) {

@@ -64,15 +64,14 @@ public final class SeatListAmbiguityDetector {
             this::missingSection,
             this::nameOrCount,
             this::priceOrCategory);
-    List<Ambiguity> ambiguities = new ArrayList<>();
+    List<Ambiguity> doubts = new ArrayList<>();
     for (Function<SeatListColumnMapping, @Nullable Ambiguity> check : checks) {
-      Ambiguity doubt =
-          check.apply(ambiguities.isEmpty() ? columns : ambiguities.getLast().proposal());
+      Ambiguity doubt = check.apply(doubts.isEmpty() ? columns : doubts.getLast().proposal());
       if (doubt != null) {
-        ambiguities.add(doubt);
+        doubts.add(doubt);
       }
     }
-    return ambiguities;
+    return doubts;
   }
 
   private String describeColumn(int column) {

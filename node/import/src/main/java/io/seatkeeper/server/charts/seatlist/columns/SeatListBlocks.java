@@ -31,24 +31,20 @@ public final class SeatListBlocks {
 
   /**
    * @param first the first header row; empty for none
-   * @param rowsBelow all lines below it
+   * @param rows all lines below it
    * @param followsHeaders false to read every block by the first one's columns
    */
   public SeatListBlocks(
-      SheetRow first,
-      SeatListColumnMapping columns,
-      List<SheetRow> rowsBelow,
-      boolean followsHeaders) {
+      SheetRow first, SeatListColumnMapping columns, List<SheetRow> rows, boolean followsHeaders) {
     headerLine = first.number();
-    int width =
-        Math.max(first.width(), rowsBelow.stream().mapToInt(SheetRow::width).max().orElse(0));
+    int width = Math.max(first.width(), rows.stream().mapToInt(SheetRow::width).max().orElse(0));
     List<String> meanings = columns.optionValues(width);
     for (int column = 0; column < meanings.size(); column++) {
       append(first, meanings, column);
     }
     firstWidth = meanings.size();
     List<Integer> current = List.of();
-    for (SheetRow row : rowsBelow) {
+    for (SheetRow row : rows) {
       SeatListColumnMapping mapping = row.isEmpty() ? null : SeatListColumnMapping.of(row);
       if (mapping != null && followsHeaders) {
         current =
@@ -79,16 +75,15 @@ public final class SeatListBlocks {
 
   /** -1 for a column that the table has no room for. */
   private List<Integer> place(SheetRow header, SeatListColumnMapping mapping) {
-    List<String> meanings = mapping.optionValues(header.width());
+    List<String> values = mapping.optionValues(header.width());
     List<Integer> at = new ArrayList<>();
-    for (int column = 0; column < meanings.size(); column++) {
-      Integer knownColumn = byName.get(nameOf(header, meanings, column));
+    for (int column = 0; column < values.size(); column++) {
+      Integer knownColumn = byName.get(nameOf(header, values, column));
       if (knownColumn != null && !at.contains(knownColumn)) {
         at.add(knownColumn);
       } else {
-        boolean fits =
-            headings.size() < ColumnAnswer.MAX_COLUMNS || !meanings.get(column).isEmpty();
-        at.add(fits ? append(header, meanings, column) : -1);
+        boolean fits = headings.size() < ColumnAnswer.MAX_COLUMNS || !values.get(column).isEmpty();
+        at.add(fits ? append(header, values, column) : -1);
       }
     }
     return at;

@@ -201,9 +201,8 @@ public final class SeatListVocabulary implements ColumnVocabulary {
       return null;
     }
     // One sign among empty cells is a mark, and so is the column's own word.
-    Column namedColumn = SeatListColumnMapping.meaningOf(text);
-    boolean isSign =
-        text.length() <= 2 || (namedColumn != null && namedColumn.optionValue().equals(meaning));
+    Column match = SeatListColumnMapping.meaningOf(text);
+    boolean isSign = text.length() <= 2 || (match != null && match.optionValue().equals(meaning));
     Boolean known = readMark(text);
     boolean isMark =
         known == null && isSign && column.values().size() == 1 && column.emptyRows() > 0;
