@@ -176,7 +176,7 @@ public final class AdaptiveAdmission {
 
   private static void rejectIfDelayed(int seconds) {
     if (seconds > 0) {
-      throw FixedRateAdmission.overloadError(seconds);
+      throw RetryAfterSpreader.overloadError(seconds);
     }
   }
 

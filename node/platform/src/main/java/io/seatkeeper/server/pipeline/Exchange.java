@@ -30,7 +30,7 @@ import org.slf4j.MDC;
 public final class Exchange {
   public static final String LINK_KEY_HEADER = "Seatkeeper-Order-Key";
 
-  private final RequestPipeline pipeline;
+  private final ExchangeHost pipeline;
   private final EventLoopMailbox loop;
   private final HttpServerRequest request;
   private final RequestProgress progress;
@@ -48,7 +48,7 @@ public final class Exchange {
   private boolean responded;
   private @Nullable String requestId;
 
-  Exchange(RequestPipeline pipeline, EventLoopMailbox loop, HttpServerRequest request) {
+  Exchange(ExchangeHost pipeline, EventLoopMailbox loop, HttpServerRequest request) {
     this.pipeline = pipeline;
     this.loop = loop;
     this.request = request;

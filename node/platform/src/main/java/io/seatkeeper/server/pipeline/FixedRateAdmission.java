@@ -1,8 +1,5 @@
 package io.seatkeeper.server.pipeline;
 
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.problem.ProblemException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -43,18 +40,9 @@ public final class FixedRateAdmission {
   public void admit(long nowNanos) {
     if (bucket != null && bucket.tryAcquire(EVERYBODY, nowNanos) > 0) {
       rejections.increment();
-      throw overloadError(retryAfterSeconds(TimeUnit.NANOSECONDS.toSeconds(nowNanos)));
+      throw RetryAfterSpreader.overloadError(
+          retryAfterSeconds(TimeUnit.NANOSECONDS.toSeconds(nowNanos)));
     }
-  }
-
-  static ProblemException overloadError(int seconds) {
-    return Problem.of(
-            ProblemCode.OVERLOADED,
-            "More buyers are arriving than this node admits. Nothing was executed: retry in "
-                + seconds
-                + " s, with the same idempotency key.")
-        .retryAfter(seconds)
-        .toException();
   }
 
   /** Returns the permit of a request that turned out to begin no purchase. */

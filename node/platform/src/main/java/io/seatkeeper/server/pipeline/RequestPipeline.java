@@ -37,7 +37,7 @@ import org.slf4j.MDC;
  * The pipeline for all requests: admission, routing, keys, headers, body and causal token, in that
  * order, then the endpoint. The first stage that rejects a request sends the response.
  */
-public final class RequestPipeline implements RequestListener {
+public final class RequestPipeline implements RequestListener, ExchangeHost {
   private static final int MAX_SCRAPES = 16;
 
   /** Delay before a 429 response; shorter than its {@code Retry-After}. */
@@ -280,18 +280,20 @@ public final class RequestPipeline implements RequestListener {
     readBody(exchange, route);
   }
 
-  boolean isCredentialValid(PresentedCredential presentedCredential) {
+  @Override
+  public boolean isCredentialValid(PresentedCredential presentedCredential) {
     keys.refresh();
     return presentedCredential.authenticate(keys, time) != null;
   }
 
-  String pagesOrigin(HttpServerRequest request) {
+  @Override
+  public String pagesOrigin(HttpServerRequest request) {
     String origin = pages.get();
     return origin.isEmpty() ? OwnOrigin.of(request) : origin;
   }
 
-  /** Verifies a hold token, and counts the request against its buyer. */
-  HoldToken verifyHoldToken(Exchange exchange, String text) {
+  @Override
+  public HoldToken verifyHoldToken(Exchange exchange, String text) {
     Credential credential = exchange.credential();
     HoldToken token = tokenOrigin.toLocal(credential.tokens().verify(text));
     rateLimiter.enforce(exchange, token, credential);
@@ -299,7 +301,8 @@ public final class RequestPipeline implements RequestListener {
     return token;
   }
 
-  void countNewToken(Exchange exchange, HoldToken token) {
+  @Override
+  public void countNewToken(Exchange exchange, HoldToken token) {
     rateLimiter.enforceNewToken(exchange, token, exchange.credential());
   }
 
@@ -330,7 +333,8 @@ public final class RequestPipeline implements RequestListener {
     route.endpoint().handle(exchange);
   }
 
-  <T> void offload(Exchange exchange, Callable<T> work, Consumer<T> callback) {
+  @Override
+  public <T> void offload(Exchange exchange, Callable<T> work, Consumer<T> callback) {
     boolean supervision = isMonitoringPath(exchange.request().path());
     ConcurrencyBudget budget = supervision ? scrapes : blocking;
     Route route = exchange.routeOrNull();
@@ -341,7 +345,8 @@ public final class RequestPipeline implements RequestListener {
     }
   }
 
-  <T> void offloadUnlimited(Exchange exchange, Callable<T> work, Consumer<T> callback) {
+  @Override
+  public <T> void offloadUnlimited(Exchange exchange, Callable<T> work, Consumer<T> callback) {
     blocking.forceAcquire(1);
     offload(exchange, blocking, work, callback);
   }
@@ -380,8 +385,8 @@ public final class RequestPipeline implements RequestListener {
     }
   }
 
-  /** Moves a request to the budget for queue joins, so that it takes no capacity from buyers. */
-  boolean tryCountAsQueueJoin() {
+  @Override
+  public boolean tryCountAsQueueJoin() {
     if (!joining.tryAcquire(1)) {
       return false;
     }
@@ -389,12 +394,14 @@ public final class RequestPipeline implements RequestListener {
     return true;
   }
 
-  void writeResponse(Exchange exchange, ApiResponse response) {
+  @Override
+  public void writeResponse(Exchange exchange, ApiResponse response) {
     completeRequest(exchange, response.status(), "");
     writer.respond(exchange, response);
   }
 
-  void writeResponse(Exchange exchange, Problem problem) {
+  @Override
+  public void writeResponse(Exchange exchange, Problem problem) {
     completeRequest(exchange, problem.status(), problem.code());
     if (exchange.progress().isRejectionDelayed()) {
       exchange
@@ -405,13 +412,14 @@ public final class RequestPipeline implements RequestListener {
     }
   }
 
-  void onStreamStarted(Exchange exchange) {
+  @Override
+  public void onStreamStarted(Exchange exchange) {
     completeRequest(exchange, 200, "");
     writer.setCommonHeaders(exchange);
   }
 
-  /** A slow link to another cell must not take capacity from this cell's buyers. */
-  IntConsumer onProxied(Exchange exchange) {
+  @Override
+  public IntConsumer onProxied(Exchange exchange) {
     releaseCapacity(exchange);
     return status -> recordCompletion(exchange, status, "");
   }

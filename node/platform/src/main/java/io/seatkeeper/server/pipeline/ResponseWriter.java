@@ -226,7 +226,7 @@ public final class ResponseWriter {
 
   private static String overloadBody(int seconds) {
     Problem problem =
-        FixedRateAdmission.overloadError(seconds).problem().withRequestId(REQUEST_ID_MARK);
+        RetryAfterSpreader.overloadError(seconds).problem().withRequestId(REQUEST_ID_MARK);
     return new String(problem.toJson(), UTF_8);
   }
 

@@ -1,5 +1,9 @@
 package io.seatkeeper.server.pipeline;
 
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+
 /**
  * Chooses the Retry-After of rejected requests, with a limited number per second, so that they do
  * not all retry at once. Not safe for concurrent use.
@@ -42,5 +46,15 @@ final class RetryAfterSpreader {
 
   private static int slot(long second) {
     return (int) (second & (SLOTS - 1));
+  }
+
+  static ProblemException overloadError(int seconds) {
+    return Problem.of(
+            ProblemCode.OVERLOADED,
+            "More buyers are arriving than this node admits. Nothing was executed: retry in "
+                + seconds
+                + " s, with the same idempotency key.")
+        .retryAfter(seconds)
+        .toException();
   }
 }

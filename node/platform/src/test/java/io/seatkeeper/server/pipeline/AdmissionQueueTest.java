@@ -159,7 +159,7 @@ class AdmissionQueueTest {
 
       assertThat(ByteBufUtil.getBytes(response.content()))
           .isEqualTo(
-              FixedRateAdmission.overloadError(seconds).problem().withRequestId("mine-1").toJson());
+              RetryAfterSpreader.overloadError(seconds).problem().withRequestId("mine-1").toJson());
       assertThat(response.headers().get("retry-after")).isEqualTo(String.valueOf(seconds));
     }
   }

@@ -5,7 +5,6 @@ import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The bodies of the owner's connection settings. Responses never contain their secrets. */
@@ -177,34 +176,4 @@ public final class SetupBodies {
           @FieldLimits(allowed = {"port", "name", "unreachable", "other-server", "authority"})
           @Nullable String fault,
       @ApiDoc("Details of that error, in English.") @Nullable String detail) {}
-
-  /** A request to go live. */
-  @Json
-  @ApiDoc
-  public record RealStart(
-      @ApiDoc(
-              "Must be true. The test workspace's events end, with all their orders, and become"
-                  + " drafts in the live workspace.")
-          boolean endTrial) {}
-
-  @Json
-  @ResponseSchema
-  public record RealWorkspace(
-      @ApiDoc("The workspace's name.") String workspace,
-      @ApiDoc("Returned only in this response, and on retries with the same Idempotency-Key.")
-          String secretKey,
-      @ApiDoc("For browsers.") String publicKey,
-      @ApiDoc(
-              value =
-                  "The data that was not copied. Webhooks are copied, but paused and with new"
-                      + " secrets.",
-              itemDescription =
-                  "`sales`, `schedules`, `tills`, `door`, `keys`, `card-keys` or `ended-events`.")
-          List<String> staysBehind) {
-    /** Keeps the keys out of logs. */
-    @Override
-    public String toString() {
-      return "the keys of " + workspace;
-    }
-  }
 }
