@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Carries HTTP between cells. Nothing is opened until the cluster has a second cell. */
-final class CellPort implements AutoCloseable {
+final class CellPort implements CellLinks, AutoCloseable {
   private static final long EVERY_MILLIS = 250;
 
   private final ServerConfig config;
@@ -36,17 +36,18 @@ final class CellPort implements AutoCloseable {
     return config.limits().withGatewaysAt(other -> other == config.gatewayPort() || other == port);
   }
 
-  /** Whether a node has already routed a request to this cell. */
-  boolean hasReceived(HttpServerRequest request) {
+  @Override
+  public boolean hasReceived(HttpServerRequest request) {
     return port > 0 && request.localAddress().port() == port;
   }
 
-  int number() {
+  @Override
+  public int number() {
     return port;
   }
 
-  /** Fails until the port is open. */
-  CellProxy proxyTo(Cell cell) {
+  @Override
+  public CellProxy proxyTo(Cell cell) {
     CellProxy current = proxy;
     if (current == null) {
       throw Cells.unavailable(cell).toException();

@@ -35,7 +35,7 @@ record CellRouter(
     Cells cells,
     EventHomes homes,
     GlobalDataReplicator replicator,
-    CellPort port,
+    CellLinks port,
     TimeSource time) {
   /** Counts the cells that a request has passed through, following a group that has moved. */
   private static final String HOPS_HEADER = "seatkeeper-cell-hops";

@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Repeats a request in every cell, and merges the responses. */
-record MergedRequests(Cells cells, CellPort port, TimeSource time) {
+record MergedRequests(Cells cells, CellLinks port, TimeSource time) {
   /** A part's {@link CellMoves#settledMillis}. */
   private static final String SETTLED_HEADER = "seatkeeper-cell-settled";
 
