@@ -9,7 +9,7 @@ import org.bouncycastle.util.Arrays;
  * The ECDSA nonces for one message, unpredictable without the secret. They are the same each time,
  * so a ticket shows the same QR code whenever it is opened.
  */
-final class DeterministicNonces implements DSAKCalculator {
+public final class DeterministicNonces implements DSAKCalculator {
 
   /** 64 bits more than the curve's order, which makes the remainder's bias negligible. */
   private static final int SEED_BYTES = 40;
@@ -19,7 +19,7 @@ final class DeterministicNonces implements DSAKCalculator {
   private final BigInteger order;
   private int blocks;
 
-  DeterministicNonces(byte[] secret, byte[] message, BigInteger order) {
+  public DeterministicNonces(byte[] secret, byte[] message, BigInteger order) {
     this.secret = secret.clone();
     this.message = message.clone();
     this.order = order;

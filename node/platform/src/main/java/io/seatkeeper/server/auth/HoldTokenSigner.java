@@ -52,7 +52,7 @@ public final class HoldTokenSigner {
   }
 
   /** Returns the signer for the queue page's key, which issues tokens but accepts none. */
-  HoldTokenSigner forQueuePage() {
+  public HoldTokenSigner forQueuePage() {
     return new HoldTokenSigner(workspace, keys, false, origin);
   }
 

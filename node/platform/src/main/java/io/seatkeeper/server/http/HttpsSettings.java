@@ -18,8 +18,8 @@ public record HttpsSettings(int port, Path certificate, Path key) implements Htt
   /** The default port. */
   public static final int PORT = 8443;
 
-  static final String EXPIRY = "https.certificate.expiry.timestamp.seconds";
-  static final String EXPIRY_HELP = "Expiry of the HTTPS certificate";
+  public static final String EXPIRY = "https.certificate.expiry.timestamp.seconds";
+  public static final String EXPIRY_HELP = "Expiry of the HTTPS certificate";
 
   @Override
   public void registerExpiryMetric(PeerCertificates certificates, MetricRegistry metricRegistry) {

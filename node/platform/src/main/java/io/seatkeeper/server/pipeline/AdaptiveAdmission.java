@@ -139,7 +139,7 @@ public final class AdaptiveAdmission {
     }
   }
 
-  AdaptiveAdmission(long nowNanos) {
+  public AdaptiveAdmission(long nowNanos) {
     this.cohort = new Cohort(nowNanos);
     this.quickestSinceNanos = nowNanos;
     this.expectedSinceNanos = nowNanos;
@@ -190,7 +190,7 @@ public final class AdaptiveAdmission {
   }
 
   /** Returns 0 if a slot was taken, and otherwise the retry delay in seconds. */
-  synchronized int tryAcquire(long nowNanos) {
+  public synchronized int tryAcquire(long nowNanos) {
     int seconds = retryDelayIfFull(nowNanos);
     if (seconds > 0) {
       return seconds;

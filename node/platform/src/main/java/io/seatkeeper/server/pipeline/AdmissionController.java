@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Admits new purchases, at a configured rate or else as many as can be served quickly. Rejections
  * are counted against the event in the path.
  */
-final class AdmissionController {
+public final class AdmissionController {
   private static final int UNAVAILABLE = 503;
 
   private final FixedRateAdmission fixedRate;
@@ -21,7 +21,7 @@ final class AdmissionController {
   private final @Nullable AdaptiveAdmission adaptive;
   private final MetricRegistry metricRegistry;
 
-  AdmissionController(Rate limit, MetricRegistry metricRegistry, Runnable onOverload) {
+  public AdmissionController(Rate limit, MetricRegistry metricRegistry, Runnable onOverload) {
     this.onOverload = onOverload;
     this.fixedRate = new FixedRateAdmission(limit);
     this.adaptive = AdaptiveAdmission.createUnlessFixedRate(limit);
@@ -34,7 +34,7 @@ final class AdmissionController {
    *
    * @throws ProblemException if there is no capacity
    */
-  void checkCapacity(Exchange exchange, Step step) {
+  public void checkCapacity(Exchange exchange, Step step) {
     if (step == Step.NONE || step == Step.REPORTS) {
       return;
     }
@@ -59,7 +59,7 @@ final class AdmissionController {
    *
    * @throws ProblemException if there is no capacity
    */
-  void admit(Exchange exchange) {
+  public void admit(Exchange exchange) {
     exchange.request().response().closeHandler(_ -> exchange.progress().markDisconnected());
     if (adaptive != null) {
       long nowNanos = EventLoopMailbox.nanos();
@@ -73,7 +73,7 @@ final class AdmissionController {
   }
 
   /** Reports the age of an admitted hold's token, by the catalogue's elapsed time. */
-  void recordTokenAge(Exchange exchange, HoldToken token, ShardRouter shards) {
+  public void recordTokenAge(Exchange exchange, HoldToken token, ShardRouter shards) {
     RequestProgress.Admission entry = exchange.progress().admissionOrNull();
     if (adaptive != null && entry != null) {
       long leftMillis = token.lease().deadlineLogMillis() - shards.catalogue().logMillis();
@@ -91,7 +91,7 @@ final class AdmissionController {
   }
 
   /** Returns null if a fixed rate is configured. */
-  @Nullable AdmissionQueue newQueue(
+  public @Nullable AdmissionQueue newQueue(
       EventLoopMailbox loop, ResponseWriter writer, BooleanSupplier hasThreads) {
     return AdmissionQueue.createUnlessFixedRate(
         loop,
@@ -105,7 +105,7 @@ final class AdmissionController {
         hasThreads);
   }
 
-  void release(Exchange exchange) {
+  public void release(Exchange exchange) {
     RequestProgress.Admission entry = exchange.progress().admissionOrNull();
     if (adaptive != null && entry != null) {
       Completion completion =

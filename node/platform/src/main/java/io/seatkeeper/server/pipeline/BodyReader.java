@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Reads a request body, or responds with an error. */
-final class BodyReader {
+public final class BodyReader {
   private final Exchange exchange;
   private final BodyBuffer bodyBuffer;
   private final Consumer<List<byte[]>> whenRead;
   private final long beganNanos;
   private boolean finished;
 
-  BodyReader(Exchange exchange, BodyBuffer bodyBuffer, Consumer<List<byte[]>> whenRead) {
+  public BodyReader(Exchange exchange, BodyBuffer bodyBuffer, Consumer<List<byte[]>> whenRead) {
     this.exchange = exchange;
     this.bodyBuffer = bodyBuffer;
     this.whenRead = whenRead;
     this.beganNanos = EventLoopMailbox.nanos();
   }
 
-  void start() {
+  public void start() {
     HttpServerRequest request = exchange.request();
     exchange.loop().addBodyReader(this);
     request.handler(this::onChunk);

@@ -14,7 +14,7 @@ public record ClientConnection(InetAddress address, int port) {
   private static final long IPV4 = 0xFFFF_0000_0000L;
 
   /** Whether only one caller uses the connection, as far as is known. */
-  boolean isExclusive() {
+  public boolean isExclusive() {
     return port > 0;
   }
 

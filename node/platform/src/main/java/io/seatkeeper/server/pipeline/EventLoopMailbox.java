@@ -110,7 +110,7 @@ public final class EventLoopMailbox implements Executor {
   }
 
   /** Sets the current request's time in the admission queue; must be reset to 0 afterwards. */
-  void setQueueDelay(long nanos) {
+  public void setQueueDelay(long nanos) {
     queueDelayNanos = nanos;
   }
 
@@ -123,7 +123,7 @@ public final class EventLoopMailbox implements Executor {
   }
 
   /** Times out the bodies that began to arrive before {@code beganBefore}. */
-  void timeOutBodies(long beganBefore) {
+  public void timeOutBodies(long beganBefore) {
     Queue<BodyReader> lateReaders = new ArrayDeque<>();
     for (BodyReader body : bodies) {
       if (body.beganNanos() - beganBefore >= 0) {

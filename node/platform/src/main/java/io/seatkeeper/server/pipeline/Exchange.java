@@ -48,7 +48,7 @@ public final class Exchange {
   private boolean responded;
   private @Nullable String requestId;
 
-  Exchange(ExchangeHost pipeline, EventLoopMailbox loop, HttpServerRequest request) {
+  public Exchange(ExchangeHost pipeline, EventLoopMailbox loop, HttpServerRequest request) {
     this.pipeline = pipeline;
     this.loop = loop;
     this.request = request;
@@ -335,16 +335,16 @@ public final class Exchange {
     return route;
   }
 
-  @Nullable Route routeOrNull() {
+  public @Nullable Route routeOrNull() {
     return route;
   }
 
-  void setRoute(Route to, List<String> pathValues, Map<String, String> queryValues) {
+  public void setRoute(Route to, List<String> pathValues, Map<String, String> queryValues) {
     route = to;
     parameters = new RequestParameters(to.template(), pathValues, queryValues);
   }
 
-  void setCredential(Credential caller, PresentedCredential by) {
+  public void setCredential(Credential caller, PresentedCredential by) {
     credential = caller;
     presentedCredential = by;
   }
@@ -353,7 +353,7 @@ public final class Exchange {
     idempotencyKey = key;
   }
 
-  void setBody(List<byte[]> pieces) {
+  public void setBody(List<byte[]> pieces) {
     body = new ReceivedBody(pieces, route().body().compressed());
   }
 }

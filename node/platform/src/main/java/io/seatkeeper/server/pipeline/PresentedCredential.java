@@ -13,7 +13,7 @@ import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
 
 /** The unverified API key or session cookie of a request. */
-sealed interface PresentedCredential {
+public sealed interface PresentedCredential {
 
   /** Returns the credential if it is cached and valid; does not block. */
   @Nullable Credential authenticate(ApiKeyCache keys, TimeSource time);

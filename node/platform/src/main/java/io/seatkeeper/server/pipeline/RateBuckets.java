@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * their requests would have been sent at an even pace; the least recently seen caller is evicted
  * first. Safe for concurrent use.
  */
-final class RateBuckets<K> {
+public final class RateBuckets<K> {
   private final long intervalNanos;
   private final long burstNanos;
   private final Map<K, Long> pacedNanos;
@@ -20,7 +20,7 @@ final class RateBuckets<K> {
    * @param rate must be limited
    * @param max the number of callers tracked at once
    */
-  RateBuckets(Rate rate, int max) {
+  public RateBuckets(Rate rate, int max) {
     this.intervalNanos = TimeUnit.SECONDS.toNanos(1) / rate.perSecond();
     this.burstNanos = intervalNanos * rate.burst();
     this.pacedNanos = BoundedMap.lru(max);
@@ -31,7 +31,7 @@ final class RateBuckets<K> {
    *
    * @return 0 when it may pass, else for how long it may not, in nanoseconds
    */
-  long tryAcquire(K caller, long nowNanos) {
+  public long tryAcquire(K caller, long nowNanos) {
     return tryAcquire(caller, nowNanos, true);
   }
 
@@ -58,7 +58,7 @@ final class RateBuckets<K> {
   }
 
   /** Returns one permit to a caller. */
-  synchronized void returnPermit(K caller) {
+  public synchronized void returnPermit(K caller) {
     pacedNanos.computeIfPresent(caller, (_, paceNanos) -> paceNanos - intervalNanos);
   }
 

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the rate limits per buyer, address and public key. Secret keys are exempt. */
-final class RateLimiter {
+public final class RateLimiter {
   private static final int MAX_KEYS = 1024;
 
   private final TimeSource time;
@@ -26,7 +26,7 @@ final class RateLimiter {
   private final @Nullable RateBuckets<String> publicKeys;
   private final LongAdder rejections = new LongAdder();
 
-  RateLimiter(RateLimits limits, ApiKeyCache keys, TimeSource time) {
+  public RateLimiter(RateLimits limits, ApiKeyCache keys, TimeSource time) {
     this.time = time;
     this.proxies = limits.proxies();
     this.keys = keys;
@@ -36,7 +36,7 @@ final class RateLimiter {
         limits.publicKey().isLimited() ? new RateBuckets<>(limits.publicKey(), MAX_KEYS) : null;
   }
 
-  long rejections() {
+  public long rejections() {
     return rejections.sum();
   }
 
@@ -47,7 +47,7 @@ final class RateLimiter {
    * @param credential null if there is none, or the route ignores it
    * @throws io.seatkeeper.server.problem.ProblemException if it exceeds a limit
    */
-  void enforce(Exchange exchange, Step step, @Nullable Credential credential) {
+  public void enforce(Exchange exchange, Step step, @Nullable Credential credential) {
     if (credential != null && credential.secret()) {
       return;
     }
@@ -77,7 +77,7 @@ final class RateLimiter {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when there were too many
    */
-  void enforce(Exchange exchange, HoldToken token, Credential credential) {
+  public void enforce(Exchange exchange, HoldToken token, Credential credential) {
     if (!credential.secret() && credential.mode() == Mode.LIVE) {
       Excess excess = live.tryAcquire(token.lease(), time.nanos());
       if (excess != null) {
@@ -87,7 +87,7 @@ final class RateLimiter {
   }
 
   /** Counts a hold token that is issued and used by one request. */
-  void enforceNewToken(Exchange exchange, HoldToken token, Credential credential) {
+  public void enforceNewToken(Exchange exchange, HoldToken token, Credential credential) {
     if (!credential.secret() && credential.mode() == Mode.LIVE) {
       ClientConnection from = proxies.clientConnection(exchange.request());
       Excess excess = from == null ? null : live.tryAcquireToken(from, time.nanos());

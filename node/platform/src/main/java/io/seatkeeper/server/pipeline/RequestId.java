@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  * be something else is ignored: values with dots, colons or at signs (addresses), values as long as
  * a hold token, and keys.
  */
-final class RequestId {
+public final class RequestId {
   /** The header that carries it, in requests and responses. */
   static final CharSequence HEADER = HttpHeaders.createOptimized("x-request-id");
 
   /** Its name in the log. */
-  static final String FIELD = "requestId";
+  public static final String FIELD = "requestId";
 
   private static final int MAX_CHARACTERS = 48;
 

@@ -26,7 +26,7 @@ public final class RequestProgress {
    *
    * @param waitedNanos how long it had waited unread
    */
-  record Admission(long nanos, long waitedNanos) {}
+  public record Admission(long nanos, long waitedNanos) {}
 
   /** Notes the shard that carries the request out, and whether this node leads it. */
   public void setShard(String toShard, boolean ledHere) {
@@ -38,20 +38,20 @@ public final class RequestProgress {
     return ledLocally;
   }
 
-  long beganNanos() {
+  public long beganNanos() {
     return beganNanos;
   }
 
   /** Whether it counts against the budget for queue joins. */
-  boolean isQueueJoin() {
+  public boolean isQueueJoin() {
     return joining;
   }
 
-  @Nullable RequestTrace traceOrNull() {
+  public @Nullable RequestTrace traceOrNull() {
     return trace;
   }
 
-  @Nullable String shardOrNull() {
+  public @Nullable String shardOrNull() {
     return shard;
   }
 
@@ -60,36 +60,36 @@ public final class RequestProgress {
     return disconnected;
   }
 
-  void markDisconnected() {
+  public void markDisconnected() {
     disconnected = true;
   }
 
-  boolean isAdmissionDenied() {
+  public boolean isAdmissionDenied() {
     return admissionDenied;
   }
 
-  void markAdmissionDenied() {
+  public void markAdmissionDenied() {
     admissionDenied = true;
   }
 
-  boolean isRejectionDelayed() {
+  public boolean isRejectionDelayed() {
     return rejectionDelayed;
   }
 
-  void delayRejection() {
+  public void delayRejection() {
     rejectionDelayed = true;
   }
 
   /** Returns null if the request begins no purchase or was not admitted. */
-  @Nullable Admission admissionOrNull() {
+  public @Nullable Admission admissionOrNull() {
     return admission;
   }
 
-  void markAdmitted(long nowNanos) {
+  public void markAdmitted(long nowNanos) {
     admission = new Admission(nowNanos, loop.lagNanos(nowNanos));
   }
 
-  void setTrace(@Nullable RequestTrace as) {
+  public void setTrace(@Nullable RequestTrace as) {
     trace = as;
   }
 

@@ -41,7 +41,7 @@ public final class RequestValidator {
 
   private RequestValidator() {}
 
-  static Route requireRoute(RouteTable.Match match, HttpServerRequest request) {
+  public static Route requireRoute(RouteTable.Match match, HttpServerRequest request) {
     HttpMethod method = request.method();
     if (match.routes().isEmpty()) {
       throw Problem.of(
@@ -68,7 +68,7 @@ public final class RequestValidator {
     return route;
   }
 
-  static Map<String, String> parseQuery(Route route, @Nullable String query) {
+  public static Map<String, String> parseQuery(Route route, @Nullable String query) {
     if (query == null || query.isEmpty() || SeatsioWire.isSeatsioPath(route.template())) {
       return Map.of();
     }
@@ -134,7 +134,7 @@ public final class RequestValidator {
     return WorkspaceKeys.isKey(key) ? key : null;
   }
 
-  static RuntimeException keyMissing() {
+  public static RuntimeException keyMissing() {
     return Problem.of(
             ProblemCode.KEY_MISSING,
             "Send a key in the header Authorization: Bearer …. The node printed two keys when it"
@@ -174,7 +174,7 @@ public final class RequestValidator {
   }
 
   /** Keeps simulated fans out of live workspaces. */
-  static void rejectLiveSimulation(HttpServerRequest request, Credential credential) {
+  public static void rejectLiveSimulation(HttpServerRequest request, Credential credential) {
     if (isSimulatedInLive(request, credential)) {
       throw Problem.of(
               ProblemCode.TEST_MODE_ONLY,
@@ -186,14 +186,14 @@ public final class RequestValidator {
   }
 
   /** Whether to treat a secret key as anonymous: its role is not allowed, but no key is needed. */
-  static boolean shouldIgnoreKey(Route route, Credential credential) {
+  public static boolean shouldIgnoreKey(Route route, Credential credential) {
     return credential.secret()
         && !route.access().needsKey()
         && !route.template().contains("{order}")
         && !route.allows(credential.role());
   }
 
-  static void requirePermission(Route route, Credential credential) {
+  public static void requirePermission(Route route, Credential credential) {
     if (route.access() == RouteAccess.SECRET && !credential.secret()) {
       throw Problem.of(
               ProblemCode.SECRET_KEY_NEEDED,
@@ -217,7 +217,7 @@ public final class RequestValidator {
   }
 
   /** The idempotency key of a route that needs one; empty for the others. */
-  static String idempotencyKey(Route route, HttpServerRequest request) {
+  public static String idempotencyKey(Route route, HttpServerRequest request) {
     if (SeatsioWire.isSeatsioPath(route.template())) {
       return SeatsioWire.idempotencyKey(request.getHeader(IDEMPOTENCY_KEY));
     }
@@ -256,7 +256,7 @@ public final class RequestValidator {
   }
 
   /** Validates the body's declared length, encoding and type. */
-  static void checkBodyHeaders(Route route, HttpServerRequest request) {
+  public static void checkBodyHeaders(Route route, HttpServerRequest request) {
     String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
     boolean chunked = request.headers().contains(HttpHeaders.TRANSFER_ENCODING);
     long bytes = length == null ? 0 : contentLength(length);

@@ -77,7 +77,7 @@ public final class ResponseWriter {
   }
 
   /** The response to a CORS preflight request. */
-  static ApiResponse preflight(RouteTable.Match match) {
+  public static ApiResponse preflight(RouteTable.Match match) {
     boolean forBrowsers =
         match.routes().values().stream().anyMatch(route -> route.access() != RouteAccess.SECRET);
     ApiResponse apiResponse =
@@ -91,7 +91,7 @@ public final class ResponseWriter {
   }
 
   /** Sends {@code 100 Continue} if the caller expects it and the route takes a body. */
-  static void continueIfExpected(HttpServerRequest request, boolean takesBody) {
+  public static void continueIfExpected(HttpServerRequest request, boolean takesBody) {
     if (expectsContinue(request) && takesBody) {
       request.response().writeContinue();
     }
@@ -117,7 +117,7 @@ public final class ResponseWriter {
     return true;
   }
 
-  void respond(Exchange exchange, ApiResponse apiResponse) {
+  public void respond(Exchange exchange, ApiResponse apiResponse) {
     HttpServerResponse response = exchange.request().response();
     if (response.closed() || response.ended()) {
       return;
@@ -144,7 +144,7 @@ public final class ResponseWriter {
     }
   }
 
-  void writeProblem(Exchange exchange, Problem problem) {
+  public void writeProblem(Exchange exchange, Problem problem) {
     HttpServerResponse response = exchange.request().response();
     if (response.closed() || response.ended()) {
       return;
@@ -186,7 +186,7 @@ public final class ResponseWriter {
   }
 
   /** Builds the 503 response for a new purchase that is rejected before it reaches Vert.x. */
-  FullHttpResponse overloadResponse(HttpRequest request, int seconds) {
+  public FullHttpResponse overloadResponse(HttpRequest request, int seconds) {
     String requestId = RequestId.of(request.headers().get(RequestId.HEADER));
     byte[] body = REJECTIONS.get(seconds - 1).replace(REQUEST_ID_MARK, requestId).getBytes(UTF_8);
     Http1xHeaders headers = Http1xHeaders.httpHeaders();
@@ -210,7 +210,7 @@ public final class ResponseWriter {
   }
 
   /** The same for a request that Vert.x has not received. */
-  static void putHsts(HttpRequest request, boolean encrypted, FullHttpResponse response) {
+  public static void putHsts(HttpRequest request, boolean encrypted, FullHttpResponse response) {
     String host = request.headers().get(HttpHeaders.HOST);
     if (needsHsts(
         SessionCookie.isHttps(request.headers()::get, encrypted),
@@ -231,7 +231,7 @@ public final class ResponseWriter {
   }
 
   /** Sets the headers of every response; a response's own replace them. */
-  void setCommonHeaders(Exchange exchange) {
+  public void setCommonHeaders(Exchange exchange) {
     Route route = exchange.routeOrNull();
     boolean forBrowsers = route == null || route.access() != RouteAccess.SECRET;
     setCommonHeaders(exchange.request(), exchange.requestId(), forBrowsers);

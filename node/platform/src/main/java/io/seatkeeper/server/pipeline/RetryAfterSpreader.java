@@ -8,9 +8,9 @@ import io.seatkeeper.server.problem.ProblemException;
  * Chooses the Retry-After of rejected requests, with a limited number per second, so that they do
  * not all retry at once. Not safe for concurrent use.
  */
-final class RetryAfterSpreader {
+public final class RetryAfterSpreader {
   /** The longest delay. A caller who returns after it may be rejected again. */
-  static final int MAX_SECONDS = 30;
+  public static final int MAX_SECONDS = 30;
 
   private static final int SLOTS = 64;
 
@@ -24,7 +24,7 @@ final class RetryAfterSpreader {
    * @param nowSecond must not decrease
    * @param perSecond the number of retries to schedule in one second
    */
-  int nextDelaySeconds(long nowSecond, int perSecond) {
+  public int nextDelaySeconds(long nowSecond, int perSecond) {
     clearPastSlots(nowSecond);
     for (int seconds = 1; seconds <= MAX_SECONDS; seconds++) {
       int slot = slot(nowSecond + seconds);
@@ -48,7 +48,7 @@ final class RetryAfterSpreader {
     return (int) (second & (SLOTS - 1));
   }
 
-  static ProblemException overloadError(int seconds) {
+  public static ProblemException overloadError(int seconds) {
     return Problem.of(
             ProblemCode.OVERLOADED,
             "More buyers are arriving than this node admits. Nothing was executed: retry in "

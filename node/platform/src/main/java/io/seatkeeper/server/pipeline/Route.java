@@ -146,7 +146,7 @@ public record Route(
   }
 
   /** A route with {@link RouteAccess#INSIDE} as it is served to a caller who may be a stranger. */
-  Route requiringSecretKey(ApiKeyCache keys) {
+  public Route requiringSecretKey(ApiKeyCache keys) {
     return copy(RouteAccess.SECRET, requiringClusterAccess(keys));
   }
 
@@ -168,12 +168,12 @@ public record Route(
   }
 
   /** Whether it ignores credentials. */
-  boolean isOpen() {
+  public boolean isOpen() {
     return access == RouteAccess.OPEN || access == RouteAccess.INSIDE;
   }
 
   /** Whether it has priority under load, as bookings, payments, extensions and releases do. */
-  boolean hasPriority() {
+  public boolean hasPriority() {
     return step == Step.NONE && !method.equals(HttpMethod.GET);
   }
 

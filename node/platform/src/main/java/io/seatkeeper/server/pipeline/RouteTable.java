@@ -36,7 +36,7 @@ public final class RouteTable {
    * @param routes by method; empty for an unknown path
    * @param values the decoded path parameters, in order
    */
-  record Match(Map<HttpMethod, Route> routes, List<String> values) {
+  public record Match(Map<HttpMethod, Route> routes, List<String> values) {
     static final Match NONE = new Match(Map.of(), List.of());
 
     /** The methods that the path takes, as the Allow header lists them. */
@@ -85,7 +85,7 @@ public final class RouteTable {
   }
 
   /** Matches a path that is still percent-encoded. */
-  Match match(@Nullable String path) {
+  public Match match(@Nullable String path) {
     if (path == null || path.isEmpty() || path.charAt(0) != '/') {
       return Match.NONE;
     }

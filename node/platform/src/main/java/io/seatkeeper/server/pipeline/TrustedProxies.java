@@ -75,7 +75,7 @@ public final class TrustedProxies {
     return andGatewaysAt(other -> other == port);
   }
 
-  TrustedProxies andGatewaysAt(IntPredicate ports) {
+  public TrustedProxies andGatewaysAt(IntPredicate ports) {
     return new TrustedProxies(networks, ports);
   }
 
@@ -92,7 +92,7 @@ public final class TrustedProxies {
   }
 
   /** Whether a request comes from a program on this machine, with no sign of a proxy. */
-  boolean isDirectFromThisMachine(HttpServerRequest request) {
+  public boolean isDirectFromThisMachine(HttpServerRequest request) {
     String host = request.authority() == null ? "" : request.authority().host();
     InetAddress target = CidrRange.parseAddress(host);
     return OwnOrigin.isFromLoopback(request)

@@ -12,7 +12,7 @@ import org.HdrHistogram.Histogram;
  * can do: whoever is turned away comes back when told or up to half as much later, like the page,
  * and whoever has an answer wants the next one.
  */
-final class CrowdedNode {
+public final class CrowdedNode {
   private static final long SECOND = 1_000_000_000L;
 
   private final PriorityQueue<Step> steps =
@@ -26,7 +26,7 @@ final class CrowdedNode {
   private long number;
 
   /** What came of a while. */
-  record Figures(double answersPerSecond, double rejectionsPerSecond, double p99Millis) {}
+  public record Figures(double answersPerSecond, double rejectionsPerSecond, double p99Millis) {}
 
   private record Step(long nanos, long number, LongConsumer what) {}
 
@@ -36,7 +36,7 @@ final class CrowdedNode {
    * @param perSecond how many the node can answer
    * @param quickestMillis what an answer takes at least, however few there are
    */
-  CrowdedNode(int people, int perSecond, long quickestMillis, long seed) {
+  public CrowdedNode(int people, int perSecond, long quickestMillis, long seed) {
     random = new SplittableRandom(seed);
     quickestNanos = quickestMillis * 1_000_000;
     answers(perSecond);
@@ -46,16 +46,16 @@ final class CrowdedNode {
   }
 
   /** From now on it can answer so many a second. */
-  void answers(int perSecond) {
+  public void answers(int perSecond) {
     answerNanos = SECOND / perSecond;
   }
 
   /** It answers nobody for a while. */
-  void standStill(long millis) {
+  public void standStill(long millis) {
     freeNanos = Math.max(freeNanos, nowNanos) + millis * 1_000_000;
   }
 
-  Figures run(int seconds) {
+  public Figures run(int seconds) {
     Histogram micros = new Histogram(3);
     tookMicros = micros;
     long rejectedBefore = admission.rejections();

@@ -78,7 +78,7 @@ public record Configuration(
     IntegrationFileSettings integrations,
     boolean warmUp) {
   /** Sets the default of {@code warm-up}. Unlike the setting, older builds ignore it. */
-  static final String WARM_UP_VARIABLE = "SEATKEEPER_WARM_UP";
+  public static final String WARM_UP_VARIABLE = "SEATKEEPER_WARM_UP";
 
   /** Longer than Prometheus' scrape interval of five seconds. */
   private static final long EXIT_DELAY_MILLIS = 6_000;
@@ -175,7 +175,7 @@ public record Configuration(
   }
 
   /** Applies the command-line options that are not null. */
-  Configuration overriddenBy(
+  public Configuration overriddenBy(
       @Nullable Path otherData,
       @Nullable String otherHost,
       @Nullable Integer otherPort,

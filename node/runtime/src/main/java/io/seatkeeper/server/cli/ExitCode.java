@@ -29,7 +29,7 @@ public final class ExitCode {
 
   private ExitCode() {}
 
-  static int of(StopReason reason) {
+  public static int of(StopReason reason) {
     return switch (reason) {
       case ORDERLY -> OK;
       case KILLED, DISK -> BROKEN;

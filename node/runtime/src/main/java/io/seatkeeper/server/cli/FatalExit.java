@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Ends this process after a fatal node failure: prints the reason on one line, gives health checks
  * and monitors a moment to read it, and halts.
  */
-final class FatalExit implements FatalHandler {
+public final class FatalExit implements FatalHandler {
   private final long delayMillis;
   private final boolean printToStderr;
   private final SystemdNotifier systemd;
@@ -25,7 +25,7 @@ final class FatalExit implements FatalHandler {
    * @param printToStderr whether to print the reason to standard error as well as the log; false if
    *     programs parse that stream
    */
-  FatalExit(long delayMillis, boolean printToStderr, SystemdNotifier systemd) {
+  public FatalExit(long delayMillis, boolean printToStderr, SystemdNotifier systemd) {
     this.delayMillis = delayMillis;
     this.printToStderr = printToStderr;
     this.systemd = systemd;
@@ -53,7 +53,7 @@ final class FatalExit implements FatalHandler {
   }
 
   /** The exit code for a requested shutdown, which reflects any earlier fatal error. */
-  int exitCode() {
+  public int exitCode() {
     Stop stop = fatalStop.get();
     return stop == null ? ExitCode.OK : ExitCode.of(stop.reason());
   }

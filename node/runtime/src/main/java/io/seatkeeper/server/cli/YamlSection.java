@@ -55,7 +55,7 @@ public final class YamlSection {
     }
   }
 
-  static YamlSection empty() {
+  public static YamlSection empty() {
     return new YamlSection(Path.of(""), "", null);
   }
 
@@ -87,7 +87,7 @@ public final class YamlSection {
   }
 
   /** A subsection; an empty one where there is none. */
-  YamlSection section(String key) {
+  public YamlSection section(String key) {
     return new YamlSection(file, qualifiedKey(key), value(key));
   }
 
@@ -96,7 +96,7 @@ public final class YamlSection {
     return value(key) instanceof ScalarNode;
   }
 
-  String text(String key, String fallback) {
+  public String text(String key, String fallback) {
     ScalarNode scalar = scalar(key);
     if (scalar == null) {
       return fallback;
@@ -111,7 +111,7 @@ public final class YamlSection {
    * A path, or {@code otherwise}; a relative one counts from the working directory, one that begins
    * with {@code ~/} from the home folder.
    */
-  @Nullable Path path(String key, @Nullable Path fallback) {
+  public @Nullable Path path(String key, @Nullable Path fallback) {
     String text = text(key, "");
     try {
       return text.isEmpty() ? fallback : HomeFolder.expand(text);

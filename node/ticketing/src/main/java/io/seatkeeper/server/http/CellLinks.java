@@ -5,7 +5,7 @@ import io.seatkeeper.server.gateway.CellProxy;
 import io.vertx.core.http.HttpServerRequest;
 
 /** A node's HTTP connections to and from other cells. */
-interface CellLinks {
+public interface CellLinks {
   /** Whether a node has already routed a request to this cell. */
   boolean hasReceived(HttpServerRequest request);
 

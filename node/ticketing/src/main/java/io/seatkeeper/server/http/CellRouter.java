@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** Serves each request in the cells that its route's {@link CellRouting} selects. */
-record CellRouter(
+public record CellRouter(
     Cells cells,
     EventHomes homes,
     GlobalDataReplicator replicator,
@@ -48,7 +48,7 @@ record CellRouter(
    */
   private static final String KEY_HEADER = "seatkeeper-cell-key";
 
-  Route wrapRoute(Route route) {
+  public Route wrapRoute(Route route) {
     if (cells.isStandalone() || route.cells() == Fixed.LOCAL) {
       return route;
     }
@@ -215,7 +215,8 @@ record CellRouter(
   }
 
   /** Sends requests for an event's pages to its home. */
-  Handler<HttpServerRequest> wrapPages(Handler<HttpServerRequest> pages, ResponseWriter writer) {
+  public Handler<HttpServerRequest> wrapPages(
+      Handler<HttpServerRequest> pages, ResponseWriter writer) {
     return request -> {
       String event = cells.directory().isDivided() ? PageHandler.eventOf(request) : null;
       if (event == null) {

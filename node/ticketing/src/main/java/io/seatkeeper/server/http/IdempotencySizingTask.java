@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * at startup, and whenever it is elected later. Runs once per leadership, so that nodes with
  * different configurations do not keep overriding each other.
  */
-final class IdempotencySizingTask implements AutoCloseable {
+public final class IdempotencySizingTask implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(IdempotencySizingTask.class);
   private static final long EVERY_MILLIS = 1_000;
 
@@ -33,13 +33,13 @@ final class IdempotencySizingTask implements AutoCloseable {
   /** The leadership in which each shard was last sized. */
   private final Map<String, Long> settled = new HashMap<>();
 
-  IdempotencySizingTask(Node node, RetryMemory retries) {
+  public IdempotencySizingTask(Node node, RetryMemory retries) {
     this.node = node;
     this.retries = retries;
   }
 
   /** Sizes the caches once now, and then checks periodically. */
-  void start(Scheduler scheduler) {
+  public void start(Scheduler scheduler) {
     try {
       resizeCaches();
     } catch (InterruptedException e) {

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * shard's leader switches only if every member responds and supports the version. The gate never
  * goes beyond the minimum, because that would rule out a rollback to the previous release.
  */
-final class MinimumVersionGate {
+public final class MinimumVersionGate {
   private static final Logger LOG = LoggerFactory.getLogger(MinimumVersionGate.class);
   private static final Duration RETRY = Duration.ofMillis(500);
 
@@ -44,7 +44,7 @@ final class MinimumVersionGate {
    *
    * @throws NodeStartException when the node fails meanwhile
    */
-  static void await(Node node, NodeConfig config) throws InterruptedException {
+  public static void await(Node node, NodeConfig config) throws InterruptedException {
     if (isReached(node)) {
       return;
     }

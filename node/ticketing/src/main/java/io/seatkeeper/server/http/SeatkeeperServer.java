@@ -389,7 +389,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   }
 
   /** The catalogue's shard, for tests. */
-  Shard shard() {
+  public Shard shard() {
     return node.shard();
   }
 

@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
  * The full backup that a single node makes of itself before it switches its feature version, after
  * which the previous build could not read its data (ADR 0084).
  */
-record UpgradeBackup(Path dataDirectory, TimeSource time) {
-  static final String FOLDER = "before-upgrade";
+public record UpgradeBackup(Path dataDirectory, TimeSource time) {
+  public static final String FOLDER = "before-upgrade";
 
   private static final Logger LOG = LoggerFactory.getLogger(UpgradeBackup.class);
 
@@ -49,7 +49,7 @@ record UpgradeBackup(Path dataDirectory, TimeSource time) {
    *
    * @throws NodeStartException if it cannot serve at that version
    */
-  boolean tryWrite(Node node) throws IOException, InterruptedException {
+  public boolean tryWrite(Node node) throws IOException, InterruptedException {
     DurableFiles.deleteTree(folder());
     try {
       write(node);
@@ -116,7 +116,7 @@ record UpgradeBackup(Path dataDirectory, TimeSource time) {
   }
 
   /** Starts the task that deletes the backup when it is due. */
-  ScheduledTask startExpiry(Scheduler scheduler) {
+  public ScheduledTask startExpiry(Scheduler scheduler) {
     return PeriodicTask.every(
         scheduler, CHECK_INTERVAL.toMillis(), "upgrade-backup", this::deleteIfDue);
   }

@@ -5,10 +5,10 @@ import io.seatkeeper.server.mail.outbox.OutboxSender;
 import io.seatkeeper.server.metrics.MetricRegistry;
 
 /** Metrics for emails to buyers. */
-final class MailMetrics {
+public final class MailMetrics {
   private MailMetrics() {}
 
-  static void register(
+  public static void register(
       MetricRegistry metricRegistry, OutboxSender outboxSender, OrderNotificationTask task) {
     metricRegistry.gauge(
         "mail.pending.changes",

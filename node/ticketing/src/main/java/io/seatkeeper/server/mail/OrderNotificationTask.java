@@ -74,7 +74,7 @@ public final class OrderNotificationTask implements AutoCloseable {
   private boolean backlog;
   private long remindedNanos;
 
-  OrderNotificationTask(
+  public OrderNotificationTask(
       ShardRouter shards,
       PersonalDataStore personalData,
       TimeSource time,

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record SeatPhrase(String section, String row, String seats) {
   /** The word for a row, in the languages of the headers. */
-  static final String ROW = "(?:row|reihe|rang|rangée|fila|fileira|rij|rad|rząd|řada)";
+  public static final String ROW = "(?:row|reihe|rang|rangée|fila|fileira|rij|rad|rząd|řada)";
 
   private static final String SEAT =
       "(?:seats?|platz|plätze|sitze?|places?|sièges?|asientos?|butacas?|post[oi]|stoel|lugar)";

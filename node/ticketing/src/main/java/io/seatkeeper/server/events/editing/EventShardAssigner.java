@@ -61,7 +61,7 @@ public final class EventShardAssigner {
     this.provisioner = new ShardProvisioner(commandSender);
   }
 
-  IdempotentCommandSender commandSender() {
+  public IdempotentCommandSender commandSender() {
     return commandSender;
   }
 

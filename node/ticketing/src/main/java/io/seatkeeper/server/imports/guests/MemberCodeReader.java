@@ -51,7 +51,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads members' existing codes, and the details of each, from the rows of a list. */
-final class MemberCodeReader {
+public final class MemberCodeReader {
   static final int MAX_CODES = 50_000;
 
   static final ListForm FORM =
@@ -210,7 +210,7 @@ final class MemberCodeReader {
     return rows;
   }
 
-  static boolean isScientificNotation(String number) {
+  public static boolean isScientificNotation(String number) {
     return SHORTENED.matcher(number).matches();
   }
 

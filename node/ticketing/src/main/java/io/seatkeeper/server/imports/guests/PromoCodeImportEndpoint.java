@@ -46,7 +46,7 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /** Imports the codes of a promo code list from a spreadsheet, replacing its existing codes. */
-final class PromoCodeImportEndpoint {
+public final class PromoCodeImportEndpoint {
   /** Fits into one log entry with the default settings. */
   private static final int MAX_STORED_BYTES = 1_000_000;
 
@@ -62,7 +62,7 @@ final class PromoCodeImportEndpoint {
   private final ImportLimiter importLimiter;
   private final ImportAnswerStore answers;
 
-  PromoCodeImportEndpoint(
+  public PromoCodeImportEndpoint(
       PersonalDataStore personalData,
       EventDirectory events,
       TimeSource time,
@@ -81,7 +81,7 @@ final class PromoCodeImportEndpoint {
     this.codeHolderStore = new PromoCodeHolderStore(personalData);
   }
 
-  Route route(String path) {
+  public Route route(String path) {
     return Route.put(path, EVENT, SECRET)
         .with(RETURNS_TOKEN)
         .booleanQuery(UploadedSpreadsheetRows.CHECK)

@@ -76,7 +76,7 @@ public final class BuyerRetentionTask {
   /** The last round in a workspace: later ones check only what has changed since. */
   private record Checkpoint(long revision, KeepingRule rule) {}
 
-  BuyerRetentionTask(
+  public BuyerRetentionTask(
       ShardRouter shards,
       OrderService orders,
       PersonalDataStore personalData,

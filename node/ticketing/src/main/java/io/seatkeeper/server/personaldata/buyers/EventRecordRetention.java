@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Applies their event's retention period to the records that do not follow an order's buyer. */
-record EventRecordRetention(
+public record EventRecordRetention(
     PersonalDataStore personalData,
     BuyerRetentionPolicy retention,
     EventDirectory events,

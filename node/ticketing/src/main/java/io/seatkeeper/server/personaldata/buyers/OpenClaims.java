@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Money that is due to or from a buyer, for which the seller must know who the buyer is. */
-record OpenClaims(
+public record OpenClaims(
     BuyerRetentionPolicy retention,
     DisputeStore disputes,
     PendingDecisions decisions,
@@ -40,7 +40,8 @@ record OpenClaims(
    *
    * @param order null if it was purged
    */
-  boolean isOpen(String workspace, String group, String reference, @Nullable OrderView order) {
+  public boolean isOpen(
+      String workspace, String group, String reference, @Nullable OrderView order) {
     return (order != null && isOwed(order))
         || disputes.isUndecided(workspace, group, reference)
         || decisions.isPending(workspace, group, reference);

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Decides about an order's buyer, receipt recipient and metadata when their time has come: they are
  * erased together, unless they still have a purpose (ADR 0081). Runs on one node of a cluster.
  */
-final class RetentionReview {
+public final class RetentionReview {
   private static final long INTERVAL_MILLIS = 5_000;
 
   /** An hour. */
@@ -65,7 +65,7 @@ final class RetentionReview {
     }
   }
 
-  RetentionReview(
+  public RetentionReview(
       ShardRouter shards,
       OrderIndex orders,
       PersonalDataStore personalData,
@@ -86,7 +86,7 @@ final class RetentionReview {
     this.time = time;
   }
 
-  ScheduledTask start(Scheduler scheduler) {
+  public ScheduledTask start(Scheduler scheduler) {
     return PeriodicTask.onceReadyThenEvery(
         scheduler,
         INTERVAL_MILLIS,

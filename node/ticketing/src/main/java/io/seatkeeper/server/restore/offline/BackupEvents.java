@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The events of a backup at one time by number, whichever shard has them; also purged ones. */
-final class BackupEvents {
+public final class BackupEvents {
   private final Map<Integer, LocatedEvent> events = new TreeMap<>();
 
   /**
@@ -26,10 +26,10 @@ final class BackupEvents {
    * @param shard the state that has it; for a purged event, one with only some of its orders
    * @param log the name of its shard; empty for a purged event
    */
-  record LocatedEvent(
+  public record LocatedEvent(
       EventView event, ShardView shard, String log, Supplier<List<OrderView>> orders) {
     /** Whether the same event at another time is unchanged. Equal archives are not opened. */
-    boolean isSameAs(LocatedEvent other) {
+    public boolean isSameAs(LocatedEvent other) {
       String name = ArchiveCommand.nameOfGroup(event.group());
       Archive archive = shard.indexes().archive(name);
       return (archive != null && archive.equals(other.shard.indexes().archive(name)))
@@ -37,7 +37,7 @@ final class BackupEvents {
     }
   }
 
-  BackupEvents(BackupContents contents) {
+  public BackupEvents(BackupContents contents) {
     for (DeletedEvent purgedEvent : contents.purged()) {
       ShardView view = SeatEngine.fromSnapshot(purgedEvent.partSnapshot(0)).view();
       EventView event = Objects.requireNonNull(view.event(purgedEvent.number()));
@@ -58,7 +58,7 @@ final class BackupEvents {
     }
   }
 
-  @Nullable LocatedEvent find(int number) {
+  public @Nullable LocatedEvent find(int number) {
     return events.get(number);
   }
 
@@ -66,7 +66,7 @@ final class BackupEvents {
     return Objects.requireNonNull(events.get(number));
   }
 
-  Collection<LocatedEvent> all() {
+  public Collection<LocatedEvent> all() {
     return events.values();
   }
 }

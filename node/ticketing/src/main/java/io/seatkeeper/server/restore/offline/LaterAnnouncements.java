@@ -40,9 +40,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param later the catalogue at the end of the backup
  */
-record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
+public record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
   /** Stores each {@link EventChange} as pending and stops its event's sale, and lists the rest. */
-  void holdForDecision(BackupEvents restoredEvents, BackupEvents laterEvents) throws IOException {
+  public void holdForDecision(BackupEvents restoredEvents, BackupEvents laterEvents)
+      throws IOException {
     // Going live ends the test events. A restore to before that has nothing else to keep.
     boolean wentLive = later.workspaces().size() > cluster.catalogue().workspaces().size();
     Map<List<String>, List<EventView>> restoredRuns = runsOf(restoredEvents);

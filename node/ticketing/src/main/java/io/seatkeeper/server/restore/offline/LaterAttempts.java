@@ -17,8 +17,8 @@ import java.util.List;
  * Carries over the payment attempts that began after the restore point. Unlike an authorisation,
  * such a payment does not lapse, so it needs an order that cancels or refunds it.
  */
-record LaterAttempts(OfflineCluster cluster, BackupEvents later, LaterEvents events) {
-  void carryOver(BackupEvents restoredEvents) throws IOException {
+public record LaterAttempts(OfflineCluster cluster, BackupEvents later, LaterEvents events) {
+  public void carryOver(BackupEvents restoredEvents) throws IOException {
     List<OrderView> orders =
         later.all().stream()
             .filter(end -> hasChanged(restoredEvents, end))

@@ -43,7 +43,7 @@ public final class LaterErasures {
       List<PersonalDataRecord> traces, Map<Name, PersonalDataRecord> invoices, Set<Name> buyers) {}
 
   /** Takes the erasures of another backup into account. */
-  void add(PersonalDataView other) {
+  public void add(PersonalDataView other) {
     List<PersonalDataRecord> records = other.all();
     List<PersonalDataRecord> traces = records.stream().filter(Erasure.KIND::matches).toList();
     if (!traces.isEmpty()) {
@@ -59,13 +59,13 @@ public final class LaterErasures {
   }
 
   /** Reports a backup that may record erasures, but could not be read. */
-  void addUnreadable(Path backup, String reason) {
+  public void addUnreadable(Path backup, String reason) {
     notices.add(
         "Erasures that only %s records are not repeated where it could not be read: %s"
             .formatted(backup, reason));
   }
 
-  void repeat(OfflineCluster cluster) throws IOException {
+  public void repeat(OfflineCluster cluster) throws IOException {
     cluster.notices.addAll(notices);
     if (cluster.personalData().isEmpty()) {
       return;

@@ -43,7 +43,7 @@ import java.util.Set;
  * Recreates the events that were created after the restore point and have sales, paused, so that
  * those sales can be applied. Such an event gets a new number.
  */
-final class LaterEvents {
+public final class LaterEvents {
   private final OfflineCluster cluster;
   private final BackupEvents restored;
   private final BackupEvents later;
@@ -52,7 +52,7 @@ final class LaterEvents {
   /** By the number at the end of the backup; 0 for an event that cannot be recreated. */
   private final Map<Integer, Integer> numbers = new HashMap<>();
 
-  LaterEvents(
+  public LaterEvents(
       OfflineCluster cluster, BackupEvents restored, BackupEvents later, ShardView laterCatalogue) {
     this.cluster = cluster;
     this.restored = restored;
@@ -70,7 +70,7 @@ final class LaterEvents {
   }
 
   /** Recreates an event, unless the restore point has it or it was purged before that. */
-  void recreateIfMissing(int event) throws IOException {
+  public void recreateIfMissing(int event) throws IOException {
     LocatedEvent end = later.find(event);
     if (end != null && restored.find(event) == null && !numbers.containsKey(event)) {
       int number = recreate(end);
@@ -94,7 +94,7 @@ final class LaterEvents {
   }
 
   /** Names the later events that no sale has needed. */
-  void reportDropped() {
+  public void reportDropped() {
     for (LocatedEvent end : later.all()) {
       EventView event = end.event();
       if (restored.find(event.event()) == null

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  *
  * @param later the catalogue at the end of the backup
  */
-record LaterFacts(
+public record LaterFacts(
     OfflineCluster cluster, BackupEvents laterEvents, ShardView later, LaterEvents events) {
 
   private static final List<String> OF_WORKSPACE = keptPrefixes(false);
@@ -37,7 +37,7 @@ record LaterFacts(
         .toList();
   }
 
-  void carryOver(List<SaleDifference> differences) throws IOException {
+  public void carryOver(List<SaleDifference> differences) throws IOException {
     for (WorkspaceView workspace : cluster.catalogue().workspaces()) {
       for (String prefix : OF_WORKSPACE) {
         for (StoredDocument document : later.documents(workspace.workspace(), prefix)) {

@@ -16,9 +16,9 @@ import java.time.Instant;
  * Moves between cells after the restore point. The other cell is not restored, so they cannot be
  * undone.
  */
-record LaterMoves(OfflineCluster cluster, ShardView later) {
+public record LaterMoves(OfflineCluster cluster, ShardView later) {
   /** The restore would lose a group that exists nowhere else. */
-  static final class ArrivedLaterException extends IOException {
+  public static final class ArrivedLaterException extends IOException {
     ArrivedLaterException(String group, long wallMillis) {
       super(
           "The events of %s moved into this cell after the restore point, and would be lost. Choose a time after %s."
@@ -26,7 +26,7 @@ record LaterMoves(OfflineCluster cluster, ShardView later) {
     }
   }
 
-  void carryOver() throws IOException {
+  public void carryOver() throws IOException {
     for (StoredDocument document :
         ClusterDocuments.oldestFirst(later, CellMove.KIND.prefix()).reversed()) {
       CellMove end = CellMove.parse(document);

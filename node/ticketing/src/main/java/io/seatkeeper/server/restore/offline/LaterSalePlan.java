@@ -39,7 +39,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Stores the sales after the restore point as pending, and takes their seats off sale. */
-final class LaterSalePlan {
+public final class LaterSalePlan {
   private final OfflineCluster cluster;
   private final BackupEvents restored;
   private final LaterEvents events;
@@ -51,7 +51,7 @@ final class LaterSalePlan {
   /**
    * @param events has recreated what the sales need
    */
-  LaterSalePlan(
+  public LaterSalePlan(
       OfflineCluster cluster,
       BackupContents end,
       BackupEvents laterEvents,
@@ -83,7 +83,7 @@ final class LaterSalePlan {
    * Ends or confirms the orders that were open at the restore point and did not stay so. Otherwise
    * they would expire, and their shops would be told that a paid order had.
    */
-  static void closeOpenOrders(
+  public static void closeOpenOrders(
       OfflineCluster cluster, BackupEvents restoredEvents, BackupEvents laterEvents)
       throws IOException {
     for (LocatedEvent end : laterEvents.all()) {
@@ -106,7 +106,7 @@ final class LaterSalePlan {
     }
   }
 
-  void store(List<SaleDifference> differences) throws IOException {
+  public void store(List<SaleDifference> differences) throws IOException {
     for (WorkspaceView workspaceView : cluster.catalogue().workspaces()) {
       String workspace = workspaceView.workspace();
       store(

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * point, so the list is closed while later sales are withheld. It reopens before the cluster
  * starts, so the public never sees those places.
  */
-final class LaterWaitingList {
+public final class LaterWaitingList {
   private static final String BLOCK_REASON = "Restore of the waiting list";
 
   private final OfflineCluster cluster;
@@ -46,7 +46,7 @@ final class LaterWaitingList {
   }
 
   /** Closes every list that is open or paused. Each must be {@linkplain #reopen reopened}. */
-  static List<LaterWaitingList> closeAll(
+  public static List<LaterWaitingList> closeAll(
       OfflineCluster cluster, BackupEvents restoredEvents, BackupEvents laterEvents)
       throws IOException {
     List<LaterWaitingList> lists = new ArrayList<>();
@@ -84,7 +84,7 @@ final class LaterWaitingList {
    * Gives the list its later entries, and its places as far as no later sale needs them. The engine
    * sets aside only places that come back, so they are blocked and unblocked.
    */
-  void reopen() throws IOException {
+  public void reopen() throws IOException {
     List<Integer> places =
         held.stream().filter(object -> event().blockReason(object).isEmpty()).toList();
     setBlockReason(places, BLOCK_REASON);

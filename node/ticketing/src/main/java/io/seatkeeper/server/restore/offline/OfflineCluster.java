@@ -22,20 +22,20 @@ import java.util.Objects;
 import java.util.Set;
 
 /** The logs of a restored cluster while the restore changes them, and what it has to report. */
-final class OfflineCluster {
+public final class OfflineCluster {
   private final RestoredLogs logs;
-  final BackupContents contents;
-  final Set<String> notices = new LinkedHashSet<>();
+  public final BackupContents contents;
+  public final Set<String> notices = new LinkedHashSet<>();
 
   /** What the restore cannot keep. It fails unless the operator has accepted that. */
-  final Set<String> losses = new LinkedHashSet<>();
+  public final Set<String> losses = new LinkedHashSet<>();
 
-  OfflineCluster(RestoredLogs logs) {
+  public OfflineCluster(RestoredLogs logs) {
     this.logs = logs;
     this.contents = logs.contents();
   }
 
-  ShardView catalogue() {
+  public ShardView catalogue() {
     return contents.catalogue();
   }
 
@@ -43,13 +43,13 @@ final class OfflineCluster {
     return Objects.requireNonNull(contents.logs().get(log));
   }
 
-  List<PersonalDataRecord> personalData() {
+  public List<PersonalDataRecord> personalData() {
     PersonalDataView people = logs.personalData();
     return people == null ? List.of() : people.all();
   }
 
   /** Applies a command that may be rejected. */
-  Outcome tryApply(String log, Command command) throws IOException {
+  public Outcome tryApply(String log, Command command) throws IOException {
     return logs.apply(log, Request.unkeyed(command).withCaller(LaterSale.BY_RESTORE));
   }
 
@@ -58,7 +58,7 @@ final class OfflineCluster {
    *
    * @throws IOException if it is rejected
    */
-  void apply(String log, Command command) throws IOException {
+  public void apply(String log, Command command) throws IOException {
     if (tryApply(log, command) instanceof Rejected rejection) {
       throw new IOException(
           command.getClass().getSimpleName() + " was refused: " + Problem.of(rejection).detail());
@@ -66,7 +66,7 @@ final class OfflineCluster {
   }
 
   /** Stores or removes a document. A rejection by a full catalogue is a loss. */
-  void storeDocument(DocumentCommand command) throws IOException {
+  public void storeDocument(DocumentCommand command) throws IOException {
     if (tryApply(DataDirectory.MAIN, command) instanceof Rejected rejection) {
       losses.add(
           "The document %s could not be stored: %s"
@@ -75,7 +75,7 @@ final class OfflineCluster {
   }
 
   /** Stores a document of the abandoned history under a name, unless it is there already. */
-  void copyDocument(StoredDocument document, String name) throws IOException {
+  public void copyDocument(StoredDocument document, String name) throws IOException {
     StoredDocument current = catalogue().document(document.workspace(), name);
     if (current == null || !current.bytes().equals(document.bytes())) {
       storeDocument(

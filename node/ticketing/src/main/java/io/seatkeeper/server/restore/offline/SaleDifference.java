@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param before null if there was no such order
  * @param after null for a booking without an order
  */
-record SaleDifference(
+public record SaleDifference(
     EventView event,
     String reference,
     @Nullable OrderView before,
@@ -39,7 +39,8 @@ record SaleDifference(
     List<LaterPlace> places) {
 
   /** All differences, by event and reference. Abandoned checkouts are not among them. */
-  static List<SaleDifference> between(BackupEvents restoredEvents, BackupEvents laterEvents) {
+  public static List<SaleDifference> between(
+      BackupEvents restoredEvents, BackupEvents laterEvents) {
     Map<String, SaleDifference> result = new LinkedHashMap<>();
     for (LocatedEvent end : laterEvents.all()) {
       LocatedEvent start = restoredEvents.find(end.event().event());
@@ -184,7 +185,7 @@ record SaleDifference(
     return after == null ? 0 : after.changedWallMillis();
   }
 
-  Set<Integer> events() {
+  public Set<Integer> events() {
     Set<Integer> events = new TreeSet<>(after == null ? List.of() : after.events());
     places.forEach(place -> events.add(place.event()));
     return events;

@@ -98,7 +98,7 @@ public final class GoLiveEndpoint {
     void copyToLive(String test, String liveWorkspace) throws InterruptedException;
   }
 
-  GoLiveEndpoint(
+  public GoLiveEndpoint(
       Shard catalogue,
       CommandDispatcher dispatcher,
       DocumentStores stores,
@@ -117,7 +117,7 @@ public final class GoLiveEndpoint {
     this.progress = stores.of(PROGRESS);
   }
 
-  Route route() {
+  public Route route() {
     return Route.post("/v1/real-workspace", WORKSPACE, SECRET)
         .routedTo(PRIMARY)
         .replaying(Route.Replay.BY_ENDPOINT)
@@ -134,7 +134,7 @@ public final class GoLiveEndpoint {
     return state != null && !state.asked().isEmpty();
   }
 
-  boolean isUnderWay(String test) {
+  public boolean isUnderWay(String test) {
     Versioned<Progress> document = progress.get(test, NAME);
     return document.revision() != 0 && document.record().asked().isEmpty();
   }

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Turns the test workspace's events into drafts in the live workspace, keeping their keys. */
-final class GoLiveEventMover {
+public final class GoLiveEventMover {
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
   private final ShardRouter shards;
@@ -39,7 +39,7 @@ final class GoLiveEventMover {
   private final OrderOperations operations;
   private final TaxStore taxes;
 
-  GoLiveEventMover(
+  public GoLiveEventMover(
       ShardRouter shards,
       EventDirectory eventDirectory,
       EventArchive archive,

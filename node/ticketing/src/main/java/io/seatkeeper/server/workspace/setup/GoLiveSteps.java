@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The steps of going live that each cell takes for its own data. All are idempotent. */
-final class GoLiveSteps {
+public final class GoLiveSteps {
   /** Well below the timeout of a call between cells. */
   private static final long COPY_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -60,7 +60,7 @@ final class GoLiveSteps {
   @Json
   record Move(String test, int event, String live, String caller) {}
 
-  GoLiveSteps(
+  public GoLiveSteps(
       Cells cells,
       Shard catalogue,
       PersonalDataStore personalData,

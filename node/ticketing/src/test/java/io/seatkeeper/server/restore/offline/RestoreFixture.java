@@ -33,10 +33,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that sells the event {@code gala} and is backed up, and the node restored from it. */
-final class RestoreFixture implements AutoCloseable {
-  final TestMailServer post = TestMailServer.open();
-  TestServer server;
-  TestShop gala;
+public final class RestoreFixture implements AutoCloseable {
+  public final TestMailServer post = TestMailServer.open();
+  public TestServer server;
+  public TestShop gala;
 
   private final MailSettings mail = post.settings("https://tickets.example");
   private final Path directory;
@@ -45,7 +45,7 @@ final class RestoreFixture implements AutoCloseable {
   private long point;
   private int restores;
 
-  static RestoreFixture start(@TempDir Path directory) throws IOException {
+  public static RestoreFixture start(@TempDir Path directory) throws IOException {
     return new RestoreFixture(directory, null);
   }
 
@@ -77,7 +77,7 @@ final class RestoreFixture implements AutoCloseable {
   }
 
   /** The restore goes back to now. */
-  void markRestorePoint() {
+  public void markRestorePoint() {
     point = server.restorePoint();
   }
 
@@ -90,7 +90,8 @@ final class RestoreFixture implements AutoCloseable {
    *
    * @param quarantined false to promote it at once
    */
-  ClusterRestore.Report restore(boolean quarantined) throws IOException, InterruptedException {
+  public ClusterRestore.Report restore(boolean quarantined)
+      throws IOException, InterruptedException {
     return restore(quarantined, OnLoss.FAIL);
   }
 
@@ -121,14 +122,14 @@ final class RestoreFixture implements AutoCloseable {
   }
 
   /** A paid order, whose buyer has the tickets by email. */
-  Opened buy(String buyer, String... seats) {
+  public Opened buy(String buyer, String... seats) {
     Opened order = open(buyer, seats);
     succeeded(gala.step(order, "payments", "{\"payment\":\"charge-" + order.order() + "\"}"));
     awaitMails(buyer, 1);
     return order;
   }
 
-  Opened open(String buyer, String... seats) {
+  public Opened open(String buyer, String... seats) {
     Opened order = gala.order(seats);
     send(
         "PUT",
@@ -138,7 +139,7 @@ final class RestoreFixture implements AutoCloseable {
   }
 
   /** Waits until a buyer has so many emails and the node has noted that; returns them. */
-  List<TestMailServer.Received> awaitMails(String buyer, int count) {
+  public List<TestMailServer.Received> awaitMails(String buyer, int count) {
     String address = buyer + "@example.org";
     server.advanceUntil(
         "the email is sent and noted",
@@ -151,21 +152,21 @@ final class RestoreFixture implements AutoCloseable {
     return post.emailsTo(address);
   }
 
-  String path(Opened order, String rest) {
+  public String path(Opened order, String rest) {
     return gala.path(order, rest);
   }
 
-  Response get(String path) {
+  public Response get(String path) {
     return send("GET", path, null);
   }
 
   /** A request with the owner's key that must succeed. */
-  Response send(String method, String path, @Nullable String body) {
+  public Response send(String method, String path, @Nullable String body) {
     Map<String, String> headers = Map.of("Idempotency-Key", UUID.randomUUID().toString());
     return succeeded(server.send(method, path, server.secretKey(), body, headers));
   }
 
-  Response decide(String decision, Opened... orders) {
+  public Response decide(String decision, Opened... orders) {
     JsonObject body = JsonObject.of("decision", decision);
     if (orders.length > 0) {
       body.put("orders", Stream.of(orders).map(Opened::order).toList());
@@ -173,7 +174,7 @@ final class RestoreFixture implements AutoCloseable {
     return send("POST", "/v1/restore/reconciliations", body.encode());
   }
 
-  Response decideChange(String decision, String change) {
+  public Response decideChange(String decision, String change) {
     JsonObject body = JsonObject.of("decision", decision, "changes", List.of(change));
     return send("POST", "/v1/restore/reconciliations", body.encode());
   }
