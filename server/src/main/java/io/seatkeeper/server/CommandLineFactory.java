@@ -2,12 +2,12 @@ package io.seatkeeper.server;
 
 import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.server.cli.AdminCommand;
-import io.seatkeeper.server.cli.CommandException;
-import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.HealthCommand;
-import io.seatkeeper.server.cli.HomeFolder;
 import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.server.cli.ServeCommand;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
+import io.seatkeeper.server.config.HomeFolder;
 import io.seatkeeper.testbed.cli.AotTrainingCommand;
 import io.seatkeeper.testbed.cli.BenchCommand;
 import io.seatkeeper.testbed.cli.ClusterCommand;

@@ -2,7 +2,7 @@ package io.seatkeeper.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.cli.ExitCode;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

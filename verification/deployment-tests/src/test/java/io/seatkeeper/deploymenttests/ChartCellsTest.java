@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.seatkeeper.replication.ClusterConfig;
-import io.seatkeeper.server.cli.Configuration;
+import io.seatkeeper.server.config.Configuration;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;

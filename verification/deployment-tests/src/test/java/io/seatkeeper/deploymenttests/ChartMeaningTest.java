@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.ClusterConfig;
-import io.seatkeeper.server.cli.Configuration;
+import io.seatkeeper.server.config.Configuration;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import com.bertramlabs.plugins.hcl4j.HCLParserException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.ClusterConfig;
-import io.seatkeeper.server.cli.Configuration;
+import io.seatkeeper.server.config.Configuration;
 import io.seatkeeper.server.gateway.GatewayConfig;
 import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.tickets.issuing.ParsedPdf;
+import io.seatkeeper.server.tickets.ParsedPdf;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;

@@ -9,7 +9,7 @@ import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.tickets.issuing.ParsedPdf;
+import io.seatkeeper.server.tickets.ParsedPdf;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Started;

@@ -6,7 +6,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import io.seatkeeper.server.tickets.issuing.ParsedPdf;
+import io.seatkeeper.server.tickets.ParsedPdf;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;

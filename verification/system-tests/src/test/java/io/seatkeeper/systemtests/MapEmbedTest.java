@@ -8,7 +8,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.sun.net.httpserver.HttpServer;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.pipeline.AllowedOrigins;
+import io.seatkeeper.server.requests.AllowedOrigins;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Repository;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.pipeline.HttpBounds;
-import io.seatkeeper.server.pipeline.Rate;
-import io.seatkeeper.server.pipeline.RateLimits;
-import io.seatkeeper.server.pipeline.TrustedProxies;
+import io.seatkeeper.server.ratelimits.Rate;
+import io.seatkeeper.server.ratelimits.RateLimits;
+import io.seatkeeper.server.requests.TrustedProxies;
 import io.seatkeeper.systemtests.lab.Balancer;
 import io.seatkeeper.testbed.faults.SlowLink;
 import io.seatkeeper.testsupport.HttpCalls;

@@ -2,10 +2,10 @@ package io.seatkeeper.server.gateway;
 
 import io.seatkeeper.server.budget.BodyBudget;
 import io.seatkeeper.server.network.UploadLimits;
-import io.seatkeeper.server.pipeline.BodyBuffer;
-import io.seatkeeper.server.pipeline.BodyHeaders;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.requests.bodies.BodyBuffer;
+import io.seatkeeper.server.requests.bodies.BodyHeaders;
 import io.seatkeeper.server.route.RequestBody;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

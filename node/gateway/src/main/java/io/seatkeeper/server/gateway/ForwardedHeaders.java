@@ -1,9 +1,9 @@
 package io.seatkeeper.server.gateway;
 
-import io.seatkeeper.server.pipeline.ClientConnection;
-import io.seatkeeper.server.pipeline.ResponseWriter;
-import io.seatkeeper.server.pipeline.SessionCookie;
-import io.seatkeeper.server.pipeline.TrustedProxies;
+import io.seatkeeper.server.auth.SessionCookie;
+import io.seatkeeper.server.requests.ClientConnection;
+import io.seatkeeper.server.requests.ResponseWriter;
+import io.seatkeeper.server.requests.TrustedProxies;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpServerRequest;

@@ -2,12 +2,12 @@ package io.seatkeeper.server.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.pipeline.EventLoopMailbox;
-import io.seatkeeper.server.pipeline.RequestAborter;
-import io.seatkeeper.server.pipeline.ResponseWriter;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.requests.EventLoopMailbox;
+import io.seatkeeper.server.requests.RequestAborter;
+import io.seatkeeper.server.requests.ResponseWriter;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;

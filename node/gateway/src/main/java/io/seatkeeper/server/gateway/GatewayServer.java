@@ -11,7 +11,7 @@ import io.seatkeeper.server.listener.Listeners;
 import io.seatkeeper.server.listener.MetricsPort;
 import io.seatkeeper.server.listener.TlsPort;
 import io.seatkeeper.server.metrics.MetricRegistry;
-import io.seatkeeper.server.pipeline.ResponseWriter;
+import io.seatkeeper.server.requests.ResponseWriter;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import java.io.IOException;

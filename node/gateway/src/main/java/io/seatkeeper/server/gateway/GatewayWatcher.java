@@ -1,6 +1,6 @@
 package io.seatkeeper.server.gateway;
 
-import io.seatkeeper.server.pipeline.RequestAborter;
+import io.seatkeeper.server.requests.RequestAborter;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 

@@ -3,10 +3,10 @@ package io.seatkeeper.server.gateway;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.pipeline.AllowedOrigins;
 import io.seatkeeper.server.pipeline.HttpBounds;
-import io.seatkeeper.server.pipeline.Rate;
-import io.seatkeeper.server.pipeline.TrustedProxies;
+import io.seatkeeper.server.ratelimits.Rate;
+import io.seatkeeper.server.requests.AllowedOrigins;
+import io.seatkeeper.server.requests.TrustedProxies;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;

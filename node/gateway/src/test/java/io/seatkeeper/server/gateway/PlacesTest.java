@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.metrics.MetricRegistry;
-import io.seatkeeper.server.pipeline.AllowedOrigins;
-import io.seatkeeper.server.pipeline.EventLoopMailbox;
 import io.seatkeeper.server.pipeline.HttpBounds;
-import io.seatkeeper.server.pipeline.Rate;
-import io.seatkeeper.server.pipeline.TrustedProxies;
+import io.seatkeeper.server.ratelimits.Rate;
+import io.seatkeeper.server.requests.AllowedOrigins;
+import io.seatkeeper.server.requests.EventLoopMailbox;
+import io.seatkeeper.server.requests.TrustedProxies;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.Context;
 import io.vertx.core.Promise;

@@ -8,6 +8,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.workspace.WorkspaceKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.server.auth.holdtokens.HoldTokenSigner;
 import io.seatkeeper.server.keys.Keyring;
 import io.seatkeeper.server.keys.SigningKeys;
 import io.seatkeeper.server.problem.Problem;

@@ -3,6 +3,7 @@ package io.seatkeeper.server.auth;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.keys.Hmac;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;

@@ -2,6 +2,7 @@ package io.seatkeeper.server.auth;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.server.auth.holdtokens.HoldTokenSigner;
 
 /**
  * An API key that a caller has presented.

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.keys.Hmac;
 import io.seatkeeper.server.keys.SigningKeys;
 import io.seatkeeper.server.text.NormalizedText;
 import java.nio.ByteBuffer;

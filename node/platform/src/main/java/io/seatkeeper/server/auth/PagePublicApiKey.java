@@ -3,6 +3,7 @@ package io.seatkeeper.server.auth;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.keys.Hmac;
 import java.util.Arrays;
 import java.util.HexFormat;
 

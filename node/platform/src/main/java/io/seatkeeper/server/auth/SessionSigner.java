@@ -3,6 +3,7 @@ package io.seatkeeper.server.auth;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.keys.Hmac;
 import io.seatkeeper.server.keys.SigningKeys;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;

@@ -2,6 +2,7 @@ package io.seatkeeper.server.auth;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.seatkeeper.server.keys.Hmac;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.SecureRandom;

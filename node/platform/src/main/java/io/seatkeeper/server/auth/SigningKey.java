@@ -2,6 +2,8 @@ package io.seatkeeper.server.auth;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.seatkeeper.server.keys.DeterministicNonces;
+import io.seatkeeper.server.keys.Hmac;
 import java.math.BigInteger;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;

@@ -13,6 +13,7 @@ import io.seatkeeper.server.datakinds.DocumentKind.QuotaClass;
 import io.seatkeeper.server.datakinds.DocumentOwner;
 import io.seatkeeper.server.datakinds.Location;
 import io.seatkeeper.server.datakinds.OnGoLive;
+import io.seatkeeper.server.keys.Hmac;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.auth.holdtokens.HoldToken;
 
 /**
  * Makes a hold token valid in every cell. Its deadline is in the log time of the cell that issued

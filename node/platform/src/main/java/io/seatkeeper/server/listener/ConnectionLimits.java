@@ -1,7 +1,7 @@
 package io.seatkeeper.server.listener;
 
 import io.seatkeeper.server.pipeline.HttpBounds;
-import io.seatkeeper.server.pipeline.TrustedProxies;
+import io.seatkeeper.server.requests.TrustedProxies;
 import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;

@@ -7,7 +7,7 @@ import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Stream;
-import io.seatkeeper.server.pipeline.EventLoopMailbox;
+import io.seatkeeper.server.requests.EventLoopMailbox;
 import java.util.concurrent.TimeUnit;
 
 /**

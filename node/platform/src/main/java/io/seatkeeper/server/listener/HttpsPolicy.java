@@ -1,17 +1,17 @@
 package io.seatkeeper.server.listener;
 
-import io.seatkeeper.server.pipeline.AdmissionQueue;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.EventLoopMailbox;
-import io.seatkeeper.server.pipeline.OwnOrigin;
+import io.seatkeeper.server.auth.SessionCookie;
+import io.seatkeeper.server.overload.AdmissionQueue;
 import io.seatkeeper.server.pipeline.RequestListener;
-import io.seatkeeper.server.pipeline.RequestValidator;
-import io.seatkeeper.server.pipeline.ResponseWriter;
-import io.seatkeeper.server.pipeline.SessionCookie;
-import io.seatkeeper.server.pipeline.TrustedProxies;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.seatsio.SeatsioWire;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.EventLoopMailbox;
+import io.seatkeeper.server.requests.OwnOrigin;
+import io.seatkeeper.server.requests.RequestValidator;
+import io.seatkeeper.server.requests.ResponseWriter;
+import io.seatkeeper.server.requests.TrustedProxies;
+import io.seatkeeper.server.route.SeatsioWire;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.listener;
 
 import io.seatkeeper.replication.raft.ListenCheck;
-import io.seatkeeper.server.pipeline.AdmissionQueue;
-import io.seatkeeper.server.pipeline.EventLoopMailbox;
+import io.seatkeeper.server.overload.AdmissionQueue;
 import io.seatkeeper.server.pipeline.RequestListener;
+import io.seatkeeper.server.requests.EventLoopMailbox;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;

@@ -4,7 +4,7 @@ import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.pipeline.RequestAborter;
+import io.seatkeeper.server.requests.RequestAborter;
 import io.seatkeeper.server.route.CacheHeaders;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -9,6 +9,8 @@ import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.route.RouteTrait;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.pipeline;
 
+import io.seatkeeper.server.overload.AdmissionQueue;
+import io.seatkeeper.server.requests.EventLoopMailbox;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,11 @@
 package io.seatkeeper.server.pipeline;
 
+import io.seatkeeper.server.ratelimits.Rate;
+import io.seatkeeper.server.ratelimits.RateBuckets;
+import io.seatkeeper.server.requests.EventLoopMailbox;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.RequestId;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.telemetry.RequestTrace;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;

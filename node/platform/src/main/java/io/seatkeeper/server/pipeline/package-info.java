@@ -1,4 +1,4 @@
-/** The handling of a single HTTP request: routing, keys, bodies, limits and the response. */
+/** Takes every request through routing, authentication and the limits to its endpoint. */
 @NullMarked
 package io.seatkeeper.server.pipeline;
 

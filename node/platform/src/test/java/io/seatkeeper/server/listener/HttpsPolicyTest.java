@@ -3,12 +3,12 @@ package io.seatkeeper.server.listener;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.pipeline.AdmissionQueue;
-import io.seatkeeper.server.pipeline.AllowedOrigins;
-import io.seatkeeper.server.pipeline.EventLoopMailbox;
+import io.seatkeeper.server.overload.AdmissionQueue;
 import io.seatkeeper.server.pipeline.RequestListener;
-import io.seatkeeper.server.pipeline.ResponseWriter;
-import io.seatkeeper.server.pipeline.TrustedProxies;
+import io.seatkeeper.server.requests.AllowedOrigins;
+import io.seatkeeper.server.requests.EventLoopMailbox;
+import io.seatkeeper.server.requests.ResponseWriter;
+import io.seatkeeper.server.requests.TrustedProxies;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;

@@ -2,6 +2,8 @@ package io.seatkeeper.server.cli;
 
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.server.http.RollbackCheck;
 import java.io.IOException;
 import java.util.Optional;

@@ -1,6 +1,9 @@
 package io.seatkeeper.server.cli;
 
 import io.seatkeeper.replication.entry.DroppedEntriesReport;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
+import io.seatkeeper.server.config.Configuration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,6 +4,8 @@ import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.server.cli.exit.ExitCode;
+import io.seatkeeper.server.config.NumberBounds;
 import io.seatkeeper.server.upgrade.CellVersions;
 import io.seatkeeper.server.upgrade.ShardVersions;
 import java.util.List;

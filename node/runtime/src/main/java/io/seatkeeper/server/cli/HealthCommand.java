@@ -2,6 +2,9 @@ package io.seatkeeper.server.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
+import io.seatkeeper.server.config.YamlSection;
 import io.seatkeeper.server.http.LocalUrl;
 import io.seatkeeper.server.http.ServerConfig;
 import java.io.IOException;

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.cli;
 
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
+import io.seatkeeper.server.config.Configuration;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.workspace.apikeys.KeyRequests.NewKey;
 import io.seatkeeper.server.workspace.apikeys.KeyResponses.AccessKey;

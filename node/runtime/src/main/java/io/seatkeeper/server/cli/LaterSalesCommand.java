@@ -1,10 +1,13 @@
 package io.seatkeeper.server.cli;
 
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
+import io.seatkeeper.server.config.Configuration;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.server.payment.stripe.StripeStatement;
 import io.seatkeeper.server.payment.stripe.StripeStatement.ProviderPayment;
-import io.seatkeeper.server.restore.offline.LaterSalesReport;
+import io.seatkeeper.server.restore.laterchanges.LaterSalesReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,8 @@
 package io.seatkeeper.server.cli;
 
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.server.http.OperatorKey;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;

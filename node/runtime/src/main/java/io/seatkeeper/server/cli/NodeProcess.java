@@ -2,6 +2,7 @@ package io.seatkeeper.server.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.config.Configuration;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

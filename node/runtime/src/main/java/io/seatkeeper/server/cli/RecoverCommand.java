@@ -5,6 +5,8 @@ import io.seatkeeper.replication.backup.ClusterBackupFolder;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.node.QuorumLossRecovery;
 import io.seatkeeper.replication.state.LogReplay.Extent;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.server.restore.offline.ClusterRestore;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,16 +2,18 @@ package io.seatkeeper.server.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.server.events.details.EventDetailsBodies.Show;
 import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.restore.RestoreBodies.EventChangeConflict;
-import io.seatkeeper.server.restore.RestoreBodies.PendingEventChange;
-import io.seatkeeper.server.restore.RestoreBodies.PendingSale;
-import io.seatkeeper.server.restore.RestoreBodies.PendingSalePage;
-import io.seatkeeper.server.restore.RestoreBodies.ReconciliationRequest;
-import io.seatkeeper.server.restore.RestoreBodies.ReconciliationResult;
-import io.seatkeeper.server.restore.RestoreBodies.RestoreStatus;
-import io.seatkeeper.server.restore.RestoreBodies.SaleConflict;
+import io.seatkeeper.server.restore.reconciliation.RestoreBodies.EventChangeConflict;
+import io.seatkeeper.server.restore.reconciliation.RestoreBodies.PendingEventChange;
+import io.seatkeeper.server.restore.reconciliation.RestoreBodies.PendingSale;
+import io.seatkeeper.server.restore.reconciliation.RestoreBodies.PendingSalePage;
+import io.seatkeeper.server.restore.reconciliation.RestoreBodies.ReconciliationRequest;
+import io.seatkeeper.server.restore.reconciliation.RestoreBodies.ReconciliationResult;
+import io.seatkeeper.server.restore.reconciliation.RestoreBodies.RestoreStatus;
+import io.seatkeeper.server.restore.reconciliation.RestoreBodies.SaleConflict;
 import io.seatkeeper.server.restore.records.EventChange;
 import io.seatkeeper.server.restore.records.LaterEventChanges.LaterCapacity;
 import java.net.URLEncoder;

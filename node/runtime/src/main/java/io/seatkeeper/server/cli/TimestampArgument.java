@@ -1,5 +1,7 @@
 package io.seatkeeper.server.cli;
 
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;

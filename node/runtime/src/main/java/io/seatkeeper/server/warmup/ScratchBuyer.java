@@ -3,7 +3,7 @@ package io.seatkeeper.server.warmup;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
-import io.seatkeeper.server.pipeline.Exchange;
+import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.warmup.ScratchConnection.Response;
 import java.io.IOException;
 import java.util.ArrayList;

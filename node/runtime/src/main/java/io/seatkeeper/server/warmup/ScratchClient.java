@@ -1,7 +1,7 @@
 package io.seatkeeper.server.warmup;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.pipeline.TrustedProxies;
+import io.seatkeeper.server.requests.TrustedProxies;
 import io.seatkeeper.server.warmup.ScratchConnection.Response;
 import java.io.IOException;
 import java.time.Duration;

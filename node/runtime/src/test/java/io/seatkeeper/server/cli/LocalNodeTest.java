@@ -3,6 +3,8 @@ package io.seatkeeper.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.config.YamlSection;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;

@@ -11,6 +11,8 @@ import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.ContinuousBackup;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.server.http.SavedKeys;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;

@@ -8,6 +8,8 @@ import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.config.Configuration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

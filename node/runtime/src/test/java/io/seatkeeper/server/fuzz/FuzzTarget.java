@@ -4,7 +4,7 @@ import io.seatkeeper.replication.audit.AuditFuzz;
 import io.seatkeeper.replication.cluster.PeerFuzz;
 import io.seatkeeper.replication.entry.EntryFuzz;
 import io.seatkeeper.replication.storage.LogFileFuzz;
-import io.seatkeeper.server.cli.ConfigurationFuzz;
+import io.seatkeeper.server.config.ConfigurationFuzz;
 import java.util.List;
 
 /**

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.CausalTokenException;
-import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.auth.holdtokens.HoldTokenSigner;
 import io.seatkeeper.server.keys.SigningKeys;
-import io.seatkeeper.server.pipeline.AllowedOrigins;
-import io.seatkeeper.server.pipeline.TrustedProxies;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.requests.AllowedOrigins;
+import io.seatkeeper.server.requests.TrustedProxies;
 import java.security.SecureRandom;
 import java.util.List;
 

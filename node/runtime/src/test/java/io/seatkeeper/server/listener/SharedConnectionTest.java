@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.tls.TlsFiles;
-import io.seatkeeper.server.http.HttpsSettings;
 import io.seatkeeper.server.http.SharedConnection;
 import io.seatkeeper.server.http.TestCertificates;
 import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.pipeline.Rate;
-import io.seatkeeper.server.pipeline.RateLimits;
-import io.seatkeeper.server.pipeline.TrustedProxies;
+import io.seatkeeper.server.ratelimits.Rate;
+import io.seatkeeper.server.ratelimits.RateLimits;
+import io.seatkeeper.server.requests.TrustedProxies;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

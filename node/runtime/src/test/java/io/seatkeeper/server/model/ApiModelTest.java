@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.model.Scenario.Operation;
 import io.seatkeeper.server.model.Scenario.Step;
-import io.seatkeeper.server.pipeline.Route;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.testsupport.TestSeed;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;

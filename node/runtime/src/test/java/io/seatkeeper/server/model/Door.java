@@ -5,8 +5,8 @@ import static io.seatkeeper.server.model.Run.objects;
 
 import io.seatkeeper.server.model.Ledger.Event;
 import io.seatkeeper.server.model.Ledger.Stage;
+import io.seatkeeper.server.tickets.TicketCode;
 import io.seatkeeper.server.tickets.checkin.Scan;
-import io.seatkeeper.server.tickets.issuing.TicketCode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static io.seatkeeper.server.model.Run.objects;
 
 import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
-import io.seatkeeper.server.tickets.issuing.TicketCode;
+import io.seatkeeper.server.tickets.TicketCode;
 import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
 import java.util.List;

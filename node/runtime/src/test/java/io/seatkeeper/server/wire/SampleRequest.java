@@ -1,7 +1,7 @@
 package io.seatkeeper.server.wire;
 
 import io.seatkeeper.server.json.JsonShape;
-import io.seatkeeper.server.pipeline.Route;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.route.RouteTrait;
 import java.util.List;

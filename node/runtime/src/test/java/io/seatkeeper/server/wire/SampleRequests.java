@@ -7,7 +7,7 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestStaff;
 import io.seatkeeper.server.http.TestVenue;
 import io.seatkeeper.server.json.JsonBody;
-import io.seatkeeper.server.pipeline.Route;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.route.RouteAccess;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;

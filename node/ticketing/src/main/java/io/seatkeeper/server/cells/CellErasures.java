@@ -15,7 +15,7 @@ import io.seatkeeper.server.cellcalls.CellCall;
 import io.seatkeeper.server.cellcalls.CellMove.Phase;
 import io.seatkeeper.server.cellcalls.Cells;
 import io.seatkeeper.server.personaldata.buyers.ErasedRecords;
-import io.seatkeeper.server.personaldata.buyers.InvoiceRetention;
+import io.seatkeeper.server.personaldata.retention.InvoiceRetention;
 import io.seatkeeper.server.personaldata.store.Erasure;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;
 import io.seatkeeper.server.scheduling.PeriodicTask;

@@ -21,7 +21,7 @@ import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.state.events.ShardReads;
-import io.seatkeeper.server.state.homes.WorkspacePropagation;
+import io.seatkeeper.server.state.placement.WorkspacePropagation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

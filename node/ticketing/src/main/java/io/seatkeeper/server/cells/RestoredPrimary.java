@@ -19,7 +19,7 @@ import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.restore.records.Restores;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
-import io.seatkeeper.server.state.homes.EventHomes;
+import io.seatkeeper.server.state.placement.EventHomes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -11,6 +11,7 @@ import io.seatkeeper.server.certificate.StoredCertificate.Issued;
 import io.seatkeeper.server.certificate.StoredCertificate.Proof;
 import io.seatkeeper.server.keys.PrivateFile;
 import io.seatkeeper.server.listener.HttpsPort;
+import io.seatkeeper.server.listener.HttpsSettings;
 import io.seatkeeper.server.listener.Listeners;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.route.CacheHeaders;

@@ -3,7 +3,7 @@ package io.seatkeeper.server.http;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.Stop;
-import io.seatkeeper.server.cluster.health.NodeCondition;
+import io.seatkeeper.server.cluster.status.NodeCondition;
 import io.seatkeeper.server.cluster.status.Readiness;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.http;
 
 import io.seatkeeper.server.listener.HttpsAddress;
-import io.seatkeeper.server.pipeline.OwnOrigin;
+import io.seatkeeper.server.requests.OwnOrigin;
 import io.seatkeeper.server.route.CacheHeaders;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;

@@ -13,11 +13,13 @@ import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.feature.ApiContext;
+import io.seatkeeper.server.api.idempotency.IdempotencySizingTask;
 import io.seatkeeper.server.api.kinds.StoredData;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.cluster.status.WarmUpControl;
+import io.seatkeeper.server.cluster.upgrade.UpgradeBackup;
 import io.seatkeeper.server.keys.Keyring;
 import io.seatkeeper.server.listener.MetricsPort;
 import io.seatkeeper.server.mail.smtp.ActiveMailServer;
@@ -31,12 +33,12 @@ import io.seatkeeper.server.moves.shards.PlacementGroupMover;
 import io.seatkeeper.server.pages.PageHandler;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.payment.PaymentSettings;
-import io.seatkeeper.server.pipeline.Route;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.restore.records.Restores;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.state.commands.SetupListener;
 import io.seatkeeper.server.telemetry.Tracing;
-import io.seatkeeper.server.workspace.setup.IntegrationFileSettings;
+import io.seatkeeper.server.workspace.connections.IntegrationFileSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -389,7 +391,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   }
 
   /** The catalogue's shard, for tests. */
-  public Shard shard() {
+  Shard shard() {
     return node.shard();
   }
 

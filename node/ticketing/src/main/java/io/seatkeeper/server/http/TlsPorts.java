@@ -6,6 +6,7 @@ import io.seatkeeper.replication.tls.TlsFileException;
 import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.server.listener.HttpsAddress;
 import io.seatkeeper.server.listener.HttpsPort;
+import io.seatkeeper.server.listener.HttpsSettings;
 import io.seatkeeper.server.listener.TlsPort;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.seatkeeper.server.orders;
 
-import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.auth.holdtokens.HoldToken;
 import io.seatkeeper.server.orders.OrderBodies.Ticket;
-import io.seatkeeper.server.pipeline.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.state.events.EventMetadata;
 import java.util.List;
 import java.util.Map;

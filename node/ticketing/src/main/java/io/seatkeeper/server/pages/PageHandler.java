@@ -16,7 +16,7 @@ import io.seatkeeper.server.pages.listing.EventListingSource;
 import io.seatkeeper.server.pages.listing.PublicEventListing;
 import io.seatkeeper.server.payment.CardForm;
 import io.seatkeeper.server.payment.PageSalePolicy;
-import io.seatkeeper.server.pipeline.AllowedOrigins;
+import io.seatkeeper.server.requests.AllowedOrigins;
 import io.seatkeeper.server.route.CacheHeaders;
 import io.seatkeeper.server.route.PageAudience;
 import io.seatkeeper.server.route.PageAudience.Access;

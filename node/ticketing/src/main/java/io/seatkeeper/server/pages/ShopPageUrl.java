@@ -2,7 +2,7 @@ package io.seatkeeper.server.pages;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.pipeline.AllowedOrigins;
+import io.seatkeeper.server.requests.AllowedOrigins;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-/** Wires tickets and check-in, and lists an order's tickets with their holders and scans. */
+/** Tickets: their identifiers, signed codes, holders and PDFs. */
 @NullMarked
 package io.seatkeeper.server.tickets;
 

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.webhooks;
 
-import static io.seatkeeper.server.pipeline.CellRouting.Fixed.PRIMARY;
+import static io.seatkeeper.server.requests.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
@@ -10,13 +10,13 @@ import io.seatkeeper.core.command.Command.RemoveDocument;
 import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.CellRouting;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.CellRouting;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.webhooks.WebhookBodies.Delivery;

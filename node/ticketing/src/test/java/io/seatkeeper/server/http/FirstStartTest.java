@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.payment.PaymentSettings;
-import io.seatkeeper.server.workspace.setup.IntegrationFileSettings;
+import io.seatkeeper.server.workspace.connections.IntegrationFileSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

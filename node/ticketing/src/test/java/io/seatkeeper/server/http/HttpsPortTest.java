@@ -9,6 +9,7 @@ import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.server.listener.HttpsAddress;
+import io.seatkeeper.server.listener.HttpsSettings;
 import io.seatkeeper.testsupport.Until;
 import java.io.InputStream;
 import java.net.Socket;

@@ -13,6 +13,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.server.api.idempotency.RetryMemory;
 import io.seatkeeper.server.moves.shards.PlacementGroupMoveStep;
 import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.testsupport.Until;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.idempotency.RetryMemory;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.util.Map;

@@ -9,7 +9,7 @@ import com.icegreen.greenmail.util.ServerSetup;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.mail.smtp.MailSettings;
 import io.seatkeeper.server.mail.smtp.MailSettings.Security;
-import io.seatkeeper.server.tickets.issuing.ParsedPdf;
+import io.seatkeeper.server.tickets.ParsedPdf;
 import io.seatkeeper.testsupport.Until;
 import jakarta.mail.BodyPart;
 import jakarta.mail.MessagingException;

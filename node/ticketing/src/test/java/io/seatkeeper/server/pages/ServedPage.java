@@ -7,7 +7,7 @@ import io.seatkeeper.server.appearance.theme.PageTheme;
 import io.seatkeeper.server.pages.listing.EventListingSource;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.payment.Providers;
-import io.seatkeeper.server.pipeline.AllowedOrigins;
+import io.seatkeeper.server.requests.AllowedOrigins;
 import io.seatkeeper.server.route.PageAudience;
 import io.seatkeeper.server.translations.PageTexts;
 import io.seatkeeper.testsupport.HttpCalls;

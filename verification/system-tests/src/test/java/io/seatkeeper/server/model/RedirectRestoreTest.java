@@ -8,7 +8,7 @@ import io.seatkeeper.replication.backup.FullBackup;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.stripe.StripeStatement;
-import io.seatkeeper.server.restore.offline.LaterSalesReport;
+import io.seatkeeper.server.restore.laterchanges.LaterSalesReport;
 import io.seatkeeper.testbed.stripe.FakeStripeCard;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;

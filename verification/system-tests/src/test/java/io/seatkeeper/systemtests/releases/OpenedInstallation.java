@@ -31,7 +31,7 @@ import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.server.restore.offline.ClusterRestore;
 import io.seatkeeper.server.webhooks.client.WebhookUrlPolicy;
-import io.seatkeeper.server.workspace.setup.IntegrationFileSettings;
+import io.seatkeeper.server.workspace.connections.IntegrationFileSettings;
 import io.seatkeeper.systemtests.releases.SavedInstallation.Manifest;
 import io.seatkeeper.testbed.stripe.FakeStripeServer;
 import io.seatkeeper.testsupport.Until;

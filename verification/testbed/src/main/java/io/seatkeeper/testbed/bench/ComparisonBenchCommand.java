@@ -1,9 +1,9 @@
 package io.seatkeeper.testbed.bench;
 
-import io.seatkeeper.server.cli.CommandException;
-import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.server.cli.ProgramClasspath;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
+import io.seatkeeper.server.config.NumberBounds;
 import io.seatkeeper.testbed.cluster.FsyncProbe;
 import io.seatkeeper.testbed.comparison.BenchmarkedSystemKind;
 import io.seatkeeper.testbed.comparison.ComparisonBench;

@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.bench;
 
-import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.server.cli.NumberBounds;
+import io.seatkeeper.server.cli.exit.ExitCode;
+import io.seatkeeper.server.config.NumberBounds;
 import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
 import io.seatkeeper.testbed.cluster.FsyncProbe;
 import io.seatkeeper.testbed.cluster.LocalCluster;

@@ -1,9 +1,9 @@
 package io.seatkeeper.testbed.cli;
 
-import io.seatkeeper.server.cli.CommandException;
-import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.server.cli.ProgramClasspath;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
+import io.seatkeeper.server.config.NumberBounds;
 import io.seatkeeper.server.scheduling.Backoff;
 import io.seatkeeper.testbed.cluster.AlertReceiver;
 import io.seatkeeper.testbed.cluster.ClusterProcessFactory;

@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.cli;
 
-import io.seatkeeper.server.cli.NumberBounds;
+import io.seatkeeper.server.config.NumberBounds;
 
 /** Validates the node and shard counts of a local cluster. */
 final class ClusterOptions {

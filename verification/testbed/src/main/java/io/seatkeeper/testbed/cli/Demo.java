@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.cli;
 
-import io.seatkeeper.server.cli.ExitCode;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.LoadReport;

@@ -2,9 +2,9 @@ package io.seatkeeper.testbed.cli;
 
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.charts.demo.DemoArena;
-import io.seatkeeper.server.cli.CommandException;
-import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.server.cli.NumberBounds;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
+import io.seatkeeper.server.config.NumberBounds;
 import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.OnSaleException;

@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.cli;
 
-import io.seatkeeper.server.cli.CommandException;
-import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.server.cli.NumberBounds;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
+import io.seatkeeper.server.config.NumberBounds;
 import io.seatkeeper.simulation.cluster.FailureReport;
 import io.seatkeeper.simulation.cluster.SeedSearch;
 import io.seatkeeper.simulation.cluster.SimulatedCluster.Options;

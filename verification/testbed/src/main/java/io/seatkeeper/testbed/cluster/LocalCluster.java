@@ -2,10 +2,10 @@ package io.seatkeeper.testbed.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.ProcessSupervisor;
 import io.seatkeeper.server.cli.ProgramClasspath;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.server.scheduling.Backoff;
 import java.io.IOException;
 import java.net.URI;

@@ -1,11 +1,11 @@
 package io.seatkeeper.testbed.cluster;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.cli.CommandException;
-import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeReadiness;
 import io.seatkeeper.server.cli.ProcessSupervisor;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.server.http.MetricsAddress;
 import io.seatkeeper.server.scheduling.Backoff;
 import java.io.IOException;

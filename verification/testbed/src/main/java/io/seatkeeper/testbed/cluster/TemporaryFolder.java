@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.cluster;
 
 import io.seatkeeper.replication.storage.DurableFiles;
-import io.seatkeeper.server.cli.CommandException;
-import io.seatkeeper.server.cli.ExitCode;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.history;
 
-import io.seatkeeper.server.cli.CommandException;
-import io.seatkeeper.server.cli.ExitCode;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

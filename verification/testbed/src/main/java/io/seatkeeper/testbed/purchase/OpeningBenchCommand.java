@@ -1,10 +1,10 @@
 package io.seatkeeper.testbed.purchase;
 
-import io.seatkeeper.server.cli.CommandException;
-import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NodeProcess;
-import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.server.cli.ProgramClasspath;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
+import io.seatkeeper.server.config.NumberBounds;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.harness.CpuMeter;
 import io.seatkeeper.testbed.load.EventSetup;

@@ -2,9 +2,9 @@ package io.seatkeeper.testbed.purchase;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.cli.CommandException;
-import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.server.cli.NumberBounds;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
+import io.seatkeeper.server.config.NumberBounds;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.comparison.PostgresServer;
 import io.seatkeeper.testbed.load.Median;

@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.purchase;
 
-import io.seatkeeper.server.cli.CommandException;
-import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.server.cli.NumberBounds;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
+import io.seatkeeper.server.config.NumberBounds;
 import io.seatkeeper.testbed.cluster.FsyncProbe;
 import io.seatkeeper.testbed.harness.NodeLauncher;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.seatkeeper.testbed.purchase;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeProcess;
-import io.seatkeeper.server.cli.NumberBounds;
+import io.seatkeeper.server.cli.exit.ExitCode;
+import io.seatkeeper.server.config.NumberBounds;
 import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.cluster.LocalCluster;

@@ -2,8 +2,8 @@ package io.seatkeeper.testbed.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.cli.CommandException;
-import io.seatkeeper.server.cli.ExitCode;
+import io.seatkeeper.server.cli.exit.CommandException;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.testbed.harness.NodeLauncher;
 import java.io.PrintWriter;
 import java.util.Iterator;

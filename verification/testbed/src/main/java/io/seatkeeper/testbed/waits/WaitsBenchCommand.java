@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.waits;
 
-import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.server.cli.NumberBounds;
+import io.seatkeeper.server.cli.exit.ExitCode;
+import io.seatkeeper.server.config.NumberBounds;
 import io.seatkeeper.testbed.comparison.BenchVenueLayout;
 import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.OnSaleException;

@@ -3,8 +3,8 @@ package io.seatkeeper.testbed.waits;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NodeProcess;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.harness.MessageSink;
 import io.seatkeeper.testbed.harness.NodeLauncher;

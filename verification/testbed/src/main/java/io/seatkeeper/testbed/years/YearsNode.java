@@ -6,7 +6,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.auth.WorkspaceKeys;
-import io.seatkeeper.server.cli.ExitCode;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.testbed.http.BlockingApiClient;

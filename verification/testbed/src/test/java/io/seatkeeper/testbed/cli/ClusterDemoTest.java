@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.cli.ExitCode;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.testbed.cluster.FakeCluster;
 import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.vertx.core.json.JsonObject;

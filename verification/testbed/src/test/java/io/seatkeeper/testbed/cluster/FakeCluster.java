@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.ProcessSupervisor;
 import io.seatkeeper.server.cli.ProgramClasspath;
-import io.seatkeeper.server.cli.YamlSection;
+import io.seatkeeper.server.cli.exit.ExitCode;
+import io.seatkeeper.server.config.YamlSection;
 import io.seatkeeper.testbed.load.FakeNode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.ProgramClasspath;
+import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.testbed.load.FakeNode;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package io.seatkeeper.server.charts.spreadsheetplan;
 
 import io.seatkeeper.server.sheets.values.CellFills;
 import io.seatkeeper.server.sheets.values.CellPrice;
-import io.seatkeeper.server.sheets.values.PlanWords;
 import io.seatkeeper.server.sheets.values.SheetRow;
 import java.util.ArrayList;
 import java.util.Collections;

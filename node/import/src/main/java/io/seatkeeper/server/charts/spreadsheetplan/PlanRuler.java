@@ -2,7 +2,6 @@ package io.seatkeeper.server.charts.spreadsheetplan;
 
 import io.seatkeeper.server.charts.spreadsheetplan.SpreadsheetSeatPlanRow.Cell;
 import io.seatkeeper.server.charts.spreadsheetplan.SpreadsheetSeatPlanRow.Role;
-import io.seatkeeper.server.sheets.values.PlanWords;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;

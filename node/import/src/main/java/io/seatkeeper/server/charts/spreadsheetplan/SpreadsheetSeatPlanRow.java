@@ -1,6 +1,5 @@
 package io.seatkeeper.server.charts.spreadsheetplan;
 
-import io.seatkeeper.server.sheets.values.PlanWords;
 import io.seatkeeper.server.sheets.values.SeatRangeCell;
 import io.seatkeeper.server.sheets.values.SheetRow;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.seatkeeper.server.accounting.taxes.TaxStore;
 import io.seatkeeper.server.api.feature.ApiContext;
 import io.seatkeeper.server.api.feature.ApiFeature;
 import io.seatkeeper.server.events.details.EventDetailsFeature;
-import io.seatkeeper.server.orders.operations.OrdersFeature;
+import io.seatkeeper.server.orders.routes.OrdersFeature;
 import io.seatkeeper.server.translations.custom.CustomTextsFeature;
 
 /** Receipts, taxes and the seller's details. */

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.accounting.sqlsnapshot;
 
-import static io.seatkeeper.server.pipeline.CellRouting.Fixed.LOCAL;
+import static io.seatkeeper.server.requests.CellRouting.Fixed.LOCAL;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
@@ -11,14 +11,14 @@ import io.seatkeeper.server.files.tables.CellExport;
 import io.seatkeeper.server.files.tables.RowBatches;
 import io.seatkeeper.server.files.tables.TableDownload;
 import io.seatkeeper.server.payment.routes.PaymentsFeature;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.scheduling.BackgroundBudget.SlicedWork;
 import io.seatkeeper.server.state.readmodel.Sql;
-import io.seatkeeper.server.tickets.TicketsFeature;
+import io.seatkeeper.server.tickets.wiring.TicketsFeature;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.bodies;
 
 import io.seatkeeper.server.network.Gzip;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
 import io.vertx.core.http.HttpHeaders;
 
 /** Compresses responses for phones on slow networks, where it is worthwhile. */

@@ -5,7 +5,7 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.cellcalls.MoveParticipant;
 import io.seatkeeper.server.files.tables.CellExport;
 import io.seatkeeper.server.livefeed.LiveAnnouncement;
-import io.seatkeeper.server.pipeline.Route;
+import io.seatkeeper.server.requests.Route;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -6,7 +6,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.metrics.MetricRegistry;
-import io.seatkeeper.server.pipeline.Route;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.route.RouteTrait;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import java.util.List;

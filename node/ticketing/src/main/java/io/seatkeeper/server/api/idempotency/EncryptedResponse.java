@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.idempotency;
 
-import io.seatkeeper.server.pipeline.ApiResponse;
+import io.seatkeeper.server.requests.ApiResponse;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,12 +1,12 @@
 package io.seatkeeper.server.api.idempotency;
 
-import io.seatkeeper.server.imports.lists.ListImportBodies.BroughtCodes;
+import io.seatkeeper.server.imports.columns.ListImportBodies.BroughtCodes;
 import io.seatkeeper.server.orders.OrderBodies.Order;
 import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.baskets.BasketBodies.Basket;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.route.Content;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

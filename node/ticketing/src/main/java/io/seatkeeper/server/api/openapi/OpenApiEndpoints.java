@@ -4,8 +4,8 @@ import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteScope.NODE;
 
 import io.seatkeeper.server.api.bodies.ClasspathFile;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Route;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.route.Content;
 import java.util.List;
 import java.util.stream.Stream;

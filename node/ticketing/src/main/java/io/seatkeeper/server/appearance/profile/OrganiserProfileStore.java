@@ -2,7 +2,7 @@ package io.seatkeeper.server.appearance.profile;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
-import static io.seatkeeper.server.pipeline.CellRouting.Fixed.PRIMARY;
+import static io.seatkeeper.server.requests.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
@@ -23,10 +23,10 @@ import io.seatkeeper.server.events.details.EventDetailsBodies.Profile;
 import io.seatkeeper.server.events.pictures.PictureSize;
 import io.seatkeeper.server.events.pictures.PictureStore;
 import io.seatkeeper.server.events.pictures.ThumbnailCache;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.documents.DocumentStore;
 import io.seatkeeper.server.state.documents.DocumentStores;

@@ -2,7 +2,7 @@ package io.seatkeeper.server.cluster.status;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
-import static io.seatkeeper.server.pipeline.CellRouting.Fixed.LOCAL;
+import static io.seatkeeper.server.requests.CellRouting.Fixed.LOCAL;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.CLUSTER;
 
@@ -25,11 +25,11 @@ import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.metrics.CommandRates;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.payment.pacing.ProviderLimitExchange;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-/** HTTP endpoints for monitoring and operating the cluster. */
+/** The health of nodes and the state of the cluster, as operators and load balancers see them. */
 @NullMarked
 package io.seatkeeper.server.cluster.status;
 

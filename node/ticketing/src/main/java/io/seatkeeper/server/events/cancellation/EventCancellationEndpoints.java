@@ -14,10 +14,10 @@ import io.seatkeeper.server.events.cancellation.store.EventCancellationBodies.Ca
 import io.seatkeeper.server.events.cancellation.store.EventCancellationBodies.CallOffProgress;
 import io.seatkeeper.server.events.cancellation.store.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.events.cancellation.store.EventCancellationStore;
-import io.seatkeeper.server.orders.operations.OrderOperations;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
+import io.seatkeeper.server.orders.routes.OrderOperations;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.state.events.EventDirectory;
 import io.seatkeeper.server.state.events.EventMetadata;
 import java.util.List;

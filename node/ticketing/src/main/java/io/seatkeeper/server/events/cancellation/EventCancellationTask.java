@@ -11,7 +11,7 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.events.cancellation.store.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.events.cancellation.store.EventCancellationStore;
-import io.seatkeeper.server.orders.operations.OrderOperations;
+import io.seatkeeper.server.orders.routes.OrderOperations;
 import io.seatkeeper.server.payment.automaticrefunds.AutomaticRefunds;
 import io.seatkeeper.server.state.watch.EventVisit;
 import io.seatkeeper.server.state.watch.EventWatcher;

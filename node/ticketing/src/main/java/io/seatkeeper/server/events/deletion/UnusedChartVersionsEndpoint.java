@@ -1,6 +1,6 @@
 package io.seatkeeper.server.events.deletion;
 
-import static io.seatkeeper.server.pipeline.CellRouting.Fixed.PRIMARY;
+import static io.seatkeeper.server.requests.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.state.commands.CommandDispatcher.allowRejection;
@@ -18,10 +18,10 @@ import io.seatkeeper.server.accounting.receipts.ReceiptWordingArchive;
 import io.seatkeeper.server.cellcalls.CellCall;
 import io.seatkeeper.server.cellcalls.CellCall.Empty;
 import io.seatkeeper.server.cellcalls.Cells;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
 import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.events.ShardReads;
 import java.time.Duration;

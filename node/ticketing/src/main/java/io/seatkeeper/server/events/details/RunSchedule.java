@@ -4,7 +4,6 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.events.cancellation.store.EventCancellationStore;
-import io.seatkeeper.server.events.runs.keys.RunKeys;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

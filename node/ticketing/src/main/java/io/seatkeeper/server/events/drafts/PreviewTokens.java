@@ -3,8 +3,8 @@ package io.seatkeeper.server.events.drafts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.auth.Hmac;
 import io.seatkeeper.server.events.drafts.DraftPosters.Draft;
+import io.seatkeeper.server.keys.Hmac;
 import io.seatkeeper.server.keys.Keyring;
 import io.seatkeeper.server.keys.SigningKeys;
 import java.security.MessageDigest;

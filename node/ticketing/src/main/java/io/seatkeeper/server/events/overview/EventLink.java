@@ -3,7 +3,7 @@ package io.seatkeeper.server.events.overview;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.ResponseSchema;
-import io.seatkeeper.server.tickets.issuing.TicketQrCode;
+import io.seatkeeper.server.tickets.TicketQrCode;
 
 /** The address of an event's page, for sharing. */
 @Json

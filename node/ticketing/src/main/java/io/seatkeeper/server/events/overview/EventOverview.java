@@ -5,7 +5,7 @@ import io.seatkeeper.server.accounting.taxes.TaxRequests.KeptTaxes;
 import io.seatkeeper.server.events.editing.PublicShowBodies.KeptShow;
 import io.seatkeeper.server.events.reports.EventResponses.Event;
 import io.seatkeeper.server.json.ResponseSchema;
-import io.seatkeeper.server.orders.checkout.settings.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.orders.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.payment.paylater.PaymentMethodRequests.KeptWays;
 import io.seatkeeper.server.sales.prices.PriceBodies.PriceList;
 import io.seatkeeper.server.sales.schedule.SaleBodies.Sale;

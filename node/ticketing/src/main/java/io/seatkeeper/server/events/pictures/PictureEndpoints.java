@@ -1,19 +1,19 @@
 package io.seatkeeper.server.events.pictures;
 
-import static io.seatkeeper.server.pipeline.CellRouting.Fixed.LOCAL;
-import static io.seatkeeper.server.pipeline.CellRouting.Fixed.PRIMARY;
+import static io.seatkeeper.server.requests.CellRouting.Fixed.LOCAL;
+import static io.seatkeeper.server.requests.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.server.auth.SessionCookie;
 import io.seatkeeper.server.events.details.EventDetailsBodies.StoredPicture;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
-import io.seatkeeper.server.pipeline.SessionCookie;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.route.Content;
 import java.io.IOException;
 import java.io.InputStream;

@@ -8,7 +8,7 @@ import io.seatkeeper.server.events.details.EventDetailsStore;
 import io.seatkeeper.server.events.details.ShowTimeParser;
 import io.seatkeeper.server.events.rescheduling.Baseline.Extension;
 import io.seatkeeper.server.orders.OrderService;
-import io.seatkeeper.server.orders.operations.OrderOperations;
+import io.seatkeeper.server.orders.routes.OrderOperations;
 import io.seatkeeper.server.payment.method.OfflinePayment;
 import io.seatkeeper.server.payment.paylater.PaymentMethods;
 import io.seatkeeper.server.state.commands.CommandDispatcher;

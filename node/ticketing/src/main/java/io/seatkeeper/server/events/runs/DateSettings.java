@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.server.accounting.taxes.TaxRequests.Taxes;
 import io.seatkeeper.server.events.details.EventDetailsBodies.Show;
 import io.seatkeeper.server.events.details.ShowTimeParser;
-import io.seatkeeper.server.orders.checkout.settings.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.orders.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.payment.paylater.PaymentMethodRequests.Ways;
 import java.time.Instant;
 import java.util.EnumSet;

@@ -3,11 +3,11 @@ package io.seatkeeper.server.events.runs;
 import io.seatkeeper.server.accounting.receipts.ReceiptsFeature;
 import io.seatkeeper.server.api.feature.ApiContext;
 import io.seatkeeper.server.api.feature.ApiFeature;
-import io.seatkeeper.server.events.EventsFeature;
 import io.seatkeeper.server.events.details.EventDetailsFeature;
 import io.seatkeeper.server.events.rescheduling.ReschedulingFeature;
+import io.seatkeeper.server.events.wiring.EventsFeature;
+import io.seatkeeper.server.orders.CheckoutBodies;
 import io.seatkeeper.server.orders.checkout.CheckoutFeature;
-import io.seatkeeper.server.orders.checkout.settings.CheckoutBodies;
 import io.seatkeeper.server.payment.paylater.PaymentMethods;
 import io.seatkeeper.server.sales.prices.PricesFeature;
 

@@ -2,9 +2,9 @@ package io.seatkeeper.server.events.seatingcharts;
 
 import io.seatkeeper.server.charts.seatlist.SeatListImportOptions;
 import io.seatkeeper.server.charts.seatlist.SeatListImporter;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.RouteBuilder;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.RouteBuilder;
 import io.seatkeeper.server.sheets.columns.AnswerMemory;
 import io.seatkeeper.server.sheets.columns.Asking;
 import io.seatkeeper.server.sheets.columns.ColumnAnswer;

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.files.tables;
 
-import io.seatkeeper.server.pipeline.Exchange;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.requests.Exchange;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 

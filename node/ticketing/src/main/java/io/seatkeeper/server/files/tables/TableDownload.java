@@ -1,8 +1,8 @@
 package io.seatkeeper.server.files.tables;
 
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.RequestAborter;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.RequestAborter;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.files.tables;
 
-import io.seatkeeper.server.pipeline.ApiResponse;
+import io.seatkeeper.server.requests.ApiResponse;
 
 /**
  * A table file that is written cell by cell and emitted in chunks, so it is never fully in memory.

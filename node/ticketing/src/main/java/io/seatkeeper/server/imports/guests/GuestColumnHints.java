@@ -1,16 +1,16 @@
 package io.seatkeeper.server.imports.guests;
 
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.BARCODE;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.COMPANIONS;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.ORDER;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.SHOW;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.SHOW_DATE;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.TYPE;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.BARCODE;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.COMPANIONS;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.ORDER;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.SHOW;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.SHOW_DATE;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.TYPE;
 
-import io.seatkeeper.server.imports.lists.ColumnDetector;
-import io.seatkeeper.server.imports.lists.ColumnHints;
-import io.seatkeeper.server.imports.lists.ImportColumnKind;
-import io.seatkeeper.server.imports.lists.RowStatus;
+import io.seatkeeper.server.imports.columns.ColumnDetector;
+import io.seatkeeper.server.imports.columns.ColumnHints;
+import io.seatkeeper.server.imports.columns.ImportColumnKind;
+import io.seatkeeper.server.imports.columns.RowStatus;
 import io.seatkeeper.server.question.SeatListImportQuestion.Code;
 import io.seatkeeper.server.sales.codes.PromoCodeStore;
 import io.seatkeeper.server.sheets.columns.CellWords;

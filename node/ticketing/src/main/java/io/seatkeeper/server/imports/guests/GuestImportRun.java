@@ -1,8 +1,8 @@
 package io.seatkeeper.server.imports.guests;
 
 import io.seatkeeper.server.auth.CurrentApiKey;
+import io.seatkeeper.server.imports.columns.ListImportReport;
 import io.seatkeeper.server.imports.guests.GuestBooker.PartyOrder;
-import io.seatkeeper.server.imports.lists.ListImportReport;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.imports.guests;
 
+import io.seatkeeper.server.imports.columns.ListImportReport;
+import io.seatkeeper.server.imports.columns.UploadedSpreadsheetRows;
 import io.seatkeeper.server.imports.guests.GuestBooker.PartyOrder;
 import io.seatkeeper.server.imports.guests.GuestParty.Place;
-import io.seatkeeper.server.imports.lists.ListImportReport;
-import io.seatkeeper.server.imports.lists.UploadedSpreadsheetRows;
 import io.seatkeeper.server.personaldata.store.Buyer;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.server.sheets.values.ExampleCollector;

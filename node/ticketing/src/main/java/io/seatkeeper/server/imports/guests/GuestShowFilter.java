@@ -1,11 +1,11 @@
 package io.seatkeeper.server.imports.guests;
 
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.SHOW;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.SHOW_DATE;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.SHOW;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.SHOW_DATE;
 
-import io.seatkeeper.server.imports.lists.ListCells;
-import io.seatkeeper.server.imports.lists.ListImportReport;
-import io.seatkeeper.server.imports.lists.UploadedSpreadsheetRows;
+import io.seatkeeper.server.imports.columns.ListCells;
+import io.seatkeeper.server.imports.columns.ListImportReport;
+import io.seatkeeper.server.imports.columns.UploadedSpreadsheetRows;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.server.sheets.values.ExampleCollector;
 import io.seatkeeper.server.sheets.values.SheetRow;

@@ -4,12 +4,13 @@ import io.seatkeeper.server.api.feature.ApiContext;
 import io.seatkeeper.server.api.feature.ApiFeature;
 import io.seatkeeper.server.events.details.EventDetailsFeature;
 import io.seatkeeper.server.events.seatingcharts.ChartsFeature;
-import io.seatkeeper.server.mail.MailsFeature;
+import io.seatkeeper.server.imports.codes.PromoCodeImportEndpoint;
+import io.seatkeeper.server.mail.wiring.MailsFeature;
 import io.seatkeeper.server.orders.checkout.CheckoutFeature;
-import io.seatkeeper.server.orders.operations.OrdersFeature;
+import io.seatkeeper.server.orders.routes.OrdersFeature;
 import io.seatkeeper.server.personaldata.buyers.BuyersFeature;
 import io.seatkeeper.server.sales.prices.PricesFeature;
-import io.seatkeeper.server.tickets.TicketsFeature;
+import io.seatkeeper.server.tickets.wiring.TicketsFeature;
 import java.util.List;
 
 /** Imports of guest lists and members' codes. */

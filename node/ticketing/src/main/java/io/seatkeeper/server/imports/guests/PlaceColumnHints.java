@@ -1,16 +1,16 @@
 package io.seatkeeper.server.imports.guests;
 
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.COUNT;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.FIRST_SEAT;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.LAST_SEAT;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.ROW;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.SEAT;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.SECTION;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.COUNT;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.FIRST_SEAT;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.LAST_SEAT;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.ROW;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.SEAT;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.SECTION;
 
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.server.imports.lists.ImportColumnKind;
-import io.seatkeeper.server.imports.lists.ListCells;
-import io.seatkeeper.server.imports.lists.RowStatus;
+import io.seatkeeper.server.imports.columns.ImportColumnKind;
+import io.seatkeeper.server.imports.columns.ListCells;
+import io.seatkeeper.server.imports.columns.RowStatus;
 import io.seatkeeper.server.question.SeatListImportQuestion.Code;
 import io.seatkeeper.server.sheets.columns.ColumnProfile;
 import io.seatkeeper.server.sheets.columns.ColumnReview;

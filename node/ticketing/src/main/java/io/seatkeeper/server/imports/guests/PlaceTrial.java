@@ -1,12 +1,12 @@
 package io.seatkeeper.server.imports.guests;
 
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.FIRST_SEAT;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.LAST_SEAT;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.ROW;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.SEAT;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.SECTION;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.FIRST_SEAT;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.LAST_SEAT;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.ROW;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.SEAT;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.SECTION;
 
-import io.seatkeeper.server.imports.lists.ImportColumnKind;
+import io.seatkeeper.server.imports.columns.ImportColumnKind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,13 +1,13 @@
 package io.seatkeeper.server.imports.guests;
 
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.COMPANIONS;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.COUNT;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.FIRST_SEAT;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.ROW;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.SEAT;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.COMPANIONS;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.COUNT;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.FIRST_SEAT;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.ROW;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.SEAT;
 
-import io.seatkeeper.server.imports.lists.ImportColumnKind;
-import io.seatkeeper.server.imports.lists.ListCells;
+import io.seatkeeper.server.imports.columns.ImportColumnKind;
+import io.seatkeeper.server.imports.columns.ListCells;
 import io.seatkeeper.server.question.SeatListImportQuestion.Code;
 import io.seatkeeper.server.sheets.columns.CellWords;
 import io.seatkeeper.server.sheets.columns.ColumnProfile;

@@ -1,12 +1,12 @@
 package io.seatkeeper.server.imports.guests;
 
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.COUNT;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.FIRST_SEAT;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.LAST_SEAT;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.SEAT;
 import static io.seatkeeper.server.imports.guests.PlaceColumnHints.columnsOf;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.COUNT;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.FIRST_SEAT;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.LAST_SEAT;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.SEAT;
 
-import io.seatkeeper.server.imports.lists.ImportColumnKind;
+import io.seatkeeper.server.imports.columns.ImportColumnKind;
 import io.seatkeeper.server.question.SeatListImportQuestion.Code;
 import io.seatkeeper.server.sheets.columns.ColumnReview;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.seatkeeper.server.imports.guests;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.server.charts.drawing.ImportError;
-import io.seatkeeper.server.imports.lists.ListImportReport;
+import io.seatkeeper.server.imports.columns.ListImportReport;
 import io.seatkeeper.server.sheets.values.SeatRangeCell;
 import io.seatkeeper.server.sheets.values.SheetRow;
 import io.seatkeeper.server.state.events.EventMetadata;

@@ -1,11 +1,11 @@
 package io.seatkeeper.server.imports.guests;
 
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.ROW;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.SEAT;
-import static io.seatkeeper.server.imports.lists.ImportColumnKind.SECTION;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.ROW;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.SEAT;
+import static io.seatkeeper.server.imports.columns.ImportColumnKind.SECTION;
 
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.server.imports.lists.ImportColumnKind;
+import io.seatkeeper.server.imports.columns.ImportColumnKind;
 import io.seatkeeper.server.state.events.LabelResolver;
 import java.util.ArrayList;
 import java.util.EnumMap;

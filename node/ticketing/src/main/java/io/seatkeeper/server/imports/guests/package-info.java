@@ -1,4 +1,4 @@
-/** Imports of guest lists and members' codes. */
+/** Imports guest lists. */
 @NullMarked
 package io.seatkeeper.server.imports.guests;
 

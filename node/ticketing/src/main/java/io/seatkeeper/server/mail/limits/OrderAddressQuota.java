@@ -9,7 +9,7 @@ import io.seatkeeper.server.datakinds.OnGoLive;
 import io.seatkeeper.server.datakinds.PersonalDataKind;
 import io.seatkeeper.server.datakinds.RecordGroup;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
-import io.seatkeeper.server.personaldata.retentionpolicy.BuyerRetentionPolicy;
+import io.seatkeeper.server.personaldata.retention.policy.BuyerRetentionPolicy;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;

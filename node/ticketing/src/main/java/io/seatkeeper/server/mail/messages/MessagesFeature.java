@@ -3,7 +3,7 @@ package io.seatkeeper.server.mail.messages;
 import io.seatkeeper.server.api.feature.ApiContext;
 import io.seatkeeper.server.api.feature.ApiFeature;
 import io.seatkeeper.server.events.details.EventDetailsFeature;
-import io.seatkeeper.server.mail.MailsFeature;
+import io.seatkeeper.server.mail.wiring.MailsFeature;
 
 /** The routes and the task for messages to an event's buyers. */
 public final class MessagesFeature extends ApiFeature {

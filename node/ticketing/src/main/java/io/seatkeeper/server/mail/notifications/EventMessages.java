@@ -20,7 +20,7 @@ import io.seatkeeper.server.personaldata.store.QueuedEmail;
 import io.seatkeeper.server.state.documents.DocumentStore;
 import io.seatkeeper.server.state.documents.DocumentStores;
 import io.seatkeeper.server.state.events.EventMetadata;
-import io.seatkeeper.server.tickets.issuing.OrderEventDetails;
+import io.seatkeeper.server.tickets.OrderEventDetails;
 import io.seatkeeper.server.translations.EmailTexts;
 import io.seatkeeper.server.translations.PageTexts;
 import java.util.List;

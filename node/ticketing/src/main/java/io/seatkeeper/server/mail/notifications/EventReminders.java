@@ -31,7 +31,7 @@ import io.seatkeeper.server.state.events.EventMetadata;
 import io.seatkeeper.server.state.watch.EventVisit;
 import io.seatkeeper.server.state.watch.EventWatcher;
 import io.seatkeeper.server.state.watch.Triggers;
-import io.seatkeeper.server.tickets.issuing.OrderEventDetails.EventDescription;
+import io.seatkeeper.server.tickets.OrderEventDetails.EventDescription;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;

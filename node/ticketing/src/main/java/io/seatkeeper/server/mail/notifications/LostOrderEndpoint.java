@@ -8,15 +8,15 @@ import io.seatkeeper.server.auth.FailedAttemptLimiter;
 import io.seatkeeper.server.mail.limits.MailGuard;
 import io.seatkeeper.server.personaldata.store.MailAddress;
 import io.seatkeeper.server.personaldata.store.PersonalDataRequests.Person;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.CellRouting;
-import io.seatkeeper.server.pipeline.ClientConnection;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
-import io.seatkeeper.server.pipeline.TrustedProxies;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.CellRouting;
+import io.seatkeeper.server.requests.ClientConnection;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
+import io.seatkeeper.server.requests.TrustedProxies;
 
 /** Lets buyers request an email with links to their orders. */
 public final class LostOrderEndpoint {

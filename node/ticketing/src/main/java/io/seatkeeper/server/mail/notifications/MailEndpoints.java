@@ -2,7 +2,7 @@ package io.seatkeeper.server.mail.notifications;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
-import static io.seatkeeper.server.pipeline.CellRouting.Fixed.PRIMARY;
+import static io.seatkeeper.server.requests.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
 import static io.seatkeeper.server.route.RouteScope.ORDER;
@@ -17,13 +17,13 @@ import io.seatkeeper.server.mail.notifications.MailRequests.WrittenTo;
 import io.seatkeeper.server.orders.OrderAccess;
 import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.state.events.EventMetadata;
-import io.seatkeeper.server.tickets.issuing.TicketEligibility;
+import io.seatkeeper.server.tickets.TicketEligibility;
 import java.util.List;
 
 /** Endpoints for emails to buyers that the organiser requests. */

@@ -17,7 +17,7 @@ import io.seatkeeper.server.personaldata.store.PersonalDataStore;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore.StoredBuyer;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
-import io.seatkeeper.server.tickets.issuing.OrderLinks;
+import io.seatkeeper.server.tickets.OrderLinks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.orders.OrderBodies.Order;
 import io.seatkeeper.server.orders.baskets.BasketBodies.NewBasket;
-import io.seatkeeper.server.pipeline.Exchange;
+import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.events.EventDirectory;
 import java.util.Collection;

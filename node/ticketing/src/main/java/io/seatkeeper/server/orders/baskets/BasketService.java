@@ -14,7 +14,7 @@ import io.seatkeeper.server.orders.baskets.BasketMessages.Opening;
 import io.seatkeeper.server.orders.baskets.BasketMessages.Query;
 import io.seatkeeper.server.orders.baskets.BasketMessages.Requester;
 import io.seatkeeper.server.problem.ProblemException;
-import io.seatkeeper.server.state.homes.HomeCalls;
+import io.seatkeeper.server.state.placement.HomeCalls;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

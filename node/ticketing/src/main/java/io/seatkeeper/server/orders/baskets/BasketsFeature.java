@@ -5,9 +5,9 @@ import io.seatkeeper.server.api.feature.ApiFeature;
 import io.seatkeeper.server.orders.OrderBodies.Order;
 import io.seatkeeper.server.orders.baskets.BasketMessages.Member;
 import io.seatkeeper.server.orders.baskets.BasketMessages.Requester;
-import io.seatkeeper.server.orders.operations.OrdersFeature;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.state.homes.HomeCalls;
+import io.seatkeeper.server.orders.routes.OrdersFeature;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.state.placement.HomeCalls;
 import java.util.List;
 
 /** The routes for baskets. */

@@ -13,7 +13,7 @@ import io.seatkeeper.server.datakinds.PersonalDataKind;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
-import io.seatkeeper.server.personaldata.retentionpolicy.BuyerRetentionPolicy;
+import io.seatkeeper.server.personaldata.retention.policy.BuyerRetentionPolicy;
 import io.seatkeeper.server.personaldata.store.Erasure;
 import io.seatkeeper.server.personaldata.store.MailAddress;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;

@@ -5,14 +5,14 @@ import io.seatkeeper.server.api.feature.ApiContext;
 import io.seatkeeper.server.api.feature.ApiFeature;
 import io.seatkeeper.server.appearance.AppearanceFeature;
 import io.seatkeeper.server.events.details.EventDetailsFeature;
-import io.seatkeeper.server.orders.checkout.settings.CheckoutBodies;
-import io.seatkeeper.server.orders.checkout.settings.CheckoutBodies.CheckoutSettings;
-import io.seatkeeper.server.orders.operations.OrdersFeature;
+import io.seatkeeper.server.orders.CheckoutBodies;
+import io.seatkeeper.server.orders.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.orders.routes.OrdersFeature;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;
 import io.seatkeeper.server.state.documents.DocumentStore;
 import io.seatkeeper.server.state.watch.EventWatcher;
 import io.seatkeeper.server.state.watch.Triggers;
-import io.seatkeeper.server.tickets.TicketsFeature;
+import io.seatkeeper.server.tickets.wiring.TicketsFeature;
 import io.seatkeeper.server.translations.custom.CustomTextsFeature;
 
 /** The checkout's settings and rules, marketing consents, and the attendee export. */

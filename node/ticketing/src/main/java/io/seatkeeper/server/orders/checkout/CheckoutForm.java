@@ -2,9 +2,9 @@ package io.seatkeeper.server.orders.checkout;
 
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.accounting.seller.SellerEndpoints;
+import io.seatkeeper.server.orders.CheckoutBodies.CheckoutQuestion;
+import io.seatkeeper.server.orders.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
-import io.seatkeeper.server.orders.checkout.settings.CheckoutBodies.CheckoutQuestion;
-import io.seatkeeper.server.orders.checkout.settings.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.personaldata.store.CheckoutRecord;
 import io.seatkeeper.server.personaldata.store.CheckoutRecord.CheckoutAnswer;
 import io.seatkeeper.server.personaldata.store.PersonalDataRequests.NewBuyer;

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.orders.checkout;
 
-import static io.seatkeeper.server.pipeline.CellRouting.Fixed.LOCAL;
+import static io.seatkeeper.server.requests.CellRouting.Fixed.LOCAL;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
@@ -14,10 +14,10 @@ import io.seatkeeper.server.files.tables.XlsxTable;
 import io.seatkeeper.server.orders.checkout.MarketingConsents.Consent;
 import io.seatkeeper.server.personaldata.store.PersonalDataRequests.Forgotten;
 import io.seatkeeper.server.personaldata.store.PersonalDataRequests.Person;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.CellRouting;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.CellRouting;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.route.Content;
 import java.time.Instant;
 import java.time.ZoneId;

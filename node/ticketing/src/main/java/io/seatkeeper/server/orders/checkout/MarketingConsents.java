@@ -17,7 +17,7 @@ import io.seatkeeper.server.datakinds.PersonalDataKind;
 import io.seatkeeper.server.datakinds.RecordGroup;
 import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
-import io.seatkeeper.server.personaldata.retentionpolicy.BuyerRetentionPolicy;
+import io.seatkeeper.server.personaldata.retention.policy.BuyerRetentionPolicy;
 import io.seatkeeper.server.personaldata.store.Buyer;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore.StoredBuyer;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.appearance.theme.PageTheme;
 import io.seatkeeper.server.appearance.theme.Website;
-import io.seatkeeper.server.events.runs.keys.RunKeys;
+import io.seatkeeper.server.events.details.RunKeys;
 import io.seatkeeper.server.pages.PageHandler;
 import io.seatkeeper.server.pages.documents.PageDocument;
 import io.seatkeeper.server.pages.files.PageResponses;

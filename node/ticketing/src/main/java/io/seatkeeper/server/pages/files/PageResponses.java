@@ -1,7 +1,7 @@
 package io.seatkeeper.server.pages.files;
 
 import io.seatkeeper.server.network.Gzip;
-import io.seatkeeper.server.pipeline.AllowedOrigins;
+import io.seatkeeper.server.requests.AllowedOrigins;
 import io.seatkeeper.server.route.CacheHeaders;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;

@@ -6,7 +6,7 @@ import io.seatkeeper.server.appearance.theme.PageTheme;
 import io.seatkeeper.server.pages.documents.LiveReloadFiles;
 import io.seatkeeper.server.pages.documents.LostOrderPage;
 import io.seatkeeper.server.pages.files.PageResponses;
-import io.seatkeeper.server.pipeline.OwnOrigin;
+import io.seatkeeper.server.requests.OwnOrigin;
 import io.seatkeeper.server.translations.PageTexts;
 import io.seatkeeper.server.translations.VisitorLanguage;
 import io.vertx.core.Future;

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.pages.listing;
 
 import io.seatkeeper.server.appearance.theme.PageTheme;
-import io.seatkeeper.server.events.runs.keys.RunKeys;
+import io.seatkeeper.server.events.details.RunKeys;
 import io.seatkeeper.server.pages.documents.LiveReloadFiles;
 import io.seatkeeper.server.pages.documents.PageDocument;
 import io.seatkeeper.server.text.OrderSource;

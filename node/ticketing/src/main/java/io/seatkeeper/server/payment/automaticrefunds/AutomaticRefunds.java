@@ -10,7 +10,7 @@ import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.orders.OrderService;
-import io.seatkeeper.server.orders.operations.OrderOperations;
+import io.seatkeeper.server.orders.routes.OrderOperations;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.processing.PaymentProcessor;
 import io.seatkeeper.server.problem.ProblemCode;

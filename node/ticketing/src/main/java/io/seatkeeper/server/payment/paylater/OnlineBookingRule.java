@@ -3,7 +3,7 @@ package io.seatkeeper.server.payment.paylater;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.server.events.details.EventDetailsStore;
 import io.seatkeeper.server.events.details.EventSchedule;
-import io.seatkeeper.server.orders.checkout.settings.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.orders.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.sales.codes.PromoCodeStore;
 import io.seatkeeper.server.sales.seats.OnlineSaleGate;
 import io.seatkeeper.server.sales.seats.OnlineSaleGate.Closure;

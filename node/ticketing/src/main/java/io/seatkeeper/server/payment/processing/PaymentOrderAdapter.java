@@ -11,8 +11,8 @@ import io.seatkeeper.server.sales.codes.PromoCodeValidator;
 import io.seatkeeper.server.state.auditlog.Timeline;
 import io.seatkeeper.server.state.events.EventMetadata;
 import io.seatkeeper.server.state.events.WorkspaceScope;
-import io.seatkeeper.server.state.homes.EventHomes;
 import io.seatkeeper.server.state.pending.PendingDecisions;
+import io.seatkeeper.server.state.placement.EventHomes;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

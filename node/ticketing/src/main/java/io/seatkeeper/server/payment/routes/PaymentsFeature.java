@@ -8,7 +8,7 @@ import io.seatkeeper.server.events.cancellation.EventCancellationTask;
 import io.seatkeeper.server.events.details.EventDetailsFeature;
 import io.seatkeeper.server.orders.checkout.CheckoutFeature;
 import io.seatkeeper.server.orders.checkout.LateBookingRule;
-import io.seatkeeper.server.orders.operations.OrdersFeature;
+import io.seatkeeper.server.orders.routes.OrdersFeature;
 import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.payment.automaticrefunds.AutomaticRefunds;
 import io.seatkeeper.server.payment.disputes.DisputeStore;
@@ -24,7 +24,7 @@ import io.seatkeeper.server.payment.tills.TillEndpoints;
 import io.seatkeeper.server.payment.tills.TillStore;
 import io.seatkeeper.server.sales.seats.SeatsFeature;
 import io.seatkeeper.server.state.watch.PendingSaleFilter;
-import io.seatkeeper.server.tickets.TicketsFeature;
+import io.seatkeeper.server.tickets.wiring.TicketsFeature;
 import java.time.Duration;
 
 /** Payments, refunds, disputes and tills. */

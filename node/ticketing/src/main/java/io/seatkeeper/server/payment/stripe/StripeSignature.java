@@ -2,7 +2,7 @@ package io.seatkeeper.server.payment.stripe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.auth.Hmac;
+import io.seatkeeper.server.keys.Hmac;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;

@@ -2,6 +2,7 @@ package io.seatkeeper.server.personaldata.buyers;
 
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.server.personaldata.retention.InvoiceRetention;
 import io.seatkeeper.server.personaldata.store.KeptMetadata;
 import io.seatkeeper.server.personaldata.store.PersonalDataRequests.Forgotten;
 import io.seatkeeper.server.personaldata.store.PersonalDataRequests.InvoicedOrder;

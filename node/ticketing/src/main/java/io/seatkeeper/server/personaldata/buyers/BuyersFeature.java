@@ -4,17 +4,22 @@ import io.seatkeeper.server.accounting.receipts.ReceiptsFeature;
 import io.seatkeeper.server.api.feature.ApiContext;
 import io.seatkeeper.server.api.feature.ApiFeature;
 import io.seatkeeper.server.events.details.EventDetailsFeature;
-import io.seatkeeper.server.mail.MailsFeature;
 import io.seatkeeper.server.mail.notifications.LostOrderEndpoint;
+import io.seatkeeper.server.mail.wiring.MailsFeature;
 import io.seatkeeper.server.orders.checkout.CheckoutFeature;
-import io.seatkeeper.server.orders.operations.OrdersFeature;
+import io.seatkeeper.server.orders.routes.OrdersFeature;
 import io.seatkeeper.server.payment.routes.PaymentsFeature;
+import io.seatkeeper.server.personaldata.retention.BuyerRetentionTask;
+import io.seatkeeper.server.personaldata.retention.EventRecordRetention;
+import io.seatkeeper.server.personaldata.retention.InvoiceRetention;
+import io.seatkeeper.server.personaldata.retention.OpenClaims;
+import io.seatkeeper.server.personaldata.retention.RetentionReview;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;
-import io.seatkeeper.server.tickets.TicketsFeature;
 import io.seatkeeper.server.tickets.reissue.EndedKeyTask;
 import io.seatkeeper.server.tickets.reissue.OrderReissuer;
 import io.seatkeeper.server.tickets.reissue.ReissueEndpoint;
 import io.seatkeeper.server.tickets.resale.ResaleFeature;
+import io.seatkeeper.server.tickets.wiring.TicketsFeature;
 
 /** The routes and tasks for buyers' personal data. */
 public final class BuyersFeature extends ApiFeature {

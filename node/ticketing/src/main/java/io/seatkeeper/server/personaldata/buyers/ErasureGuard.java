@@ -6,6 +6,7 @@ import io.seatkeeper.server.cellcalls.CellCall;
 import io.seatkeeper.server.cellcalls.Cells;
 import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.personaldata.retention.OpenClaims;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore.StoredBuyer;
 import io.seatkeeper.server.problem.Problem;

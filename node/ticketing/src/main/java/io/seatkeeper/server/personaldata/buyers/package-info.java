@@ -1,4 +1,4 @@
-/** Buyers' details: their submission, correction, export, retention and erasure. */
+/** Buyers' details: their submission, correction, export and erasure on request. */
 @NullMarked
 package io.seatkeeper.server.personaldata.buyers;
 

@@ -11,6 +11,7 @@ import io.seatkeeper.replication.cluster.BackupManifest;
 import io.seatkeeper.replication.personaldata.PersonalDataView;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.server.restore.laterchanges.LaterErasures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,6 +9,7 @@ import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.keys.Keyring;
 import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.keys.StoredSigningKey;
+import io.seatkeeper.server.restore.laterchanges.OfflineCluster;
 import io.seatkeeper.server.workspace.signingkeys.KeyAudit;
 import io.seatkeeper.server.workspace.staff.StaffStore;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-/** Restores a backup into a new data directory, and finds what happened after the restore point. */
+/** Restores a backup into a new data directory. */
 @NullMarked
 package io.seatkeeper.server.restore.offline;
 

@@ -1,5 +1,6 @@
 /**
- * Withholds, applies and discards the sales and changes of events that followed a restore point.
+ * Quarantines a restored cluster, and withholds, applies or discards what followed the restore
+ * point.
  */
 @NullMarked
 package io.seatkeeper.server.restore.reconciliation;

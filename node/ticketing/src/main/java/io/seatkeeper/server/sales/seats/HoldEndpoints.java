@@ -8,12 +8,12 @@ import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.auth.HoldToken;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
-import io.seatkeeper.server.pipeline.Route.Step;
+import io.seatkeeper.server.auth.holdtokens.HoldToken;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
+import io.seatkeeper.server.requests.Route.Step;
 import io.seatkeeper.server.sales.seats.SeatRequests.BestAvailable;
 import io.seatkeeper.server.sales.seats.SeatResponses.Held;
 import io.seatkeeper.server.state.events.EventMetadata;

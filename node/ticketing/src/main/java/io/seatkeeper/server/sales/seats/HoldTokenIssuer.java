@@ -2,10 +2,10 @@ package io.seatkeeper.server.sales.seats;
 
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.server.auth.Credential;
-import io.seatkeeper.server.auth.HoldToken;
-import io.seatkeeper.server.pipeline.Exchange;
+import io.seatkeeper.server.auth.holdtokens.HoldToken;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.sales.seats.SeatRequests.NewHoldToken;
 import io.seatkeeper.server.state.events.EventMetadata;
 import io.seatkeeper.server.state.events.TokenLeaseConverter;

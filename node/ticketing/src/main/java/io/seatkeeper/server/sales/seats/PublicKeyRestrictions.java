@@ -2,8 +2,8 @@ package io.seatkeeper.server.sales.seats;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.auth.Credential;
-import io.seatkeeper.server.auth.HoldToken;
-import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.auth.holdtokens.HoldToken;
+import io.seatkeeper.server.auth.holdtokens.HoldTokenSigner;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;

@@ -8,11 +8,11 @@ import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.Command.ReleaseObjects;
 import io.seatkeeper.core.outcome.Outcome.ObjectsReleased;
-import io.seatkeeper.server.auth.HoldToken;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
+import io.seatkeeper.server.auth.holdtokens.HoldToken;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.sales.seats.SeatResponses.Released;
 import io.seatkeeper.server.state.events.RequestedObjects;
 import java.util.List;

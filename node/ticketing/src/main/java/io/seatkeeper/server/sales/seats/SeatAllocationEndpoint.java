@@ -7,9 +7,9 @@ import static io.seatkeeper.server.route.RouteScope.EVENT;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.sales.seats.SeatResponses.AreaShares;
 import io.seatkeeper.server.sales.seats.SeatResponses.BlockedShare;
 import io.seatkeeper.server.sales.seats.SeatResponses.Plan;

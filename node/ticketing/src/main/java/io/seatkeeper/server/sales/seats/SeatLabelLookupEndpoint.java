@@ -4,9 +4,9 @@ import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
 
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.sales.seats.SeatResponses.Found;
 import io.seatkeeper.server.state.events.EventDirectory;
 import io.seatkeeper.server.state.events.EventMetadata;

@@ -8,9 +8,9 @@ import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.Command.ChangeObjectStatus;
 import io.seatkeeper.core.outcome.Outcome.StatusChanged;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.state.events.RequestedObjects;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

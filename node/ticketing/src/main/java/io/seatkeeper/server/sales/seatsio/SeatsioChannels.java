@@ -1,10 +1,10 @@
 package io.seatkeeper.server.sales.seatsio;
 
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.sales.seatsio.SeatsioConfigStore.Edit;
 import io.seatkeeper.server.sales.seatsio.SeatsioEventConfig.NamedChannel;
 import io.vertx.core.http.HttpMethod;

@@ -2,10 +2,10 @@ package io.seatkeeper.server.sales.seatsio;
 
 import io.seatkeeper.server.api.feature.ApiContext;
 import io.seatkeeper.server.api.feature.ApiFeature;
-import io.seatkeeper.server.events.EventsFeature;
 import io.seatkeeper.server.events.seatingcharts.ChartsFeature;
-import io.seatkeeper.server.state.homes.HomeAssignment;
-import io.seatkeeper.server.state.homes.WorkspacePropagation;
+import io.seatkeeper.server.events.wiring.EventsFeature;
+import io.seatkeeper.server.state.placement.HomeAssignment;
+import io.seatkeeper.server.state.placement.WorkspacePropagation;
 
 /** The Seats.io-compatible API. */
 public final class SeatsioFeature extends ApiFeature {

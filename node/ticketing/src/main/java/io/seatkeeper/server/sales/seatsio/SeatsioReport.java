@@ -4,7 +4,7 @@ import io.seatkeeper.core.chart.Category;
 import io.seatkeeper.core.chart.Section;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.chart.Zone;
-import io.seatkeeper.server.pipeline.ApiResponse;
+import io.seatkeeper.server.requests.ApiResponse;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;

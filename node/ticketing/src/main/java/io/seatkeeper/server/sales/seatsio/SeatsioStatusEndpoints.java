@@ -1,10 +1,10 @@
 package io.seatkeeper.server.sales.seatsio;
 
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
+import io.seatkeeper.server.route.SeatsioWire;
 import io.seatkeeper.server.sales.seatsio.SeatsioStatusChange.Target;
-import io.seatkeeper.server.seatsio.SeatsioWire;
 import io.seatkeeper.server.state.events.EventMetadata;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;

@@ -3,9 +3,9 @@ package io.seatkeeper.server.sales.waitingroom;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
-import io.seatkeeper.server.auth.Hmac;
 import io.seatkeeper.server.auth.SignedPromoCodes;
 import io.seatkeeper.server.json.Base64Url;
+import io.seatkeeper.server.keys.Hmac;
 import io.seatkeeper.server.keys.SigningKeys;
 import io.seatkeeper.server.text.NormalizedText;
 import java.net.IDN;

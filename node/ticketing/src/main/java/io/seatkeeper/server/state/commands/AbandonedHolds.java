@@ -8,7 +8,7 @@ import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.replication.CancellationCheck;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
-import io.seatkeeper.server.pipeline.Exchange;
+import io.seatkeeper.server.requests.Exchange;
 import org.jspecify.annotations.Nullable;
 
 /** Drops queued holds that nobody can use any more. */

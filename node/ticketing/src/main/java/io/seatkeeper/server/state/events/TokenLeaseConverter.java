@@ -3,8 +3,8 @@ package io.seatkeeper.server.state.events;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.auth.HoldToken;
-import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.auth.holdtokens.HoldToken;
+import io.seatkeeper.server.auth.holdtokens.HoldTokenSigner;
 import io.seatkeeper.server.cellcalls.HoldTokenOrigin;
 import java.security.SecureRandom;
 

@@ -4,8 +4,8 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.auth.Credential;
-import io.seatkeeper.server.pipeline.Exchange;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.requests.Exchange;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,11 +3,11 @@ package io.seatkeeper.server.tickets.checkin;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.api.bodies.ApiTimes;
 import io.seatkeeper.server.api.bodies.CommonRequests;
-import io.seatkeeper.server.auth.ScannerCodeSigner;
+import io.seatkeeper.server.auth.scannercodes.ScannerCodeSigner;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
-import io.seatkeeper.server.tickets.issuing.TicketBodies;
+import io.seatkeeper.server.tickets.TicketBodies;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

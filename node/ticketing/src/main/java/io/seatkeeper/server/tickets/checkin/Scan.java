@@ -1,6 +1,6 @@
 package io.seatkeeper.server.tickets.checkin;
 
-import io.seatkeeper.server.tickets.issuing.TicketCode;
+import io.seatkeeper.server.tickets.TicketCode;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;

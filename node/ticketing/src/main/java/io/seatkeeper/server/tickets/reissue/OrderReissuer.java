@@ -13,7 +13,7 @@ import io.seatkeeper.server.personaldata.store.PersonalDataStore;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore.StoredBuyer;
 import io.seatkeeper.server.state.commands.FeatureVersionGuard;
 import io.seatkeeper.server.state.events.EventMetadata;
-import io.seatkeeper.server.tickets.issuing.OrderLinks;
+import io.seatkeeper.server.tickets.OrderLinks;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -6,9 +6,9 @@ import static io.seatkeeper.server.route.RouteScope.ORDER;
 
 import io.seatkeeper.server.orders.OrderAccess;
 import io.seatkeeper.server.orders.OrderService;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.events.EventMetadata;
 

@@ -9,7 +9,7 @@ import io.seatkeeper.server.mail.notifications.ContactMails;
 import io.seatkeeper.server.mail.notifications.EventMessages;
 import io.seatkeeper.server.mail.notifications.NotificationService;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
-import io.seatkeeper.server.personaldata.retentionpolicy.BuyerRetentionPolicy;
+import io.seatkeeper.server.personaldata.retention.policy.BuyerRetentionPolicy;
 import io.seatkeeper.server.personaldata.store.BuyerMail;
 import io.seatkeeper.server.personaldata.store.MailState;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;

@@ -6,7 +6,7 @@ import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.orders.OrderBodies;
-import io.seatkeeper.server.tickets.issuing.TicketBodies;
+import io.seatkeeper.server.tickets.TicketBodies;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -9,7 +9,7 @@ import io.seatkeeper.server.personaldata.store.MailOutbox.Waiting;
 import io.seatkeeper.server.state.events.EventDirectory;
 import io.seatkeeper.server.state.events.EventMetadata;
 import io.seatkeeper.server.state.events.WorkspaceScope;
-import io.seatkeeper.server.tickets.issuing.OrderEventDetails.EventDescription;
+import io.seatkeeper.server.tickets.OrderEventDetails.EventDescription;
 import io.seatkeeper.server.tickets.resale.ResaleBodies.EntryOffer;
 import io.seatkeeper.server.tickets.resale.ResaleBodies.OfferPrice;
 import io.seatkeeper.server.tickets.resale.WaitingContacts.StoredContact;

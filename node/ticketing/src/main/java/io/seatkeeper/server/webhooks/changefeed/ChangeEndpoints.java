@@ -2,21 +2,21 @@ package io.seatkeeper.server.webhooks.changefeed;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
-import static io.seatkeeper.server.pipeline.CellRouting.Fixed.LOCAL;
+import static io.seatkeeper.server.requests.CellRouting.Fixed.LOCAL;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.CellRouting;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.CellRouting;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.state.events.EventDirectory;
 import io.seatkeeper.server.state.events.WorkspaceScope;

@@ -7,7 +7,7 @@ import io.seatkeeper.server.cellcalls.CellCall.Empty;
 import io.seatkeeper.server.cellcalls.Cells;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.state.homes.EventHomes;
+import io.seatkeeper.server.state.placement.EventHomes;
 import io.seatkeeper.server.webhooks.changefeed.ChangeBodies.ChangePage;
 import io.seatkeeper.server.webhooks.changefeed.ChangeBodies.WorkspaceChange;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.seatkeeper.server.webhooks.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.auth.Hmac;
+import io.seatkeeper.server.keys.Hmac;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;

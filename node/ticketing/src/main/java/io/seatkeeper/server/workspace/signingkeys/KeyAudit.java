@@ -12,7 +12,7 @@ import io.seatkeeper.server.keys.SigningKeys;
 import io.seatkeeper.server.keys.StoredSigningKey;
 import io.seatkeeper.server.state.events.Workspaces;
 import io.seatkeeper.server.webhooks.WebhookStore;
-import io.seatkeeper.server.workspace.setup.RestoredConnections;
+import io.seatkeeper.server.workspace.connections.RestoredConnections;
 import io.seatkeeper.server.workspace.signingkeys.SigningKeyBodies.KeyToReplace;
 import io.seatkeeper.server.workspace.staff.StaffStore;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import io.seatkeeper.server.keys.Keyring;
 import io.seatkeeper.server.keys.SigningKeys;
 import io.seatkeeper.server.keys.StoredSigningKey;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
-import io.seatkeeper.server.state.homes.WorkspacePropagation;
+import io.seatkeeper.server.state.placement.WorkspacePropagation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

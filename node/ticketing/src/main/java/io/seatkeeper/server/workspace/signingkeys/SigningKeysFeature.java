@@ -7,7 +7,7 @@ import io.seatkeeper.server.api.feature.ApiFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.keys.Keyring;
 import io.seatkeeper.server.scheduling.PeriodicTask;
-import io.seatkeeper.server.state.homes.WorkspacePropagation;
+import io.seatkeeper.server.state.placement.WorkspacePropagation;
 import java.time.Duration;
 
 /** Wires the rotation and maintenance of signing keys. Its tasks also run in a quarantine. */

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.workspace.staff;
 
-import static io.seatkeeper.server.pipeline.CellRouting.Fixed.PRIMARY;
+import static io.seatkeeper.server.requests.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
@@ -11,15 +11,15 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.appearance.profile.OrganiserProfileStore;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Session;
+import io.seatkeeper.server.auth.SessionCookie;
 import io.seatkeeper.server.auth.StaffGrants;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
-import io.seatkeeper.server.pipeline.SessionCookie;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
-import io.seatkeeper.server.tickets.issuing.TicketQrCode;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
+import io.seatkeeper.server.tickets.TicketQrCode;
 import io.seatkeeper.server.workspace.staff.StaffBodies.AccountChange;
 import io.seatkeeper.server.workspace.staff.StaffBodies.ChangedAccount;
 import io.seatkeeper.server.workspace.staff.StaffBodies.StaffMember;

@@ -1,21 +1,21 @@
 package io.seatkeeper.server.workspace.staff;
 
-import static io.seatkeeper.server.pipeline.CellRouting.Fixed.PRIMARY;
+import static io.seatkeeper.server.requests.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
 
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.auth.SessionCookie;
 import io.seatkeeper.server.mail.limits.MailGuard;
 import io.seatkeeper.server.personaldata.store.PersonalDataRequests.Person;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
-import io.seatkeeper.server.pipeline.SessionCookie;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.workspace.staff.StaffBodies.ChangedAccount;
 import io.seatkeeper.server.workspace.staff.StaffBodies.NewPassword;
 import io.seatkeeper.server.workspace.staff.StaffBodies.StaffMember;

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.workspace.staff;
 
-import static io.seatkeeper.server.pipeline.CellRouting.Fixed.PRIMARY;
+import static io.seatkeeper.server.requests.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
@@ -12,14 +12,14 @@ import io.seatkeeper.server.auth.KeyRoleNames;
 import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.personaldata.store.MailAddress;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;
-import io.seatkeeper.server.pipeline.ApiResponse;
-import io.seatkeeper.server.pipeline.Exchange;
-import io.seatkeeper.server.pipeline.Route;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.requests.ApiResponse;
+import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.text.NormalizedText;
-import io.seatkeeper.server.tickets.issuing.TicketQrCode;
+import io.seatkeeper.server.tickets.TicketQrCode;
 import io.seatkeeper.server.workspace.staff.StaffBodies.Invitation;
 import io.seatkeeper.server.workspace.staff.StaffBodies.NewStaffMember;
 import io.seatkeeper.server.workspace.staff.StaffBodies.Reinvitation;

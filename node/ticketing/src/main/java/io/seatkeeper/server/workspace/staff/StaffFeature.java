@@ -4,7 +4,7 @@ import io.seatkeeper.server.api.feature.ApiContext;
 import io.seatkeeper.server.api.feature.ApiFeature;
 import io.seatkeeper.server.appearance.AppearanceFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
-import io.seatkeeper.server.mail.MailsFeature;
+import io.seatkeeper.server.mail.wiring.MailsFeature;
 import io.seatkeeper.server.translations.custom.CustomTextsFeature;
 
 /** The routes and the task for staff accounts. */

@@ -24,7 +24,7 @@ import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.documents.DocumentStore;
 import io.seatkeeper.server.state.documents.DocumentStores;
-import io.seatkeeper.server.workspace.setup.GoLiveEndpoint;
+import io.seatkeeper.server.workspace.golive.GoLiveEndpoint;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -7,7 +7,7 @@ import io.seatkeeper.server.accounting.receipts.ReceiptBodies.ReceiptLine;
 import io.seatkeeper.server.accounting.receipts.ReceiptBodies.ReceiptSeller;
 import io.seatkeeper.server.accounting.receipts.ReceiptBodies.ReceiptState;
 import io.seatkeeper.server.accounting.receipts.ReceiptBodies.Receipts;
-import io.seatkeeper.server.tickets.issuing.ParsedPdf;
+import io.seatkeeper.server.tickets.ParsedPdf;
 import io.seatkeeper.server.translations.PageTexts;
 import java.io.IOException;
 import java.util.List;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.server.api.idempotency.IdempotencyCache.Bounds;
-import io.seatkeeper.server.pipeline.ApiResponse;
+import io.seatkeeper.server.requests.ApiResponse;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.crypto.AEADBadTagException;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import io.seatkeeper.core.command.KeyRole;
-import io.seatkeeper.server.pipeline.Route;
+import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.route.RouteScope;
 import io.seatkeeper.server.workspace.apikeys.KeyRequests;

@@ -14,7 +14,7 @@ import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.server.payment.stripe.StripeStatement.ProviderPayment;
-import io.seatkeeper.server.restore.offline.LaterSalesReport;
+import io.seatkeeper.server.restore.laterchanges.LaterSalesReport;
 import io.seatkeeper.testsupport.Until;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

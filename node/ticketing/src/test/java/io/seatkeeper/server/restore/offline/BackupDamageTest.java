@@ -21,6 +21,7 @@ import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.keys.SealingKeys;
+import io.seatkeeper.server.restore.laterchanges.LaterErasures;
 import io.seatkeeper.server.restore.offline.ClusterRestore.OnLoss;
 import io.seatkeeper.testsupport.TestSeed;
 import java.io.IOException;

@@ -15,6 +15,7 @@ import io.seatkeeper.server.http.TestBackups;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.keys.SealingKeys;
+import io.seatkeeper.server.restore.laterchanges.LaterErasures;
 import io.seatkeeper.server.restore.offline.ClusterRestore.OnLoss;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -18,6 +18,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.http.SavedKeys;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.keys.SealingKeys;
+import io.seatkeeper.server.restore.laterchanges.LaterErasures;
 import io.seatkeeper.server.restore.offline.ClusterRestore.OnLoss;
 import java.io.IOException;
 import java.nio.file.Files;

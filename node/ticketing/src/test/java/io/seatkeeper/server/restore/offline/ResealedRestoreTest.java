@@ -8,7 +8,7 @@ import io.seatkeeper.core.command.Command.StoreDocument;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.workspace.setup.RestoredConnections;
+import io.seatkeeper.server.workspace.connections.RestoredConnections;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -19,6 +19,7 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.mail.smtp.MailSettings;
+import io.seatkeeper.server.restore.laterchanges.LaterErasures;
 import io.seatkeeper.server.restore.offline.ClusterRestore.OnLoss;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import io.seatkeeper.server.http.TestLine.Kept;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
-import io.seatkeeper.server.pipeline.AllowedOrigins;
+import io.seatkeeper.server.requests.AllowedOrigins;
 import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.seatkeeper.server.http.TestResale.Link;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
-import io.seatkeeper.server.tickets.issuing.TicketCode;
+import io.seatkeeper.server.tickets.TicketCode;
 import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

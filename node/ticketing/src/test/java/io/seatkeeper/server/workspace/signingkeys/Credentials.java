@@ -7,7 +7,7 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.http.TestStaff;
-import io.seatkeeper.server.tickets.issuing.TicketCode;
+import io.seatkeeper.server.tickets.TicketCode;
 import io.vertx.core.json.JsonObject;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;

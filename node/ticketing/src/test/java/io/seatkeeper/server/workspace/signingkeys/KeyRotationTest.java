@@ -16,7 +16,7 @@ import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.keys.SealingKeys;
-import io.seatkeeper.server.tickets.issuing.TicketCode;
+import io.seatkeeper.server.tickets.TicketCode;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

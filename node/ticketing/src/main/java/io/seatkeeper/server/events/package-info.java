@@ -1,5 +1,0 @@
-/** Wires the routes for events as a whole. */
-@NullMarked
-package io.seatkeeper.server.events;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads an uploaded list of guests or codes, and asks about its columns. */
-@NullMarked
-package io.seatkeeper.server.imports.lists;
-
-import org.jspecify.annotations.NullMarked;

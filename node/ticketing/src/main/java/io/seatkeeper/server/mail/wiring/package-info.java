@@ -1,0 +1,5 @@
+/** Wires the emails to buyers. */
+@NullMarked
+package io.seatkeeper.server.mail.wiring;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,131 @@
+package io.seatkeeper.server.tickets.wiring;
+
+import io.seatkeeper.replication.placement.Cell;
+import io.seatkeeper.server.api.feature.ApiContext;
+import io.seatkeeper.server.api.feature.ApiFeature;
+import io.seatkeeper.server.appearance.AppearanceFeature;
+import io.seatkeeper.server.events.details.EventDetailsFeature;
+import io.seatkeeper.server.orders.routes.OrdersFeature;
+import io.seatkeeper.server.state.auditlog.EventAuditLog;
+import io.seatkeeper.server.state.placement.HomeCalls;
+import io.seatkeeper.server.tickets.ResalePolicy;
+import io.seatkeeper.server.tickets.TicketAccess;
+import io.seatkeeper.server.tickets.TicketEndpoints;
+import io.seatkeeper.server.tickets.TicketHolders;
+import io.seatkeeper.server.tickets.TicketPlaceLookup;
+import io.seatkeeper.server.tickets.TicketService;
+import io.seatkeeper.server.tickets.checkin.CheckInEndpoints;
+import io.seatkeeper.server.tickets.checkin.CheckInListCache;
+import io.seatkeeper.server.tickets.checkin.CheckInNames;
+import io.seatkeeper.server.tickets.checkin.ImportedBarcodeStore;
+import io.seatkeeper.server.tickets.checkin.ScanStore;
+import io.seatkeeper.server.tickets.checkin.ScannerEvents;
+import io.seatkeeper.server.tickets.checkin.ScannerKeys;
+import io.seatkeeper.server.tickets.checkin.ScannerRevocations;
+import io.seatkeeper.server.translations.custom.CustomTextsFeature;
+
+/** Tickets and check-in. */
+public final class TicketsFeature extends ApiFeature {
+  private final TicketPlaceLookup places;
+  private final ScanStore scans;
+  private final ImportedBarcodeStore barcodes;
+  private final TicketService tickets;
+  private final ResalePolicy resalePolicy;
+  private final TicketAccess ticketAccess;
+  private final TicketHolders holders;
+
+  public TicketsFeature(
+      ApiContext context,
+      EventDetailsFeature details,
+      CustomTextsFeature texts,
+      AppearanceFeature appearance,
+      OrdersFeature orders) {
+    EventAuditLog auditLog = context.auditLog();
+    places = new TicketPlaceLookup(context.archive(), context.auditLog(), context.timeline());
+    scans = new ScanStore(context.shards(), context.dispatcher());
+    resalePolicy =
+        new ResalePolicy(
+            context.stores(),
+            context.time(),
+            details.store(),
+            details.undecided(),
+            details.cancellations());
+    ticketAccess = new TicketAccess(orders.service(), resalePolicy);
+    holders = new TicketHolders(places, context.archive(), context.personalData());
+    addRoutes(
+        new TicketHolderEndpoint(
+                orders.service(), context.archive(), places, holders, ticketAccess, scans)
+            .route());
+    tickets =
+        new TicketService(
+            orders.service(),
+            context.archive(),
+            details.store(),
+            appearance.profiles(),
+            auditLog,
+            holders,
+            ticketAccess,
+            context.personalData(),
+            context.time());
+    barcodes = new ImportedBarcodeStore(context.stores(), places);
+    HomeCalls calls = new HomeCalls(context.cells(), context.homes());
+    ScannerRevocations revocations =
+        new ScannerRevocations(
+            calls,
+            context.stores(),
+            context.timeline(),
+            context.time(),
+            context.cellNumber() == Cell.PRIMARY);
+    addRoutes(
+        new CheckInEndpoints(
+                new ScannerKeys(
+                    context.catalogue(),
+                    context.stores(),
+                    context.keyring(),
+                    revocations,
+                    context.time()),
+                context.events(),
+                new ScannerEvents(calls, context.events(), details.store()),
+                scans,
+                new CheckInListCache(
+                    context.events(),
+                    new CheckInNames(context.personalData(), details.store(), context.time()),
+                    places,
+                    holders,
+                    barcodes,
+                    context.time()),
+                context.time(),
+                revocations)
+            .routes());
+    addRoutes(new TicketEndpoints(tickets, texts.pageTexts()).routes());
+    addMoveParticipant(scans);
+  }
+
+  public TicketPlaceLookup places() {
+    return places;
+  }
+
+  public ScanStore scans() {
+    return scans;
+  }
+
+  public ImportedBarcodeStore barcodes() {
+    return barcodes;
+  }
+
+  public TicketService service() {
+    return tickets;
+  }
+
+  public ResalePolicy resalePolicy() {
+    return resalePolicy;
+  }
+
+  public TicketAccess ticketAccess() {
+    return ticketAccess;
+  }
+
+  public TicketHolders holders() {
+    return holders;
+  }
+}
