@@ -1,4 +1,4 @@
-/** Buffers and decompresses the bodies of requests. */
+/** Buffers the bodies of requests as they arrive. */
 @NullMarked
 package io.seatkeeper.server.requests.bodies;
 
