@@ -37,7 +37,7 @@ class SourceRulesTest {
           Map.entry("core.state", 85),
           Map.entry("replication", 29),
           Map.entry("replication.cluster", 39),
-          Map.entry("server.cli", 32),
+          Map.entry("server.cli", 31),
           Map.entry("simulation.model", 32),
           Map.entry("testbed.load", 52));
 

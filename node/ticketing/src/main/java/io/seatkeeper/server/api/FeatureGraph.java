@@ -24,7 +24,7 @@ import io.seatkeeper.server.events.runs.RunsFeature;
 import io.seatkeeper.server.events.seatingcharts.ChartsFeature;
 import io.seatkeeper.server.events.wiring.EventsFeature;
 import io.seatkeeper.server.imports.guests.ListImportsFeature;
-import io.seatkeeper.server.mail.messages.MessagesFeature;
+import io.seatkeeper.server.mail.bulkmessages.MessagesFeature;
 import io.seatkeeper.server.mail.wiring.MailsFeature;
 import io.seatkeeper.server.moves.cells.CellMover;
 import io.seatkeeper.server.moves.cells.MovesFeature;

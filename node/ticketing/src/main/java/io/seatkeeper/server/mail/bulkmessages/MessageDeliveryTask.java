@@ -1,4 +1,4 @@
-package io.seatkeeper.server.mail.messages;
+package io.seatkeeper.server.mail.bulkmessages;
 
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;

@@ -1,5 +1,5 @@
 /** Messages from the organiser to all buyers of an event. */
 @NullMarked
-package io.seatkeeper.server.mail.messages;
+package io.seatkeeper.server.mail.bulkmessages;
 
 import org.jspecify.annotations.NullMarked;

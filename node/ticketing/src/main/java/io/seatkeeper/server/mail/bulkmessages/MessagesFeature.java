@@ -1,4 +1,4 @@
-package io.seatkeeper.server.mail.messages;
+package io.seatkeeper.server.mail.bulkmessages;
 
 import io.seatkeeper.server.api.feature.ApiContext;
 import io.seatkeeper.server.api.feature.ApiFeature;

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.mail.messages;
+package io.seatkeeper.server.mail.bulkmessages;
 
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
@@ -7,11 +7,11 @@ import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.mail.messages.MessageBodies.MessageDraft;
-import io.seatkeeper.server.mail.messages.MessageBodies.MessagePreview;
-import io.seatkeeper.server.mail.messages.MessageBodies.NewMessage;
-import io.seatkeeper.server.mail.messages.MessageBodies.SentMessage;
-import io.seatkeeper.server.mail.messages.MessageBodies.SentMessages;
+import io.seatkeeper.server.mail.bulkmessages.MessageBodies.MessageDraft;
+import io.seatkeeper.server.mail.bulkmessages.MessageBodies.MessagePreview;
+import io.seatkeeper.server.mail.bulkmessages.MessageBodies.NewMessage;
+import io.seatkeeper.server.mail.bulkmessages.MessageBodies.SentMessage;
+import io.seatkeeper.server.mail.bulkmessages.MessageBodies.SentMessages;
 import io.seatkeeper.server.mail.notifications.EventMessages;
 import io.seatkeeper.server.mail.notifications.EventMessages.Delivery;
 import io.seatkeeper.server.mail.notifications.EventMessages.Message;

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.mail.messages;
+package io.seatkeeper.server.mail.bulkmessages;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.mail.messages;
+package io.seatkeeper.server.mail.bulkmessages;
 
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
