@@ -13,6 +13,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Searches the files of a node, which may rename or delete some meanwhile. */
 public final class NodeFiles {
@@ -52,19 +53,24 @@ public final class NodeFiles {
   public static List<Path> containing(Path directory, String text) {
     // The search is for bytes, so each byte is read as one character.
     String wanted = new String(text.getBytes(UTF_8), ISO_8859_1);
-    List<Path> found = new ArrayList<>();
-    for (Path file : named(directory, ".*")) {
-      try {
-        if (Files.readString(file, ISO_8859_1).contains(wanted)) {
-          found.add(file);
-        }
-      } catch (NoSuchFileException _) {
-        // It may only have been renamed.
+    try (Stream<Path> paths = Files.walk(directory)) {
+      return paths.sorted().filter(path -> !Files.isDirectory(path) && has(path, wanted)).toList();
+    } catch (UncheckedIOException e) {
+      if (e.getCause() instanceof NoSuchFileException) {
+        // The file may only have been renamed.
         return containing(directory, text);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
       }
+      throw e;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    return found;
+  }
+
+  private static boolean has(Path file, String text) {
+    try {
+      return Files.readString(file, ISO_8859_1).contains(text);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }
