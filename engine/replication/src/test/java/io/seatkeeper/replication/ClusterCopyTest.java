@@ -165,7 +165,7 @@ final class ClusterCopyTest {
     try (Cluster cluster = Cluster.stableOf(root.resolve("old"), 1, 2);
         ClusterSetup setup = new ClusterSetup(cluster.config(0));
         PeerChannels peers = new PeerChannels(null)) {
-      // A shard without a leader would be another reason to reject.
+      // A shard without a leader would be another reason to reject the backup.
       List.of("main", "s1").forEach(cluster::leader);
       assertThatExceptionOfType(PeerRejectedException.class)
           .isThrownBy(() ->

@@ -53,7 +53,7 @@ final class RunningServer implements AutoCloseable {
     this(dataDirectory, mode, AllowedOrigins.ALL);
   }
 
-  /** A venue whose money somebody else takes. */
+  /** A node with the given payment settings. */
   RunningServer(Path dataDirectory, Mode mode, PaymentSettings payments) throws IOException {
     this(dataDirectory, mode, AllowedOrigins.ALL, _ -> payments);
   }
@@ -64,7 +64,7 @@ final class RunningServer implements AutoCloseable {
     return new RunningServer(dataDirectory, Mode.LIVE, payments);
   }
 
-  /** A venue that only some origins' pages may ask. */
+  /** A node that only some origins' pages may call. */
   RunningServer(Path dataDirectory, Mode mode, AllowedOrigins origins) throws IOException {
     this(dataDirectory, mode, origins, PaymentSettings::builtIn);
   }

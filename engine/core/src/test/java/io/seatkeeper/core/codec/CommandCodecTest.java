@@ -148,7 +148,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void shouldRejectWritingHalfASurrogatePair() {
+  void shouldNotWriteHalfASurrogatePair() {
     Request request = Request.unkeyed(new Command.ReleaseObjects(0, "x\ud83c", List.of()));
 
     assertThatExceptionOfType(IllegalArgumentException.class)

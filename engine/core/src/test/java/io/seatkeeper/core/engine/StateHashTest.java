@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the state hash is of, and that it stays what it is from build to build. */
 class StateHashTest {
-  /** The hash after {@link GoldenSale} and a fence. Another one here is another feature version. */
+  /** The hash after {@link GoldenSale} and a fence. Changing it needs a new feature version. */
   private static final long PINNED = 0x7f064275b5c227ccL;
 
   /**

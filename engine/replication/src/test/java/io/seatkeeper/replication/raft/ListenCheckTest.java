@@ -102,7 +102,7 @@ final class ListenCheckTest {
   }
 
   @Test
-  void shouldRejectOpeningANodeWhosePortIsInUse(@TempDir Path directory) throws Exception {
+  void shouldNotOpenANodeWhosePortIsInUse(@TempDir Path directory) throws Exception {
     HttpServer other = answering();
     try {
       ClusterConfig cluster =

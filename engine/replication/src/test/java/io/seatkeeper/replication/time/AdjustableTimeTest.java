@@ -32,7 +32,7 @@ final class AdjustableTimeTest {
   }
 
   @Test
-  void shouldRejectGoingBackwards() {
+  void shouldNotGoBackwards() {
     assertThatIllegalArgumentException().isThrownBy(() -> time.advance(Duration.ofNanos(-1)));
   }
 

@@ -43,7 +43,7 @@ class AlertmanagerTest {
   }
 
   @Test
-  void shouldRejectSendingNowhere() throws Exception {
+  void shouldRejectAConfigurationWithoutReceiverUrls() throws Exception {
     ProgramRun result = check(copy());
 
     assertThat(result.succeeded()).isFalse();

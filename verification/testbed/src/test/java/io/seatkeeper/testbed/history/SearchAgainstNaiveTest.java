@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compares the search with trying every order, on small histories drawn at random: most are what a
- * right venue tells, with a lie here and there.
+ * correct server answers, with a lie here and there.
  *
  * <p>{@code -Dseatkeeper.histories=N} tries more of them, {@code -Dseatkeeper.seed=S} begins
  * elsewhere.

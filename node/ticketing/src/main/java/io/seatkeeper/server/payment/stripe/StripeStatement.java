@@ -149,7 +149,7 @@ public final class StripeStatement {
     return attempts;
   }
 
-  /** A rejected payment has no method any more. */
+  /** A declined payment has no method any more. */
   private static boolean isLiveAttempt(PaymentIntent intent) {
     return !methodOf(intent).isEmpty() && !intent.getStatus().equals("canceled");
   }

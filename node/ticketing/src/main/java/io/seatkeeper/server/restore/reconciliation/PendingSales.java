@@ -61,7 +61,7 @@ final class PendingSales {
   private final DiscardedTransfers transfers;
   private final PendingEventChanges eventChanges;
 
-  /** Concurrent decisions would withhold the same free places, and reject each other. */
+  /** Concurrent decisions would withhold the same free places, and make each other fail. */
   private final Lock deciding = new ReentrantLock(true);
 
   PendingSales(

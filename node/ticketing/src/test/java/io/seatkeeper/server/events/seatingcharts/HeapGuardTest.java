@@ -64,7 +64,7 @@ class HeapGuardTest {
   }
 
   @Test
-  void shouldClearTheHeapBeforeItRejects() {
+  void shouldClearTheHeapBeforeRejectingRequests() {
     heap.used = 250 * MIB;
     heap.lastNeeded = 250 * MIB;
     heap.needed = 60 * MIB;

@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Purchases on a real engine, paid by way of Stripe's stand-in, while nodes die between any two
- * steps, answers are lost, buyers approve or reject, and orders end: all money ends in seats, or is
- * returned or due. Refunds come back, payments are ended in Stripe's Dashboard, and events come
+ * steps, answers are lost, buyers approve or decline, and orders end: all money ends in seats, or
+ * is returned or due. Refunds come back, payments are ended in Stripe's Dashboard, and events come
  * twice, reversed or never.
  *
  * <p>{@code -Dseatkeeper.seed} chooses other purchases, {@code -Dseatkeeper.walks} how many.
