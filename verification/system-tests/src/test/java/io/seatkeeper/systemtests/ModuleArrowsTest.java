@@ -96,6 +96,18 @@ class ModuleArrowsTest {
         .check(SEATKEEPER);
   }
 
+  @Test
+  void shouldKeepFeaturesOutOfTheFoldersThatAllOfThemUse() {
+    String features = "events sales orders payment tickets accounting mail imports webhooks pages";
+    noClasses()
+        .that()
+        .resideInAnyPackage(groups("state", "files"))
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(groups(features.split(" ")))
+        .check(SEATKEEPER);
+  }
+
   private static String[] groups(String... names) {
     return Stream.of(names).map(name -> PROGRAM + "." + name + "..").toArray(String[]::new);
   }
