@@ -261,7 +261,7 @@ class SabotageTest {
     ParallelSeedRunner parallelSeedRunner = new ParallelSeedRunner(COMMANDS, IgnoringChannels::new);
     // With many seeds the first difference is in a change instead of an answer.
     FailedSeed failed = requireNonNull(parallelSeedRunner.run(0, SEEDS));
-    while (!failed.failure().toString().contains("the model says Refused")) {
+    while (!failed.failure().toString().contains("the model says Rejected")) {
       failed = requireNonNull(parallelSeedRunner.run(failed.seed() + 1, SEEDS));
     }
 
@@ -270,7 +270,7 @@ class SabotageTest {
     assertThat(text)
         .startsWith("seed " + failed.seed() + ", step " + failed.failure().step() + ": ")
         .contains(
-            "HoldObjects", "the model says Refused", "run it again: the command that replays it")
+            "HoldObjects", "the model says Rejected", "run it again: the command that replays it")
         .containsPattern("shrunk to \\d+ steps");
   }
 
