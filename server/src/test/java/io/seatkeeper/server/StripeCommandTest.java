@@ -78,7 +78,7 @@ class StripeCommandTest {
   }
 
   @Test
-  void shouldCancelUnapprovedPayments() throws IOException {
+  void shouldCancelWhatNobodyApproves() throws IOException {
     approves = false;
 
     assertThat(run(keyFile(SECRET), "--methods", "eps", "--wait-seconds", "1")).isZero();
@@ -112,7 +112,7 @@ class StripeCommandTest {
   }
 
   @Test
-  void shouldRejectLiveKeysAndBadArgumentsBeforeAnyCall() throws IOException {
+  void shouldRefuseLiveKeysAndBadArgumentsBeforeAnyCall() throws IOException {
     assertThat(run(keyFile("sk_live_1"))).isEqualTo(2);
     assertThat(run(SECRET)).isEqualTo(2);
     assertThat(run(keyFile(SECRET), "--methods", "sepa_debit")).isEqualTo(2);

@@ -65,7 +65,7 @@ final class LostAnswerTest {
   }
 
   @Test
-  void shouldAgreeOnAnEntryWhoseResponsesWereLost() throws IOException {
+  void shouldAgreeOnAnEntryWhoseAnswersWereLost() throws IOException {
     CompletableFuture<Reply> sold = sellAndLoseTheAnswers();
 
     hung.forEach(HangingDisk::close);
@@ -76,7 +76,7 @@ final class LostAnswerTest {
   }
 
   @Test
-  void shouldNotTreatADuplicateEntryAsWritten() throws IOException {
+  void shouldNotTakeAnEntryForWrittenBecauseItCameTwice() throws IOException {
     CompletableFuture<Reply> sold = sellAndLoseTheAnswers();
 
     assertThatExceptionOfType(TimeoutException.class)
@@ -84,7 +84,7 @@ final class LostAnswerTest {
   }
 
   @Test
-  void shouldKeepSellingWhenConnectionsAreReplaced() throws IOException {
+  void shouldSellOnWheneverConnectionsAreReplaced() throws IOException {
     long seed = TestSeed.first();
     Random random = new Random(seed);
     for (int sale = 0; sale < SALES; sale++) {

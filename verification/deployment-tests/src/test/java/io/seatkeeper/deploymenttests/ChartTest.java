@@ -32,7 +32,7 @@ class ChartTest {
 
   @ParameterizedTest
   @MethodSource("values")
-  void shouldRenderValidKubernetesManifests(String values) throws Exception {
+  void shouldRenderWhatKubernetesTakes(String values) throws Exception {
     List<Manifest> manifests = new Chart(folder).render(values);
 
     assertThat(manifests).hasSizeGreaterThanOrEqualTo(5);
@@ -80,7 +80,7 @@ class ChartTest {
           tls.certManager.enabled=true        | name the issuer
           service.externalTrafficPolicy=Local | needs service.type NodePort or LoadBalancer
           """)
-  void shouldRejectWrongValues(String setting, String saying) throws Exception {
+  void shouldRefuseWrongValues(String setting, String saying) throws Exception {
     Ran ran = new Chart(folder).template("", "--set", setting);
 
     assertThat(ran.exitCode()).isNotZero();
@@ -89,7 +89,7 @@ class ChartTest {
 
   @ParameterizedTest
   @CsvSource({"'', nodes", "gateways.yaml, gateways"})
-  void shouldRejectALiveWorkspaceThatSeesItsIngressAsEveryBuyer(String values, String whose)
+  void shouldRefuseALiveWorkspaceThatTakesItsIngressForEveryBuyer(String values, String whose)
       throws Exception {
     String setting = whose + ".config.http.trusted-proxies";
     Chart chart = new Chart(folder);
@@ -106,7 +106,7 @@ class ChartTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void shouldRequireTheIngressSourceAndNameTheFormerDefault(boolean upgrade) throws Exception {
+  void shouldAskWhereBuyersComeFromAndSayWhoWasLetInBefore(boolean upgrade) throws Exception {
     Chart chart = new Chart(folder);
     String option = "--is-upgrade=" + upgrade;
 
@@ -120,7 +120,7 @@ class ChartTest {
   }
 
   @Test
-  void shouldPreserveBuyersAddressesWhenConfigured() throws Exception {
+  void shouldKeepBuyersAddressesWhereThatIsAskedFor() throws Exception {
     Chart chart = new Chart(folder);
     List<Manifest> local =
         chart.render(
@@ -136,7 +136,7 @@ class ChartTest {
   }
 
   @Test
-  void shouldRejectBootstrappingAClusterInAnUpgrade() throws Exception {
+  void shouldRefuseToFoundAClusterInAnUpgrade() throws Exception {
     Ran ran = new Chart(folder).template("founding.yaml", "--is-upgrade");
 
     assertThat(ran.exitCode()).isNotZero();
@@ -145,7 +145,7 @@ class ChartTest {
 
   @ParameterizedTest
   @CsvSource({"2, false, true", "2, true, false", "3, false, false"})
-  void shouldRejectAnUpgradeWhileANodeIsDown(int ready, boolean allowed, boolean rejected)
+  void shouldRefuseAnUpgradeWhileANodeIsDown(int ready, boolean allowed, boolean refused)
       throws Exception {
     try (PretendedKubernetes kubernetes = new PretendedKubernetes()) {
       putNodes(kubernetes, ready);
@@ -153,7 +153,7 @@ class ChartTest {
 
       assertThat(ran.errors().contains("2 of 3 nodes are ready"))
           .as(ran.errors())
-          .isEqualTo(rejected);
+          .isEqualTo(refused);
     }
   }
 
@@ -163,8 +163,8 @@ class ChartTest {
     "other, ReadWriteMany, true",
     "sale-copies, ReadWriteMany, false"
   })
-  void shouldRejectAnUpgradeToAClaimThatNotAllNodesCanMount(
-      String claim, String mode, boolean rejected) throws Exception {
+  void shouldRefuseAnUpgradeToAClaimThatNotAllNodesCanMount(
+      String claim, String mode, boolean refused) throws Exception {
     try (PretendedKubernetes kubernetes = new PretendedKubernetes()) {
       putNodes(kubernetes, 3);
       kubernetes.put(
@@ -178,7 +178,7 @@ class ChartTest {
 
       assertThat(ran.errors().contains("sale has no claim sale-copies that several machines"))
           .as(ran.errors())
-          .isEqualTo(rejected);
+          .isEqualTo(refused);
     }
   }
 

@@ -81,7 +81,7 @@ class BoxOfficeOverviewTest {
   }
 
   @Test
-  void shouldListTheMissingStepsForALiveSale() {
+  void shouldListWhatIsMissingForARealSale() {
     clerk.go("event/tempest").find("#checklist").waitFor();
 
     assertThat(clerk.find("#checklist a:not(.done)").allInnerTexts())

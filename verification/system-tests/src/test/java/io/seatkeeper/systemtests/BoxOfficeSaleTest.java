@@ -29,7 +29,7 @@ class BoxOfficeSaleTest {
   }
 
   @Test
-  void shouldStopEverybodyAndResumeTheShopFirst() {
+  void shouldStopEverybodyAndLetTheShopGoOnFirst() {
     clerk.logIn().go("event/" + show.key() + "/sale");
 
     clerk.chooseAction("#pause");
@@ -57,7 +57,7 @@ class BoxOfficeSaleTest {
   }
 
   @Test
-  void shouldRejectSingleSeatsWhereTheOrganiserWantsThat() {
+  void shouldRefuseSingleSeatsWhereTheOrganiserWantsThat() {
     clerk.logIn().go("event/" + show.key() + "/rules");
 
     clerk.find("#alone").check();
@@ -68,7 +68,7 @@ class BoxOfficeSaleTest {
   }
 
   @Test
-  void shouldExplainTheEffectOfBlockingATakenSeat() {
+  void shouldSayWhatBecomesOfABlockedSeatThatSomebodyHas() {
     show.order("S-A-2");
     clerk.logIn().go("event/" + show.key() + "/map").awaitMap();
 

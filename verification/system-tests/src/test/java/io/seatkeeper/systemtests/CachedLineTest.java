@@ -54,7 +54,7 @@ class CachedLineTest {
   }
 
   @Test
-  void shouldSendTheNodeNoMoreRequestsForALongLineThanAShortOne() throws Exception {
+  void shouldAskTheNodeNoMoreForManyWhoWaitThanForFew() throws Exception {
     double few = hour("few", FEW);
     double many = hour("many", MANY);
 

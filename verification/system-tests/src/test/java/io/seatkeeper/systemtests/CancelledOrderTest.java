@@ -26,7 +26,7 @@ class CancelledOrderTest {
   }
 
   @Test
-  void shouldShowTheCancellationToABuyerAboutToPay() {
+  void shouldSaySoToWhoIsAboutToPay() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       order(buyer);
@@ -40,7 +40,7 @@ class CancelledOrderTest {
   }
 
   @Test
-  void shouldShowTheCancellationOnThePageOfAPaidOrder() {
+  void shouldSaySoOnThePageOfAPaidOrder() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       order(buyer);

@@ -118,7 +118,7 @@ class FocusTest {
 
   @ParameterizedTest
   @MethodSource("looks")
-  void shouldShowTheFocusedElementInABasketOfManySeats(Look look) {
+  void shouldShowWhatHasTheFocusInABasketOfManySeats(Look look) {
     try (PageVisitor buyer = new PageVisitor(browser, look)) {
       buyer.open(server.url("/e/" + putOnSale()));
       buyer.page().evaluate("() => document.querySelector('seat-page').shop.holdBest(14, '')");
@@ -129,7 +129,7 @@ class FocusTest {
 
   @ParameterizedTest
   @MethodSource("looks")
-  void shouldShowTheFocusedElementAmongManyChosenSeats(Look look) {
+  void shouldShowWhatHasTheFocusAmongManyChosenSeats(Look look) {
     try (PageVisitor buyer = new PageVisitor(browser, look)) {
       buyer.open(server.url("/e/" + putOnSale()));
       buyer.askMap("map.select(...Array.from({ length: 10 }, (_, at) => `S-A-${at + 1}`))");
@@ -140,7 +140,7 @@ class FocusTest {
 
   @ParameterizedTest
   @MethodSource("looks")
-  void shouldShowTheFocusedElementBesideAnOffer(Look look) {
+  void shouldShowWhatHasTheFocusBesideAnOffer(Look look) {
     try (PageVisitor buyer = new PageVisitor(browser, look)) {
       String event = putOnSale();
       buyer.open(server.url("/e/" + event));
@@ -153,7 +153,7 @@ class FocusTest {
 
   @ParameterizedTest
   @MethodSource("looks")
-  void shouldShowTheFocusedElementInTheBoxOffice(Look look) {
+  void shouldShowWhatHasTheFocusInTheBoxOffice(Look look) {
     String event = putOnSale();
     for (int show = 0; show < SHOWS; show++) {
       server.createEvent(event + "-" + show, event, "One of many", "'purchaseLimit':10");

@@ -40,7 +40,7 @@ class LackingPageTest {
   }
 
   @Test
-  void shouldRequestTheEventOnceAndBeforeItsModulesLoad() {
+  void shouldAskForTheEventOnceAndBeforeItsModulesHaveCome() {
     try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       List<Route> modules = new ArrayList<>();
       List<String> asked = new ArrayList<>();
@@ -64,7 +64,7 @@ class LackingPageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"**/main.js", "**/page/texts/**"})
-  void shouldReportMissingResourcesAndStartWhenTheyLoad(String files) {
+  void shouldSayWhatHasNotComeAndBeginWhenItDoes(String files) {
     try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       buyer.page().route(files, Route::abort);
       buyer.page().navigate(show.url());
@@ -79,7 +79,7 @@ class LackingPageTest {
   }
 
   @Test
-  void shouldReloadThePageWithBackoff() {
+  void shouldLoadThePageAgainEverMoreSlowly() {
     try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       buyer.page().route("**/main.js", LackingPageTest::notFound);
       buyer.page().navigate(show.url());
@@ -89,7 +89,7 @@ class LackingPageTest {
   }
 
   @Test
-  void shouldHoldSeatsBeforeThePaymentModuleLoadsAndPayAfter() {
+  void shouldHoldSeatsWithoutThePaymentAndPayWhenThatHasCome() {
     try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       buyer.page().route(REST, Route::abort);
       checkOut(buyer.open(show.url()));
@@ -104,7 +104,7 @@ class LackingPageTest {
   }
 
   @Test
-  void shouldContinueTheOrderOnThePageOfANewerRelease() {
+  void shouldGoOnWithTheOrderOnThePageOfANewerRelease() {
     try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       buyer.page().route(REST, LackingPageTest::notFound);
       buyer.open(show.url());
@@ -131,22 +131,22 @@ class LackingPageTest {
   }
 
   @Test
-  void shouldFollowTheMapWhenItsWorkerIsRequestedFromAnotherRelease() {
+  void shouldFollowTheMapWhenANodeOfAnotherReleaseIsAskedForItsWorker() {
     try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
-      List<String> rejected = new ArrayList<>();
+      List<String> refused = new ArrayList<>();
       buyer
           .page()
           .context()
           .route(
               "**/page/*/map-worker.js",
               route -> {
-                rejected.add(route.request().url());
+                refused.add(route.request().url());
                 notFound(route);
               });
 
       buyer.open(show.url());
 
-      assertThat(rejected).isNotEmpty();
+      assertThat(refused).isNotEmpty();
       assertThat(buyer.status("S-A-1")).isEqualTo("free");
     }
   }

@@ -136,7 +136,7 @@ class LaterPaymentTest {
   }
 
   @Test
-  void shouldReportThatLateMoneyIsToBeReturned() {
+  void shouldSayThatLateMoneyIsToBeReturned() {
     sell("{" + transfer() + "}");
     String order = ordered("S-A-2");
     server.post(show.path("/orders/" + order + "/voiding"), "{}");

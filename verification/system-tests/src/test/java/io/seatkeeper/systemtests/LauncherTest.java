@@ -86,7 +86,7 @@ class LauncherTest {
   }
 
   @Test
-  void shouldAnnounceABuildAndThenStartWithTheArguments() throws Exception {
+  void shouldBuildAndSaySoThenStartWithTheArguments() throws Exception {
     Run run = launch("jdk", "serve", "--data", "a b");
 
     assertThat(run.err()).contains("building (not built yet)", "core", "built in");
@@ -133,7 +133,7 @@ class LauncherTest {
   }
 
   @Test
-  void shouldOnlyBuildTheCacheInPrepareMode() throws Exception {
+  void shouldOnlyMakeTheCacheWhenAskedToPrepare() throws Exception {
     Run run = launch("jdk", "prepare");
 
     assertThat(run.err()).containsOnlyOnce("preparing fast starts");
@@ -228,7 +228,7 @@ class LauncherTest {
   }
 
   @Test
-  void shouldSkipAnOlderJdk() throws Exception {
+  void shouldPassOverAnOlderJdk() throws Exception {
     jdk("old", "17.0.15");
     Files.writeString(folder.resolve("old/bin/java"), "#!/bin/sh\necho too old\n");
 
@@ -236,7 +236,7 @@ class LauncherTest {
   }
 
   @Test
-  void shouldReportInOneLineThatThereIsNoJdk() throws Exception {
+  void shouldSayInOneLineThatThereIsNoJdk() throws Exception {
     Path script = project.resolve(SHARED);
     Files.writeString(script, Files.readString(script).replace("needed=25", "needed=999"));
 

@@ -49,7 +49,7 @@ class ListFilterTest {
   }
 
   @Test
-  void shouldListOnlyPlacesWithinTheBuyersPriceLimit() {
+  void shouldListOnlyWhatCostsNoMoreThanTheBuyerWants() {
     openList();
     assertThat(listed()).containsExactly("Floor", "Section S");
 
@@ -94,7 +94,7 @@ class ListFilterTest {
   }
 
   @Test
-  void shouldReportThatNothingFits() {
+  void shouldSayThatNothingFits() {
     openList();
 
     buyer.find("seatkeeper-list").evaluate("list => { list.categories = []; }");

@@ -71,7 +71,7 @@ class LoneBackupTest {
   }
 
   @Test
-  void shouldRestoreToATypedTimestampAfterTheDiskIsLost() throws Exception {
+  void shouldGoBackToATypedMomentAfterTheDiskIsLost() throws Exception {
     Path copies = Files.createDirectory(folder.resolve("copies"));
     Path lost = folder.resolve("lost");
     String settings = "backup: {folder: '" + copies + "', every-seconds: 1}\n";

@@ -28,7 +28,7 @@ class NewerChartTest {
   }
 
   @Test
-  void shouldShowNewPlacesWithoutAReloadAndKeepTheVisitorsSeats() {
+  void shouldShowNewPlacesWithoutAReloadAndKeepWhatTheVisitorHas() {
     server.putOnSale("small", "A small show", SmallHall.drawing(), "");
     try (PageVisitor visitor = new PageVisitor(browser, Look.DARK)) {
       visitor.open(server.url("/e/small"));
@@ -52,7 +52,7 @@ class NewerChartTest {
   }
 
   @Test
-  void shouldSwitchToANewerChartInTheBoxOffice() {
+  void shouldGoOverToANewerDrawingInTheBoxOffice() {
     server.putOnSale("office", "A show at the office", SmallHall.drawing(), "");
     server.importDrawing("office", withRowD());
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, server)) {

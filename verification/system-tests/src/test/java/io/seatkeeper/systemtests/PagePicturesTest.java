@@ -29,7 +29,7 @@ class PagePicturesTest {
   }
 
   @Test
-  void shouldShowTheVenueInBothThemesAndOnAPhone() {
+  void shouldShowTheHouseInTheDarkInTheLightAndOnAPhone() {
     for (Map.Entry<String, Look> look :
         Map.of("page-dark", Look.DARK, "page-light", Look.LIGHT, "page-phone", Look.PHONE.with(2))
             .entrySet()) {
@@ -111,7 +111,7 @@ class PagePicturesTest {
   }
 
   @Test
-  void shouldShowASoldOutVenue() {
+  void shouldShowAHouseThatIsSoldOut() {
     house.createEvent("gala", "Gala Night");
     try (PageVisitor visitor = house.visitor(Look.DARK)) {
       visitor.open(house.url("/e/gala"));

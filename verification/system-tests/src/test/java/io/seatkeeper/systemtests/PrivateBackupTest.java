@@ -45,7 +45,7 @@ class PrivateBackupTest {
   }
 
   @Test
-  void shouldRestoreInTheDataDirectoryAndCleanUpAKilledAttempt() throws Exception {
+  void shouldRestoreInTheDataDirectoryAndRemoveWhatAKilledAttemptLeft() throws Exception {
     Files.createDirectories(folder.resolve("data/seatkeeper-scratch-1/files/backup"));
 
     assertThat(read(0, "restore", "--config", config(folder), "--sealing-keys", ownKeys()))
@@ -65,7 +65,7 @@ class PrivateBackupTest {
   }
 
   @Test
-  void shouldRestoreWithoutSealingKeysAndReportThatNothingWasChecked() throws Exception {
+  void shouldRestoreWithoutSealingKeysAndSayThatNothingWasChecked() throws Exception {
     assertThat(read(0, "restore", "--config", config(folder)))
         .contains("Founded cluster", "signatures could not be checked");
   }

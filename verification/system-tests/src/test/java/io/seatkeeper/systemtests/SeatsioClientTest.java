@@ -12,7 +12,7 @@ class SeatsioClientTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldRespondAsTheSeatsioClientExpects() throws Exception {
+  void shouldAnswerAsTheirClientExpects() throws Exception {
     NpmProject shop =
         NpmProject.install(folder, "verification/system-tests/src/test/resources/seatsio");
     try (RunningServer server = new RunningServer(folder.resolve("house"), Mode.LIVE)) {

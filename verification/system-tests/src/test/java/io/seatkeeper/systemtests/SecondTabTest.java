@@ -76,7 +76,7 @@ class SecondTabTest {
   }
 
   @Test
-  void shouldPayInOneTabAnOrderFromAnother() {
+  void shouldPayInOneTabWhatWasOrderedInAnother() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor one = show.visit(Look.DARK)) {
       hold(one, "S-B-4");
@@ -94,7 +94,7 @@ class SecondTabTest {
   }
 
   @Test
-  void shouldStartAfreshOnceTheOrderIsCancelled() {
+  void shouldBeginAnewOnceTheOrderIsGivenUp() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor one = show.visit(Look.DARK)) {
       hold(one, "S-B-4");
@@ -110,7 +110,7 @@ class SecondTabTest {
   }
 
   @Test
-  void shouldStartAfreshWhenTheBuyerWantsMoreSeats() {
+  void shouldBeginAnewForWhoeverWantsMoreSeats() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       buy(buyer, "S-B-4");
@@ -126,7 +126,7 @@ class SecondTabTest {
   }
 
   @Test
-  void shouldNotShowThePurchaseToALaterUserOfTheComputer() {
+  void shouldNotShowThePurchaseToWhoeverUsesTheComputerLater() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       buy(buyer, "S-B-4");

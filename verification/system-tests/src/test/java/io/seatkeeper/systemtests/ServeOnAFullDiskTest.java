@@ -56,7 +56,7 @@ class ServeOnAFullDiskTest {
   }
 
   @Test
-  void shouldExitWithOneLogLineAndKeepAcknowledgedWrites() throws Exception {
+  void shouldEndWithOneLineAndKeepWhatItAcknowledged() throws Exception {
     List<String> acknowledged = new ArrayList<>();
     try (RunningNode node = RunningNode.start(folder)) {
       node.createEvent("first", VENUE);

@@ -26,7 +26,7 @@ class ServeTest {
   }
 
   @Test
-  void shouldPrintItsKeysOnceAndShutDownCleanly() throws Exception {
+  void shouldTellItsKeysOnceAndEndInOrder() throws Exception {
     Path keys = folder.resolve("keys");
     Program first = serve("--keys-file", keys.toString());
     first.awaitReady();
@@ -47,7 +47,7 @@ class ServeTest {
   }
 
   @Test
-  void shouldPrintUndeliveredKeysAtTheNextStart() throws Exception {
+  void shouldTellAtTheNextStartTheKeysThatItCouldNotWrite() throws Exception {
     Path keys = folder.resolve("keys");
     Files.createDirectory(keys);
     Program first = serve("--keys-file", keys.toString());
@@ -64,39 +64,39 @@ class ServeTest {
   }
 
   @Test
-  void shouldReportThatThePortIsTaken() throws Exception {
+  void shouldSayThatThePortIsTaken() throws Exception {
     String port = String.valueOf(FreePort.any());
     serve("--port", port).awaitReady();
 
-    String complaint = rejected(2, "--port", port);
+    String complaint = refused(2, "--port", port);
 
     assertThat(complaint).contains("Cannot listen on");
   }
 
   @Test
-  void shouldReportAnInvalidDataDirectory() throws Exception {
+  void shouldSayThatTheDataDirectoryIsNone() throws Exception {
     Files.writeString(folder.resolve("data"), "a file");
 
-    assertThat(rejected(3)).contains(folder.resolve("data").toString());
+    assertThat(refused(3)).contains(folder.resolve("data").toString());
   }
 
   @Test
-  void shouldReportThatAnotherNodeHasTheDataDirectory() throws Exception {
+  void shouldSayThatAnotherNodeHasTheDataDirectory() throws Exception {
     serve().awaitReady();
 
-    assertThat(rejected(3)).contains(folder.resolve("data").toString());
+    assertThat(refused(3)).contains(folder.resolve("data").toString());
   }
 
   @Test
-  void shouldReportAnInvalidConfiguration() throws Exception {
+  void shouldSayWhatIsWrongInTheConfiguration() throws Exception {
     Path config = Files.writeString(folder.resolve("node.yaml"), "log:\n  tick-milis: 5\n");
 
-    assertThat(rejected(2, "--config", config.toString()))
+    assertThat(refused(2, "--config", config.toString()))
         .contains("node.yaml, line 2: there is no setting 'log.tick-milis'. Valid settings here: ");
   }
 
   /** Starts a node that does not start; the one line for the operator. */
-  private String rejected(int exitCode, String... options) throws Exception {
+  private String refused(int exitCode, String... options) throws Exception {
     Program program = serve(options);
     program.awaitEnd(exitCode);
     String errors = program.errors();

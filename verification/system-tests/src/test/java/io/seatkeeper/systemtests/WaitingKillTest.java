@@ -98,7 +98,7 @@ class WaitingKillTest {
   }
 
   @Test
-  void shouldKeepThePlaceOfAWaitingVisitor() throws Exception {
+  void shouldKeepThePlaceOfWhoWaits() throws Exception {
     try (PageVisitor buyer = wait(Look.DARK)) {
       Object place = place(buyer);
 
@@ -112,7 +112,7 @@ class WaitingKillTest {
   }
 
   @Test
-  void shouldAdmitAVisitorWhoWasCalled() throws Exception {
+  void shouldLetInWhoWasCalled() throws Exception {
     try (PageVisitor buyer = wait(Look.DARK)) {
       killDuringEntry(buyer, false);
 
@@ -121,7 +121,7 @@ class WaitingKillTest {
   }
 
   @Test
-  void shouldReadmitAVisitorWhoseEntryResponseWasLost() throws Exception {
+  void shouldLetInAgainWhoNeverHeardOfIt() throws Exception {
     try (PageVisitor buyer = wait(Look.PHONE)) {
       killDuringEntry(buyer, true);
 

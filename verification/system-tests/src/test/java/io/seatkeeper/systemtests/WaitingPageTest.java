@@ -63,7 +63,7 @@ class WaitingPageTest {
   }
 
   @Test
-  void shouldAdmitEarlyJoinersAndHoldTheirSeats() {
+  void shouldLetInWhoJoinedBeforeTheDoorsAndHoldTheSeats() {
     Show show = pages.draft().withWaitingRoom("");
     Instant opening = pages.now().plusSeconds(60);
     show.put("/sale/schedule", "{'onSaleAt':'" + opening + "'}");
@@ -114,7 +114,7 @@ class WaitingPageTest {
   }
 
   @Test
-  void shouldExplainHowToCheckTheDrawThatItHasSeen() {
+  void shouldSayHowToCheckTheDrawThatItHasSeen() {
     Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = join(show, Look.PHONE)) {
       awaitPlace(buyer);
@@ -135,7 +135,7 @@ class WaitingPageTest {
   }
 
   @Test
-  void shouldContinueOnAnotherDeviceWithTheLink() {
+  void shouldGoOnOnAnotherDeviceWithTheLink() {
     Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = join(show, Look.DARK);
         PageVisitor phone = show.newVisitor(Look.PHONE)) {
@@ -156,7 +156,7 @@ class WaitingPageTest {
   }
 
   @Test
-  void shouldCallAVisitorInAnotherTabAndAdmitOnlyOnReturn() {
+  void shouldCallWhoLooksAtAnotherTabAndLetThemInOnlyWhenTheyAreBack() {
     Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = join(show, Look.DARK)) {
       awaitPlace(buyer);
@@ -176,7 +176,7 @@ class WaitingPageTest {
   }
 
   @Test
-  void shouldNotifyAnOptedInVisitorInAnotherTab() {
+  void shouldNotifyWhoWantedThatAndLooksAtAnotherTab() {
     Show show = pages.showWithPausedQueue();
     try (Chromium chromium = Chromium.whole();
         PageVisitor buyer = new PageVisitor(chromium.launch(), Look.DARK)) {
@@ -280,7 +280,7 @@ class WaitingPageTest {
   }
 
   @Test
-  void shouldRedirectAVisitorWhoBypassedTheLine() {
+  void shouldLeadBackToTheLineWhoHasNotComeThroughIt() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       show.withWaitingRoom("").pauseQueue(true);

@@ -32,7 +32,7 @@ class WaitingWordsTest {
   }
 
   @Test
-  void shouldRestoreAPlaceThatTheVisitorLeft() {
+  void shouldGiveAPlaceBackThatWasLeft() {
     Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = open(show)) {
       buyer.find(PLACE).waitFor();
@@ -49,7 +49,7 @@ class WaitingWordsTest {
   }
 
   @Test
-  void shouldReportWhenAPhoneMustBeAwake() {
+  void shouldSayWhenAPhoneMustBeAwake() {
     Show show = pages.draft();
     show.put("/waiting-room", "{'on':true}");
     Instant evening =
@@ -65,7 +65,7 @@ class WaitingWordsTest {
   }
 
   @Test
-  void shouldKeepTheTurnOfAnIdleVisitor() {
+  void shouldKeepTheTurnOfWhoHasLeftAPageAlone() {
     Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = open(show)) {
       buyer.find(PLACE).waitFor();
@@ -110,7 +110,7 @@ class WaitingWordsTest {
   }
 
   @Test
-  void shouldShowTheOrganisersMessageVerbatimAndACancellation() {
+  void shouldShowTheOrganisersWordsAsTheyAreAndThatTheShowIsOff() {
     Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = open(show)) {
       show.put(
@@ -129,7 +129,7 @@ class WaitingWordsTest {
   }
 
   @Test
-  void shouldAdmitACodeRegistrantAlsoByALinkOnAnotherDevice() {
+  void shouldLetInWhoRegistersWithACodeAlsoByALinkOnAnotherDevice() {
     Show show = pages.showWithPausedQueue();
     show.put("/waiting-room/registration", "{'code':true}");
     String code =

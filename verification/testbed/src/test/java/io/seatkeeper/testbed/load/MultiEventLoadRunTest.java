@@ -75,7 +75,7 @@ class MultiEventLoadRunTest {
   }
 
   @Test
-  void shouldRecordValidHistories() throws Exception {
+  void shouldTellHistoriesThatAreWell() throws Exception {
     try (MultiEventLoadRun multiEventLoadRun =
         MultiEventLoadRun.open(options(folder.resolve("history")), EVENTS)) {
       multiEventLoadRun.run();
@@ -91,7 +91,7 @@ class MultiEventLoadRunTest {
   }
 
   @Test
-  void shouldRejectAnEventNamedTwice() {
+  void shouldRefuseAnEventNamedTwice() {
     assertThatExceptionOfType(OnSaleException.class)
         .isThrownBy(() -> MultiEventLoadRun.open(options(null), List.of("matinee", "matinee")))
         .withMessageContaining("named twice");

@@ -113,7 +113,7 @@ class EnabledMethodsTest {
   }
 
   @Test
-  void shouldExplainWhyAMethodCannotBeChosen() {
+  void shouldSayWhyAMethodCannotBeChosen() {
     stripe.dashboard().setUnavailable("eps");
 
     assertThat(choose("ideal", "cowries").body()).contains("Unknown payment method", "/methods/1");
