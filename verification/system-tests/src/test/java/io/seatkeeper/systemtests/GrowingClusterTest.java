@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
+import io.seatkeeper.replication.ReplicaRole;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.cluster.TopologyReader;
@@ -211,8 +212,8 @@ class GrowingClusterTest {
     return operator.hellos().stream()
         .map(node -> node.groups().stream().map(PeerStatus.Log::role).toList())
         .allMatch(roles ->
-            Collections.frequency(roles, "leader") == 1
-                && Collections.frequency(roles, "follower") == 2);
+            Collections.frequency(roles, ReplicaRole.LEADER) == 1
+                && Collections.frequency(roles, ReplicaRole.FOLLOWER) == 2);
   }
 
   private NodeConfig configOf(LocalNode node) {
