@@ -82,7 +82,8 @@ class TimeRulesTest {
     Pattern elsewhere =
         Pattern.compile(
             "(?s)\\Apackage"
-                + " io\\.seatkeeper\\.server\\.(?!exchange;|listener;|http;|gateway;)"
+                + " io\\.seatkeeper\\.server\\."
+                + "(?!requests;|pipeline;|overload;|listener;|http;|gateway;)"
                 + ".*EventLoopMailbox(?:\\.|::)nanos");
 
     assertThat(classesWith(elsewhere)).isEmpty();
