@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { FIXED_SET, SEED_BLOCKS, SIMULATOR_BLOCKS } from '../../.ci/lib/policy.mjs';
 
-const MODULES = ['engine/replication', 'verification/simulation', 'node/runtime', 'verification/system-tests', 'verification/deployment-tests'];
+const MODULES = ['engine/replication', 'verification/simulation', 'node/ticketing', 'node/runtime', 'verification/system-tests', 'verification/deployment-tests'];
 
 /** A word in a class's source decides what becomes of it. */
 const MAVEN = `#!/bin/sh
