@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param dataDirectory created when missing
  * @param batching how requests become log entries
  * @param maintenance how often the node takes stock
- * @param stallTimeouts how long it stands still before it ends itself
+ * @param stallTimeouts how long the node may stall before it exits
  * @param cluster how it takes part in a cluster; null for a node that is alone for good
  * @param erasureMillis how old personal data that is to be erased gets in the log before it is
  *     cleaned

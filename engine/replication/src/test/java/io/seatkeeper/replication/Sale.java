@@ -28,7 +28,7 @@ final class Sale {
     }
   }
 
-  /** What was done with the seats, by a node's audit log. */
+  /** Reads an event's audit log from a node. */
   static List<AuditRecord> auditLog(Node node, int event) {
     return node.shard().audit().read(AuditQuery.afterIndex(event, 0, 1_000)).records();
   }

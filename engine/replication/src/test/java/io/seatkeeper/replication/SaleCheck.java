@@ -112,7 +112,7 @@ final class SaleCheck {
     return node.shard().read(view -> view.outcomeOf(SeededSale.key(round, number)));
   }
 
-  /** How many changes of a request are in the audit log; -1 for one that leaves no name there. */
+  /** Counts a request's entries in the audit log; -1 if its entries cannot be identified. */
   private int changes(int round, int number) {
     Command command = sale.request(round, number).command();
     return switch (command) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What prices, orders and extensions are rejected for. */
+/** The reasons for which prices, orders and extensions are rejected. */
 class OrderRejectionTest {
   private final OrderFixture orders = new OrderFixture();
   private final EngineFixture shard = orders.shard;

@@ -15,7 +15,7 @@ import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What nodes write themselves: checkpoints, feature versions, bounds. */
+/** The internal commands: checkpoints, switches of the feature version, and limits. */
 class ShardCommandTest {
   private final EngineFixture shard = new EngineFixture();
   private final int event = shard.event("show");

@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
-/** What an {@link Exchange} needs from the pipeline that runs it. */
+/** The callbacks of an {@link Exchange} into the pipeline that runs it. */
 public interface ExchangeHost {
   boolean isCredentialValid(PresentedCredential presentedCredential);
 

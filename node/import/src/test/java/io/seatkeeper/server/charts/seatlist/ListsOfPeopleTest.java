@@ -28,7 +28,7 @@ class ListsOfPeopleTest {
       new SeatListImportOptions("", "", List.of(), true);
   private static final String HOUSE = "Parkett-A 1 2 3, Parkett-B 1 2, Balkon-A 1 2";
 
-  /** What it is, the list, its encoding, and the venue, the question's code or the message. */
+  /** A description, a list, its encoding, and the expected venue, question or error. */
   static Stream<Arguments> lists() {
     return Stream.of(
         arguments(

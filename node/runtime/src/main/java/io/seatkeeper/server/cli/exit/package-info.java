@@ -1,4 +1,4 @@
-/** How a command ends when it fails. */
+/** The exit codes of commands, and the exceptions that carry them. */
 @NullMarked
 package io.seatkeeper.server.cli.exit;
 
