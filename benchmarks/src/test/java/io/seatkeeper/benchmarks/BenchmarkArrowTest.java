@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Holds the benchmarks to what they may know: the engine and the server. */
 class BenchmarkArrowTest {
   @Test
-  void shouldKnowOnlyTheEngineAndTheServer() {
+  void shouldNotDependOnReplicationOrVerificationModules() {
     noClasses()
         .should()
         .dependOnClassesThat()

@@ -78,7 +78,7 @@ class StripeCommandTest {
   }
 
   @Test
-  void shouldCancelWhatNobodyApproves() throws IOException {
+  void shouldCancelUnapprovedPayments() throws IOException {
     approves = false;
 
     assertThat(run(keyFile(SECRET), "--methods", "eps", "--wait-seconds", "1")).isZero();
@@ -112,7 +112,7 @@ class StripeCommandTest {
   }
 
   @Test
-  void shouldRefuseLiveKeysAndBadArgumentsBeforeAnyCall() throws IOException {
+  void shouldRejectLiveKeysAndBadArgumentsBeforeAnyCall() throws IOException {
     assertThat(run(keyFile("sk_live_1"))).isEqualTo(2);
     assertThat(run(SECRET)).isEqualTo(2);
     assertThat(run(keyFile(SECRET), "--methods", "sepa_debit")).isEqualTo(2);

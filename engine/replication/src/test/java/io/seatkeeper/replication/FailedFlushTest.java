@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A disk that rejected a write and works again. The kernel still shows what it could not write, and
+ * A disk that failed a write and works again. The kernel still shows what it could not write, and
  * the next flush succeeds without writing it.
  */
 @Timeout(180)

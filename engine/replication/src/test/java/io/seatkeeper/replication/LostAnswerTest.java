@@ -65,7 +65,7 @@ final class LostAnswerTest {
   }
 
   @Test
-  void shouldAgreeOnAnEntryWhoseAnswersWereLost() throws IOException {
+  void shouldAgreeOnAnEntryWhoseResponsesWereLost() throws IOException {
     CompletableFuture<Reply> sold = sellAndLoseTheAnswers();
 
     hung.forEach(HangingDisk::close);
@@ -76,7 +76,7 @@ final class LostAnswerTest {
   }
 
   @Test
-  void shouldNotTakeAnEntryForWrittenBecauseItCameTwice() throws IOException {
+  void shouldNotTreatADuplicateEntryAsWritten() throws IOException {
     CompletableFuture<Reply> sold = sellAndLoseTheAnswers();
 
     assertThatExceptionOfType(TimeoutException.class)
@@ -84,7 +84,7 @@ final class LostAnswerTest {
   }
 
   @Test
-  void shouldSellOnWheneverConnectionsAreReplaced() throws IOException {
+  void shouldKeepSellingWhenConnectionsAreReplaced() throws IOException {
     long seed = TestSeed.first();
     Random random = new Random(seed);
     for (int sale = 0; sale < SALES; sale++) {

@@ -52,7 +52,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void shouldSellOnWhateverIsDoneToOneMachineAtATime() throws Exception {
+  void shouldKeepSellingDuringMaintenanceOfOneMachineAtATime() throws Exception {
     StringBuilder done =
         new StringBuilder("again with -Dtest=MaintenanceTest -Dseatkeeper.seed=" + seed);
     AtomicBoolean ends = new AtomicBoolean();

@@ -63,7 +63,7 @@ final class PutBackDiskTest {
   }
 
   @Test
-  void shouldNotTakePartAgainWithADiskThatWasPutBack() throws Exception {
+  void shouldNotRejoinWithARolledBackDisk() throws Exception {
     try (Cluster cluster = Cluster.of(temporary.resolve("cluster"), 3, 1)) {
       Set<String> sold = new TreeSet<>();
       sell(cluster.node(0), "before", sold);
@@ -102,7 +102,7 @@ final class PutBackDiskTest {
 
   /** All disks were put back, each to a moment of its own. */
   @Test
-  void shouldRecoverAClusterWhoseDisksWereAllPutBack() throws Exception {
+  void shouldRecoverAClusterWhoseDisksWereAllRolledBack() throws Exception {
     try (Cluster cluster = Cluster.of(temporary.resolve("cluster"), 2, 1)) {
       Set<String> sold = new TreeSet<>();
       sell(cluster.node(0), "before", sold);
@@ -131,7 +131,7 @@ final class PutBackDiskTest {
 
   /** Whoever is killed comes back as the node that it was, also where its log loses entries. */
   @Test
-  void shouldBeKnownAgainAfterEveryKill() throws Exception {
+  void shouldBeRecognisedAfterEveryKill() throws Exception {
     try (Cluster cluster = Cluster.of(temporary.resolve("cluster"), 3, 1)) {
       Set<String> sold = new TreeSet<>();
       for (int kill = 0; kill < KILLS; kill++) {

@@ -32,7 +32,7 @@ class ChartTest {
 
   @ParameterizedTest
   @MethodSource("values")
-  void shouldRenderWhatKubernetesTakes(String values) throws Exception {
+  void shouldRenderValidKubernetesManifests(String values) throws Exception {
     List<Manifest> manifests = new Chart(folder).render(values);
 
     assertThat(manifests).hasSizeGreaterThanOrEqualTo(5);
@@ -80,7 +80,7 @@ class ChartTest {
           tls.certManager.enabled=true        | name the issuer
           service.externalTrafficPolicy=Local | needs service.type NodePort or LoadBalancer
           """)
-  void shouldRefuseWrongValues(String setting, String saying) throws Exception {
+  void shouldRejectWrongValues(String setting, String saying) throws Exception {
     Ran ran = new Chart(folder).template("", "--set", setting);
 
     assertThat(ran.exitCode()).isNotZero();
@@ -89,7 +89,7 @@ class ChartTest {
 
   @ParameterizedTest
   @CsvSource({"'', nodes", "gateways.yaml, gateways"})
-  void shouldRefuseALiveWorkspaceThatTakesItsIngressForEveryBuyer(String values, String whose)
+  void shouldRejectALiveWorkspaceThatSeesItsIngressAsEveryBuyer(String values, String whose)
       throws Exception {
     String setting = whose + ".config.http.trusted-proxies";
     Chart chart = new Chart(folder);
@@ -106,7 +106,7 @@ class ChartTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void shouldAskWhereBuyersComeFromAndSayWhoWasLetInBefore(boolean upgrade) throws Exception {
+  void shouldRequireTheIngressSourceAndNameTheFormerDefault(boolean upgrade) throws Exception {
     Chart chart = new Chart(folder);
     String option = "--is-upgrade=" + upgrade;
 
@@ -120,7 +120,7 @@ class ChartTest {
   }
 
   @Test
-  void shouldKeepBuyersAddressesWhereThatIsAskedFor() throws Exception {
+  void shouldPreserveBuyersAddressesWhenConfigured() throws Exception {
     Chart chart = new Chart(folder);
     List<Manifest> local =
         chart.render(
@@ -136,7 +136,7 @@ class ChartTest {
   }
 
   @Test
-  void shouldRefuseToFoundAClusterInAnUpgrade() throws Exception {
+  void shouldRejectBootstrappingAClusterInAnUpgrade() throws Exception {
     Ran ran = new Chart(folder).template("founding.yaml", "--is-upgrade");
 
     assertThat(ran.exitCode()).isNotZero();
@@ -145,7 +145,7 @@ class ChartTest {
 
   @ParameterizedTest
   @CsvSource({"2, false, true", "2, true, false", "3, false, false"})
-  void shouldRefuseAnUpgradeWhileANodeIsDown(int ready, boolean allowed, boolean refused)
+  void shouldRejectAnUpgradeWhileANodeIsDown(int ready, boolean allowed, boolean rejected)
       throws Exception {
     try (PretendedKubernetes kubernetes = new PretendedKubernetes()) {
       putNodes(kubernetes, ready);
@@ -153,7 +153,7 @@ class ChartTest {
 
       assertThat(ran.errors().contains("2 of 3 nodes are ready"))
           .as(ran.errors())
-          .isEqualTo(refused);
+          .isEqualTo(rejected);
     }
   }
 
@@ -163,8 +163,8 @@ class ChartTest {
     "other, ReadWriteMany, true",
     "sale-copies, ReadWriteMany, false"
   })
-  void shouldRefuseAnUpgradeToAClaimThatNotAllNodesCanMount(
-      String claim, String mode, boolean refused) throws Exception {
+  void shouldRejectAnUpgradeToAClaimThatNotAllNodesCanMount(
+      String claim, String mode, boolean rejected) throws Exception {
     try (PretendedKubernetes kubernetes = new PretendedKubernetes()) {
       putNodes(kubernetes, 3);
       kubernetes.put(
@@ -178,7 +178,7 @@ class ChartTest {
 
       assertThat(ran.errors().contains("sale has no claim sale-copies that several machines"))
           .as(ran.errors())
-          .isEqualTo(refused);
+          .isEqualTo(rejected);
     }
   }
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ContainerTest {
   private static final Path DOCKERFILE = Repository.path("deploy/image/Dockerfile");
   private static final Path BASE = Path.of("src", "test", "resources", "base-image.sh");
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final String IMAGE = "localhost/seatkeeper";
 
   @TempDir private static Path engine;
@@ -67,7 +67,7 @@ class ContainerTest {
   }
 
   @Test
-  void shouldBeHealthyAndKeepWhatItSoldOnItsVolume() throws Exception {
+  void shouldBeHealthyAndKeepItsSalesOnItsVolume() throws Exception {
     start("node", "data: /var/lib/seatkeeper/data\nkeys-file: /var/lib/seatkeeper/keys\n");
     awaitHealth("node");
     String keys = podman.well("exec", "node", "cat", "/var/lib/seatkeeper/keys");
@@ -84,7 +84,7 @@ class ContainerTest {
   }
 
   @Test
-  void shouldCountAGatewayAsIllThatHangs() throws Exception {
+  void shouldReportAHangingGatewayAsUnhealthy() throws Exception {
     start(
         "gateway",
         """
@@ -126,7 +126,7 @@ class ContainerTest {
   }
 
   private static void awaitHealth(String name) {
-    Until.holds(name + " is healthy", PATIENCE, () -> health(name).exitCode() == 0);
+    Until.holds(name + " is healthy", TIMEOUT, () -> health(name).exitCode() == 0);
   }
 
   /** What the image's own check finds. */

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What operators install, installed as they do it, sells a house. */
+/** What operators install, installed as they do it, sells tickets. */
 class InstallationTest {
   private static final Path MADE = Repository.path("distribution/target").toAbsolutePath();
   private static final String PLAIN_ARCHIVE = "(?<!64)[.]tar[.]gz";

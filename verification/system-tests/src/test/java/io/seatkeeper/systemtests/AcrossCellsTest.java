@@ -23,7 +23,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tills, baskets and scanner tokens that combine the events of two cells. */
+/** Tills, baskets and scanner codes that combine the events of two cells. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("integration")
@@ -269,13 +269,13 @@ class AcrossCellsTest {
     assertThat(again.body()).contains("Ada").isEqualTo(first.body());
   }
 
-  private Response issueScannerToken(String... events) {
+  private Response issueScannerCode(String... events) {
     return us.post(
         "/v1/door-passes", JsonObject.of("events", List.of(events), "entrance", "Main").encode());
   }
 
-  private Object scannerToken() {
-    return succeeded(issueScannerToken(east.event(), west.event())).json("pass");
+  private Object scannerCode() {
+    return succeeded(issueScannerCode(east.event(), west.event())).json("pass");
   }
 
   private static Response checkInList(Object token, TestShop shop) {
@@ -284,10 +284,10 @@ class AcrossCellsTest {
   }
 
   @Test
-  void shouldDescribeAScannerTokensEventsInBothCells() {
+  void shouldDescribeAScannerCodesEventsInBothCells() {
     succeeded(us.put(west.path("/show"), "{\"startsAt\":\"2090-01-01T20:00:00Z\"}"));
 
-    Response door = us.post("/v1/door", JsonObject.of("pass", scannerToken()).encode());
+    Response door = us.post("/v1/door", JsonObject.of("pass", scannerCode()).encode());
 
     assertThat(objects(door, "events"))
         .map(each -> each.getString("event"))
@@ -297,26 +297,26 @@ class AcrossCellsTest {
 
   @Test
   void shouldRejectUnknownEventsAndBaskets() {
-    assertThat(issueScannerToken(west.event(), "none").code()).isEqualTo("EVENT_UNKNOWN");
+    assertThat(issueScannerCode(west.event(), "none").code()).isEqualTo("EVENT_UNKNOWN");
     assertThat(us.post("/v1/baskets/bsk_" + "0".repeat(32) + "/payments", PAID).code())
         .isEqualTo("BASKET_UNKNOWN");
   }
 
   @Test
-  void shouldRevokeAScannerTokenForItsEventsInEveryCell() {
-    Object token = scannerToken();
+  void shouldRevokeAScannerCodeForItsEventsInEveryCell() {
+    Object token = scannerCode();
 
     succeeded(eu.delete(west.path("/door-passes")));
 
     assertThat(checkInList(token, east).code()).isEqualTo("DOOR_PASS_OVER");
-    succeeded(checkInList(scannerToken(), east));
+    succeeded(checkInList(scannerCode(), east));
   }
 
   @Test
   void shouldCheckInDuringACutWithTheKnownRevocations() {
-    Object revoked = scannerToken();
+    Object revoked = scannerCode();
     succeeded(eu.delete(east.path("/door-passes")));
-    Object token = scannerToken();
+    Object token = scannerCode();
     cells.cut();
     succeeded(eu.delete(east.path("/door-passes")));
 

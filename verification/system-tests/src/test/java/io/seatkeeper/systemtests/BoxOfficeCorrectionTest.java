@@ -239,7 +239,7 @@ class BoxOfficeCorrectionTest {
   }
 
   @Test
-  void shouldRefuseWhoeverHasNotSeenTheLastChange() {
+  void shouldRejectAChangeBasedOnAStaleOrder() {
     server.post(show.path("/orders/" + order + "/corrections"), "{'allowance':100}");
     clerk.fill("#allowance", "3.00");
     clerk.click("#correct");

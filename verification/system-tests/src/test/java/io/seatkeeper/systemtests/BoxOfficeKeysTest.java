@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Somebody looks after the workspace's keys from the box office, in a real browser. */
 @Tag("slow")
 class BoxOfficeKeysTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   @Started private static Browser browser;
   @Started private static RunningServer server;
@@ -46,8 +46,8 @@ class BoxOfficeKeysTest {
   private static boolean opens(String key) {
     try (ApiClient client = new ApiClient(URI.create(server.url("")), key)) {
       return client.get("/v1/keys").contains("\"current\":true");
-    } catch (AssertionError refused) {
-      assertThat(refused).hasMessageContaining("answered 401");
+    } catch (AssertionError rejected) {
+      assertThat(rejected).hasMessageContaining("answered 401");
       return false;
     }
   }
@@ -87,7 +87,7 @@ class BoxOfficeKeysTest {
     clerk.click("#revoke");
     clerk.awaitText("The key shop has been revoked.");
 
-    Until.holds("the leaked key is refused", PATIENCE, () -> !opens(leaked));
+    Until.holds("the leaked key is refused", TIMEOUT, () -> !opens(leaked));
     assertThat(opens(fresh)).isTrue();
     assertThat(clerk.find("#new-key").inputValue()).isEqualTo(fresh);
     clerk.assertContent();
@@ -115,7 +115,7 @@ class BoxOfficeKeysTest {
   }
 
   @Test
-  void shouldTellOthersWhoseKeyIsRevokedThatTheirSessionIsOver() {
+  void shouldEndTheSessionOfOthersWhoseKeyIsRevoked() {
     String own = add("stand");
     try (BoxOfficeClerk other = new BoxOfficeClerk(browser, Look.DARK, server.url(""), own)) {
       other.logIn();
@@ -130,7 +130,7 @@ class BoxOfficeKeysTest {
   }
 
   @Test
-  void shouldAddOneKeyWhenItsAnswerIsLost() {
+  void shouldAddOneKeyWhenItsResponseIsLost() {
     AtomicBoolean lost = new AtomicBoolean();
     clerk
         .page()

@@ -113,7 +113,7 @@ class BoxOfficeLanguageTest {
   /** In German a comma stands before the cents, and a point may stand behind thousands. */
   @ParameterizedTest
   @CsvSource({"'65,50',2,6550", "'65.5',2,6550", "'8,000',3,8000", "'8.000',3,NaN"})
-  void shouldTakeAmountsAsGermansTypeThem(String text, int digits, String minorUnits) {
+  void shouldAcceptAmountsAsGermansTypeThem(String text, int digits, String minorUnits) {
     try (BoxOfficeClerk clerk = reading("de", Look.DARK)) {
       clerk.page().navigate(server.url("/admin"));
       String read =

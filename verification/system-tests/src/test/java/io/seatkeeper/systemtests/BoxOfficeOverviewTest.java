@@ -81,7 +81,7 @@ class BoxOfficeOverviewTest {
   }
 
   @Test
-  void shouldListWhatIsMissingForARealSale() {
+  void shouldListTheMissingStepsForALiveSale() {
     clerk.go("event/tempest").find("#checklist").waitFor();
 
     assertThat(clerk.find("#checklist a:not(.done)").allInnerTexts())

@@ -101,7 +101,7 @@ class BoxOfficeRestoreTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void shouldSayWhatIsLostWithoutTheSealingKeys(boolean phone) throws Exception {
+  void shouldReportTheLossesWithoutTheSealingKeys(boolean phone) throws Exception {
     String size = phone ? "-phone" : "";
     try (Chromium chromium = new Chromium();
         RunningServer server = new RunningServer(folder.resolve("house"), Mode.TEST);

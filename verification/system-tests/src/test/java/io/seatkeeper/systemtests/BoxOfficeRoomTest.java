@@ -139,7 +139,7 @@ class BoxOfficeRoomTest {
   }
 
   @Test
-  void shouldSayWhomAPauseHoldsUpAndLetAnOrganiserActByHand() throws Exception {
+  void shouldShowWhomAPauseDelaysAndAllowManualAdmission() throws Exception {
     server.put(show.path("/waiting-room"), "{'on':true}");
     server.put(show.path("/waiting-room/door"), "{'paused':true}");
     try (BoxOfficeClerk clerk = clerk(Look.LIGHT);

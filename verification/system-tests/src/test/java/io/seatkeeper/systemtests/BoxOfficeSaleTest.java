@@ -29,7 +29,7 @@ class BoxOfficeSaleTest {
   }
 
   @Test
-  void shouldStopEverybodyAndLetTheShopGoOnFirst() {
+  void shouldStopEverybodyAndResumeTheShopFirst() {
     clerk.logIn().go("event/" + show.key() + "/sale");
 
     clerk.chooseAction("#pause");
@@ -57,7 +57,7 @@ class BoxOfficeSaleTest {
   }
 
   @Test
-  void shouldRefuseSingleSeatsWhereTheOrganiserWantsThat() {
+  void shouldRejectSingleSeatsWhereTheOrganiserWantsThat() {
     clerk.logIn().go("event/" + show.key() + "/rules");
 
     clerk.find("#alone").check();
@@ -68,7 +68,7 @@ class BoxOfficeSaleTest {
   }
 
   @Test
-  void shouldSayWhatBecomesOfABlockedSeatThatSomebodyHas() {
+  void shouldExplainTheEffectOfBlockingATakenSeat() {
     show.order("S-A-2");
     clerk.logIn().go("event/" + show.key() + "/map").awaitMap();
 

@@ -36,7 +36,7 @@ class BoxOfficeStandstillTest {
   }
 
   @Test
-  void shouldSayThatTheSaleStandsStillUntilItSellsAgain() {
+  void shouldReportAStalledSaleUntilItSellsAgain() {
     Map<String, Look> looks =
         Map.of("", Look.DARK, "-light", Look.LIGHT, "-phone", Look.PHONE.with(2));
     for (Map.Entry<String, Look> look : looks.entrySet()) {
@@ -56,7 +56,7 @@ class BoxOfficeStandstillTest {
   }
 
   @Test
-  void shouldSayNothingOfASaleThatIsPaused() {
+  void shouldNotReportAPausedSaleAsStalled() {
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, server)) {
       new StandingSale().in(clerk.page());
       clerk.logIn().go("event/" + show.key() + "/orders");

@@ -39,7 +39,7 @@ class BoxOfficeTest {
   }
 
   @Test
-  void shouldRunAShowFromTheDrawingToTheFiles() {
+  void shouldRunAShowFromTheSeatingChartToTheExports() {
     clerk.logIn();
     uploadTheDrawing();
     createTheEvent();
@@ -106,7 +106,7 @@ class BoxOfficeTest {
   /** Browsers give forints no digits after the point, ISO 4217 two; yen have none, dinars three. */
   @ParameterizedTest
   @CsvSource({"HUF,800000", "JPY,8000", "KWD,8000000"})
-  void shouldAskForThePriceThatWasTyped(String currency, int minorUnits) {
+  void shouldChargeThePriceThatWasTyped(String currency, int minorUnits) {
     show.putOnSale();
     clerk.logIn().go("event/" + show.key() + "/prices");
     clerk.find("#free").uncheck();
@@ -121,7 +121,7 @@ class BoxOfficeTest {
 
   @ParameterizedTest
   @CsvSource({"'65,50',2,6550", "'65.5',2,6550", "'8,000',3,NaN", "'80.50',0,NaN"})
-  void shouldTakeNoAmountThatMayMeanAnother(String text, int digits, String minorUnits) {
+  void shouldRejectAnAmbiguousAmount(String text, int digits, String minorUnits) {
     clerk.page().navigate(server.url("/admin"));
     String read =
         "async ([text, digits]) =>"
@@ -131,7 +131,7 @@ class BoxOfficeTest {
   }
 
   @Test
-  void shouldMakeAHouseOfAListFromExcel() {
+  void shouldCreateAVenueFromAnExcelList() {
     String list = "Saalplan;;\nBereich;Reihe;Platz\nParkett Süd;A;1-12\nParkett Süd;B;1-14\n";
     clerk.logIn();
     clerk.click("#new");
@@ -151,7 +151,7 @@ class BoxOfficeTest {
   }
 
   @Test
-  void shouldTakeWhatPretixAnswersAndTellWhatIsOtherwise() {
+  void shouldImportAPretixResponseAndReportAdjustments() {
     String answer =
         """
         {"id":1,"layout":{"name":"Hall","categories":[{"name":"All"}],"zones":[{"name":"Hall",
@@ -173,7 +173,7 @@ class BoxOfficeTest {
   }
 
   @Test
-  void shouldRefuseAWrongKeyAndForgetTheSessionAtTheEnd() {
+  void shouldRejectAWrongKeyAndEndTheSessionAtLogout() {
     clerk.page().navigate(server.url("/admin"));
     clerk.fill("#key", "sk_test_wrong");
     clerk.page().keyboard().press("Enter");
@@ -192,7 +192,7 @@ class BoxOfficeTest {
   }
 
   @Test
-  void shouldPauseAtOnceAndTakeItBack() {
+  void shouldPauseAtOnceAndUndoIt() {
     show.putOnSale();
     clerk.logIn().go("event/" + show.key());
 
@@ -292,7 +292,7 @@ class BoxOfficeTest {
   }
 
   @Test
-  void shouldLeaveBlockedWhatWasBlockedBeforeABlockThatIsUndone() {
+  void shouldKeepEarlierBlocksWhenABlockIsUndone() {
     show.putOnSale();
     server.updateObjects(show.key(), "{'label':'S-A-3','blockReason':'Sound desk'}");
     clerk.logIn().go("event/" + show.key() + "/map").awaitMap();
@@ -324,7 +324,7 @@ class BoxOfficeTest {
   }
 
   @Test
-  void shouldHearOfPricesThatAColleagueChanges() {
+  void shouldReceivePriceChangesOfAColleague() {
     show.putOnSale();
     show.setPrices(6500);
     clerk.logIn().go("event/" + show.key() + "/map").awaitMap();
@@ -346,7 +346,7 @@ class BoxOfficeTest {
 
   /** Without the drawing no category has a field: what was saved then had no prices. */
   @Test
-  void shouldOfferNoPricesToSaveBeforeTheDrawingIsKnown() {
+  void shouldOfferNoPricesToSaveBeforeTheChartIsLoaded() {
     show.putOnSale();
     show.setPrices(6500);
     clerk.logIn();
@@ -408,7 +408,7 @@ class BoxOfficeTest {
   }
 
   @Test
-  void shouldReadADrawingAsItWasSaved() {
+  void shouldReadAChartAsItWasSaved() {
     String drawing = new String(SmallHall.drawing(), UTF_8).replace("Stage", "Bühne");
     clerk.logIn().go("new");
     clerk.upload("ansi.json", drawing.getBytes(Charset.forName("windows-1252")));
@@ -419,7 +419,7 @@ class BoxOfficeTest {
   }
 
   @Test
-  void shouldNeedNoMouse() {
+  void shouldWorkByKeyboardAlone() {
     show.putOnSale();
     clerk.logIn().go("event/" + show.key() + "/map").awaitMap();
     clerk.find("#tool-sell").focus();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The owner names the shop's address, sees a message that it refused, and sends that again. */
+/** The owner names the shop's address, sees a message that it rejected, and sends that again. */
 @Tag("slow")
 class BoxOfficeWebhooksTest {
   private final AtomicInteger status = new AtomicInteger(500);
@@ -30,7 +30,7 @@ class BoxOfficeWebhooksTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void shouldShowWhatHasNotArrivedAndSendItAgain(boolean phone) throws IOException {
+  void shouldShowFailedDeliveriesAndResendThem(boolean phone) throws IOException {
     HttpServer shop =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     shop.createContext("/told", this::answer);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("long")
 @Timeout(240)
 class BrokenRehearsalTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(200);
+  private static final Duration TIMEOUT = Duration.ofSeconds(200);
 
   @TempDir private Path folder;
 
@@ -74,7 +74,7 @@ class BrokenRehearsalTest {
             json.toString());
     try (Program rehearsal =
         Program.start(folder.resolve("said"), arguments.toArray(String[]::new))) {
-      rehearsal.awaitEnd(1, PATIENCE);
+      rehearsal.awaitEnd(1, TIMEOUT);
       assertThat(rehearsal.output()).contains("NOT AS PROMISED:");
     }
     JsonObject report = new JsonObject(Files.readString(json, UTF_8));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A house moves over in the middle of its season, with the lists that it has. */
+/** A venue moves over in the middle of its season, with the lists that it has. */
 @Tag("slow")
 class BroughtListsTest {
   private static final String HALL =
@@ -256,7 +256,7 @@ class BroughtListsTest {
   }
 
   @Test
-  void shouldOpenTheDrawingTableWithAPlanInCells() {
+  void shouldOpenTheChartEditorWithAPlanInCells() {
     clerk.logIn().go("new");
 
     clerk.upload("cells.csv", ",,STAGE\nA,1,2,,3,4\nB,1,2,3,4,5\n".getBytes(UTF_8));

@@ -54,7 +54,7 @@ class CachedLineTest {
   }
 
   @Test
-  void shouldAskTheNodeNoMoreForManyWhoWaitThanForFew() throws Exception {
+  void shouldSendTheNodeNoMoreRequestsForALongLineThanAShortOne() throws Exception {
     double few = hour("few", FEW);
     double many = hour("many", MANY);
 

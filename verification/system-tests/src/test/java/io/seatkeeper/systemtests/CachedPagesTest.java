@@ -50,7 +50,7 @@ class CachedPagesTest {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   @Test
-  void shouldAskTheNodeForFewPages() throws Exception {
+  void shouldRequestFewPagesFromTheNode() throws Exception {
     Path asked = folder.resolve("asked");
     try (RunningServer server = new RunningServer(folder.resolve("house"), Mode.TEST);
         Balancer cache =

@@ -26,7 +26,7 @@ class CancelledOrderTest {
   }
 
   @Test
-  void shouldSaySoToWhoIsAboutToPay() {
+  void shouldShowTheCancellationToABuyerAboutToPay() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       order(buyer);
@@ -40,7 +40,7 @@ class CancelledOrderTest {
   }
 
   @Test
-  void shouldSaySoOnThePageOfAPaidOrder() {
+  void shouldShowTheCancellationOnThePageOfAPaidOrder() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       order(buyer);

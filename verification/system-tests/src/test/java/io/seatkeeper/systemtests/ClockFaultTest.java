@@ -23,7 +23,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(180)
 class ClockFaultTest {
   private static final Duration HOUR = Duration.ofHours(1);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final long HOLD_MILLIS = 4_000;
 
   /** Much less than the jumps, and more than a busy machine is late. */
@@ -72,7 +72,7 @@ class ClockFaultTest {
 
   private static void assertEndsOnTime(ApiClient client, List<Held> holds) {
     for (Held hold : holds) {
-      Until.holds(hold + " ends", PATIENCE, () -> status(client, hold.seat()).equals("free"));
+      Until.holds(hold + " ends", TIMEOUT, () -> status(client, hold.seat()).equals("free"));
       long now = System.nanoTime();
 
       assertThat(TimeUnit.NANOSECONDS.toMillis(now - hold.askedNanos()))
@@ -91,7 +91,7 @@ class ClockFaultTest {
   private static void awaitJumps(ApiClient client, int jumps) {
     Until.holds(
         "the node notes jump " + jumps,
-        PATIENCE,
+        TIMEOUT,
         () ->
             client
                 .get("/metrics")

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(180)
 class ClusterClockTest {
   private static final Duration HOUR = Duration.ofHours(1);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration ANSWER = Duration.ofSeconds(10);
   private static final long HOLD_MILLIS = 2_500;
   private static final long AWAIT_MILLIS = 60_000;
@@ -114,7 +114,7 @@ class ClusterClockTest {
     assertThat(cluster.meter(RIGHT, "seatkeeper_clock_trusted")).isOne();
     Until.holds(
         STEPPED + " trusts its clock no more",
-        PATIENCE,
+        TIMEOUT,
         () -> cluster.meter(STEPPED, "seatkeeper_clock_trusted") == 0);
     assertMembersShow(STEPPED, stepped);
     assertMembersShow(DRIFTING, drifting);
@@ -134,7 +134,7 @@ class ClusterClockTest {
     holds.holdEverywhere("led by the clock an hour behind");
     stepped.step(HOUR.multipliedBy(2));
     List<Held> under = holds.holdEverywhere("while the leader's clock went two hours ahead");
-    Until.holds("the leader notes the jump", PATIENCE, () -> jumps(STEPPED) > jumps);
+    Until.holds("the leader notes the jump", TIMEOUT, () -> jumps(STEPPED) > jumps);
     holds.awaitEnds(under);
     stepped.step(HOUR.multipliedBy(-2));
 
@@ -187,7 +187,7 @@ class ClusterClockTest {
   private void awaitOffset(Duration offset) {
     Until.holds(
         RIGHT + " shows " + offset,
-        PATIENCE,
+        TIMEOUT,
         () -> {
           String meter = "seatkeeper_clock_offset_millis{node=\"" + STEPPED + "\"}";
           double shown = Math.abs(cluster.meter(RIGHT, meter));

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(400)
 @Tag("slow")
 class ClusterMonitoringTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Duration TOLD = Duration.ofSeconds(30);
   private static final Duration RESTARTED = Duration.ofMinutes(3);
   private static final Pattern PROMETHEUS = Pattern.compile("Prometheus: (http://\\S+)/alerts");
@@ -52,12 +52,12 @@ class ClusterMonitoringTest {
       URI prometheus = found(PROMETHEUS, cluster);
       List<ProcessHandle> processes = new ArrayList<>(cluster.process().descendants().toList());
 
-      Until.holds("n1 is scraped", PATIENCE, () -> isUp(prometheus, "n1"));
+      Until.holds("n1 is scraped", TIMEOUT, () -> isUp(prometheus, "n1"));
       assertThat(WatchProgram.get(prometheus, "/api/v1/rules", Map.of()))
           .contains("SeatkeeperNodeDown", "SeatkeeperBackupTooOld");
       Until.holds(
           "Prometheus knows Alertmanager",
-          PATIENCE,
+          TIMEOUT,
           () ->
               WatchProgram.get(prometheus, "/api/v1/alertmanagers", Map.of())
                   .contains(found(ALERTMANAGER, cluster) + "/"));
@@ -71,7 +71,7 @@ class ClusterMonitoringTest {
         long liveSeconds = Instant.now().getEpochSecond() + 1;
         Until.holds(
             "n1 is scraped after going live",
-            PATIENCE,
+            TIMEOUT,
             () -> finds(prometheus, "timestamp(up) > " + liveSeconds + " and up == 1"));
       }
 
@@ -80,13 +80,13 @@ class ClusterMonitoringTest {
       assertThat(processes).hasSizeGreaterThan(2);
       Until.holds(
           "nothing of it runs any more",
-          PATIENCE,
+          TIMEOUT,
           () -> processes.stream().noneMatch(ProcessHandle::isAlive));
     }
   }
 
   @Test
-  void shouldRefuseAWebhookWithoutMonitoring() throws Exception {
+  void shouldRejectAWebhookWithoutMonitoring() throws Exception {
     try (Program cluster = start("--webhook", "http://127.0.0.1:1/")) {
       cluster.awaitEnd(2);
       assertThat(cluster.errors()).contains("--webhook requires --monitoring");
@@ -95,7 +95,7 @@ class ClusterMonitoringTest {
 
   @Test
   @Tag("long")
-  void shouldTellOfAKilledMemberWithinThirtySecondsAndThatItIsBack() throws Exception {
+  void shouldAlertOnAKilledMemberWithinThirtySecondsAndResolve() throws Exception {
     RequiredProgram.prometheus().path();
     RequiredProgram.alertmanager().path();
     try (Webhook webhook = Webhook.open();
@@ -113,7 +113,7 @@ class ClusterMonitoringTest {
       cluster.awaitOutput("it runs", output -> ALERTMANAGER.matcher(output).find());
       URI prometheus = found(PROMETHEUS, cluster);
       for (String name : List.of("n1", "n2", "n3")) {
-        Until.holds(name + " is scraped", PATIENCE, () -> isUp(prometheus, name));
+        Until.holds(name + " is scraped", TIMEOUT, () -> isUp(prometheus, name));
       }
       ProcessHandle member = member(cluster, "n2");
 
@@ -128,7 +128,7 @@ class ClusterMonitoringTest {
       Until.holds("n2 is scraped again", RESTARTED, () -> isUp(prometheus, "n2"));
       assertThat(member(cluster, "n2").pid()).isNotEqualTo(member.pid());
       Until.holds(
-          "the alert is over", PATIENCE, () -> webhook.has("resolved", "SeatkeeperNodeDown", "n2"));
+          "the alert is over", TIMEOUT, () -> webhook.has("resolved", "SeatkeeperNodeDown", "n2"));
       Duration over = Duration.ofNanos(System.nanoTime() - killedNanos);
       System.out.printf("told after %d ms, over after %d ms%n", told.toMillis(), over.toMillis());
     }

@@ -78,7 +78,7 @@ class CodePageTest {
   }
 
   @Test
-  void shouldSayWhatACodeSavesAndGoOnWithoutIt() {
+  void shouldShowACodesDiscountAndContinueWithoutIt() {
     SmallShow show = show("friends");
     server.put(show.path("/codes/SUMMER"), "{'percent':10}");
     try (PageVisitor friend = new PageVisitor(browser, Look.DARK)) {
@@ -99,11 +99,11 @@ class CodePageTest {
   }
 
   @Test
-  void shouldTellWhoHasGuessedTooOftenToWait() {
+  void shouldShowAWaitAfterTooManyGuesses() {
     SmallShow show = show("guessed");
     server.put(show.path("/codes/SUMMER"), "{'percent':10}");
     // As a node answers; really to guess would have the other tests wait, too.
-    String refusal =
+    String rejection =
         """
         {"status":429,"code":"TOO_MANY_REQUESTS","field":"code","pointer":"/code"}
         """;
@@ -114,7 +114,7 @@ class CodePageTest {
               "**/v1/events/guessed/prices",
               route -> {
                 if (route.request().method().equals("POST")) {
-                  route.fulfill(new Route.FulfillOptions().setStatus(429).setBody(refusal));
+                  route.fulfill(new Route.FulfillOptions().setStatus(429).setBody(rejection));
                 } else {
                   route.resume();
                 }

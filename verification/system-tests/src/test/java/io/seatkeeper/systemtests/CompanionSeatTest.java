@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Somebody in a wheelchair who comes with a companion: seat 9 of each row goes with place 10. */
 @Tag("slow")
 class CompanionSeatTest {
-  private static final double PATIENCE = 15_000;
+  private static final double TIMEOUT = 15_000;
   private static final String CHOSEN = "map.selection.map(({ label }) => label).join()";
 
   @Started private static BrowserFixture pages;
@@ -44,7 +44,7 @@ class CompanionSeatTest {
   private void book(String... labels) {
     String objects = String.join("','", labels);
     show.post("/bookings", "{'objects':['" + objects + "']}");
-    visitor.awaitStatus(labels[0], "booked", PATIENCE);
+    visitor.awaitStatus(labels[0], "booked", TIMEOUT);
   }
 
   @Test
@@ -57,7 +57,7 @@ class CompanionSeatTest {
   }
 
   @Test
-  void shouldLetWhoComesAloneTakeTheCompanionsSeatOutAgain() {
+  void shouldLetASoloBuyerDeselectTheCompanionSeat() {
     visitor.clickSeat("S-A-10");
     visitor.click("[aria-label='Remove Section S, row A, seat 9']");
 
@@ -74,17 +74,17 @@ class CompanionSeatTest {
   }
 
   @Test
-  void shouldGiveTheCompanionsSeatBackWithItsWheelchairPlace() {
+  void shouldReleaseTheCompanionSeatWithItsWheelchairPlace() {
     visitor.clickSeat("S-A-10");
     visitor.click("#hold");
-    visitor.awaitStatus("S-A-9", "held", PATIENCE);
+    visitor.awaitStatus("S-A-9", "held", TIMEOUT);
     visitor.click("[aria-label='Release Section S, row A, seat 10']");
 
-    visitor.awaitStatus("S-A-9", "free", PATIENCE);
+    visitor.awaitStatus("S-A-9", "free", TIMEOUT);
   }
 
   @Test
-  void shouldSayWhichPlaceACompanionsSeatBelongsTo() {
+  void shouldShowWhichPlaceACompanionSeatBelongsTo() {
     visitor.clickSeat("S-A-9");
 
     visitor.awaitText(

@@ -63,8 +63,8 @@ class DoorPageTest {
 
   private static String link(String event, String entrance) {
     String asked = "{'events':['%s'],'entrance':'%s'}".formatted(event, entrance);
-    JsonObject pass = new JsonObject(server.post("/v1/door-passes", asked));
-    return server.url(pass.getString("link"));
+    JsonObject scannerCode = new JsonObject(server.post("/v1/door-passes", asked));
+    return server.url(scannerCode.getString("link"));
   }
 
   /** Orders free tickets; answers with the order's path. */
@@ -95,8 +95,8 @@ class DoorPageTest {
     server.put("/v1/events/" + event + "/show", "{'startsAt':'" + begins + "'}");
     String until = Instant.now().plus(Duration.ofDays(9)).toString();
     String asked = "{'events':['%s'],'entrance':'North','until':'%s'}".formatted(event, until);
-    JsonObject pass = new JsonObject(server.post("/v1/door-passes", asked));
-    return new DoorPhone(browser, server.url(pass.getString("link")));
+    JsonObject scannerCode = new JsonObject(server.post("/v1/door-passes", asked));
+    return new DoorPhone(browser, server.url(scannerCode.getString("link")));
   }
 
   private static void putOnSale(String event) {
@@ -218,7 +218,7 @@ class DoorPageTest {
   }
 
   @Test
-  void shouldTellGuestsApartWhoWereMovedToAnotherDate() {
+  void shouldDistinguishGuestsWhoWereMovedToAnotherDate() {
     putOnSale("leaving");
     server.createEvent("leaving.later", "leaving", "Later", "'purchaseLimit':20");
     String order = order("leaving", "'S-A-1','S-A-2','S-A-3'");
@@ -272,7 +272,7 @@ class DoorPageTest {
   }
 
   @Test
-  void shouldTellBothDoorsOfATicketThatCameInTwice() {
+  void shouldWarnBothDoorsOfATicketThatEnteredTwice() {
     putOnSale("twice");
     String code = code(order("twice", "'S-A-1'"), 0);
     try (DoorPhone north = phoneAt("twice", "North");
@@ -314,7 +314,7 @@ class DoorPageTest {
   }
 
   @Test
-  void shouldSayWhereAndWhenATicketIsGood() throws IOException {
+  void shouldShowWhereAndWhenATicketIsValid() throws IOException {
     byte[] theatre = Files.readAllBytes(Repository.path("examples/theatre.json"));
     server.putOnSale("tonight", "Tonight", theatre, "'purchaseLimit':20");
     putOnSale("tomorrow");
@@ -345,7 +345,7 @@ class DoorPageTest {
   }
 
   @Test
-  void shouldBringWhatWasScannedWithTheNextCodeWhenAllWereEnded() {
+  void shouldUploadScansWithTheNextCodeAfterAllWereRevoked() {
     putOnSale("ended");
     String code = code(order("ended", "'S-A-1'"), 0);
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, server);
@@ -368,7 +368,7 @@ class DoorPageTest {
   }
 
   @Test
-  void shouldBringWhatWasScannedWithTheNextCodeWhenTheOldKeysWereEnded() {
+  void shouldUploadScansWithTheNextCodeAfterTheOldKeysWereEnded() {
     putOnSale("leaked");
     String order = order("leaked", "'S-A-1','S-A-2'");
     String outside = code(order, 1);
@@ -420,7 +420,7 @@ class DoorPageTest {
   }
 
   @Test
-  void shouldReadWhatAScannerTypesOnAFrenchKeyboard() {
+  void shouldReadScannerInputOnAFrenchKeyboard() {
     putOnSale("typed");
     String code = code(order("typed", "'S-A-1'"), 0);
     String typed =
@@ -449,7 +449,7 @@ class DoorPageTest {
   }
 
   @Test
-  void shouldForgetTheNamesTheDayAfterAlsoWithoutANetwork() {
+  void shouldEraseTheNamesTheDayAfterEvenOffline() {
     try (DoorPhone phone = phoneThatKnows("forgetful", "Ada Lovelace")) {
       phone.awaitExpected(2);
       phone.page().waitForFunction(KEEPS, "Ada Lovelace");

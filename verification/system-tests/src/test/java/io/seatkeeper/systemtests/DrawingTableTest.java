@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Somebody draws a house in the box office, in a real browser. */
+/** Somebody draws a venue in the box office, in a real browser. */
 @Tag("slow")
 @Order(1)
 class DrawingTableTest {
@@ -125,7 +125,7 @@ class DrawingTableTest {
   }
 
   @Test
-  void shouldTakeBackEachStepAndBringItAgain() {
+  void shouldUndoAndRedoEachStep() {
     clerk.click("#tool-round");
     clickFloor(300, 200);
     clerk.click("#duplicate");
@@ -140,7 +140,7 @@ class DrawingTableTest {
   }
 
   @Test
-  void shouldPutThingsInLineWithTheSameGaps() {
+  void shouldAlignAndDistributeElements() {
     for (int[] corner : List.of(new int[] {100, 150}, new int[] {250, 190}, new int[] {600, 120})) {
       clerk.click("#tool-booth");
       clickFloor(corner[0], corner[1]);
@@ -164,7 +164,7 @@ class DrawingTableTest {
   }
 
   @Test
-  void shouldNeedNoMouse() {
+  void shouldWorkByKeyboardAlone() {
     clerk.find("#tool-booth").focus();
     press("Enter", "Enter");
     awaitSaved();
@@ -255,7 +255,7 @@ class DrawingTableTest {
   }
 
   @Test
-  void shouldPasteIntoAnotherHouseInAnotherTab() {
+  void shouldPasteIntoAnotherVenueInAnotherTab() {
     clerk.click("#add-category");
     clerk.click("#tool-round");
     clickFloor(300, 200);
@@ -280,7 +280,7 @@ class DrawingTableTest {
   }
 
   @Test
-  void shouldKeepOverAReloadWhatIsNotSaved() {
+  void shouldKeepUnsavedChangesOverAReload() {
     clerk
         .page()
         .route("**/drawing", Route::abort, new com.microsoft.playwright.Page.RouteOptions());
@@ -297,7 +297,7 @@ class DrawingTableTest {
   }
 
   @Test
-  void shouldSayWhyNothingIsSaved() {
+  void shouldExplainWhyNothingIsSaved() {
     clerk.page().route("**/drawing", Route::abort);
     clerk.click("#tool-round");
     clickFloor(300, 200);
@@ -310,7 +310,7 @@ class DrawingTableTest {
   }
 
   @Test
-  void shouldLetNobodySaveOverWhatTheyHaveNotSeen() {
+  void shouldRejectASaveOverAConcurrentChange() {
     clerk.click("#tool-round");
     clickFloor(300, 200);
     awaitSaved();
@@ -328,7 +328,7 @@ class DrawingTableTest {
   }
 
   @Test
-  void shouldGoOnFromWhatSomebodyElseSaved() {
+  void shouldContinueFromAnotherUsersSavedVersion() {
     clerk.click("#tool-round");
     clickFloor(300, 200);
     awaitSaved();
@@ -375,7 +375,7 @@ class DrawingTableTest {
   }
 
   @Test
-  void shouldSayThatSeatsChangedByHandWillBeMadeAgain() {
+  void shouldWarnThatManuallyChangedSeatsWillBeRegenerated() {
     clerk.click("#tool-block");
     clickFloor(400, 100);
     clerk.find("plan-panel").waitFor();
@@ -400,7 +400,7 @@ class DrawingTableTest {
   }
 
   @Test
-  void shouldGiveTheDrawingAwayAndTakeItBack() throws IOException {
+  void shouldExportAndReimportTheChart() throws IOException {
     clerk.click("#tool-long");
     clickFloor(400, 100);
     Download download = clerk.page().waitForDownload(() -> clerk.click("#take-away"));
@@ -424,7 +424,7 @@ class DrawingTableTest {
   }
 
   @Test
-  void shouldCorrectAHouseThatWasImported() {
+  void shouldCorrectAnImportedVenue() {
     server.importDrawing(chart, SmallHall.drawing());
     clerk.page().reload();
     clerk.find("category-panel").getByText("capacity").first().waitFor();

@@ -29,7 +29,7 @@ class EarlyBirdRaceTest {
   private static final int FANS = Integer.getInteger("seatkeeper.fans", 400);
   private static final int EARLY_BIRDS = 100;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final String EVENT = "/v1/events/gig";
   private static final Map<String, Long> PRICES = Map.of("early", 800L, "late", 1200L);
   private static final String TIERS =
@@ -66,7 +66,7 @@ class EarlyBirdRaceTest {
           String name = "fan-" + fan;
           fans.add(threads.submit(() -> buy(client, name, start)));
         }
-        Until.holds("the sale has begun", PATIENCE, () -> orders.get() >= EARLY_BIRDS / 5);
+        Until.holds("the sale has begun", TIMEOUT, () -> orders.get() >= EARLY_BIRDS / 5);
         cluster.kill(leader);
         System.out.println("Leader killed after " + orders.get() + " orders");
       }
@@ -95,7 +95,7 @@ class EarlyBirdRaceTest {
         fan + "-hold",
         "{'holdToken':'%s','objects':[{'label':'Floor','quantity':1}]}".formatted(token));
     String type = typeOnSale(client);
-    start.await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    start.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     String body = "{'holdToken':'%s','items':[{'label':'Floor','ticketType':'%s'}]}";
     Heard order = client.post(EVENT + "/orders", fan + "-" + type, body.formatted(token, type));
     if (!order.ok()) {

@@ -112,7 +112,7 @@ class EventPageActionsTest {
   }
 
   @Test
-  void shouldTellASellerOfTheSaleAndTheRefund() {
+  void shouldNotifyASellerOfTheSaleAndTheRefund() {
     TestResale resale = TestResale.open(server, "resold", 2);
     Opened order = resale.sell("ada@example.org", "A-1", "A-2");
     succeeded(resale.offerReturn(order));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class EventPageTest {
   private static final double ONE_SECOND = 1_000;
-  private static final double PATIENCE = 15_000;
+  private static final double TIMEOUT = 15_000;
   private static final String SETTINGS = "'purchaseLimit':20";
 
   @TempDir private static Path folder;
@@ -63,7 +63,7 @@ class EventPageTest {
   }
 
   @Test
-  void shouldShowWithinASecondWhatSomebodyElseHoldsBooksAndReleases() {
+  void shouldShowOthersHoldsBookingsAndReleasesWithinASecond() {
     open(SETTINGS);
 
     first.clickSeat("S-B-4");
@@ -105,7 +105,7 @@ class EventPageTest {
   }
 
   @Test
-  void shouldGiveSeatsBackWhenAHoldEnds() {
+  void shouldReleaseSeatsWhenAHoldEnds() {
     open("'maxHoldMillis':3000");
 
     first.clickSeat("S-C-1");
@@ -113,8 +113,8 @@ class EventPageTest {
     first.find("#countdown").waitFor();
     second.awaitStatus("S-C-1", "held", ONE_SECOND);
 
-    second.awaitStatus("S-C-1", "free", PATIENCE);
-    first.awaitStatus("S-C-1", "free", PATIENCE);
+    second.awaitStatus("S-C-1", "free", TIMEOUT);
+    first.awaitStatus("S-C-1", "free", TIMEOUT);
     first.awaitText("Time has run out and your seats have been released.");
     second.clickSeat("S-C-1");
     second.click("#hold");
@@ -166,16 +166,16 @@ class EventPageTest {
     first.open(server.url("/e/" + event));
     first.find("#countdown").waitFor();
     first.click("#book");
-    second.awaitStatus("S-B-2", "booked", PATIENCE);
+    second.awaitStatus("S-B-2", "booked", TIMEOUT);
   }
 
   @Test
-  void shouldHoldStillForThoseWhoAskForIt() {
+  void shouldRespectReducedMotion() {
     server.putOnSale(event, "A small show", SmallHall.drawing(), SETTINGS);
     try (PageVisitor calm = new PageVisitor(firstBrowser, Look.CALM)) {
       calm.open(server.url("/e/" + event));
       server.post("/v1/events/" + event + "/bookings", "{'objects':['S-B-7','S-B-8']}");
-      calm.awaitStatus("S-B-7", "booked", PATIENCE);
+      calm.awaitStatus("S-B-7", "booked", TIMEOUT);
 
       assertThat(
               calm.page()
@@ -185,7 +185,7 @@ class EventPageTest {
   }
 
   @Test
-  void shouldComeBackAfterTheNodeHasBeenAway() throws IOException {
+  void shouldReconnectAfterTheNodeWasDown() throws IOException {
     open(SETTINGS);
 
     server.stop();
@@ -193,7 +193,7 @@ class EventPageTest {
     server.startAgain();
     server.post("/v1/events/" + event + "/bookings", "{'objects':['S-A-9']}");
 
-    first.awaitStatus("S-A-9", "booked", 2 * PATIENCE);
+    first.awaitStatus("S-A-9", "booked", 2 * TIMEOUT);
     first.awaitGone(".banner p");
   }
 
@@ -211,18 +211,18 @@ class EventPageTest {
   }
 
   @Test
-  void shouldShowTheHouseToWhoIsTurnedAwayAndThatItIsNotLive() {
+  void shouldShowTheVenueMarkedAsNotLiveWhenTheFeedIsRejected() {
     server.putOnSale(event, "A small show", SmallHall.drawing(), SETTINGS);
     Route.FulfillOptions full = new Route.FulfillOptions().setStatus(503);
     first.page().route("**/changes*", route -> route.fulfill(full));
     first.page().navigate(server.url("/e/" + event));
 
-    first.awaitStatus("S-A-1", "free", 2 * PATIENCE);
+    first.awaitStatus("S-A-1", "free", 2 * TIMEOUT);
     first.find("seatkeeper-map[stale]").waitFor();
   }
 
   @Test
-  void shouldShowNothingAsFreeBeforeItKnows() {
+  void shouldShowNothingAsFreeBeforeTheMapHasLoaded() {
     server.putOnSale(event, "A small show", SmallHall.drawing(), SETTINGS);
     first.page().route("**/changes*", Route::abort);
     first.page().navigate(server.url("/e/" + event));
@@ -232,7 +232,7 @@ class EventPageTest {
   }
 
   @Test
-  void shouldSayThatThereIsNoSuchEvent() {
+  void shouldReportThatThereIsNoSuchEvent() {
     first.page().navigate(server.url("/e/nothing-here"));
 
     first.awaitText("We can’t find this event.");

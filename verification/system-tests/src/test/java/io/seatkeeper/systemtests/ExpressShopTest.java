@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ExpressShopTest {
   private static final Duration DOWN =
       Duration.ofSeconds(Long.getLong("seatkeeper.shopDownSeconds", 5));
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final String MAP = "document.getElementById('map')";
 
   private final int port = FreePort.any();
@@ -77,7 +77,7 @@ class ExpressShopTest {
         sold.addAll(sellWithoutTheLeader(browser));
 
         Map<String, String> orders = ordersOfTheNodes(reader);
-        Until.holds("the shop has " + orders, PATIENCE, () -> ordersOfTheShop().equals(orders));
+        Until.holds("the shop has " + orders, TIMEOUT, () -> ordersOfTheShop().equals(orders));
         assertThat(orders).hasSize(sold.size() + 2).containsKeys(sold.toArray(String[]::new));
         assertThat(orders.values()).filteredOn(state -> !state.equals("captured")).hasSize(1);
         System.out.println(orders.size() + " orders, " + sold.size() + " of them at the counter");
@@ -122,7 +122,7 @@ class ExpressShopTest {
       buyer.awaitText("seat 5");
       buyer.assertContent();
     }
-    Until.holds("the shop is told", PATIENCE, () -> ordersOfTheShop().containsValue("captured"));
+    Until.holds("the shop is told", TIMEOUT, () -> ordersOfTheShop().containsValue("captured"));
   }
 
   private static void choose(PageVisitor buyer, String label, String type) {

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * From an empty machine over a sold-out trial to a real sale, in the browser alone. The node's file
- * only says where the stand-ins for the certificate authority and for Stripe are.
+ * From an empty machine over a sold-out test sale to a real sale, in the browser alone. The node's
+ * file only says where the stand-ins for the certificate authority and for Stripe are.
  */
 @Isolated
 @Timeout(300)
@@ -60,7 +60,7 @@ class FirstRealSaleTest {
       fill(page, "#key", node.secretKey());
       click(page, "office-login button");
 
-      setUpTrial(owner);
+      setUpTestMode(owner);
       sellOut(owner);
       goReal(owner);
       connect(owner, smtp);
@@ -106,7 +106,7 @@ class FirstRealSaleTest {
         folder.resolve("node"), Surroundings.NONE, "--config", config.toString());
   }
 
-  private void setUpTrial(BoxOfficeClerk owner) {
+  private void setUpTestMode(BoxOfficeClerk owner) {
     Page page = owner.page();
     fill(page, "setup-welcome #house-name", "Harbour Theatre");
     owner.checkLayout("setup-welcome");

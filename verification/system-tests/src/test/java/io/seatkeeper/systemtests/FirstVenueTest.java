@@ -126,7 +126,7 @@ class FirstVenueTest {
   }
 
   @Test
-  void shouldNotTakeANumberedCategoryForAPrice() {
+  void shouldNotMistakeANumberedCategoryForAPrice() {
     clerk.logIn().go("new");
     clerk.upload("studio.csv", "Reihe;Platz;Kategorie\nA;1-10;1\nB;1-10;2\n".getBytes(UTF_8));
     clerk.click("#use-list");
@@ -155,7 +155,7 @@ class FirstVenueTest {
   }
 
   @Test
-  void shouldSellInASampleHallAndInTheSameHouseAgain() {
+  void shouldSellInASampleHallAndInTheSameVenueAgain() {
     clerk.logIn().go("new");
     clerk.click("#sample-club");
     clerk.fill("#name", "Club Night");
@@ -193,7 +193,7 @@ class FirstVenueTest {
 
   /** The drawing table goes on with what was described, not only with its seats. */
   @Test
-  void shouldKeepHowTheHouseWasDescribed() {
+  void shouldKeepTheVenueDescription() {
     clerk.logIn().go("new/describe");
     clerk.fill("#house-name", "Wide Hall");
     clerk.fill("#seats", "30");
@@ -245,7 +245,7 @@ class FirstVenueTest {
         "tables   | {'tables':7,'chairs':6,'standing':20}      | 62",
         "standing | {'standing':500,'balconyRows':2}           | 540",
       })
-  void shouldDrawHousesThatCanBeSold(String room, String choices, int places) {
+  void shouldGenerateSellableVenues(String room, String choices, int places) {
     clerk.page().navigate(server.url("/admin"));
     String drawing =
         String.valueOf(
@@ -280,7 +280,7 @@ class FirstVenueTest {
   }
 
   @Test
-  void shouldServeEverybodyOnEveryScreen() {
+  void shouldFitAPhoneAndTheLightTheme() {
     server.importDrawing("looks", SmallHall.drawing());
     for (Look look : List.of(Look.PHONE, Look.LIGHT)) {
       try (BoxOfficeClerk other = new BoxOfficeClerk(browser, look, server)) {

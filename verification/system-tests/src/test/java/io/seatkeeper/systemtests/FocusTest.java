@@ -118,7 +118,7 @@ class FocusTest {
 
   @ParameterizedTest
   @MethodSource("looks")
-  void shouldShowWhatHasTheFocusInABasketOfManySeats(Look look) {
+  void shouldShowTheFocusedElementInABasketOfManySeats(Look look) {
     try (PageVisitor buyer = new PageVisitor(browser, look)) {
       buyer.open(server.url("/e/" + putOnSale()));
       buyer.page().evaluate("() => document.querySelector('seat-page').shop.holdBest(14, '')");
@@ -129,7 +129,7 @@ class FocusTest {
 
   @ParameterizedTest
   @MethodSource("looks")
-  void shouldShowWhatHasTheFocusAmongManyChosenSeats(Look look) {
+  void shouldShowTheFocusedElementAmongManyChosenSeats(Look look) {
     try (PageVisitor buyer = new PageVisitor(browser, look)) {
       buyer.open(server.url("/e/" + putOnSale()));
       buyer.askMap("map.select(...Array.from({ length: 10 }, (_, at) => `S-A-${at + 1}`))");
@@ -140,7 +140,7 @@ class FocusTest {
 
   @ParameterizedTest
   @MethodSource("looks")
-  void shouldShowWhatHasTheFocusBesideAnOffer(Look look) {
+  void shouldShowTheFocusedElementBesideAnOffer(Look look) {
     try (PageVisitor buyer = new PageVisitor(browser, look)) {
       String event = putOnSale();
       buyer.open(server.url("/e/" + event));
@@ -153,7 +153,7 @@ class FocusTest {
 
   @ParameterizedTest
   @MethodSource("looks")
-  void shouldShowWhatHasTheFocusInTheBoxOffice(Look look) {
+  void shouldShowTheFocusedElementInTheBoxOffice(Look look) {
     String event = putOnSale();
     for (int show = 0; show < SHOWS; show++) {
       server.createEvent(event + "-" + show, event, "One of many", "'purchaseLimit':10");

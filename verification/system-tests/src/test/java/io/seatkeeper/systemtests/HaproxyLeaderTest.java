@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(180)
 class HaproxyLeaderTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String HOLDS = "/v1/events/gala/holds";
   private static final String TOKENS = "/v1/hold-tokens";
   private static final String SLOW = "/v1/events/other/orders/A1/payment";
@@ -62,7 +62,7 @@ class HaproxyLeaderTest {
   private final AtomicInteger paymentsAtLeader = new AtomicInteger();
   private List<URI> urls;
   private volatile String leader = "n2";
-  private volatile boolean refuses;
+  private volatile boolean rejects;
   private volatile boolean followersRefuse;
   private final CompletableFuture<Void> paid = new CompletableFuture<>();
 
@@ -112,7 +112,7 @@ class HaproxyLeaderTest {
 
   @Test
   void shouldSpreadWhileTheLeaderRejectsRequests() {
-    refuses = true;
+    rejects = true;
 
     assertThat(afterEachChange("POST", HOLDS)).containsAnyOf("n1", "n3");
   }
@@ -121,7 +121,7 @@ class HaproxyLeaderTest {
   void shouldKeepOrdersWithALeaderThatRejectsAFew() {
     Until.holds(
         "orders go to the leader",
-        PATIENCE,
+        TIMEOUT,
         () ->
             IntStream.range(0, IN_A_ROW)
                 .allMatch(
@@ -132,7 +132,7 @@ class HaproxyLeaderTest {
   void shouldSpreadOrdersWhileTheLeaderRejectsMany() {
     Until.holds(
         "an order goes to a follower although the leader has just answered",
-        PATIENCE,
+        TIMEOUT,
         () -> {
           IntStream.range(0, 5 * IN_A_ROW)
               .mapToObj(_ -> send("POST", REJECTED))
@@ -151,7 +151,7 @@ class HaproxyLeaderTest {
   void shouldSpreadHoldsFromALeaderThatRespondsAndRejects() {
     Until.holds(
         "holds go to the others between orders that go to the leader",
-        PATIENCE,
+        TIMEOUT,
         () -> {
           ask("POST", REJECTED);
           return ask("PUT", BUYER).equals("n2")
@@ -167,10 +167,10 @@ class HaproxyLeaderTest {
   @Test
   void shouldReturnToTheLeaderWhileFollowersReject() {
     followersRefuse = true;
-    refuses = true;
-    Until.holds("changes are spread", PATIENCE, () -> !ask("POST", HOLDS).equals("n2"));
+    rejects = true;
+    Until.holds("changes are spread", TIMEOUT, () -> !ask("POST", HOLDS).equals("n2"));
 
-    refuses = false;
+    rejects = false;
 
     awaitChangesAt("n2");
   }
@@ -205,7 +205,7 @@ class HaproxyLeaderTest {
   void shouldSendOrdersButNoHoldsToABusyLeader() {
     Until.holds(
         "the leader is busy",
-        PATIENCE,
+        TIMEOUT,
         () -> {
           ask("PUT", BUYER);
           var _ = send("POST", PAYMENT);
@@ -214,7 +214,7 @@ class HaproxyLeaderTest {
 
     Until.holds(
         "orders go to the leader, and holds to the others",
-        PATIENCE,
+        TIMEOUT,
         () ->
             IntStream.range(0, IN_A_ROW)
                 .allMatch(_ -> ask("PUT", BUYER).equals("n2") && !ask("POST", HOLDS).equals("n2")));
@@ -223,7 +223,7 @@ class HaproxyLeaderTest {
   private void awaitChangesAt(String node) {
     Until.holds(
         "all changes go to " + node,
-        PATIENCE,
+        TIMEOUT,
         () -> IntStream.range(0, IN_A_ROW).allMatch(_ -> ask("POST", HOLDS).equals(node)));
   }
 
@@ -262,7 +262,7 @@ class HaproxyLeaderTest {
 
   private void answer(String name, HttpServerRequest request) {
     if (name.equals(leader) && List.of(HOLDS, BUYER).contains(request.path())) {
-      request.response().putHeader("seatkeeper-leader", "true").setStatusCode(refuses ? 503 : 200);
+      request.response().putHeader("seatkeeper-leader", "true").setStatusCode(rejects ? 503 : 200);
     }
     if (name.equals(leader)
         ? request.path().equals(REJECTED)

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What HAProxy, as it is configured for operators, writes of requests that fail. */
 @Timeout(120)
 class HaproxyLogTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir private Path folder;
 
@@ -29,7 +29,7 @@ class HaproxyLogTest {
     List<URI> nobody = List.of(free(), free(), free());
     try (Haproxy haproxy = Haproxy.start(folder.resolve("log"), nobody, Map.of());
         HttpClient client = HttpClient.newHttpClient()) {
-      Until.holds("HAProxy listens", PATIENCE, haproxy::listens);
+      Until.holds("HAProxy listens", TIMEOUT, haproxy::listens);
       URI order = URI.create("http://127.0.0.1:" + haproxy.port() + "/e/gala/order/7?key=secret");
 
       assertThat(
@@ -40,7 +40,7 @@ class HaproxyLogTest {
 
       Until.holds(
           "it is logged",
-          PATIENCE,
+          TIMEOUT,
           () -> haproxy.said().contains("\"GET /e/gala/order/7 HTTP/1.1\""));
       assertThat(haproxy.said()).doesNotContain("secret");
     }

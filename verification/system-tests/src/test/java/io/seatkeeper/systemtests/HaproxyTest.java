@@ -46,7 +46,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 @Timeout(180)
 class HaproxyTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final GeneratedVenue VENUE = new GeneratedVenue(1, 10, 0, 0, 0);
   private static final int CALLERS = 4;
   private static final int ENOUGH = 20;
@@ -94,7 +94,7 @@ class HaproxyTest {
         HttpClient direct = HttpClient.newHttpClient()) {
       haproxy.awaitNodes();
       try (Stream stream = new Stream(haproxy.port())) {
-        Until.holds("the map comes", PATIENCE, () -> stream.has("event: snapshot"));
+        Until.holds("the map comes", TIMEOUT, () -> stream.has("event: snapshot"));
         List<String> others = nodesWithoutWatcher(direct);
         for (int caller = 0; caller < CALLERS; caller++) {
           callers.execute(() -> call(haproxy.port()));
@@ -105,7 +105,7 @@ class HaproxyTest {
 
         String killed = others.getFirst();
         node(killed).process().kill();
-        Until.holds(killed + " is out", PATIENCE, () -> haproxy.isNode(killed, "DOWN"));
+        Until.holds(killed + " is out", TIMEOUT, () -> haproxy.isNode(killed, "DOWN"));
         awaitAnswersOfOthers(killed);
         assertThat(failures).as(haproxy.said()).isEmpty();
 
@@ -118,7 +118,7 @@ class HaproxyTest {
 
         Until.holds(
             "something comes after a silence longer than an answer may take",
-            PATIENCE,
+            TIMEOUT,
             () -> stream.longestSilence().compareTo(ANSWER) > 0 || stream.ended());
         assertThat(stream.ended()).isFalse();
         calling = false;
@@ -134,7 +134,7 @@ class HaproxyTest {
 
   private void assertNobodyAnswers(Haproxy haproxy) throws IOException {
     for (String name : nodes.keySet()) {
-      Until.holds(name + " is out", PATIENCE, () -> haproxy.isNode(name, "DOWN"));
+      Until.holds(name + " is out", TIMEOUT, () -> haproxy.isNode(name, "DOWN"));
     }
 
     Plain answer = get(haproxy.port(), "/v1/events/night");
@@ -202,7 +202,7 @@ class HaproxyTest {
   private void awaitAnswers(String name, int count) {
     Until.holds(
         count + " answers of " + name,
-        PATIENCE,
+        TIMEOUT,
         () -> answers.getOrDefault(name, 0) >= count || !failures.isEmpty());
   }
 

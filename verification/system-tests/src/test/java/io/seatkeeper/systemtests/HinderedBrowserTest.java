@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class HinderedBrowserTest {
   private static final double OPEN_MILLIS = 10_000;
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** More than the six connections that a browser opens to a host. */
   private static final int TABS = 8;
@@ -114,7 +114,7 @@ class HinderedBrowserTest {
 
   /** A proxy's page of its own, for example, is a module that has no texts. */
   @Test
-  void shouldAskEverMoreSlowlyForTextsThatDoNotCome() {
+  void shouldBackOffForTextsThatFailToLoad() {
     try (PageVisitor visitor = new PageVisitor(browser, Look.DARK)) {
       AtomicInteger asked = new AtomicInteger();
       visitor
@@ -154,7 +154,7 @@ class HinderedBrowserTest {
         next.waitForFunction("() => document.querySelector('seat-page')?.map?.ready === true");
         tabs.add(next);
       }
-      Until.holds("one tab watches", PATIENCE, () -> isWatchedBy(1));
+      Until.holds("one tab watches", TIMEOUT, () -> isWatchedBy(1));
       tabs.getLast().evaluate("() => window.hide(true)");
 
       book("S-A-1");
@@ -186,7 +186,7 @@ class HinderedBrowserTest {
   }
 
   @Test
-  void shouldSellAndSayWhatAReloadLosesWhereStorageIsBlocked() {
+  void shouldSellAndWarnOfReloadsWhenStorageIsBlocked() {
     try (PageVisitor buyer = new PageVisitor(browser, Look.DARK)) {
       buyer.page().addInitScript(BLOCK_STORAGE);
       buyer.open(server.url("/e/" + event));
@@ -205,7 +205,7 @@ class HinderedBrowserTest {
   }
 
   @Test
-  void shouldSayNothingOfReloadsWhereStorageWorks() {
+  void shouldNotWarnOfReloadsWhenStorageWorks() {
     try (PageVisitor buyer = new PageVisitor(browser, Look.DARK).open(server.url("/e/" + event))) {
       buyer.clickSeat("S-A-1");
       buyer.click("#hold");
@@ -227,7 +227,7 @@ class HinderedBrowserTest {
   }
 
   @Test
-  void shouldSayThatTheBoxOfficeNeedsCookies() {
+  void shouldReportThatTheBoxOfficeNeedsCookies() {
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, server)) {
       clerk.page().addInitScript(BLOCK_STORAGE);
       clerk

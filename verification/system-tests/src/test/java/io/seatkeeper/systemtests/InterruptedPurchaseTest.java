@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Buyers whose network or device leaves them in the middle of a purchase. */
 @Tag("slow")
 class InterruptedPurchaseTest {
-  private static final double PATIENCE = 15_000;
+  private static final double TIMEOUT = 15_000;
 
   /** As often as the page asks for one thing before it says that nobody answers. */
   private static final int ANSWERS_LOST = 3;
@@ -41,7 +41,7 @@ class InterruptedPurchaseTest {
       buyer.click("#hold");
 
       buyer.awaitHeard("Held for you: Section S, row A, seat 6.");
-      buyer.awaitStatus("S-A-6", "held", PATIENCE);
+      buyer.awaitStatus("S-A-6", "held", TIMEOUT);
       buyer.awaitMap("map.held.objects[0].label === 'S-A-6' && map.selection.length === 0");
       assertThat(losses.get()).isZero();
       assertThat(buyer.find("#take").count()).isZero();
@@ -55,7 +55,7 @@ class InterruptedPurchaseTest {
       buyer.page().route("**/holds", Route::fetch);
       buyer.clickSeat("S-A-7");
       buyer.click("#hold");
-      buyer.awaitStatus("S-A-7", "held", PATIENCE);
+      buyer.awaitStatus("S-A-7", "held", TIMEOUT);
 
       buyer.page().reload();
 
@@ -156,7 +156,7 @@ class InterruptedPurchaseTest {
           .evaluate(
               "async () => { const { shop } = document.querySelector('seat-page');"
                   + " await shop.desk.ask('DELETE', `/v1/hold-tokens/${shop.lease.token}`); }");
-      buyer.awaitStatus("S-C-5", "free", PATIENCE);
+      buyer.awaitStatus("S-C-5", "free", TIMEOUT);
       sleep(buyer);
 
       buyer.awaitHeard("Time has run out and your seats have been released.");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A run of three dates, sold on phones and at the counter. Then one seat is moved, one given back,
- * one date postponed and one called off; and whoever looks anywhere reads the same, to the cent and
+ * one date postponed and one cancelled; and whoever looks anywhere reads the same, to the cent and
  * to the person.
  */
 @Tag("slow")

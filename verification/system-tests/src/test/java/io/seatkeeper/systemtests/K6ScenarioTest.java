@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The operators' load test, run by k6 against a node. */
 class K6ScenarioTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final int SCRIPT_ERROR = 107;
   private static final int ABORTED = 108;
   private static final int THRESHOLD_CROSSED = 99;
@@ -31,7 +31,7 @@ class K6ScenarioTest {
       TestShop.open(server, "gala");
 
       try (Program k6 = k6(server, server.publicKey(), "gala")) {
-        k6.awaitEnd(0, PATIENCE);
+        k6.awaitEnd(0, TIMEOUT);
       }
 
       JsonObject metrics = new JsonObject(Files.readString(summary())).getJsonObject("metrics");
@@ -47,7 +47,7 @@ class K6ScenarioTest {
       TestShop.open(server, "gala").pause();
 
       try (Program k6 = k6(server, server.publicKey(), "gala")) {
-        k6.awaitEnd(THRESHOLD_CROSSED, PATIENCE);
+        k6.awaitEnd(THRESHOLD_CROSSED, TIMEOUT);
       }
     }
   }
@@ -56,15 +56,15 @@ class K6ScenarioTest {
   void shouldStopAtOnceForAnUnknownEvent() throws Exception {
     try (TestServer server = TestServer.start(folder.resolve("data"));
         Program k6 = k6(server, server.publicKey(), "typo")) {
-      k6.awaitEnd(ABORTED, PATIENCE);
+      k6.awaitEnd(ABORTED, TIMEOUT);
     }
   }
 
   @Test
-  void shouldRefuseALiveKey() throws Exception {
+  void shouldRejectALiveKey() throws Exception {
     try (TestServer server = TestServer.start(folder.resolve("data"));
         Program k6 = k6(server, server.publicKey().replace("_test_", "_live_"), "gala")) {
-      k6.awaitEnd(SCRIPT_ERROR, PATIENCE);
+      k6.awaitEnd(SCRIPT_ERROR, TIMEOUT);
     }
   }
 

@@ -40,7 +40,7 @@ class LackingPageTest {
   }
 
   @Test
-  void shouldAskForTheEventOnceAndBeforeItsModulesHaveCome() {
+  void shouldRequestTheEventOnceAndBeforeItsModulesLoad() {
     try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       List<Route> modules = new ArrayList<>();
       List<String> asked = new ArrayList<>();
@@ -64,7 +64,7 @@ class LackingPageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"**/main.js", "**/page/texts/**"})
-  void shouldSayWhatHasNotComeAndBeginWhenItDoes(String files) {
+  void shouldReportMissingResourcesAndStartWhenTheyLoad(String files) {
     try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       buyer.page().route(files, Route::abort);
       buyer.page().navigate(show.url());
@@ -79,7 +79,7 @@ class LackingPageTest {
   }
 
   @Test
-  void shouldLoadThePageAgainEverMoreSlowly() {
+  void shouldReloadThePageWithBackoff() {
     try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       buyer.page().route("**/main.js", LackingPageTest::notFound);
       buyer.page().navigate(show.url());
@@ -89,7 +89,7 @@ class LackingPageTest {
   }
 
   @Test
-  void shouldHoldSeatsWithoutThePaymentAndPayWhenThatHasCome() {
+  void shouldHoldSeatsBeforeThePaymentModuleLoadsAndPayAfter() {
     try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       buyer.page().route(REST, Route::abort);
       checkOut(buyer.open(show.url()));
@@ -104,7 +104,7 @@ class LackingPageTest {
   }
 
   @Test
-  void shouldGoOnWithTheOrderOnThePageOfANewerRelease() {
+  void shouldContinueTheOrderOnThePageOfANewerRelease() {
     try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
       buyer.page().route(REST, LackingPageTest::notFound);
       buyer.open(show.url());
@@ -131,22 +131,22 @@ class LackingPageTest {
   }
 
   @Test
-  void shouldFollowTheMapWhenANodeOfAnotherReleaseIsAskedForItsWorker() {
+  void shouldFollowTheMapWhenItsWorkerIsRequestedFromAnotherRelease() {
     try (PageVisitor buyer = show.newVisitor(Look.PHONE)) {
-      List<String> refused = new ArrayList<>();
+      List<String> rejected = new ArrayList<>();
       buyer
           .page()
           .context()
           .route(
               "**/page/*/map-worker.js",
               route -> {
-                refused.add(route.request().url());
+                rejected.add(route.request().url());
                 notFound(route);
               });
 
       buyer.open(show.url());
 
-      assertThat(refused).isNotEmpty();
+      assertThat(rejected).isNotEmpty();
       assertThat(buyer.status("S-A-1")).isEqualTo("free");
     }
   }

@@ -55,7 +55,7 @@ class LanguageTest {
   }
 
   @Test
-  void shouldSayInGermanWhyTheNodeRefuses() {
+  void shouldExplainARejectionInGerman() {
     Show show = pages.show("'purchaseLimit':1");
     try (PageVisitor buyer = show.reader("de-DE", Look.DARK).open(show.url())) {
       buyer.askMap("map.select('S-B-4', 'S-B-5')");

@@ -136,7 +136,7 @@ class LaterPaymentTest {
   }
 
   @Test
-  void shouldSayThatLateMoneyIsToBeReturned() {
+  void shouldReportThatLateMoneyIsToBeReturned() {
     sell("{" + transfer() + "}");
     String order = ordered("S-A-2");
     server.post(show.path("/orders/" + order + "/voiding"), "{}");

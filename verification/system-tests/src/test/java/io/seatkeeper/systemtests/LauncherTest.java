@@ -86,7 +86,7 @@ class LauncherTest {
   }
 
   @Test
-  void shouldBuildAndSaySoThenStartWithTheArguments() throws Exception {
+  void shouldAnnounceABuildAndThenStartWithTheArguments() throws Exception {
     Run run = launch("jdk", "serve", "--data", "a b");
 
     assertThat(run.err()).contains("building (not built yet)", "core", "built in");
@@ -133,7 +133,7 @@ class LauncherTest {
   }
 
   @Test
-  void shouldOnlyMakeTheCacheWhenAskedToPrepare() throws Exception {
+  void shouldOnlyBuildTheCacheInPrepareMode() throws Exception {
     Run run = launch("jdk", "prepare");
 
     assertThat(run.err()).containsOnlyOnce("preparing fast starts");
@@ -228,7 +228,7 @@ class LauncherTest {
   }
 
   @Test
-  void shouldPassOverAnOlderJdk() throws Exception {
+  void shouldSkipAnOlderJdk() throws Exception {
     jdk("old", "17.0.15");
     Files.writeString(folder.resolve("old/bin/java"), "#!/bin/sh\necho too old\n");
 
@@ -236,7 +236,7 @@ class LauncherTest {
   }
 
   @Test
-  void shouldSayInOneLineThatThereIsNoJdk() throws Exception {
+  void shouldReportInOneLineThatThereIsNoJdk() throws Exception {
     Path script = project.resolve(SHARED);
     Files.writeString(script, Files.readString(script).replace("needed=25", "needed=999"));
 

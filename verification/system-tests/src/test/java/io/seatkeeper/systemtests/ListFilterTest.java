@@ -49,7 +49,7 @@ class ListFilterTest {
   }
 
   @Test
-  void shouldListOnlyWhatCostsNoMoreThanTheBuyerWants() {
+  void shouldListOnlyPlacesWithinTheBuyersPriceLimit() {
     openList();
     assertThat(listed()).containsExactly("Floor", "Section S");
 
@@ -94,7 +94,7 @@ class ListFilterTest {
   }
 
   @Test
-  void shouldSayThatNothingFits() {
+  void shouldReportThatNothingFits() {
     openList();
 
     buyer.find("seatkeeper-list").evaluate("list => { list.categories = []; }");

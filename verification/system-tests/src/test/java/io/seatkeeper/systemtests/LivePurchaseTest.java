@@ -213,7 +213,7 @@ class LivePurchaseTest {
   }
 
   @Test
-  void shouldRefusePricesThatNobodyCouldPay() {
+  void shouldRejectPricesThatNobodyCouldPay() {
     assertThatThrownBy(() -> server.put("/v1/events/gala/prices", prices(20)))
         .hasMessageContaining("below Stripe's minimum");
   }

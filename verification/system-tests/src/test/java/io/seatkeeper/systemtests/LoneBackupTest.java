@@ -71,7 +71,7 @@ class LoneBackupTest {
   }
 
   @Test
-  void shouldGoBackToATypedMomentAfterTheDiskIsLost() throws Exception {
+  void shouldRestoreToATypedTimestampAfterTheDiskIsLost() throws Exception {
     Path copies = Files.createDirectory(folder.resolve("copies"));
     Path lost = folder.resolve("lost");
     String settings = "backup: {folder: '" + copies + "', every-seconds: 1}\n";

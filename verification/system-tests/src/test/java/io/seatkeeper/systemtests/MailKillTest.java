@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node is killed after the mail server has taken a mail, and before it has noted that. */
 @Timeout(180)
 class MailKillTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String ORDERS = "/v1/events/night/orders";
 
   @TempDir private Path folder;
@@ -62,14 +62,14 @@ class MailKillTest {
           ApiClient shop = new ApiClient(node.url(), node.secretKey())) {
         node.createEvent("night", new GeneratedVenue(2, 5, 0, 0, 0));
         String order = ordered(shop);
-        Until.holds("the server has the mail", PATIENCE, () -> smtp.emails().size() == 1);
+        Until.holds("the server has the mail", TIMEOUT, () -> smtp.emails().size() == 1);
 
         hindered.mute(false);
         node.killAndRestart();
 
-        Until.holds("it comes again", PATIENCE, () -> smtp.emails().size() == 2);
+        Until.holds("it comes again", TIMEOUT, () -> smtp.emails().size() == 2);
         Until.holds(
-            "the office knows", PATIENCE, () -> shop.get(order + "/buyer").contains("\"sent\""));
+            "the office knows", TIMEOUT, () -> shop.get(order + "/buyer").contains("\"sent\""));
         assertThat(smtp.emails())
             .extracting(letter -> letter.header("Message-ID"))
             .hasSize(2)

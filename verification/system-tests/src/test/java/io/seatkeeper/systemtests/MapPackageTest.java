@@ -150,7 +150,7 @@ class MapPackageTest {
   }
 
   @Test
-  void shouldSayWhenTheHoldHasEnded() {
+  void shouldNotifyWhenTheHoldHasEnded() {
     open("index");
     String token =
         new JsonObject(server.post("/v1/hold-tokens", "{'holdMillis':5000}"))
@@ -192,7 +192,7 @@ class MapPackageTest {
   }
 
   @Test
-  void shouldSayThatItFailedWhereThePageForbidsItsWorker() {
+  void shouldReportThatItFailedWhereThePageForbidsItsWorker() {
     allowWorkers("'none'");
     visitor.page().navigate(url("index"));
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whoever watched a house while thousands of its places changed sees what a newcomer sees, pixel by
+ * Whoever watched a venue while thousands of its places changed sees what a newcomer sees, pixel by
  * pixel.
  *
  * <p>{@code -Dseatkeeper.seed=N} repeats a storm.
@@ -33,7 +33,7 @@ class MapStormTest {
       <seatkeeper-map event="storm" selectable style="height:100vh"></seatkeeper-map>
       """;
 
-  /** Shows the house as much nearer as told, with its left side at the edge. */
+  /** Shows the venue as much nearer as told, with its left side at the edge. */
   private static final String LOOK =
       """
       nearer => {
@@ -87,7 +87,7 @@ class MapStormTest {
     server.putOnSale("storm", "A storm", VENUE.drawing(), "'objectsPerToken':1000");
   }
 
-  /** Somebody who looks at the map and nothing else, so much nearer than the whole house. */
+  /** Somebody who looks at the map and nothing else, so much nearer than the whole venue. */
   private record Watcher(PageVisitor visitor, Look look, double nearer) implements AutoCloseable {
     static Watcher of(Look look, double nearer) {
       Watcher watcher = new Watcher(new PageVisitor(browser, look), look, nearer);
@@ -124,7 +124,7 @@ class MapStormTest {
   }
 
   @Test
-  void shouldShowAfterAStormWhatANewcomerSees() {
+  void shouldMatchAFreshMapAfterABurstOfChanges() {
     long seed = TestSeed.first();
     System.out.println("[map] storm: -Dseatkeeper.seed=" + seed);
     SeatStorm storm = new SeatStorm(server, "storm", seats(), List.of("GA1", "GA2"), seed);

@@ -56,7 +56,7 @@ class MapViewTest {
   }
 
   @Test
-  void shouldComeNearerWhereSeatsAreTooSmallToAimAt() {
+  void shouldZoomInWhenSeatsAreTooSmallToAimAt() {
     try (PageVisitor visitor = new PageVisitor(browser, Look.PHONE)) {
       visitor.open(server.url("/e/large"));
 
@@ -83,7 +83,7 @@ class MapViewTest {
   }
 
   @Test
-  void shouldShowTheHouseWithoutSeatsUntilItKnowsWhatIsFree() {
+  void shouldShowTheVenueWithoutSeatsUntilAvailabilityIsLoaded() {
     try (PageVisitor visitor = new PageVisitor(browser, Look.LIGHT)) {
       visitor.page().context().route("**/changes*", Route::abort);
       visitor.page().context().route("**/objects*", Route::abort);
@@ -100,7 +100,7 @@ class MapViewTest {
   }
 
   @Test
-  void shouldTellRowAndSeatOfANumberWithADash() {
+  void shouldShowRowAndSeatOfANumberWithADash() {
     String drawing = new String(SmallHall.drawing(), UTF_8);
     byte[] doubleSeats =
         drawing.replace("{\"label\":\"1\",", "{\"label\":\"1-2\",").getBytes(UTF_8);
@@ -146,7 +146,7 @@ class MapViewTest {
   /** Rows of one seat each; what stands beside them in the same section says how rows are named. */
   @ParameterizedTest
   @CsvSource({"A,11-12", "D,1-2", "D,7"})
-  void shouldTellRowAndNumberOfASeatWithoutNeighbours(String row, String seat) {
+  void shouldShowRowAndNumberOfASeatWithoutNeighbours(String row, String seat) {
     String drawing = new String(SmallHall.drawing(), UTF_8);
     String alone =
         "{\"label\":\"%s\",\"seats\":[{\"label\":\"%s\",\"x\":400,\"y\":200}]},"

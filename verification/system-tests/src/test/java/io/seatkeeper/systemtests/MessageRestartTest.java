@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class MessageRestartTest {
   private static final int BUYERS = Integer.getInteger("seatkeeper.buyers", 400);
-  private static final Duration PATIENCE = Duration.ofMinutes(6);
+  private static final Duration TIMEOUT = Duration.ofMinutes(6);
   private static final String EVENT = "/v1/events/gig";
   private static final String SUBJECT = "Doors at eight";
 
@@ -45,21 +45,21 @@ class MessageRestartTest {
         IntStream.range(0, BUYERS).forEach(buyer -> buy(shop, buyer));
         Until.holds(
             "the tickets are sent",
-            PATIENCE,
+            TIMEOUT,
             () -> post.withSubject("Your tickets").size() >= BUYERS);
 
         post.allow(BUYERS / 10);
         long start = System.nanoTime();
         shop.post(EVENT + "/messages", "{'subject':'" + SUBJECT + "','text':'We open earlier.'}");
         Until.holds(
-            "a tenth is sent", PATIENCE, () -> post.withSubject(SUBJECT).size() >= BUYERS / 10);
+            "a tenth is sent", TIMEOUT, () -> post.withSubject(SUBJECT).size() >= BUYERS / 10);
         node.killAndRestart();
         int beforeKill = post.withSubject(SUBJECT).size();
         assertThat(beforeKill).isLessThan(BUYERS);
         post.allow(2 * BUYERS);
         Until.holds(
             "the message is sent",
-            PATIENCE,
+            TIMEOUT,
             () ->
                 post.withSubject(SUBJECT).size() >= BUYERS
                     && progress(shop).getString("state").equals("sent"));

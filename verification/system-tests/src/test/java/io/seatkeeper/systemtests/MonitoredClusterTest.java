@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 @Tag("slow")
 class MonitoredClusterTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final GeneratedVenue VENUE = new GeneratedVenue(10, 20, 4, 2, 50);
   private static final int FANS = 20;
   private static final long PACE_SECONDS = 6;
@@ -92,7 +92,7 @@ class MonitoredClusterTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldAnswerWhatDashboardsAndAlertsAsk() throws Exception {
+  void shouldServeTheQueriesOfDashboardsAndAlerts() throws Exception {
     List<Place> places =
         List.of(
             new Place("n1", "127.0.0.1", Surroundings.NONE),
@@ -103,7 +103,7 @@ class MonitoredClusterTest {
         WatchProgram prometheus = watch(cluster)) {
       cluster.putOnSale(EVENT, VENUE);
       Until.holds(
-          "the event is watched", PATIENCE, () -> isShown(prometheus, "seatkeeper_event_objects"));
+          "the event is watched", TIMEOUT, () -> isShown(prometheus, "seatkeeper_event_objects"));
       sell(cluster);
       turnRoomOn(cluster);
 
@@ -118,7 +118,7 @@ class MonitoredClusterTest {
       Set<String> shown = names(prometheus);
       Set<String> missing = new HashSet<>();
       for (AlertRule rule : AlertRule.all()) {
-        // Refused where it is none: the answer is 400 then.
+        // Rejected where it is none: the answer is 400 then.
         ask(prometheus, rule.expression());
         missing.addAll(meters(rule.expression()));
       }

@@ -28,7 +28,7 @@ class NewerChartTest {
   }
 
   @Test
-  void shouldShowNewPlacesWithoutAReloadAndKeepWhatTheVisitorHas() {
+  void shouldShowNewPlacesWithoutAReloadAndKeepTheVisitorsSeats() {
     server.putOnSale("small", "A small show", SmallHall.drawing(), "");
     try (PageVisitor visitor = new PageVisitor(browser, Look.DARK)) {
       visitor.open(server.url("/e/small"));
@@ -52,7 +52,7 @@ class NewerChartTest {
   }
 
   @Test
-  void shouldGoOverToANewerDrawingInTheBoxOffice() {
+  void shouldSwitchToANewerChartInTheBoxOffice() {
     server.putOnSale("office", "A show at the office", SmallHall.drawing(), "");
     server.importDrawing("office", withRowD());
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, server)) {

@@ -55,7 +55,7 @@ class OfficePathTest {
   }
 
   @Test
-  void shouldSaveWhatWasTypedWhenItLeadsOn() {
+  void shouldSaveTypedInputBeforeTheNextStep() {
     SmallShow draft = season.friday().later();
     try (BoxOfficeClerk clerk = enter(Look.LIGHT).go("event/" + draft.key())) {
       clerk.awaitText("The event has no date.");
@@ -69,7 +69,7 @@ class OfficePathTest {
   }
 
   @Test
-  void shouldAskBeforeUnsavedWorkGoes() {
+  void shouldAskBeforeDiscardingUnsavedWork() {
     try (BoxOfficeClerk clerk = enter(Look.DARK).go("event/tempest/show")) {
       clerk.fill("#subtitle", "A romance");
       clerk.navigate("Orders");
@@ -83,7 +83,7 @@ class OfficePathTest {
   }
 
   @Test
-  void shouldBeginWithARealSaleForWhoWantsNoTrial() throws IOException {
+  void shouldAllowSkippingTestModeForALiveSale() throws IOException {
     try (RunningServer empty = new RunningServer(folder.resolve("empty"), Mode.TEST);
         BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, empty).logIn()) {
       clerk.fill("#house-name", "Harbour Theatre");

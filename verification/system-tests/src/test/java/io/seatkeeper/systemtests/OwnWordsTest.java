@@ -14,7 +14,7 @@ class OwnWordsTest {
   @Started private static RunningServer server;
 
   @Test
-  void shouldTellBuyersWhatTheOrganiserWrote() {
+  void shouldShowBuyersTheOrganisersCustomText() {
     server.putOnSale("gala", "Gala", SmallHall.drawing(), "");
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, server)) {
       clerk.logIn().go("texts");

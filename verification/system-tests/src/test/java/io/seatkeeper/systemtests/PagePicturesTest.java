@@ -29,7 +29,7 @@ class PagePicturesTest {
   }
 
   @Test
-  void shouldShowTheHouseInTheDarkInTheLightAndOnAPhone() {
+  void shouldShowTheVenueInBothThemesAndOnAPhone() {
     for (Map.Entry<String, Look> look :
         Map.of("page-dark", Look.DARK, "page-light", Look.LIGHT, "page-phone", Look.PHONE.with(2))
             .entrySet()) {
@@ -111,7 +111,7 @@ class PagePicturesTest {
   }
 
   @Test
-  void shouldShowAHouseThatIsSoldOut() {
+  void shouldShowASoldOutVenue() {
     house.createEvent("gala", "Gala Night");
     try (PageVisitor visitor = house.visitor(Look.DARK)) {
       visitor.open(house.url("/e/gala"));

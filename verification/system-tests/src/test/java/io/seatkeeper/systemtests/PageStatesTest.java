@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What the page shows when not everything goes the visitor's way; each state holds up to axe. */
 @Tag("slow")
 class PageStatesTest {
-  private static final double PATIENCE = 15_000;
+  private static final double TIMEOUT = 15_000;
   private static final Look LIGHT_PHONE =
       new Look(390, 844, 1, ColorScheme.LIGHT, ReducedMotion.NO_PREFERENCE);
 
@@ -117,7 +117,7 @@ class PageStatesTest {
   }
 
   @Test
-  void shouldHoldTheNeighboursWhenAHoldIsRefused() {
+  void shouldHoldTheNeighboursWhenAHoldIsRejected() {
     try (PageVisitor visitor = visit(Look.DARK)) {
       visitor.clickSeat("S-C-7");
       visitor.find("#hold").waitFor();
@@ -151,7 +151,7 @@ class PageStatesTest {
   }
 
   @Test
-  void shouldSayThatItIsSoldOutAndShowWhatComesBack() {
+  void shouldReportSoldOutAndShowReleasedSeats() {
     sellOut();
     try (PageVisitor visitor = visit(Look.LIGHT)) {
       visitor.awaitText("Check back here for returns.");
@@ -185,23 +185,23 @@ class PageStatesTest {
 
   @Test
   void shouldWaitKindlyForANodeThatIsOverloadedAtTheDoor() {
-    AtomicInteger refusals = new AtomicInteger(2);
+    AtomicInteger rejections = new AtomicInteger(2);
     try (PageVisitor visitor = new PageVisitor(browser, Look.DARK)) {
-      refuse(visitor, "**/chart", refusals);
+      reject(visitor, "**/chart", rejections);
       visitor.page().navigate(server.url("/e/" + event));
 
       visitor.awaitText("We’re very busy right now");
       Accessibility.assertAccessible(visitor.page(), "overload at the door");
       visitor.awaitMap("map.ready");
-      assertThat(refusals.get()).isNegative();
+      assertThat(rejections.get()).isNegative();
     }
   }
 
   @Test
-  void shouldAskAgainByItselfWhenTheNodeIsOverloaded() {
-    AtomicInteger refusals = new AtomicInteger(2);
+  void shouldRetryAutomaticallyWhenTheNodeIsOverloaded() {
+    AtomicInteger rejections = new AtomicInteger(2);
     try (PageVisitor visitor = visit(Look.DARK)) {
-      refuse(visitor, "**/holds", refusals);
+      reject(visitor, "**/holds", rejections);
       visitor.clickSeat("S-A-5");
       visitor.click("#hold");
 
@@ -213,13 +213,13 @@ class PageStatesTest {
   }
 
   /** Answers so many requests with 503 and a Retry-After of a second, and lets the others pass. */
-  private static void refuse(PageVisitor visitor, String path, AtomicInteger refusals) {
+  private static void reject(PageVisitor visitor, String path, AtomicInteger rejections) {
     visitor
         .page()
         .route(
             path,
             route -> {
-              if (refusals.getAndDecrement() > 0) {
+              if (rejections.getAndDecrement() > 0) {
                 route.fulfill(
                     new Route.FulfillOptions()
                         .setStatus(503)
@@ -233,7 +233,7 @@ class PageStatesTest {
   }
 
   @Test
-  void shouldSayHowOldTheMapIsWhileTheNodeIsAway() throws IOException {
+  void shouldShowTheAgeOfTheMapWhileTheNodeIsDown() throws IOException {
     try (PageVisitor visitor = visit(Look.DARK)) {
       server.stop();
       try {
@@ -249,7 +249,7 @@ class PageStatesTest {
           .waitFor(
               new Locator.WaitForOptions()
                   .setState(WaitForSelectorState.DETACHED)
-                  .setTimeout(PATIENCE));
+                  .setTimeout(TIMEOUT));
     }
   }
 }

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** What people would build instead, beside real nodes. */
+/** Runs {@code bench peers}, which compares real nodes with the databases that others sell from. */
 @Isolated
 @Tag("long")
 @Timeout(300)
 class PeersBenchTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final List<String> SYSTEMS =
       List.of("postgres", "postgres3", "redis", "seatkeeper1", "seatkeeper3");
 
@@ -40,7 +40,7 @@ class PeersBenchTest {
             "1",
             "--windows",
             "1")) {
-      bench.awaitEnd(0, PATIENCE);
+      bench.awaitEnd(0, TIMEOUT);
 
       assertThat(bench.output()).contains("20 clients", "fsyncs per second");
       for (String system : SYSTEMS) {

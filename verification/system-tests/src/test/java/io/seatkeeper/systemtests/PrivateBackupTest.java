@@ -45,7 +45,7 @@ class PrivateBackupTest {
   }
 
   @Test
-  void shouldRestoreInTheDataDirectoryAndRemoveWhatAKilledAttemptLeft() throws Exception {
+  void shouldRestoreInTheDataDirectoryAndCleanUpAKilledAttempt() throws Exception {
     Files.createDirectories(folder.resolve("data/seatkeeper-scratch-1/files/backup"));
 
     assertThat(read(0, "restore", "--config", config(folder), "--sealing-keys", ownKeys()))
@@ -65,7 +65,7 @@ class PrivateBackupTest {
   }
 
   @Test
-  void shouldRestoreWithoutSealingKeysAndSayThatNothingWasChecked() throws Exception {
+  void shouldRestoreWithoutSealingKeysAndReportThatNothingWasChecked() throws Exception {
     assertThat(read(0, "restore", "--config", config(folder)))
         .contains("Founded cluster", "signatures could not be checked");
   }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 @Order(2)
 class PurchaseTest {
-  private static final double PATIENCE = 15_000;
+  private static final double TIMEOUT = 15_000;
   private static final String DECLINED = "4000 0000 0000 0002";
   private static final String SLOW = "4000 0000 0000 0077";
 
@@ -62,7 +62,7 @@ class PurchaseTest {
       buyer.click("#pay");
 
       buyer.awaitText("Booked. Enjoy the show!");
-      buyer.awaitStatus("S-B-4", "booked", PATIENCE);
+      buyer.awaitStatus("S-B-4", "booked", TIMEOUT);
       Accessibility.assertAccessible(buyer.page(), "a paid order");
       buyer.click("a.order");
       buyer.awaitText("the seats are yours");
@@ -129,7 +129,7 @@ class PurchaseTest {
         buyer.click("#pay");
         buyer.awaitHeard("Booked. Enjoy the show!");
       }
-      one.awaitStatus("S-B-6", "booked", PATIENCE);
+      one.awaitStatus("S-B-6", "booked", TIMEOUT);
       String orders = show.get("/orders?state=captured");
       assertThat(orders).containsOnlyOnce("\"label\":\"S-B-6\"").containsPattern("\"S-B-[57]\"");
     }
@@ -161,7 +161,7 @@ class PurchaseTest {
       buyer.awaitHeard("Your card was declined.");
       buyer.find("#checkout").waitFor();
       buyer.find(".declined").waitFor();
-      buyer.awaitStatus("S-C-3", "held", PATIENCE);
+      buyer.awaitStatus("S-C-3", "held", TIMEOUT);
       Accessibility.assertAccessible(buyer.page(), "a declined card");
 
       buyer.click("#checkout");
@@ -226,7 +226,7 @@ class PurchaseTest {
       buyer.page().reload();
 
       buyer.find("a.order").waitFor();
-      buyer.awaitStatus("S-C-5", "booked", PATIENCE);
+      buyer.awaitStatus("S-C-5", "booked", TIMEOUT);
     }
   }
 
@@ -328,7 +328,7 @@ class PurchaseTest {
       pay(buyer, LATE);
 
       buyer.find(".ended").waitFor();
-      buyer.awaitStatus("S-A-6", "free", PATIENCE);
+      buyer.awaitStatus("S-A-6", "free", TIMEOUT);
       Accessibility.assertAccessible(buyer.page(), "a late payment");
       buyer.click(".ended a");
       buyer.awaitText("Refund pending");
@@ -360,7 +360,7 @@ class PurchaseTest {
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       hold(buyer, "S-C-1", "S-C-2", "S-C-3");
       buyer.click("[aria-label='Release Section S, row C, seat 1']");
-      buyer.awaitStatus("S-C-1", "free", PATIENCE);
+      buyer.awaitStatus("S-C-1", "free", TIMEOUT);
       show.post("/releases", "{'objects':['S-C-2']}");
       buyer.click("#checkout");
       buyer.awaitHeard(
@@ -428,7 +428,7 @@ class PurchaseTest {
       buyer.click("#checkout");
       buyer.click("#giveup");
 
-      buyer.awaitStatus("S-B-9", "free", PATIENCE);
+      buyer.awaitStatus("S-B-9", "free", TIMEOUT);
       buyer.awaitGone("#pay");
       buyer.assertContent();
     }

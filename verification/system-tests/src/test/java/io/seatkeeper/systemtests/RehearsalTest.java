@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class RehearsalTest {
   private static final long SEED = TestSeed.first();
   private static final long SECONDS = Long.getLong("seconds", 40);
-  private static final Duration PATIENCE = Duration.ofSeconds(SECONDS + 220);
+  private static final Duration TIMEOUT = Duration.ofSeconds(SECONDS + 220);
 
   /** What a process ends with that SIGTERM has told to. */
   private static final int TERMINATED = 143;
@@ -38,7 +38,7 @@ class RehearsalTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldKeepEveryPromiseWhateverBefallsItsNodes() throws Exception {
+  void shouldKeepEveryInvariantUnderNodeFaults() throws Exception {
     Path json = folder.resolve("out.json");
     Path data = folder.resolve("data");
 
@@ -60,7 +60,7 @@ class RehearsalTest {
             data.toString(),
             "--json",
             json.toString())) {
-      rehearsal.awaitEnd(0, PATIENCE);
+      rehearsal.awaitEnd(0, TIMEOUT);
       assertNothingIsLeft(rehearsal, data);
     }
 
@@ -89,7 +89,7 @@ class RehearsalTest {
 
   @Test
   @Tag("long")
-  void shouldAccountForAllMoneyWhateverBefallsItsPayments() throws Exception {
+  void shouldAccountForAllMoneyUnderPaymentFaults() throws Exception {
     Path json = folder.resolve("out.json");
 
     try (Program rehearsal =
@@ -104,7 +104,7 @@ class RehearsalTest {
             "payment",
             "--json",
             json.toString())) {
-      rehearsal.awaitEnd(0, PATIENCE);
+      rehearsal.awaitEnd(0, TIMEOUT);
     }
 
     JsonObject money = new JsonObject(Files.readString(json, UTF_8)).getJsonObject("money");
@@ -114,7 +114,7 @@ class RehearsalTest {
 
   @Test
   @Tag("long")
-  void shouldLeaveNothingWhenItIsToldToEnd() throws Exception {
+  void shouldLeaveNothingBehindWhenTerminated() throws Exception {
     Path data = folder.resolve("data");
     try (Program rehearsal =
         Program.start(folder.resolve("said"), "rehearse", "--data", data.toString())) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(240)
 @Tag("slow")
 class RevokedKeyTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration ANSWER = Duration.ofSeconds(10);
   private static final GeneratedVenue VENUE = new GeneratedVenue(20, 100, 0, 0, 0);
   private static final int ENOUGH = 15;
@@ -27,7 +27,7 @@ class RevokedKeyTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldRefuseARevokedKeyOnEveryNodeAndNothingElse() throws Exception {
+  void shouldRejectARevokedKeyOnEveryNodeAndNothingElse() throws Exception {
     try (RunningCluster cluster = RunningCluster.stable(folder, "")) {
       cluster.putOnSale("night", VENUE);
       String leaked = key(cluster.admin("keys", "n2", "--add", "leaked"));
@@ -35,15 +35,15 @@ class RevokedKeyTest {
           ClusterClient thief = new ClusterClient(cluster.urls(), leaked, ANSWER);
           SteadyBuyers buyers = SteadyBuyers.start(shop, "night", VENUE.seatLabels())) {
         for (URI node : cluster.urls()) {
-          Until.holds("the new key opens", PATIENCE, () -> status(thief, node) == 200);
+          Until.holds("the new key opens", TIMEOUT, () -> status(thief, node) == 200);
         }
-        buyers.awaitMore(ENOUGH, PATIENCE);
+        buyers.awaitMore(ENOUGH, TIMEOUT);
 
         cluster.admin("keys", "n3", "--revoke", "leaked");
         for (URI node : cluster.urls()) {
-          Until.holds("the key is revoked", PATIENCE, () -> status(thief, node) == 401);
+          Until.holds("the key is revoked", TIMEOUT, () -> status(thief, node) == 401);
         }
-        buyers.awaitMore(ENOUGH, PATIENCE);
+        buyers.awaitMore(ENOUGH, TIMEOUT);
 
         buyers.whileTheyWait(() -> buyers.assertShownBy(shop, cluster.urls().getFirst()));
       }
@@ -51,15 +51,15 @@ class RevokedKeyTest {
   }
 
   @Test
-  void shouldRotateTheSigningKeyWithoutRefusingABuyer() throws Exception {
+  void shouldRotateTheSigningKeyWithoutRejectingABuyer() throws Exception {
     try (RunningCluster cluster = RunningCluster.stable(folder, "")) {
       cluster.putOnSale("night", VENUE);
       try (ClusterClient shop = new ClusterClient(cluster.urls(), cluster.secretKey(), ANSWER);
           SteadyBuyers buyers = SteadyBuyers.start(shop, "night", VENUE.seatLabels())) {
-        buyers.awaitMore(ENOUGH, PATIENCE);
+        buyers.awaitMore(ENOUGH, TIMEOUT);
 
         assertThat(cluster.admin("keys", "n2", "--rotate")).contains("keep working");
-        buyers.awaitMore(ENOUGH, PATIENCE);
+        buyers.awaitMore(ENOUGH, TIMEOUT);
 
         assertThat(shop.get(cluster.urls().getFirst(), "/v1/signing-keys", "").body())
             .contains("current", "retired");

@@ -47,7 +47,7 @@ class SaleDoorsTest {
   }
 
   @Test
-  void shouldOpenOnTimeForWhoIsTurnedAwayFromTheFeed() {
+  void shouldOpenOnTimeForAVisitorRejectedByTheFeed() {
     Show show = pages.draft();
     Instant opening = pages.now().plusSeconds(600);
     show.put("/sale/schedule", "{'onSaleAt':'" + opening + "'}");
@@ -66,7 +66,7 @@ class SaleDoorsTest {
   }
 
   @Test
-  void shouldNotCloseTheDoorsAgainWhenAnOlderAnswerComesLate() {
+  void shouldNotCloseAgainWhenAnOlderResponseArrivesLate() {
     Show show = pages.draft();
     show.put("/sale/schedule", "{'onSaleAt':'" + pages.now().plusSeconds(3600) + "'}");
     try (PageVisitor buyer = show.newVisitor(Look.DARK)) {
@@ -95,7 +95,7 @@ class SaleDoorsTest {
   }
 
   @Test
-  void shouldLetInWhoHasThePresalesCode() {
+  void shouldAdmitABuyerWithThePresaleCode() {
     Show show = pages.draft();
     Instant now = pages.now();
     show.put(
@@ -121,7 +121,7 @@ class SaleDoorsTest {
   }
 
   @Test
-  void shouldOpenAChannelsSeatsToWhoHasItsCode() {
+  void shouldOpenAChannelsSeatsToABuyerWithItsCode() {
     Show show = pages.draft();
     show.updateObjects("{'label':'S-A-5','channel':'fanclub'}");
     Instant now = pages.now();
@@ -157,7 +157,7 @@ class SaleDoorsTest {
   }
 
   @Test
-  void shouldTakeTheCodeOfAPresaleThatRunsOnAfterTheDoorsHaveOpened() {
+  void shouldAcceptTheCodeOfAPresaleThatOutlastsTheOpening() {
     Show show = pages.show("'purchaseLimit':20");
     show.updateObjects(
         SmallHall.seats().stream()
@@ -180,7 +180,7 @@ class SaleDoorsTest {
   }
 
   @Test
-  void shouldTakeWhatIsSetAsideOffOpenMaps() {
+  void shouldRemoveSetAsidePlacesFromOpenMaps() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       show.updateObjects("{'label':'S-A-5','channel':'sponsor'}");
@@ -200,7 +200,7 @@ class SaleDoorsTest {
   }
 
   @Test
-  void shouldTellEverybodyOfAPauseAtOnce() {
+  void shouldNotifyEverybodyOfAPauseAtOnce() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK);
         PageVisitor other = show.visit(Look.PHONE)) {
@@ -223,7 +223,7 @@ class SaleDoorsTest {
   }
 
   @Test
-  void shouldSayThatTheSaleIsClosed() {
+  void shouldReportThatTheSaleIsClosed() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       show.put("/sale/state", "{'state':'closed'}");
@@ -240,9 +240,9 @@ class SaleDoorsTest {
     return "map.describe(map.chart.indexOf('" + label + "')).status";
   }
 
-  /** The refusal names the limit, which is what the floor is called, too. */
+  /** The rejection names the limit, which is what the floor is called, too. */
   @Test
-  void shouldLeaveAChoiceToItsBuyerThatIsTooLargeMeanwhile() {
+  void shouldKeepASelectionThatExceedsALoweredLimit() {
     byte[] drawing =
         new String(SmallHall.drawing(), UTF_8)
             .replace("\"label\":\"Floor\"", "\"label\":\"2\"")

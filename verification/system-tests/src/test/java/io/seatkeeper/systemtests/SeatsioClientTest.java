@@ -12,7 +12,7 @@ class SeatsioClientTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldAnswerAsTheirClientExpects() throws Exception {
+  void shouldRespondAsTheSeatsioClientExpects() throws Exception {
     NpmProject shop =
         NpmProject.install(folder, "verification/system-tests/src/test/resources/seatsio");
     try (RunningServer server = new RunningServer(folder.resolve("house"), Mode.LIVE)) {

@@ -76,7 +76,7 @@ class SecondTabTest {
   }
 
   @Test
-  void shouldPayInOneTabWhatWasOrderedInAnother() {
+  void shouldPayInOneTabAnOrderFromAnother() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor one = show.visit(Look.DARK)) {
       hold(one, "S-B-4");
@@ -94,7 +94,7 @@ class SecondTabTest {
   }
 
   @Test
-  void shouldBeginAnewOnceTheOrderIsGivenUp() {
+  void shouldStartAfreshOnceTheOrderIsCancelled() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor one = show.visit(Look.DARK)) {
       hold(one, "S-B-4");
@@ -110,7 +110,7 @@ class SecondTabTest {
   }
 
   @Test
-  void shouldBeginAnewForWhoeverWantsMoreSeats() {
+  void shouldStartAfreshWhenTheBuyerWantsMoreSeats() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       buy(buyer, "S-B-4");
@@ -126,7 +126,7 @@ class SecondTabTest {
   }
 
   @Test
-  void shouldNotShowThePurchaseToWhoeverUsesTheComputerLater() {
+  void shouldNotShowThePurchaseToALaterUserOfTheComputer() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       buy(buyer, "S-B-4");

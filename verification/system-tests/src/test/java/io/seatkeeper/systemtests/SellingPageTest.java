@@ -66,7 +66,7 @@ class SellingPageTest {
   }
 
   @Test
-  void shouldSayWhichSeatsTimedOutAndTakeThemAgain() {
+  void shouldReportWhichSeatsTimedOutAndTakeThemAgain() {
     server.patch("/v1/events/tempest", "{'settings':{'maxHoldMillis':3000}}");
     buyer.open(server.url("/e/tempest"));
     buyer.clickSeat("S-C-2");

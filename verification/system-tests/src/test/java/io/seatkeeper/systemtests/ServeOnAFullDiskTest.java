@@ -56,7 +56,7 @@ class ServeOnAFullDiskTest {
   }
 
   @Test
-  void shouldEndWithOneLineAndKeepWhatItAcknowledged() throws Exception {
+  void shouldExitWithOneLogLineAndKeepAcknowledgedWrites() throws Exception {
     List<String> acknowledged = new ArrayList<>();
     try (RunningNode node = RunningNode.start(folder)) {
       node.createEvent("first", VENUE);

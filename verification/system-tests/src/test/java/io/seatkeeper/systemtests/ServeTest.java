@@ -26,7 +26,7 @@ class ServeTest {
   }
 
   @Test
-  void shouldTellItsKeysOnceAndEndInOrder() throws Exception {
+  void shouldPrintItsKeysOnceAndShutDownCleanly() throws Exception {
     Path keys = folder.resolve("keys");
     Program first = serve("--keys-file", keys.toString());
     first.awaitReady();
@@ -47,7 +47,7 @@ class ServeTest {
   }
 
   @Test
-  void shouldTellAtTheNextStartTheKeysThatItCouldNotWrite() throws Exception {
+  void shouldPrintUndeliveredKeysAtTheNextStart() throws Exception {
     Path keys = folder.resolve("keys");
     Files.createDirectory(keys);
     Program first = serve("--keys-file", keys.toString());
@@ -64,39 +64,39 @@ class ServeTest {
   }
 
   @Test
-  void shouldSayThatThePortIsTaken() throws Exception {
+  void shouldReportThatThePortIsTaken() throws Exception {
     String port = String.valueOf(FreePort.any());
     serve("--port", port).awaitReady();
 
-    String complaint = refused(2, "--port", port);
+    String complaint = rejected(2, "--port", port);
 
     assertThat(complaint).contains("Cannot listen on");
   }
 
   @Test
-  void shouldSayThatTheDataDirectoryIsNone() throws Exception {
+  void shouldReportAnInvalidDataDirectory() throws Exception {
     Files.writeString(folder.resolve("data"), "a file");
 
-    assertThat(refused(3)).contains(folder.resolve("data").toString());
+    assertThat(rejected(3)).contains(folder.resolve("data").toString());
   }
 
   @Test
-  void shouldSayThatAnotherNodeHasTheDataDirectory() throws Exception {
+  void shouldReportThatAnotherNodeHasTheDataDirectory() throws Exception {
     serve().awaitReady();
 
-    assertThat(refused(3)).contains(folder.resolve("data").toString());
+    assertThat(rejected(3)).contains(folder.resolve("data").toString());
   }
 
   @Test
-  void shouldSayWhatIsWrongInTheConfiguration() throws Exception {
+  void shouldReportAnInvalidConfiguration() throws Exception {
     Path config = Files.writeString(folder.resolve("node.yaml"), "log:\n  tick-milis: 5\n");
 
-    assertThat(refused(2, "--config", config.toString()))
+    assertThat(rejected(2, "--config", config.toString()))
         .contains("node.yaml, line 2: there is no setting 'log.tick-milis'. Valid settings here: ");
   }
 
   /** Starts a node that does not start; the one line for the operator. */
-  private String refused(int exitCode, String... options) throws Exception {
+  private String rejected(int exitCode, String... options) throws Exception {
     Program program = serve(options);
     program.awaitEnd(exitCode);
     String errors = program.errors();

@@ -67,7 +67,7 @@ class StartTimeTest {
   }
 
   @Test
-  void shouldTakeTheClassesOfAStartOnNothingFromTheCache() throws Exception {
+  void shouldLoadTheClassesOfAnEmptyStartFromTheCache() throws Exception {
     Path classes = noteClasses();
 
     firstHoldOnNothing("nothing");
@@ -82,7 +82,7 @@ class StartTimeTest {
     long snapshot = newestSnapshot(data);
     Path classes = noteClasses();
 
-    firstHoldInALargeHouse(data, key, "R1-7");
+    firstHoldInALargeVenue(data, key, "R1-7");
 
     assertCached(classes);
     Matcher open = OPEN.matcher(started.getLast().errors());
@@ -118,7 +118,7 @@ class StartTimeTest {
 
   @Test
   @Tag("long")
-  void shouldAnswerTheFirstHoldSoonAfterAStartOnNothing() throws Exception {
+  void shouldServeTheFirstHoldSoonAfterAnEmptyStart() throws Exception {
     List<Long> millis = new ArrayList<>();
     for (int start = 1; start <= STARTS; start++) {
       millis.add(firstHoldOnNothing("nothing-" + start));
@@ -131,12 +131,12 @@ class StartTimeTest {
 
   @Test
   @Tag("long")
-  void shouldAnswerTheFirstHoldSoonAfterAStartWithAMillionObjects() throws Exception {
+  void shouldServeTheFirstHoldSoonAfterAStartWithAMillionObjects() throws Exception {
     Path data = folder.resolve("large");
     String key = sellOneSeatOfAMillion(data);
     List<Long> millis = new ArrayList<>();
     for (int start = 1; start <= STARTS; start++) {
-      millis.add(firstHoldInALargeHouse(data, key, "R" + start + "-7"));
+      millis.add(firstHoldInALargeVenue(data, key, "R" + start + "-7"));
     }
 
     System.out.println(
@@ -177,7 +177,7 @@ class StartTimeTest {
     return key;
   }
 
-  private long firstHoldInALargeHouse(Path data, String key, String label) throws Exception {
+  private long firstHoldInALargeVenue(Path data, String key, String label) throws Exception {
     long startNanos = System.nanoTime();
     Program node = serve(data);
     URI url = awaitReady(node);

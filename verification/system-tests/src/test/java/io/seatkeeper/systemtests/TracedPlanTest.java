@@ -162,7 +162,7 @@ class TracedPlanTest {
   }
 
   @Test
-  void shouldSayWhyAPdfCannotBeTraced() {
+  void shouldExplainWhyAPdfCannotBeTraced() {
     choose("secret.pdf", pdf("/Encrypt <</Filter/Standard/V 1/R 2/P -4/O<00>/U<00>>>"));
     clerk.awaitText("secret.pdf is password-protected.");
     choose("torn.pdf", "%PDF-1.7 and nothing else".getBytes(UTF_8));

@@ -39,7 +39,7 @@ class TranslatedPageTest {
   @Started private static BrowserFixture pages;
 
   @Test
-  void shouldShowWhatIsTrueAllTheWayToTheTicket() {
+  void shouldStayCurrentUpToTheTicketOnATranslatedPage() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       buyer.clickSeat("S-B-4");
@@ -68,7 +68,7 @@ class TranslatedPageTest {
   }
 
   @Test
-  void shouldShowWhatBecomesOfAnOrder() {
+  void shouldShowOrderStateChangesOnATranslatedPage() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.newVisitor(Look.DARK)) {
       buyer.page().navigate(show.orderUrl("'S-A-1'"));

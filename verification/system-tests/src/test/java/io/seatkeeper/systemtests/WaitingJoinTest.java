@@ -42,7 +42,7 @@ class WaitingJoinTest {
   }
 
   @Test
-  void shouldSendTheSameSlipAgainWhenTheAnswerIsLost() {
+  void shouldResendTheSameSlipWhenTheResponseIsLost() {
     Show show = pages.showWithPausedQueue();
     List<JsonObject> sent = new ArrayList<>();
     try (PageVisitor buyer = show.newVisitor(Look.DARK)) {

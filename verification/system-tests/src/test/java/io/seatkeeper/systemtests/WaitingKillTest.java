@@ -98,7 +98,7 @@ class WaitingKillTest {
   }
 
   @Test
-  void shouldKeepThePlaceOfWhoWaits() throws Exception {
+  void shouldKeepThePlaceOfAWaitingVisitor() throws Exception {
     try (PageVisitor buyer = wait(Look.DARK)) {
       Object place = place(buyer);
 
@@ -112,7 +112,7 @@ class WaitingKillTest {
   }
 
   @Test
-  void shouldLetInWhoWasCalled() throws Exception {
+  void shouldAdmitAVisitorWhoWasCalled() throws Exception {
     try (PageVisitor buyer = wait(Look.DARK)) {
       killDuringEntry(buyer, false);
 
@@ -121,7 +121,7 @@ class WaitingKillTest {
   }
 
   @Test
-  void shouldLetInAgainWhoNeverHeardOfIt() throws Exception {
+  void shouldReadmitAVisitorWhoseEntryResponseWasLost() throws Exception {
     try (PageVisitor buyer = wait(Look.PHONE)) {
       killDuringEntry(buyer, true);
 

@@ -63,7 +63,7 @@ class WaitingPageTest {
   }
 
   @Test
-  void shouldLetInWhoJoinedBeforeTheDoorsAndHoldTheSeats() {
+  void shouldAdmitEarlyJoinersAndHoldTheirSeats() {
     Show show = pages.draft().withWaitingRoom("");
     Instant opening = pages.now().plusSeconds(60);
     show.put("/sale/schedule", "{'onSaleAt':'" + opening + "'}");
@@ -114,7 +114,7 @@ class WaitingPageTest {
   }
 
   @Test
-  void shouldSayHowToCheckTheDrawThatItHasSeen() {
+  void shouldExplainHowToCheckTheDrawThatItHasSeen() {
     Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = join(show, Look.PHONE)) {
       awaitPlace(buyer);
@@ -135,7 +135,7 @@ class WaitingPageTest {
   }
 
   @Test
-  void shouldGoOnOnAnotherDeviceWithTheLink() {
+  void shouldContinueOnAnotherDeviceWithTheLink() {
     Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = join(show, Look.DARK);
         PageVisitor phone = show.newVisitor(Look.PHONE)) {
@@ -156,7 +156,7 @@ class WaitingPageTest {
   }
 
   @Test
-  void shouldCallWhoLooksAtAnotherTabAndLetThemInOnlyWhenTheyAreBack() {
+  void shouldCallAVisitorInAnotherTabAndAdmitOnlyOnReturn() {
     Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = join(show, Look.DARK)) {
       awaitPlace(buyer);
@@ -176,7 +176,7 @@ class WaitingPageTest {
   }
 
   @Test
-  void shouldNotifyWhoWantedThatAndLooksAtAnotherTab() {
+  void shouldNotifyAnOptedInVisitorInAnotherTab() {
     Show show = pages.showWithPausedQueue();
     try (Chromium chromium = Chromium.whole();
         PageVisitor buyer = new PageVisitor(chromium.launch(), Look.DARK)) {
@@ -280,7 +280,7 @@ class WaitingPageTest {
   }
 
   @Test
-  void shouldLeadBackToTheLineWhoHasNotComeThroughIt() {
+  void shouldRedirectAVisitorWhoBypassedTheLine() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       show.withWaitingRoom("").pauseQueue(true);

@@ -69,7 +69,7 @@ class WaitingTurnTest {
   }
 
   @Test
-  void shouldKnowWhoComesBackAfterAPurchase() {
+  void shouldRecogniseAVisitorWhoReturnsAfterAPurchase() {
     Show show = withShortTurns();
     try (PageVisitor buyer = open(show, Look.PHONE)) {
       buyer.hold("S-A-1");

@@ -32,7 +32,7 @@ class WaitingWordsTest {
   }
 
   @Test
-  void shouldGiveAPlaceBackThatWasLeft() {
+  void shouldRestoreAPlaceThatTheVisitorLeft() {
     Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = open(show)) {
       buyer.find(PLACE).waitFor();
@@ -49,7 +49,7 @@ class WaitingWordsTest {
   }
 
   @Test
-  void shouldSayWhenAPhoneMustBeAwake() {
+  void shouldReportWhenAPhoneMustBeAwake() {
     Show show = pages.draft();
     show.put("/waiting-room", "{'on':true}");
     Instant evening =
@@ -65,7 +65,7 @@ class WaitingWordsTest {
   }
 
   @Test
-  void shouldKeepTheTurnOfWhoHasLeftAPageAlone() {
+  void shouldKeepTheTurnOfAnIdleVisitor() {
     Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = open(show)) {
       buyer.find(PLACE).waitFor();
@@ -110,7 +110,7 @@ class WaitingWordsTest {
   }
 
   @Test
-  void shouldShowTheOrganisersWordsAsTheyAreAndThatTheShowIsOff() {
+  void shouldShowTheOrganisersMessageVerbatimAndACancellation() {
     Show show = pages.showWithPausedQueue();
     try (PageVisitor buyer = open(show)) {
       show.put(
@@ -129,7 +129,7 @@ class WaitingWordsTest {
   }
 
   @Test
-  void shouldLetInWhoRegistersWithACodeAlsoByALinkOnAnotherDevice() {
+  void shouldAdmitACodeRegistrantAlsoByALinkOnAnotherDevice() {
     Show show = pages.showWithPausedQueue();
     show.put("/waiting-room/registration", "{'code':true}");
     String code =

@@ -78,7 +78,7 @@ class ScratchRoundTest {
   }
 
   @Test
-  void shouldDeleteWhatACrashHasLeft() throws IOException {
+  void shouldDeleteTheLeftoversOfACrash() throws IOException {
     Path left = Files.createDirectories(folder.resolve(WarmUpTask.FOLDER).resolve("n1"));
     try (TestServer real = TestServer.start(folder);
         var _ = WarmUpTask.start(real.server(), false)) {

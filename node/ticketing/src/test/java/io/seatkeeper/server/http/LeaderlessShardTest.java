@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class LeaderlessShardTest {
   private static final String LEADERLESS = "s2";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir private Path directory;
 
@@ -59,18 +59,18 @@ class LeaderlessShardTest {
   }
 
   @Test
-  void shouldSellWhatIsInTheOtherShards() throws IOException {
+  void shouldKeepSellingOnTheOtherShards() throws IOException {
     loseTheLeaderOf(LEADERLESS);
 
     for (TestServer node : List.of(first, second)) {
       Until.holds(
           "nobody is known to lead " + LEADERLESS,
-          PATIENCE,
+          TIMEOUT,
           () ->
               node.get("/health/ready").body().contains("\"" + LEADERLESS + "\",\"ready\":false"));
-      Until.holds("buyers are sent", PATIENCE, () -> node.get("/health/serving").status() == 200);
+      Until.holds("buyers are sent", TIMEOUT, () -> node.get("/health/serving").status() == 200);
       Until.holds(
-          "others may be stopped", PATIENCE, () -> node.get("/health/ready").status() == 200);
+          "others may be stopped", TIMEOUT, () -> node.get("/health/ready").status() == 200);
 
       assertThat(hold(node, "s1").status()).isEqualTo(201);
       assertThat(hold(node, LEADERLESS).status()).isEqualTo(503);
@@ -80,7 +80,7 @@ class LeaderlessShardTest {
   @Test
   void shouldCarryOutAChangeWhoseResponseCannotBeCached() throws IOException {
     loseTheLeaderOf("s1");
-    Until.holds("another node leads s2", PATIENCE, () -> hold(first, "s2").status() == 201);
+    Until.holds("another node leads s2", TIMEOUT, () -> hold(first, "s2").status() == 201);
     String path = "/v1/events/" + events.get("s2") + "/sale/state";
 
     Response paused =
@@ -95,7 +95,7 @@ class LeaderlessShardTest {
     TestShop shop = new TestShop(first, Objects.requireNonNull(events.get("s1")), 600_000);
     succeeded(first.put(shop.path("/prices"), TestShop.PRICES));
     loseTheLeaderOf(leaderless);
-    Until.holds("s1 sells", PATIENCE, () -> hold(first, "s1").status() == 201);
+    Until.holds("s1 sells", TIMEOUT, () -> hold(first, "s1").status() == 201);
     String token = shop.path("/hold-tokens/" + shop.holdToken("Stalls-A-3"));
     TestShop.Opened order = shop.order("Stalls-A-4");
     String buyer = shop.path("/orders/" + order.order() + "/buyer");
@@ -130,7 +130,7 @@ class LeaderlessShardTest {
       }
       try (TestServer third =
           first.joinedBy(TestServer.config(directory.resolve("n3")).withNode(config))) {
-        Until.holds("n3 leads " + shard, PATIENCE, () -> leads(third, shard, operator));
+        Until.holds("n3 leads " + shard, TIMEOUT, () -> leads(third, shard, operator));
         first.server().node().member(shard).mayBeElected(false);
         second.server().node().member(shard).mayBeElected(false);
       }

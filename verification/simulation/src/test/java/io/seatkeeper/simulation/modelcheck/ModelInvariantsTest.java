@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ModelInvariantsTest {
   @ParameterizedTest
   @ValueSource(longs = {1001, 1002, 1003, 1004, 1005, 1006, 1007, 1008, 1009, 1010})
-  void shouldKeepEveryPromise(long seed) {
+  void shouldKeepEveryInvariant(long seed) {
     ModelComparisonRun modelComparisonRun =
         new ModelComparisonRun(new ModelSubject(), new NaiveShard());
 

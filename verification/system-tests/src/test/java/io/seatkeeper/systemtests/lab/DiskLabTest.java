@@ -19,7 +19,7 @@ class DiskLabTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldTakeAllRoomAndGiveItBack() throws IOException {
+  void shouldFillTheDiskAndFreeItAgain() throws IOException {
     Path directory = folder.resolve("data");
     try (FullDiskInjector disk = Labs.disk(directory, 4)) {
       Files.write(directory.resolve("before"), SOMETHING);

@@ -21,7 +21,7 @@ class HangingDiskTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldHaveWritersWaitAndGoOn() throws Exception {
+  void shouldBlockAndResumeWriters() throws Exception {
     Path data = folder.resolve("data");
     try (HangingDisk disk = Labs.hangingDisk(data)) {
       CompletableFuture<Void> hang = CompletableFuture.runAsync(() -> hang(disk));

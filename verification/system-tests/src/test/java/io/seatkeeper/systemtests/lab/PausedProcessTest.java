@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(180)
 class PausedProcessTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final char STOPPED = 'T';
 
   private Process process;
@@ -32,15 +32,15 @@ class PausedProcessTest {
   }
 
   @Test
-  void shouldStandStillUntilItIsLetGoOn() throws IOException {
+  void shouldStayPausedUntilResumed() throws IOException {
     try (PausedProcess _ = PausedProcess.pause(process.pid())) {
-      Until.holds("it stands still", PATIENCE, () -> state() == STOPPED);
+      Until.holds("it stands still", TIMEOUT, () -> state() == STOPPED);
     }
-    Until.holds("it goes on", PATIENCE, () -> state() != STOPPED);
+    Until.holds("it goes on", TIMEOUT, () -> state() != STOPPED);
   }
 
   @Test
-  void shouldSayThatThereIsNoSuchProcess() throws Exception {
+  void shouldReportThatThereIsNoSuchProcess() throws Exception {
     process.destroyForcibly().waitFor();
 
     assertThatExceptionOfType(IOException.class)

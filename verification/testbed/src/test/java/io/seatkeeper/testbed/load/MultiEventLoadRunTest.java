@@ -75,7 +75,7 @@ class MultiEventLoadRunTest {
   }
 
   @Test
-  void shouldTellHistoriesThatAreWell() throws Exception {
+  void shouldRecordValidHistories() throws Exception {
     try (MultiEventLoadRun multiEventLoadRun =
         MultiEventLoadRun.open(options(folder.resolve("history")), EVENTS)) {
       multiEventLoadRun.run();
@@ -91,7 +91,7 @@ class MultiEventLoadRunTest {
   }
 
   @Test
-  void shouldRefuseAnEventNamedTwice() {
+  void shouldRejectAnEventNamedTwice() {
     assertThatExceptionOfType(OnSaleException.class)
         .isThrownBy(() -> MultiEventLoadRun.open(options(null), List.of("matinee", "matinee")))
         .withMessageContaining("named twice");

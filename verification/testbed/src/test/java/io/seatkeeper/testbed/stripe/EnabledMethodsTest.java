@@ -113,7 +113,7 @@ class EnabledMethodsTest {
   }
 
   @Test
-  void shouldSayWhyAMethodCannotBeChosen() {
+  void shouldExplainWhyAMethodCannotBeChosen() {
     stripe.dashboard().setUnavailable("eps");
 
     assertThat(choose("ideal", "cowries").body()).contains("Unknown payment method", "/methods/1");
