@@ -92,10 +92,26 @@ class ListEncodingTest {
     assertThat(choices.get(Charset.forName("windows-1252"))).contains("Szûcs");
   }
 
-  @Test
-  void shouldAskAboutPolishNamesThatAlsoReadAsChinese() throws IOException {
-    assertThat(guesses("Grażyna Bąk|Przemysław Bąk", "windows-1250"))
-        .containsKey(Charset.forName("windows-1250"));
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          windows-1250; Grażyna Bąk|Przemysław Bąk
+          windows-1250; GÓRSKI Tobiasz|RÓŻYCKI Konstantyn
+          windows-1250; Rina Hađa
+          windows-1254; Tuğba Arslan
+          x-MacRoman; BERGSTRÖM Hanna
+          Big5; 孔立軒
+          Big5; 盧曉博|於靖琪|程楷瑞|鄒健雄|崔嘉懿
+          """)
+  void shouldOfferTheRightReadingOfNamesThatAlsoFitAnotherEncoding(String encoding, String names)
+      throws IOException {
+    byte[] saved = names.getBytes(Charset.forName(encoding));
+
+    assertThat(guesses(names, encoding).keySet())
+        .map(choice -> new String(saved, choice))
+        .contains(names);
   }
 
   @Test
