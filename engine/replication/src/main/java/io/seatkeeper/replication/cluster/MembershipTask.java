@@ -166,7 +166,7 @@ final class MembershipTask {
             .filter(Neighbour::isFresh)
             .map(Neighbour::status)
             .toList();
-    return String.join(", ", waits)
+    return (waits.isEmpty() ? "the shards to be ready" : String.join(", ", waits))
         + "; "
         + (statuses.isEmpty()
             ? "no other node responds. "
