@@ -80,7 +80,6 @@ class CommandLineFactoryTest {
         "bench failover --runs 0",
         "bench report zoo",
         "bench years --scenario zoo",
-        "bench years --rounds 15",
         "admin upgrade",
         "admin upgrade --data absent",
         "admin upgrade --data absent --build absent.jar",

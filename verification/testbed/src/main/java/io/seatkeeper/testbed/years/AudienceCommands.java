@@ -64,6 +64,7 @@ final class AudienceCommands {
   /** Well below the capacity of a log's queue. */
   private static final int IN_FLIGHT = 4_000;
 
+  private static final int DISPUTES_A_ROUND = 5;
   private static final int SHEETS_A_PHONE = 16;
   private static final long HOLD_MILLIS = Duration.ofMinutes(5).toMillis();
   private static final Duration DEFAULT_RETENTION = Duration.ofDays(30);
@@ -126,9 +127,12 @@ final class AudienceCommands {
   }
 
   /** Disputes payments of the latest round, except the sellers', whose offers that would end. */
-  void disputePayments(int max) throws IOException, InterruptedException, ExecutionException {
+  void disputePayments() throws IOException, InterruptedException, ExecutionException {
     submit(
-        awaitingEntry.getLast().stream().filter(item -> item.position() > 0).limit(max).toList(),
+        awaitingEntry.getLast().stream()
+            .filter(item -> item.position() > 0)
+            .limit(DISPUTES_A_ROUND)
+            .toList(),
         item -> shard.submit(Request.unkeyed(storeDispute(item))));
   }
 

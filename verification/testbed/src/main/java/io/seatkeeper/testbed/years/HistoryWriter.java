@@ -29,8 +29,6 @@ final class HistoryWriter {
   /** A group that has changed within a day is not archived. Idempotency keys last as long. */
   private static final Duration QUIET = Duration.ofDays(1).plusHours(1);
 
-  private static final int DISPUTES_A_ROUND = 5;
-
   private final Node node;
   private final YearsClock clock;
   private final BlockingApiClient client;
@@ -69,7 +67,7 @@ final class HistoryWriter {
         client.awaitReadModel();
         audience.buy(round);
         audience.offerReturns();
-        audience.disputePayments(DISPUTES_A_ROUND);
+        audience.disputePayments();
       }
       if (pastRound >= 0) {
         awaitClosedSales(plan.events(pastRound));
@@ -79,37 +77,14 @@ final class HistoryWriter {
         reportProgress(pastRound + 1, Duration.ofNanos(System.nanoTime() - startNanos));
       }
     }
-    cancelFirstEvent(organiser, plan.soldRounds() - 1);
+    cancelLastRoundsFirstEvent(organiser);
     settle();
     reportProgress(plan.pastRounds(), Duration.ofNanos(System.nanoTime() - startNanos));
   }
 
-  /**
-   * Sells two rounds, and lets no time pass.
-   *
-   * @param withReturns adds open returns and disputes to the first, and cancels an event of the
-   *     second
-   */
-  void sell(boolean withReturns) throws IOException, InterruptedException, ExecutionException {
-    OrganiserRequests organiser = new OrganiserRequests(client, plan);
-    AudienceCommands audience = new AudienceCommands(node, plan);
-    organiser.openVenue();
-    awaitPersonalData();
-    organiser.putOnSale(0);
-    organiser.putOnSale(1);
-    audience.buy(1);
-    audience.buy(0);
-    if (withReturns) {
-      audience.offerReturns();
-      audience.disputePayments(IdleReturnsBench.DISPUTES);
-      cancelFirstEvent(organiser, 1);
-    }
-    client.awaitReadModel();
-  }
-
-  private void cancelFirstEvent(OrganiserRequests organiser, int round)
+  private void cancelLastRoundsFirstEvent(OrganiserRequests organiser)
       throws IOException, InterruptedException {
-    PlannedEvent event = plan.events(round).getFirst();
+    PlannedEvent event = plan.events(plan.soldRounds() - 1).getFirst();
     organiser.cancel(event);
     int number =
         node.shard().read(view -> Objects.requireNonNull(view.eventByKey(event.key())).event());

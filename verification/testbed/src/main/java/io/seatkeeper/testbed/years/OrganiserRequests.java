@@ -61,17 +61,15 @@ final class OrganiserRequests {
 
   void putOnSale(int round) throws IOException, InterruptedException, ExecutionException {
     List<String> pictures = new ArrayList<>();
-    for (int i = 0; plan.pictureBytes() > 0 && i < plan.rate().pictures(); i++) {
+    for (int i = 0; i < plan.rate().pictures(); i++) {
       pictures.add(uploadPicture(round * plan.rate().pictures() + i));
     }
     List<PlannedEvent> events = plan.events(round);
     List<Callable<String>> creations = new ArrayList<>();
     for (int i = 0; i < events.size(); i++) {
       PlannedEvent event = events.get(i);
-      JsonObject details = details(event);
-      if (!pictures.isEmpty()) {
-        details.put("picture", pictures.get(i * pictures.size() / events.size()));
-      }
+      String picture = pictures.get(i * pictures.size() / events.size());
+      JsonObject details = details(event).put("picture", picture);
       creations.add(() -> create(event, details));
     }
     try (ExecutorService threads = Executors.newFixedThreadPool(CONNECTIONS)) {

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * machine's speed affects both.
  */
 final class YearsBench {
+  private static final int RESTARTS = 3;
   private static final int MIN_CALLS = 16;
 
   /** Also bounds the events that are created for the measurement. */
@@ -34,16 +35,9 @@ final class YearsBench {
   private static final double MB = 1 << 20;
   private static final double NANOS_PER_MILLI = 1e6;
 
-  private final Options options;
+  private final Duration idle;
   private final ShutdownCleanup cleanup;
   private final Consumer<String> progress;
-
-  /**
-   * @param restarts of each node
-   * @param idle how long idle CPU is measured
-   * @param perRequest how long each request is repeated on both nodes, including the warm-up
-   */
-  record Options(int restarts, Duration idle, Duration perRequest) {}
 
   private record History(
       HistoryPlan plan, Path folder, Duration offset, double heapMb, double diskMb) {}
@@ -74,8 +68,9 @@ final class YearsBench {
     }
   }
 
-  YearsBench(Options options, ShutdownCleanup cleanup, Consumer<String> progress) {
-    this.options = options;
+  /** Measures idle CPU for the given time, and repeats each request for a tenth of it. */
+  YearsBench(Duration idle, ShutdownCleanup cleanup, Consumer<String> progress) {
+    this.idle = idle;
     this.cleanup = cleanup;
     this.progress = progress;
   }
@@ -143,7 +138,7 @@ final class YearsBench {
       throws IOException, InterruptedException {
     List<Double> ofTenth = new ArrayList<>();
     List<Double> ofWhole = new ArrayList<>();
-    for (int restart = 0; restart < options.restarts(); restart++) {
+    for (int restart = 0; restart < RESTARTS; restart++) {
       ofTenth.add(restartMillis(tenth));
       ofWhole.add(restartMillis(fullHistory));
     }
@@ -173,7 +168,7 @@ final class YearsBench {
     CpuMeter ofWhole = new CpuMeter(List.of(largeNode.pid()));
     smallNode.advanceClock(MINUTE);
     largeNode.advanceClock(MINUTE);
-    Thread.sleep(options.idle());
+    Thread.sleep(idle);
     return new Cost("idle CPU", "%", ofTenth.percentOfCore(), ofWhole.percentOfCore(), "");
   }
 
@@ -187,7 +182,7 @@ final class YearsBench {
   }
 
   private void callInTurns(Timings tenth, Timings whole) throws IOException, InterruptedException {
-    long end = System.nanoTime() + options.perRequest().toNanos();
+    long end = System.nanoTime() + idle.dividedBy(10).toNanos();
     for (int call = 0; call < MIN_CALLS || (call < MAX_CALLS && System.nanoTime() < end); call++) {
       // Neither is always the one that follows the other.
       (call % 2 == 0 ? tenth : whole).addOne();

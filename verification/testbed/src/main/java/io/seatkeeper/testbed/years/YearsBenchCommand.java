@@ -3,18 +3,14 @@ package io.seatkeeper.testbed.years;
 import io.seatkeeper.server.cli.exit.CommandException;
 import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.server.config.NumberBounds;
-import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.cluster.TemporaryFolder;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.years.BusinessRate.Scenario;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -32,49 +28,21 @@ import picocli.CommandLine.Option;
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:every cost is within 1.5 times that of a tenth of the history; for returns, 1.2 times",
+      "0:every cost is within 1.5 times that of a tenth of the history",
       "1:a cost grows by more",
       "2:invalid usage, or a node failed"
     })
 public final class YearsBenchCommand implements Callable<Integer> {
-  private static final String RETURNS = "returns";
+  private static final int PERCENT = 100;
+  private static final int PICTURE_BYTES = 330 * 1024;
+  private static final int ROUNDS = 100;
 
   @Option(
       names = "--scenario",
       split = ",",
       defaultValue = "theatre,cinema,arena",
-      description =
-          "Which histories to measure (default: ${DEFAULT-VALUE}). 'returns' compares only idle"
-              + " CPU, with open returns in 100 events and with none.")
+      description = "Which histories to measure (default: ${DEFAULT-VALUE}).")
   private List<String> scenarios = List.of();
-
-  @Option(
-      names = "--rounds",
-      defaultValue = "100",
-      description =
-          "The history's length, a multiple of 10 (default: ${DEFAULT-VALUE}). In a much shorter"
-              + " one, the tenth has archived nothing yet.")
-  private int rounds;
-
-  @Option(
-      names = "--percent",
-      defaultValue = "100",
-      description =
-          "Scales down the dates of each production, and the orders of each date (default:"
-              + " ${DEFAULT-VALUE}).")
-  private int percent;
-
-  @Option(
-      names = "--picture-kb",
-      defaultValue = "330",
-      description = "The size of each picture; 0 for none (default: ${DEFAULT-VALUE}).")
-  private int pictureKb;
-
-  @Option(
-      names = "--restarts",
-      defaultValue = "3",
-      description = "Timed restarts of each node (default: ${DEFAULT-VALUE}).")
-  private int restarts;
 
   @Option(
       names = "--seconds",
@@ -84,45 +52,18 @@ public final class YearsBenchCommand implements Callable<Integer> {
               + " (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
-  @Option(
-      names = "--keep",
-      paramLabel = "FOLDER",
-      description = "Keeps the data directories and logs in a new folder.")
-  private @Nullable Path keep;
-
   @Override
   public Integer call() throws InterruptedException {
-    NumberBounds.check("--rounds", rounds, 10, 400);
-    NumberBounds.check("--percent", percent, 1, 100);
-    NumberBounds.check("--picture-kb", pictureKb, 0, 1_024);
-    NumberBounds.check("--restarts", restarts, 1, 100);
     NumberBounds.check("--seconds", seconds, 1, 600);
-    if (rounds % 10 != 0) {
-      throw new CommandException(ExitCode.USAGE, "--rounds must be a multiple of 10.");
-    }
-    if (keep != null && Files.exists(keep)) {
-      throw new CommandException(ExitCode.USAGE, "--keep must name a folder that does not exist.");
-    }
-    boolean ok = true;
+    int exitCode = ExitCode.OK;
     for (Scenario scenario :
-        scenarios.stream()
-            .filter(name -> !name.equalsIgnoreCase(RETURNS))
-            .map(YearsBenchCommand::parseScenario)
-            .distinct()
-            .toList()) {
-      YearsReport report = measure(scenario);
-      System.out.println(report.text() + System.lineSeparator());
-      ok &= report.ok();
+        scenarios.stream().map(YearsBenchCommand::parseScenario).distinct().toList()) {
+      if (NodeLauncher.runCommand("seatkeeper-years-", launcher -> measure(scenario, launcher))
+          != ExitCode.OK) {
+        exitCode = ExitCode.NOT_VERIFIED;
+      }
     }
-    if (scenarios.stream().anyMatch(RETURNS::equalsIgnoreCase)) {
-      ok &=
-          inFolder(
-              RETURNS,
-              (folder, cleanup) ->
-                  IdleReturnsBench.measure(
-                      Duration.ofSeconds(seconds), folder, cleanup, System.out::println));
-    }
-    return ok ? ExitCode.OK : ExitCode.NOT_VERIFIED;
+    return exitCode;
   }
 
   private static Scenario parseScenario(String name) {
@@ -131,35 +72,18 @@ public final class YearsBenchCommand implements Callable<Integer> {
         return scenario;
       }
     }
-    throw new CommandException(
-        ExitCode.USAGE, "--scenario must be theatre, cinema, arena or returns.");
+    throw new CommandException(ExitCode.USAGE, "--scenario must be theatre, cinema or arena.");
   }
 
-  private YearsReport measure(Scenario scenario) throws InterruptedException {
+  private int measure(Scenario scenario, NodeLauncher launcher)
+      throws IOException, InterruptedException {
     // Injected time cannot go back, so the history begins in the future.
     Instant start = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(2));
-    HistoryPlan plan = new HistoryPlan(scenario, percent, pictureKb * 1024, rounds, start);
-    Duration idle = Duration.ofSeconds(seconds);
-    YearsBench.Options options = new YearsBench.Options(restarts, idle, idle.dividedBy(10));
-    return inFolder(
-        plan.name(),
-        (folder, cleanup) ->
-            new YearsBench(options, cleanup, System.out::println).measure(plan, folder));
-  }
-
-  private interface Measurement<T> {
-    T run(Path folder, ShutdownCleanup cleanup) throws IOException, InterruptedException;
-  }
-
-  private <T> T inFolder(String name, Measurement<T> measurement) throws InterruptedException {
-    try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
-      Path folder =
-          keep == null
-              ? cleanup.add(TemporaryFolder.create("seatkeeper-years-")).path()
-              : keep.resolve(name);
-      return measurement.run(folder, cleanup);
-    } catch (IOException e) {
-      throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
-    }
+    HistoryPlan plan = new HistoryPlan(scenario, PERCENT, PICTURE_BYTES, ROUNDS, start);
+    YearsReport report =
+        new YearsBench(Duration.ofSeconds(seconds), launcher.cleanup(), System.out::println)
+            .measure(plan, launcher.folder());
+    System.out.println(report.text() + System.lineSeparator());
+    return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }
 }

@@ -31,9 +31,6 @@ final class YearsNode {
   /** Followed by a plan. Its result is the clock's offset at the end of the history. */
   static final String WRITE = "write ";
 
-  /** Followed by whether to add returns. Sells the events of {@link IdleReturnsBench}. */
-  static final String SELL = "sell ";
-
   /** Its result is the number of events with open returns. */
   static final String RETURNS = "returns";
 
@@ -89,15 +86,6 @@ final class YearsNode {
         System.out.println(RESULT + clock.offset());
       } else if (line.startsWith(ADVANCE)) {
         clock.advanceAndRunTasks(Duration.parse(line.substring(ADVANCE.length())));
-        System.out.println(RESULT);
-      } else if (line.startsWith(SELL)) {
-        new HistoryWriter(
-                nodeOf(server),
-                clock,
-                client,
-                IdleReturnsBench.plan(clock.now()),
-                System.out::println)
-            .sell(Boolean.parseBoolean(line.substring(SELL.length())));
         System.out.println(RESULT);
       } else if (line.equals(RETURNS)) {
         System.out.println(RESULT + nodeOf(server).shard().read(YearsNode::countEventsWithReturns));

@@ -70,10 +70,6 @@ final class YearsNodeProcess implements ShutdownCleanup.Part {
     return Duration.parse(instruct(YearsNode.WRITE + plan.encode(), progress));
   }
 
-  void sell(boolean withReturns) throws IOException, InterruptedException {
-    instruct(YearsNode.SELL + withReturns, _ -> {});
-  }
-
   int countEventsWithReturns() throws IOException, InterruptedException {
     return Integer.parseInt(instruct(YearsNode.RETURNS, _ -> {}));
   }
