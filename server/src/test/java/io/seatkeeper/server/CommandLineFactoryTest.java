@@ -76,7 +76,6 @@ class CommandLineFactoryTest {
         "onsale --url http://localhost:1,ftp://localhost:2 --event e --key sk_test_x",
         "onsale --url http://localhost:1 --event e,f --key sk_live_x",
         "bench",
-        "bench failover --nodes 2",
         "bench failover --runs 0",
         "bench report zoo",
         "bench years --scenario zoo",

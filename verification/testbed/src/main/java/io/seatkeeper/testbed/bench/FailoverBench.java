@@ -44,39 +44,26 @@ public final class FailoverBench {
     this.progress = progress;
   }
 
-  /**
-   * Measures on a running cluster.
-   *
-   * @param runs the number of leader kills, and of transfers
-   * @param freeze whether to pause leaders instead, as if their machine were down
-   */
+  /** Kills and transfers the leader of a running cluster, so many times each. */
   static FailoverReport measure(
       LocalCluster cluster,
       int runs,
-      boolean freeze,
       long warmSeconds,
       long diskWritesPerSecond,
       Consumer<String> progress)
       throws OnSaleException, IOException, InterruptedException {
-    Gaps gaps =
-        measureGaps(cluster, freeze ? 0 : runs, freeze ? runs : 0, runs, warmSeconds, progress);
+    Gaps gaps = measureGaps(cluster, runs, /* freezes= */ 0, warmSeconds, progress);
     return new FailoverReport(
         cluster.urls().size(),
         Runtime.getRuntime().availableProcessors(),
         diskWritesPerSecond,
-        freeze,
-        freeze ? gaps.freezes() : gaps.kills(),
+        gaps.kills(),
         gaps.transfers());
   }
 
-  /** Kills, freezes and transfers the leader of a running cluster, so many times each. */
+  /** Like {@link #measure}, and also freezes the leader, as if its machine were down. */
   public static Gaps measureGaps(
-      LocalCluster cluster,
-      int kills,
-      int freezes,
-      int transfers,
-      long warmSeconds,
-      Consumer<String> progress)
+      LocalCluster cluster, int runs, int freezes, long warmSeconds, Consumer<String> progress)
       throws OnSaleException, IOException, InterruptedException {
     FailoverBench bench = new FailoverBench(cluster, progress);
     String key = cluster.secretKey();
@@ -91,14 +78,14 @@ public final class FailoverBench {
       progress.accept("Warming up for " + warmSeconds + " s ...");
       Thread.sleep(TimeUnit.SECONDS.toMillis(warmSeconds));
       Gaps gaps = new Gaps(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-      for (int run = 1; run <= kills; run++) {
-        gaps.kills().add(bench.measureKill(workload, run, kills));
+      for (int run = 1; run <= runs; run++) {
+        gaps.kills().add(bench.measureKill(workload, run, runs));
       }
       for (int run = 1; run <= freezes; run++) {
         gaps.freezes().add(bench.measureFreeze(workload, run, freezes));
       }
-      for (int run = 1; run <= transfers; run++) {
-        gaps.transfers().add(bench.measureTransfer(workload, run, transfers));
+      for (int run = 1; run <= runs; run++) {
+        gaps.transfers().add(bench.measureTransfer(workload, run, runs));
       }
       return gaps;
     }

@@ -34,37 +34,18 @@ import picocli.CommandLine.Option;
       "2:invalid usage, or the cluster failed"
     })
 public final class FailoverBenchCommand implements Callable<Integer> {
+  private static final int NODES = 3;
+  private static final int WARM_SECONDS = 25;
+
   @Option(
       names = "--runs",
       defaultValue = "20",
       description = "Number of kills, and of transfers (default: ${DEFAULT-VALUE}).")
   private int runs;
 
-  @Option(
-      names = "--freeze",
-      description =
-          "Pauses the leader with SIGSTOP for five seconds instead of killing it with SIGKILL. Its"
-              + " port neither responds nor refuses connections, as if its machine were down.")
-  private boolean freeze;
-
-  @Option(
-      names = "--nodes",
-      defaultValue = "3",
-      description = "Number of nodes (default: ${DEFAULT-VALUE}).")
-  private int nodes;
-
-  @Option(
-      names = "--warm",
-      paramLabel = "SECONDS",
-      defaultValue = "25",
-      description = "Warm-up time (default: ${DEFAULT-VALUE}).")
-  private long warmSeconds;
-
   @Override
   public Integer call() throws InterruptedException {
     NumberBounds.check("--runs", runs, 1, 1_000);
-    NumberBounds.check("--nodes", nodes, 3, 9);
-    NumberBounds.check("--warm", warmSeconds, 0, 3_600);
     return NodeLauncher.runCommand("seatkeeper-failover-", this::measure);
   }
 
@@ -72,12 +53,12 @@ public final class FailoverBenchCommand implements Callable<Integer> {
       throws OnSaleException, IOException, InterruptedException {
     long diskWritesPerSecond = FsyncProbe.durableWritesPerSecond(launcher.folder());
     LocalCluster cluster =
-        launcher.prepareCluster(nodes, 1, ClusterProcessFactory.PROCESSES, System.out::println);
-    System.out.println("Starting " + nodes + " nodes ...");
+        launcher.prepareCluster(NODES, 1, ClusterProcessFactory.PROCESSES, System.out::println);
+    System.out.println("Starting " + NODES + " nodes ...");
     cluster.start();
     FailoverReport report =
         FailoverBench.measure(
-            cluster, runs, freeze, warmSeconds, diskWritesPerSecond, System.out::println);
+            cluster, runs, WARM_SECONDS, diskWritesPerSecond, System.out::println);
     System.out.println(report.text());
     return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }

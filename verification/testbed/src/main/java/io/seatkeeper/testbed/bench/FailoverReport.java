@@ -10,17 +10,11 @@ import java.util.Locale;
  * @param nodes of the cluster
  * @param cores of this machine
  * @param diskWritesPerSecond small writes its disk made durable
- * @param frozen whether the leaders stood still instead of being killed
  * @param kills the gap of each killed leader, in milliseconds
  * @param transfers the gap of each planned transfer, in milliseconds
  */
 record FailoverReport(
-    int nodes,
-    int cores,
-    long diskWritesPerSecond,
-    boolean frozen,
-    List<Double> kills,
-    List<Double> transfers) {
+    int nodes, int cores, long diskWritesPerSecond, List<Double> kills, List<Double> transfers) {
   private static final double KILL_MEDIAN_MILLIS = 1_500;
   private static final double KILL_MAX_MILLIS = 4_000;
   private static final double TRANSFER_MEDIAN_MILLIS = 500;
@@ -39,12 +33,11 @@ record FailoverReport(
   String text() {
     return String.format(
         Locale.ROOT,
-        "%d %s leaders: median %.0f ms (below %.0f), longest %.0f ms (at most %.0f)%n"
+        "%d killed leaders: median %.0f ms (below %.0f), longest %.0f ms (at most %.0f)%n"
             + "%d planned transfers: median %.0f ms (below %.0f), longest %.0f ms%n"
             + "%d nodes on one machine with %d cores, whose disk makes %,d small writes a second"
             + " durable: %s",
         kills.size(),
-        frozen ? "frozen" : "killed",
         Median.of(kills),
         KILL_MEDIAN_MILLIS,
         max(kills),

@@ -25,6 +25,8 @@ import java.util.function.Consumer;
  * overload phase. The node and this process each have their own core.
  */
 public final class OverloadBench {
+  private static final int NODE_CORE = 0;
+  private static final int LOAD_CORE = 1;
   private static final String CHART = "house";
   private static final int PLACES = 20_000;
 
@@ -53,22 +55,14 @@ public final class OverloadBench {
    *
    * @param warmSeconds the longest warm-up
    * @param seconds the duration of an overload phase
-   * @param turns measurements at three times the peak
-   * @param tenfoldTurns measurements at ten times the peak
+   * @param turns measurements at three times the peak, and at ten times
    */
-  public record Options(
-      int nodeCore,
-      int loadCore,
-      int warmSeconds,
-      int seconds,
-      int turns,
-      int tenfoldTurns,
-      int connections) {}
+  public record Options(int warmSeconds, int seconds, int turns, int connections) {}
 
   /** Every overload phase of a run, at three and at ten times the peak. */
   public record Turns(int cores, List<Phase> three, List<Phase> ten) {
-    OverloadReport medians() {
-      return new OverloadReport(cores, Phase.median(three), Phase.median(ten));
+    OverloadReport first() {
+      return new OverloadReport(cores, three.getFirst(), ten.getFirst());
     }
   }
 
@@ -81,8 +75,8 @@ public final class OverloadBench {
   /** Leaves this process pinned to one core. */
   public Turns measure() throws OnSaleException, IOException, InterruptedException {
     int cores = Runtime.getRuntime().availableProcessors();
-    new PinnedCpuCore(options.loadCore()).pinThisProcess();
-    List<String> onNodeCore = new PinnedCpuCore(options.nodeCore()).commandPrefix();
+    new PinnedCpuCore(LOAD_CORE).pinThisProcess();
+    List<String> onNodeCore = new PinnedCpuCore(NODE_CORE).commandPrefix();
     BenchNode node = launcher.startNode(onNodeCore, "-Xmx4096m", "");
     return measure(cores, node.process(), node.secretKey());
   }
@@ -115,7 +109,7 @@ public final class OverloadBench {
         phases.add(measureOverload(node, generator, atOnce, 3));
       }
       List<Phase> ten = new ArrayList<>();
-      for (int turn = 0; turn < options.tenfoldTurns(); turn++) {
+      for (int turn = 0; turn < options.turns(); turn++) {
         ten.add(measureOverload(node, generator, atOnce, 10));
       }
       return new Turns(cores, phases, ten);

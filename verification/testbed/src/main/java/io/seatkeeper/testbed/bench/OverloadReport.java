@@ -1,7 +1,6 @@
 package io.seatkeeper.testbed.bench;
 
 import io.seatkeeper.testbed.load.OpenLoopStatistics;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
@@ -34,14 +33,6 @@ public record OverloadReport(int cores, Phase three, Phase ten) {
     private static final int IN_A_ROW = 3;
 
     private static final double AS_MANY = 0.9;
-
-    /** The one with the median share of the peak; of an even number, the lower one. */
-    static Phase median(List<Phase> turns) {
-      return turns.stream()
-          .sorted(Comparator.comparingDouble(Phase::shareOfPeak))
-          .toList()
-          .get((turns.size() - 1) / 2);
-    }
 
     String summary() {
       return String.format(

@@ -30,18 +30,13 @@ import picocli.CommandLine.Option;
       "2:invalid usage, or a server failed"
     })
 public final class QueueBenchCommand implements Callable<Integer> {
+  private static final int JOINERS = 12_000;
+
   @Option(
       names = "--clients",
       defaultValue = "3000",
       description = "Number of concurrent clients (default: ${DEFAULT-VALUE}).")
   private int clients;
-
-  @Option(
-      names = "--joiners",
-      defaultValue = "12000",
-      description =
-          "Number of clients that join the node's queue concurrently (default: ${DEFAULT-VALUE}).")
-  private int joiners;
 
   @Option(
       names = "--seconds",
@@ -74,7 +69,6 @@ public final class QueueBenchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     NumberBounds.check("--clients", clients, 1, 6_000);
-    NumberBounds.check("--joiners", joiners, clients, 25_000);
     NumberBounds.check("--seconds", seconds, 1, 3_600);
     NumberBounds.check("--windows", windows, 1, 100);
     NumberBounds.check("--warm", warmSeconds, 1, 3_600);
@@ -86,7 +80,7 @@ public final class QueueBenchCommand implements Callable<Integer> {
       throws OnSaleException, IOException, InterruptedException {
     QueueBenchReport report =
         new QueueBench(
-                new QueueBench.Options(clients, joiners, seconds, windows, warmSeconds, people),
+                new QueueBench.Options(clients, JOINERS, seconds, windows, warmSeconds, people),
                 System.out::println)
             .measure(launcher);
     System.out.println(report.text());

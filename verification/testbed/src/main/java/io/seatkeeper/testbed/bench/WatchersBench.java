@@ -36,6 +36,7 @@ final class WatchersBench {
 
   private static final String NODE_OPTIONS = "-Xmx2g";
   private static final int CLIENTS = 4;
+  private static final int SECONDS = 20;
   private static final long PAUSE_MILLIS = 20;
   private static final long TIMEOUT_MILLIS = 120_000;
   private static final long POLL_MILLIS = 100;
@@ -43,13 +44,11 @@ final class WatchersBench {
 
   private final NodeLauncher launcher;
   private final int watcherCount;
-  private final int seconds;
   private final Consumer<String> progress;
 
-  WatchersBench(NodeLauncher launcher, int watcherCount, int seconds, Consumer<String> progress) {
+  WatchersBench(NodeLauncher launcher, int watcherCount, Consumer<String> progress) {
     this.launcher = launcher;
     this.watcherCount = watcherCount;
-    this.seconds = seconds;
     this.progress = progress;
   }
 
@@ -94,8 +93,8 @@ final class WatchersBench {
         SimulatedMapWatchers.open(gateway.url(), EVENT, watcherCount)) {
       try (SteadyHoldWorkload _ = SteadyHoldWorkload.start(sale)) {
         int viewers = awaitAllWatchers(watchers, 0, SimulatedMapWatchers.Count::shown);
-        progress.accept(viewers + " see the map; it sells for " + seconds + " s beside them ...");
-        Thread.sleep(TimeUnit.SECONDS.toMillis(seconds));
+        progress.accept(viewers + " see the map; it sells for " + SECONDS + " s beside them ...");
+        Thread.sleep(TimeUnit.SECONDS.toMillis(SECONDS));
       }
       int notifiedCount =
           awaitAllWatchers(

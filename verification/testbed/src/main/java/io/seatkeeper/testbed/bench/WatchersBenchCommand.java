@@ -34,23 +34,16 @@ public final class WatchersBenchCommand implements Callable<Integer> {
       description = "Number of watchers (default: ${DEFAULT-VALUE}).")
   private int watchers;
 
-  @Option(
-      names = "--seconds",
-      defaultValue = "20",
-      description = "How long to sell while they watch (default: ${DEFAULT-VALUE}).")
-  private int seconds;
-
   @Override
   public Integer call() throws InterruptedException {
     NumberBounds.check("--watchers", watchers, 1, 25_000);
-    NumberBounds.check("--seconds", seconds, 1, 3_600);
     return NodeLauncher.runCommand("seatkeeper-watchers-", this::measure);
   }
 
   private int measure(NodeLauncher launcher)
       throws OnSaleException, IOException, InterruptedException {
     WatchersReport report =
-        new WatchersBench(launcher, watchers, seconds, System.out::println).measure();
+        new WatchersBench(launcher, watchers, System.out::println).measure();
     System.out.println(report.text());
     return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }

@@ -12,23 +12,14 @@ import java.util.stream.Stream;
 
 /** A node on one core, with three and ten times as many buyers as it can serve. */
 final class OverloadTable {
-  private static final int NODE_CORE = 0;
-  private static final int LOAD_CORE = 1;
 
   private OverloadTable() {}
 
   static List<Table> measure(RunContext run)
       throws IOException, OnSaleException, InterruptedException {
-    int turns = run.size(3, 1);
     OverloadBench.Options options =
         new OverloadBench.Options(
-            NODE_CORE,
-            LOAD_CORE,
-            run.size(180, 0),
-            run.size(10, 2),
-            turns,
-            turns,
-            run.size(4_000, 200));
+            run.size(180, 0), run.size(10, 2), run.size(3, 1), run.size(4_000, 200));
     return List.of(
         table(options, new OverloadBench(options, run.launcher(), run.progress()).measure()));
   }

@@ -35,7 +35,7 @@ class FailoverBenchTest {
                 said::add)) {
       cluster.start();
 
-      FailoverReport report = FailoverBench.measure(cluster, RUNS, false, 0, 1_234, said::add);
+      FailoverReport report = FailoverBench.measure(cluster, RUNS, 0, 1_234, said::add);
 
       assertThat(report.kills())
           .hasSize(RUNS)

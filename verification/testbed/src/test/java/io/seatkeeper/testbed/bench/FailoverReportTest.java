@@ -30,6 +30,6 @@ class FailoverReportTest {
   }
 
   private static FailoverReport report(List<Double> kills, List<Double> transfers) {
-    return new FailoverReport(3, 2, 5_000, false, kills, transfers);
+    return new FailoverReport(3, 2, 5_000, kills, transfers);
   }
 }

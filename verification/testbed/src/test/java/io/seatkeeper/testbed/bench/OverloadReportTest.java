@@ -11,7 +11,6 @@ import io.seatkeeper.testbed.load.OpenLoopStatistics.Sender;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 
 class OverloadReportTest {
@@ -80,16 +79,6 @@ class OverloadReportTest {
     assertThat(report(storm(9_100, 900, QUICK), CALM).text())
         .contains("91 % of the 10,000 around it")
         .doesNotContain("it could not send more");
-  }
-
-  @Test
-  void shouldReportTheTurnWithTheMedianShareOfThePeak() {
-    List<OverloadReport.Phase> turns =
-        DoubleStream.of(9_900, 7_000, 8_000, 9_500, 9_100)
-            .mapToObj(seats -> report(storm(seats, 900, QUICK), CALM).three())
-            .toList();
-
-    assertThat(OverloadReport.Phase.median(turns).during().seatsPerSecond()).isEqualTo(9_100);
   }
 
   private static OverloadReport report(OpenLoopStatistics during, OpenLoopStatistics after) {
