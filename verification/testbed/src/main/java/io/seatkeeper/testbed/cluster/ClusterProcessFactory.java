@@ -118,39 +118,4 @@ public interface ClusterProcessFactory {
   }
 
   Optional<Path> findHaproxy();
-
-  /** A copy that gives new nodes further lines of configuration. */
-  default ClusterProcessFactory withSettings(String extraSettings) {
-    ClusterProcessFactory base = this;
-    return new ClusterProcessFactory() {
-      @Override
-      public ProcessSupervisor.Child serve(
-          LocalNode node, ProgramClasspath build, List<String> options)
-          throws IOException, InterruptedException {
-        return base.serve(node, build, options);
-      }
-
-      @Override
-      public AdminCommandResult runAdmin(
-          Path folder, ProgramClasspath build, List<String> arguments)
-          throws IOException, InterruptedException {
-        return base.runAdmin(folder, build, arguments);
-      }
-
-      @Override
-      public String host(String node) {
-        return base.host(node);
-      }
-
-      @Override
-      public String settings() {
-        return base.settings() + extraSettings;
-      }
-
-      @Override
-      public Optional<Path> findHaproxy() {
-        return base.findHaproxy();
-      }
-    };
-  }
 }

@@ -24,6 +24,13 @@ import java.util.stream.IntStream;
 final class StripeBench {
   static final String SECRET = "sk_test_bench";
 
+  /** Stripe's response time. */
+  static final Duration LATENCY = Duration.ofMillis(300);
+
+  static final Duration AT_BANK = Duration.ofSeconds(20);
+
+  private static final Duration MEASURED = Duration.ofSeconds(20);
+
   private static final String WEBHOOK_SECRET = "whsec_bench";
   private static final String CHART = "hall";
   private static final int WEBHOOK_CONNECTIONS = 256;
@@ -50,14 +57,7 @@ final class StripeBench {
    * @param abandonPercent the redirected buyers who never pay
    * @param entrances the number of nodes that get buyers' requests; all get webhooks
    */
-  record Options(
-      int limit,
-      Duration latency,
-      int entrances,
-      Duration atBank,
-      int abandonPercent,
-      Duration warmUp,
-      Duration measured) {}
+  record Options(int limit, int entrances, int abandonPercent, Duration warmUp) {}
 
   StripeBench(FakeStripeServer stripe, Nodes nodes, Options options) {
     this.stripe = stripe;
@@ -69,7 +69,7 @@ final class StripeBench {
   /** Enters the keys and the limit as an owner would. */
   void connect() throws OnSaleException, InterruptedException {
     stripe.limit(options.limit);
-    stripe.setLatency(options.latency);
+    stripe.setLatency(LATENCY);
     stripe.setWebhook(this::deliver, WEBHOOK_SECRET);
     try (EventSetup setup = new EventSetup(nodes.urls, nodes.secretKey)) {
       setup.replace(
@@ -105,8 +105,8 @@ final class StripeBench {
   }
 
   StripeBenchResult measure(Method method) throws OnSaleException, InterruptedException {
-    Duration lead = options.warmUp.plus(method == Method.CARD ? Duration.ZERO : options.atBank);
-    List<String> events = createEvents(method, lead.plus(options.measured));
+    Duration lead = options.warmUp.plus(method == Method.CARD ? Duration.ZERO : AT_BANK);
+    List<String> events = createEvents(method, lead.plus(MEASURED));
     long readsBefore = countReads();
     int rejectedBefore = stripe.rateLimitedCount();
     StripeRushLoad buyers = new StripeRushLoad(stripe, nodes, options, method, events);
@@ -114,7 +114,7 @@ final class StripeBench {
     Thread.sleep(lead);
     CpuMeter cpu = new CpuMeter(nodes.processes);
     int paidBefore = buyers.paidCount();
-    Thread.sleep(options.measured);
+    Thread.sleep(MEASURED);
     int paidCount = buyers.paidCount() - paidBefore;
     double perSecond = paidCount / cpu.elapsedSeconds();
     double cpuMillis = cpu.microsEach(Math.max(1, paidCount)) / 1_000;

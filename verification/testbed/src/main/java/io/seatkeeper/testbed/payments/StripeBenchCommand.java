@@ -1,5 +1,6 @@
 package io.seatkeeper.testbed.payments;
 
+import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.server.config.NumberBounds;
@@ -43,13 +44,6 @@ public final class StripeBenchCommand implements Callable<Integer> {
   private int limit;
 
   @Option(
-      names = "--latency",
-      paramLabel = "MILLIS",
-      defaultValue = "300",
-      description = "Stripe's response time (default: ${DEFAULT-VALUE}).")
-  private int latencyMillis;
-
-  @Option(
       names = "--nodes",
       defaultValue = "3",
       description = "Number of nodes (default: ${DEFAULT-VALUE}).")
@@ -62,28 +56,11 @@ public final class StripeBenchCommand implements Callable<Integer> {
   private int entrances;
 
   @Option(
-      names = "--methods",
-      split = ",",
-      defaultValue = "CARD,REDIRECT",
-      description = "The methods to measure (default: ${DEFAULT-VALUE}).")
-  private List<StripeBench.Method> methods = List.of();
-
-  @Option(
-      names = "--bank",
-      paramLabel = "SECONDS",
-      defaultValue = "20",
-      description = "Time that a redirected buyer spends at the bank (default: ${DEFAULT-VALUE}).")
-  private int bankSeconds;
-
-  @Option(
       names = "--abandon",
       paramLabel = "PERCENT",
       defaultValue = "0",
       description = "Redirected buyers who never return from the bank (default: ${DEFAULT-VALUE}).")
   private int abandonPercent;
-
-  @Option(names = "--no-webhook", description = "Stripe sends no webhooks.")
-  private boolean withoutWebhook;
 
   @Option(
       names = "--warm",
@@ -92,22 +69,13 @@ public final class StripeBenchCommand implements Callable<Integer> {
       description = "Warm-up time for each method (default: ${DEFAULT-VALUE}).")
   private int warmSeconds;
 
-  @Option(
-      names = "--seconds",
-      defaultValue = "20",
-      description = "Measurement time for each method (default: ${DEFAULT-VALUE}).")
-  private int seconds;
-
   @Override
   public Integer call() throws InterruptedException {
     NumberBounds.check("--limit", limit, 1, StripeSettings.MAX_RATE_LIMIT);
-    NumberBounds.check("--latency", latencyMillis, 0, 3_000);
     NumberBounds.check("--nodes", nodes, 1, 9);
     NumberBounds.check("--entrances", entrances, 0, nodes);
-    NumberBounds.check("--bank", bankSeconds, 0, 600);
     NumberBounds.check("--abandon", abandonPercent, 0, 99);
     NumberBounds.check("--warm", warmSeconds, 0, 3_600);
-    NumberBounds.check("--seconds", seconds, 1, 3_600);
     return NodeLauncher.runCommand("seatkeeper-stripe-", this::measure);
   }
 
@@ -121,26 +89,21 @@ public final class StripeBenchCommand implements Callable<Integer> {
     launcher.cleanup().add(stop);
     System.out.printf(
         "Starting %s and a fake Stripe that takes %s ms and grants %s a second ...%n",
-        nodes == 1 ? "one node" : nodes + " nodes", latencyMillis, limit);
+        nodes == 1 ? "one node" : nodes + " nodes", StripeBench.LATENCY.toMillis(),
+        limit);
     StripeBench bench =
         new StripeBench(
             stripe,
             startNodes(launcher, "payments: {stripe-stand-in: '" + stripe.url() + "'}\n"),
             new StripeBench.Options(
                 limit,
-                Duration.ofMillis(latencyMillis),
                 entrances == 0 ? nodes : entrances,
-                Duration.ofSeconds(bankSeconds),
                 abandonPercent,
-                Duration.ofSeconds(warmSeconds),
-                Duration.ofSeconds(seconds)));
+                Duration.ofSeconds(warmSeconds)));
     bench.connect();
-    if (withoutWebhook) {
-      stripe.setDeliveryMode(FakeStripeServer.Delivery.NEVER);
-    }
     System.out.println(StripeBenchResult.HEADING);
     boolean met = true;
-    for (StripeBench.Method method : methods.stream().distinct().toList()) {
+    for (StripeBench.Method method : StripeBench.Method.values()) {
       StripeBenchResult result = bench.measure(method);
       System.out.println(result.row());
       met &= result.meetsTarget();
@@ -157,10 +120,10 @@ public final class StripeBenchCommand implements Callable<Integer> {
     }
     LocalCluster cluster =
         launcher.prepareCluster(
-            nodes,
-            1,
-            ClusterProcessFactory.processes(NodeProcess.Surroundings.NONE).withSettings(settings),
-            _ -> {});
+            nodes, 1, ClusterProcessFactory.processes(NodeProcess.Surroundings.NONE), _ -> {});
+    for (LocalNode node : cluster.nodes()) {
+      node.configure(cluster.nodes(), settings);
+    }
     cluster.start();
     return new StripeBench.Nodes(
         cluster.urls(),

@@ -77,7 +77,7 @@ final class StripeRushLoad {
 
   /** The number of buyers who are paying at any moment. */
   static int count(StripeBench.Options options) {
-    Duration each = options.latency().multipliedBy(CALLS_PER_PAYMENT).plus(QUEUE);
+    Duration each = StripeBench.LATENCY.multipliedBy(CALLS_PER_PAYMENT).plus(QUEUE);
     return (int) (options.limit() * each.toMillis() / 1_000);
   }
 
@@ -178,7 +178,7 @@ final class StripeRushLoad {
 
   private void payAtBank(SimulatedBuyer buyer, String approval)
       throws OnSaleException, InterruptedException {
-    Thread.sleep(options.atBank());
+    Thread.sleep(StripeBench.AT_BANK);
     stripe.approve(approval, true);
     long approvedNanos = System.nanoTime();
     for (int polls = 0; mayAsk(polls) && !isOver(read(buyer)); polls++) {

@@ -56,22 +56,10 @@ public final class OpeningBenchCommand implements Callable<Integer> {
   private int size;
 
   @Option(
-      names = "--clients",
-      defaultValue = "64",
-      description = "Number of concurrent clients (default: ${DEFAULT-VALUE}).")
-  private int clients;
-
-  @Option(
       names = "--purchases",
       defaultValue = "10000",
       description = "Purchases in each measurement (default: ${DEFAULT-VALUE}).")
   private int purchases;
-
-  @Option(
-      names = "--workload",
-      defaultValue = "random",
-      description = "random or best, as in bench purchase (default: ${DEFAULT-VALUE}).")
-  private PurchaseWorkload workload = PurchaseWorkload.RANDOM;
 
   @Option(
       names = "--turns",
@@ -96,7 +84,6 @@ public final class OpeningBenchCommand implements Callable<Integer> {
     if (size != 1 && size != 3) {
       throw new CommandException(ExitCode.USAGE, "--nodes must be 1 or 3.");
     }
-    NumberBounds.check("--clients", clients, 1, PurchaseBenchCommand.MAX_CLIENTS);
     NumberBounds.check("--purchases", purchases, 1, SeatSupply.PURCHASES_PER_EVENT);
     NumberBounds.check("--turns", turns, 1, 100);
     NumberBounds.check("--warm", warmSeconds, 0, 3_600);
@@ -127,20 +114,19 @@ public final class OpeningBenchCommand implements Callable<Integer> {
     SeatkeeperDeployment nodes =
         SeatkeeperDeployment.start(size, 1, surroundings, "", ProgramClasspath.STARTERS, cleanup);
     PurchaseTarget target = nodes.target(cleanup);
-    List<Purchase> first = nodes.prepareDraft(purchases, workload);
+    List<Purchase> first = nodes.prepareDraft(purchases);
     openSale(nodes, HttpPurchaseProtocol.eventKey(first.getFirst().pair));
     double opening = measureRate("first", target, first);
     PurchaseBench.Options warming =
         new PurchaseBench.Options(
-            clients,
             Math.min(purchases, MAX_WARMING_ROUND),
             1,
             Duration.ofSeconds(warmSeconds),
-            List.of(workload),
+            List.of(PurchaseWorkload.RANDOM),
             true,
             false);
     new PurchaseBench(warming, line -> System.out.println("  " + line)).warm(target);
-    return opening / measureRate("warm", target, nodes.prepare(purchases, workload));
+    return opening / measureRate("warm", target, nodes.prepare(purchases, PurchaseWorkload.RANDOM));
   }
 
   private void openSale(SeatkeeperDeployment nodes, String event)
@@ -178,9 +164,9 @@ public final class OpeningBenchCommand implements Callable<Integer> {
     Thread.sleep(POLL);
   }
 
-  private double measureRate(String name, PurchaseTarget target, List<Purchase> purchases)
+  private static double measureRate(String name, PurchaseTarget target, List<Purchase> purchases)
       throws IOException {
-    try (PurchaseLoad load = new PurchaseLoad(target, clients)) {
+    try (PurchaseLoad load = new PurchaseLoad(target, PurchaseBench.CLIENTS)) {
       CpuMeter meter = new CpuMeter(target.processes());
       load.run(purchases, PurchaseStep.TWO_REQUESTS);
       double rate = purchases.size() / meter.elapsedSeconds();

@@ -21,6 +21,7 @@ import java.util.Objects;
 /** Starts a proxy in front of a cluster. */
 final class ProxyProcesses {
   private static final String HOST = "127.0.0.1";
+  private static final int MAX_CONNECTIONS = 2_000;
 
   private ProxyProcesses() {}
 
@@ -53,7 +54,7 @@ final class ProxyProcesses {
     command.add("SEATKEEPER_LB_BIND=" + HOST + ":" + port);
     command.add("SEATKEEPER_LB_STATS=" + HOST + ":" + FreePort.any());
     // The default needs more file descriptors than a desktop allows.
-    command.add("SEATKEEPER_LB_CONNECTIONS=" + 2 * PurchaseBenchCommand.MAX_CLIENTS);
+    command.add("SEATKEEPER_LB_CONNECTIONS=" + MAX_CONNECTIONS);
     command.addAll(List.of(program.toString(), "-db", "-f", config.toString()));
     AttachedProcess process =
         cleanup.add(AttachedProcess.start(command, folder.resolve("haproxy.log")));

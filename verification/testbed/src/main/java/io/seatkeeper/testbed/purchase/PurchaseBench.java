@@ -14,6 +14,8 @@ import org.HdrHistogram.Histogram;
 /** Measures purchases on several systems in turns, so that the machine's changes affect all. */
 public final class PurchaseBench {
 
+  public static final int CLIENTS = 64;
+
   private static final int FEW_CLIENTS = 4;
 
   /** A system is warm when its JIT compilers take less than this share of a core. */
@@ -31,7 +33,6 @@ public final class PurchaseBench {
    * @param eachStep whether to also measure the CPU time of each step
    */
   public record Options(
-      int clients,
       int purchases,
       int turns,
       Duration warm,
@@ -130,7 +131,7 @@ public final class PurchaseBench {
       throws IOException, OnSaleException, InterruptedException {
     PurchaseSystem system = target.system();
     List<Purchase> purchases = target.deployment().prepare(options.purchases(), report.workload());
-    try (PurchaseLoad load = new PurchaseLoad(target, options.clients())) {
+    try (PurchaseLoad load = new PurchaseLoad(target, CLIENTS)) {
       CpuMeter meter = new CpuMeter(target.processes());
       Map<PurchaseStep, Histogram> latencies =
           load.run(purchases, target.deployment().stepsUpToPayment());
@@ -156,7 +157,7 @@ public final class PurchaseBench {
       nodes.mails().pause(true);
       nodes.pauseWebhook(true);
     }
-    try (PurchaseLoad load = new PurchaseLoad(target, options.clients())) {
+    try (PurchaseLoad load = new PurchaseLoad(target, CLIENTS)) {
       for (PurchaseStep step : target.deployment().stepsUpToPayment()) {
         measureCpu(target, step, report, () -> load.run(purchases, List.of(step)));
       }

@@ -35,7 +35,6 @@ import picocli.CommandLine.Option;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:measured", "2:invalid usage, or a system failed"})
 public final class PurchaseBenchCommand implements Callable<Integer> {
-  static final int MAX_CLIENTS = 1_000;
 
   @Option(
       names = "--system",
@@ -61,12 +60,6 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
           "Measures only up to the payment, which is quicker. Emails and webhooks are still sent,"
               + " and arrive before the next system's turn.")
   private boolean paidOnly;
-
-  @Option(
-      names = "--clients",
-      defaultValue = "64",
-      description = "Number of concurrent clients (default: ${DEFAULT-VALUE}).")
-  private int clients;
 
   @Option(
       names = "--purchases",
@@ -98,7 +91,6 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    NumberBounds.check("--clients", clients, 1, MAX_CLIENTS);
     NumberBounds.check("--purchases", purchases, 1, 50_000);
     NumberBounds.check("--turns", turns, 1, 100);
     NumberBounds.check("--warm", warmSeconds, 0, 3_600);
@@ -110,7 +102,6 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
     }
     PurchaseBench.Options options =
         new PurchaseBench.Options(
-            clients,
             purchases,
             turns,
             Duration.ofSeconds(warmSeconds),

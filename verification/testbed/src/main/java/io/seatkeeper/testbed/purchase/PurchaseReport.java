@@ -110,7 +110,7 @@ public final class PurchaseReport {
             Locale.ROOT,
             "%n%s: %d clients, %,d purchases in each turn, medians of %d turns",
             workload.title,
-            options.clients(),
+            PurchaseBench.CLIENTS,
             options.purchases(),
             options.turns()));
     lines.add(

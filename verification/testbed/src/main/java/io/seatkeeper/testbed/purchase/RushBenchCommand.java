@@ -38,6 +38,10 @@ public final class RushBenchCommand implements Callable<Integer> {
   private static final Duration WINDOW = Duration.ofSeconds(10);
   private static final double STEADY_TARGET = 0.8;
   private static final double COLD_TARGET = 0.6;
+
+  /** The first purchases, on cold nodes. */
+  private static final int COLD = 20_000;
+
   private static final int MAX_PURCHASES = 2_000_000;
   private static final double NANOS_PER_SECOND = 1e9;
 
@@ -48,23 +52,10 @@ public final class RushBenchCommand implements Callable<Integer> {
   private int size;
 
   @Option(
-      names = "--clients",
-      defaultValue = "64",
-      description = "Number of concurrent clients (default: ${DEFAULT-VALUE}).")
-  private int clients;
-
-  @Option(
-      names = "--cold",
-      paramLabel = "PURCHASES",
-      defaultValue = "20000",
-      description = "The first purchases, on cold nodes (default: ${DEFAULT-VALUE}).")
-  private int cold;
-
-  @Option(
       names = "--warm",
       paramLabel = "PURCHASES",
       defaultValue = "100000",
-      description = "The next purchases, which warm the nodes up (default: ${DEFAULT-VALUE}).")
+      description = "The purchases after the cold ones, which warm the nodes up (default: ${DEFAULT-VALUE}).")
   private int warm;
 
   @Option(
@@ -85,8 +76,6 @@ public final class RushBenchCommand implements Callable<Integer> {
     if (size != 1 && size != 3) {
       throw new CommandException(ExitCode.USAGE, "--nodes must be 1 or 3.");
     }
-    NumberBounds.check("--clients", clients, 1, PurchaseBenchCommand.MAX_CLIENTS);
-    NumberBounds.check("--cold", cold, 1, MAX_PURCHASES);
     NumberBounds.check("--warm", warm, 1, MAX_PURCHASES);
     NumberBounds.check("--purchases", purchases, 1, MAX_PURCHASES);
     return NodeLauncher.runCommand("seatkeeper-rush-", launcher -> measure(launcher.cleanup()));
@@ -97,13 +86,13 @@ public final class RushBenchCommand implements Callable<Integer> {
     SeatkeeperDeployment nodes =
         SeatkeeperDeployment.start(size, ProgramClasspath.STARTERS, cleanup);
     PurchaseTarget target = nodes.target(cleanup);
-    List<Purchase> allPurchases = nodes.prepare(cold + warm + purchases, PurchaseWorkload.RANDOM);
+    List<Purchase> allPurchases = nodes.prepare(COLD + warm + purchases, PurchaseWorkload.RANDOM);
     Part first;
     Part last;
-    try (PurchaseLoad load = new PurchaseLoad(target, clients)) {
-      first = sell("Cold", target, load, allPurchases.subList(0, cold));
-      sell("Warming", target, load, allPurchases.subList(cold, cold + warm));
-      last = sell("Warm", target, load, allPurchases.subList(cold + warm, allPurchases.size()));
+    try (PurchaseLoad load = new PurchaseLoad(target, PurchaseBench.CLIENTS)) {
+      first = sell("Cold", target, load, allPurchases.subList(0, COLD));
+      sell("Warming", target, load, allPurchases.subList(COLD, COLD + warm));
+      last = sell("Warm", target, load, allPurchases.subList(COLD + warm, allPurchases.size()));
     }
     long beganNanos = System.nanoTime();
     nodes.findBuyer(allPurchases.getLast());

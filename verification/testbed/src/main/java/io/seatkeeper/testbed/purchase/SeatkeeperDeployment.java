@@ -217,11 +217,11 @@ final class SeatkeeperDeployment implements Deployment {
   }
 
   /** Like {@link #prepare}, but a new event is a draft, whose sale can be scheduled. */
-  List<Purchase> prepareDraft(int purchases, PurchaseWorkload workload)
+  List<Purchase> prepareDraft(int purchases)
       throws IOException, OnSaleException, InterruptedException {
     return supply.take(
         purchases,
-        workload,
+        PurchaseWorkload.RANDOM,
         event -> createEvent(HttpPurchaseProtocol.eventKey(event * Purchase.PER_EVENT), true));
   }
 

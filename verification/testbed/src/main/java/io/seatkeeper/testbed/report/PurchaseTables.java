@@ -16,7 +16,6 @@ import java.util.Locale;
 
 /** Paid and complete purchases. They share a run, because its warm-up is the longest of all. */
 final class PurchaseTables {
-  private static final int CLIENTS = 64;
   private static final double MICROS_PER_MILLI = 1e3;
   private static final List<PurchaseSystem> ONE_NODE =
       List.of(PurchaseSystem.SEATKEEPER1, PurchaseSystem.POSTGRES, PurchaseSystem.SERVICE1);
@@ -29,7 +28,6 @@ final class PurchaseTables {
       throws IOException, OnSaleException, InterruptedException {
     PurchaseBench.Options options =
         new PurchaseBench.Options(
-            CLIENTS,
             run.size(2_000, 100),
             run.size(5, 2),
             Duration.ofSeconds(run.size(300, 0)),
@@ -48,7 +46,7 @@ final class PurchaseTables {
             String.format(
                 Locale.ROOT,
                 "Purchases per second; %d clients, %d turns of %,d.",
-                CLIENTS,
+                PurchaseBench.CLIENTS,
                 options.turns(),
                 options.purchases()),
             List.of("Seatkeeper", "PostgreSQL", "Thin service"),

@@ -1,8 +1,6 @@
 package io.seatkeeper.testbed.waits;
 
 import io.seatkeeper.server.cli.exit.ExitCode;
-import io.seatkeeper.server.config.NumberBounds;
-import io.seatkeeper.testbed.comparison.BenchVenueLayout;
 import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.waits.WaitsBench.Timing;
@@ -30,18 +28,11 @@ import picocli.CommandLine.Option;
     exitCodeList = {"0:measured", "2:invalid usage, or a request failed"})
 public final class WaitsBenchCommand implements Callable<Integer> {
   private static final int FACTOR = 10;
+  private static final int ORDERS = 5_000;
   private static final int QUICK_ORDERS = 100;
   private static final Duration PER_ROW = Duration.ofSeconds(1);
   private static final String ROW = "%-33s%s  %s %7s%n";
   private static final String FIGURES = "%9s%9s%9s%9s";
-
-  @Option(
-      names = "--orders",
-      defaultValue = "5000",
-      description =
-          "The large sale's orders, with two tickets each, and the guests of its imports (default:"
-              + " ${DEFAULT-VALUE}).")
-  private int orders;
 
   @Option(
       names = "--only",
@@ -56,9 +47,7 @@ public final class WaitsBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    NumberBounds.check(
-        "--orders", orders, QUICK_ORDERS, (BenchVenueLayout.SEATS - Sale.SPARE_SEATS) / 2);
-    int largeSize = quick ? QUICK_ORDERS : orders;
+    int largeSize = quick ? QUICK_ORDERS : ORDERS;
     return NodeLauncher.runCommand(
         "seatkeeper-waits-",
         launcher -> {
