@@ -3,6 +3,7 @@ package io.seatkeeper.testbed.rehearsal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
@@ -64,12 +65,7 @@ final class FaultPlan {
 
   private <T> List<T> shuffled(List<T> items) {
     List<T> result = new ArrayList<>(items);
-    for (int place = result.size() - 1; place > 0; place--) {
-      int other = random.nextInt(place + 1);
-      T element = result.get(place);
-      result.set(place, result.get(other));
-      result.set(other, element);
-    }
+    Collections.shuffle(result, random);
     return result;
   }
 }

@@ -1,6 +1,9 @@
 package io.seatkeeper.testbed.rehearsal;
 
 import io.seatkeeper.server.charts.demo.BenchmarkVenue;
+import io.seatkeeper.testbed.history.HistoryException;
+import io.seatkeeper.testbed.history.LinearizabilityChecker;
+import io.seatkeeper.testbed.history.LinearizabilityResult;
 import io.seatkeeper.testbed.load.CardPaymentAudit;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.LoadReport;
@@ -116,12 +119,11 @@ public final class Rehearsal {
       Options options,
       RehearsalTarget rehearsalTarget,
       FaultCapabilities faultCapabilities,
-      HistoryVerdict.Check check,
       Consumer<String> progress)
       throws OnSaleException, IOException, InterruptedException {
     Rehearsal rehearsal = new Rehearsal(options, rehearsalTarget, faultCapabilities, progress);
     rehearsal.sell();
-    return rehearsal.verifyAndReport(check);
+    return rehearsal.verifyAndReport();
   }
 
   private void sell() throws OnSaleException, IOException, InterruptedException {
@@ -253,7 +255,7 @@ public final class Rehearsal {
     }
   }
 
-  private RehearsalReport verifyAndReport(HistoryVerdict.Check check) throws InterruptedException {
+  private RehearsalReport verifyAndReport() throws InterruptedException {
     if (sale != null && !sale.ok()) {
       reasons.addAll(sale.faults());
     }
@@ -265,12 +267,12 @@ public final class Rehearsal {
       reasons.add(differences);
     }
     reasons.addAll(unexpectedNodeExits.pollNewExits());
-    HistoryVerdict verdict = null;
+    LinearizabilityResult verdict = null;
     SaleTimeline timeline = new SaleTimeline(List.of());
     try {
       timeline = SaleTimeline.read(List.of(options.history()), start);
       progress.accept("Checking the history ...");
-      verdict = check.check(List.of(options.history()));
+      verdict = LinearizabilityChecker.check(List.of(options.history()));
       if (!verdict.ok()) {
         reasons.add(
             verdict.linearizable()
@@ -278,7 +280,7 @@ public final class Rehearsal {
                 : "The history is not linearizable:");
         reasons.addAll(verdict.clashes());
       }
-    } catch (IOException e) {
+    } catch (IOException | HistoryException e) {
       reasons.add("The history cannot be checked: " + e.getMessage());
     }
     SaleTimeline.Gap gap = timeline.longestGap(0, sellsUntilMillis);
@@ -288,21 +290,21 @@ public final class Rehearsal {
               + gap.millis() / 1000
               + " s nobody was acknowledged anything although somebody asked.");
     }
+    if (paymentAudit != null) {
+      reasons.addAll(paymentAudit.faults());
+    }
     SaleTimeline saleTimeline = timeline;
-    RehearsalReport report =
-        new RehearsalReport(
-            options.setting(),
-            faults.stream()
-                .map(fault -> fault.withGapFrom(saleTimeline, sellsUntilMillis))
-                .toList(),
-            faultCapabilities.skippedFaults(),
-            sale,
-            verdict,
-            (sellsUntilMillis - sellsFromMillis) / 1000.0,
-            timeline.perSecond(sellsUntilMillis),
-            gap,
-            reasons);
-    return paymentAudit == null ? report : report.withPaymentAudit(paymentAudit);
+    return new RehearsalReport(
+        options.setting(),
+        faults.stream().map(fault -> fault.withGapFrom(saleTimeline, sellsUntilMillis)).toList(),
+        faultCapabilities.skippedFaults(),
+        sale,
+        verdict,
+        (sellsUntilMillis - sellsFromMillis) / 1000.0,
+        timeline.perSecond(sellsUntilMillis),
+        gap,
+        reasons,
+        paymentAudit);
   }
 
   private long elapsedMillis() {

@@ -1,6 +1,7 @@
 package io.seatkeeper.testbed.rehearsal;
 
 import io.seatkeeper.server.text.HtmlTemplate;
+import io.seatkeeper.testbed.history.LinearizabilityResult;
 import io.seatkeeper.testbed.load.LoadReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +70,7 @@ public final class RehearsalHtmlReport {
               sale.unknown(),
               sale.retries()));
     }
-    HistoryVerdict history = report.history();
+    LinearizabilityResult history = report.history();
     if (history != null) {
       paragraphs.add(
           String.format(

@@ -1,5 +1,6 @@
 package io.seatkeeper.testbed.rehearsal;
 
+import io.seatkeeper.testbed.history.LinearizabilityResult;
 import io.seatkeeper.testbed.load.CardPaymentAudit;
 import io.seatkeeper.testbed.load.LoadReport;
 import io.vertx.core.json.JsonArray;
@@ -29,7 +30,7 @@ public record RehearsalReport(
     List<InjectedFault> faults,
     List<String> leftOut,
     @Nullable LoadReport sale,
-    @Nullable HistoryVerdict history,
+    @Nullable LinearizabilityResult history,
     double seconds,
     List<SaleTimeline.Second> timeline,
     SaleTimeline.Gap gap,
@@ -39,31 +40,11 @@ public record RehearsalReport(
 
   private static final long NOT_COUNTED = -1;
 
-  RehearsalReport(
-      Environment setting,
-      List<InjectedFault> faults,
-      List<String> leftOut,
-      @Nullable LoadReport sale,
-      @Nullable HistoryVerdict history,
-      double seconds,
-      List<SaleTimeline.Second> timeline,
-      SaleTimeline.Gap gap,
-      List<String> reasons) {
-    this(setting, faults, leftOut, sale, history, seconds, timeline, gap, reasons, null);
-  }
-
   public RehearsalReport {
     faults = List.copyOf(faults);
     leftOut = List.copyOf(leftOut);
     timeline = List.copyOf(timeline);
     reasons = List.copyOf(reasons);
-  }
-
-  RehearsalReport withPaymentAudit(CardPaymentAudit audit) {
-    List<String> newReasons = new ArrayList<>(reasons);
-    newReasons.addAll(audit.faults());
-    return new RehearsalReport(
-        setting, faults, leftOut, sale, history, seconds, timeline, gap, newReasons, audit);
   }
 
   public boolean ok() {

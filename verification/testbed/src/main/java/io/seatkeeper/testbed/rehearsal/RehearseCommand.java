@@ -9,9 +9,6 @@ import io.seatkeeper.testbed.cluster.FsyncProbe;
 import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
-import io.seatkeeper.testbed.history.HistoryException;
-import io.seatkeeper.testbed.history.LinearizabilityChecker;
-import io.seatkeeper.testbed.history.LinearizabilityResult;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -242,22 +239,7 @@ public final class RehearseCommand implements Callable<Integer> {
             payments),
         stage,
         faultCapabilities,
-        RehearseCommand::checkHistories,
         System.out::println);
-  }
-
-  private static HistoryVerdict checkHistories(List<Path> histories) throws IOException {
-    try {
-      LinearizabilityResult verdict = LinearizabilityChecker.check(histories);
-      return new HistoryVerdict(
-          verdict.linearizable(),
-          verdict.sessionsHold(),
-          verdict.operations(),
-          verdict.objects(),
-          verdict.clashes());
-    } catch (HistoryException e) {
-      throw new IOException(e.getMessage(), e);
-    }
   }
 
   private void writeReports(RehearsalReport result, RehearsedUpgrade upgrade) throws IOException {

@@ -71,11 +71,7 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   public void transferLeadership(String node) throws InterruptedException {
     try {
       operator.transferLeadership(shard, node);
-      long startNanos = System.nanoTime();
-      while (!leader().equals(Optional.of(node))
-          && System.nanoTime() - startNanos < TimeUnit.MILLISECONDS.toNanos(LEAD_MILLIS)) {
-        Thread.sleep(LOOK_MILLIS);
-      }
+      await(LEAD_MILLIS, () -> leader().equals(Optional.of(node)));
     } catch (PeerUnreachableException | PeerRejectedException _) {
       // Then somebody else leads: the report says who.
     }

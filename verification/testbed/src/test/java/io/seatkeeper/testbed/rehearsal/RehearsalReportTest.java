@@ -2,6 +2,7 @@ package io.seatkeeper.testbed.rehearsal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.testbed.history.LinearizabilityResult;
 import io.vertx.core.json.JsonObject;
 import java.io.StringReader;
 import java.util.List;
@@ -97,7 +98,8 @@ class RehearsalReportTest {
             0,
             List.of(),
             new SaleTimeline.Gap(0, 0),
-            List.of("It did not begin."));
+            List.of("It did not begin."),
+            null);
 
     assertThat(RehearsalHtmlReport.html(report))
         .contains("It did not begin.")
@@ -110,10 +112,11 @@ class RehearsalReportTest {
         List.of(KILL, LOST),
         List.of("left out: it has to be"),
         null,
-        new HistoryVerdict(true, true, 100, 20, List.of()),
+        new LinearizabilityResult(true, true, 100, 20, 0, List.of()),
         3,
         LINE,
         new SaleTimeline.Gap(500, 2_000),
-        reasons);
+        reasons,
+        null);
   }
 }
