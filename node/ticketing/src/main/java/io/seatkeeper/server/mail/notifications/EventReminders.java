@@ -174,7 +174,7 @@ public final class EventReminders {
     if (!window.equals(remindedWindow)
         || visit.changedOrders().stream()
             .anyMatch(order -> notifications.mayNeedReminder(event, order, number, filter))) {
-      notifications.queueForEvent(event, NotificationService.REMINDER, number, filter);
+      notifications.queueForEvent(event, MailKinds.REMINDER, number, filter);
     }
     return window;
   }
@@ -187,7 +187,7 @@ public final class EventReminders {
 
   /** A buyer who has just received the tickets needs no reminder. */
   private static boolean hadTicketsBefore(Instant moment, Buyer buyer) {
-    BuyerMail tickets = buyer.latestMail(NotificationService.TICKETS);
+    BuyerMail tickets = buyer.latestMail(MailKinds.TICKETS);
     return tickets == null || Instant.parse(tickets.at()).isBefore(moment);
   }
 }

@@ -113,7 +113,7 @@ public final class MailEndpoints {
 
   /** Each revision of the event's details is announced once, even if the request is repeated. */
   private long minMailNumber(EventMetadata metadata, String kind) {
-    return kind.equals(NotificationService.CHANGED)
+    return kind.equals(MailKinds.CHANGED)
         ? Math.max(
             1,
             eventDetails

@@ -38,19 +38,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Queues emails to the buyers of orders. Not for event loops. */
 public final class NotificationService {
-  public static final String TICKETS = "tickets";
-  public static final String RESERVATION = "reservation";
-  public static final String PAYMENT_REMINDER = "payment-reminder";
-  public static final String UPDATED = "updated";
-  public static final String CANCELLED = "cancelled";
-  public static final String DISCARDED = "discarded";
-  public static final String CHANGED = BuyerMail.EVENT_CHANGED;
-  public static final String REMINDER = "reminder";
-  public static final String CONFIRMATION = "confirmation";
-  static final String TRANSFERRED = "transferred";
-  static final String NOT_RESOLD = "not-resold";
-  public static final String ORDERS = "orders";
-
   /** An older change is not announced: it may be from before an upgrade added its email. */
   public static final Duration MAX_NOTICE_AGE = Duration.ofDays(7);
 
@@ -168,17 +155,17 @@ public final class NotificationService {
 
   /** Returns the marker for a buyer who gets no ticket email, but does get later ones. */
   public static BuyerMail heldBackMarker(Instant now) {
-    return new BuyerMail(TICKETS, 0, MailState.DROPPED, now.toString(), "");
+    return new BuyerMail(MailKinds.TICKETS, 0, MailState.DROPPED, now.toString(), "");
   }
 
   public static boolean areTicketsHeldBack(Buyer buyer) {
-    BuyerMail tickets = buyer.latestMail(TICKETS);
+    BuyerMail tickets = buyer.latestMail(MailKinds.TICKETS);
     return tickets != null && tickets.number() == 0;
   }
 
   /** Queues the ticket email, even if it was held back. */
   public void sendTickets(LoadedOrder order) throws InterruptedException {
-    var _ = queueForOrder(order, TICKETS, 1);
+    var _ = queueForOrder(order, MailKinds.TICKETS, 1);
   }
 
   /** Records a reissue with the order's buyer, together with the email that has the new link. */
@@ -228,7 +215,7 @@ public final class NotificationService {
         return false;
       }
       // A reminder keeps its number, which is the start that it is for.
-      BuyerMail before = kind.equals(REMINDER) ? null : record.buyer().latestMail(kind);
+      BuyerMail before = kind.equals(MailKinds.REMINDER) ? null : record.buyer().latestMail(kind);
       boolean waits = before != null && before.state() == MailState.WAITING;
       long number = before == null ? minNumber : Math.max(minNumber, before.number() + 1);
       if (waits || tryQueue(order, List.of(record), kind, number)) {
@@ -295,21 +282,21 @@ public final class NotificationService {
 
   /** Emails an edition of an event's details to everybody whom it concerns, once. */
   public void announceChange(EventMetadata event, long edition) throws InterruptedException {
-    var _ = queueForEvent(event, CHANGED, edition, _ -> true);
+    var _ = queueForEvent(event, MailKinds.CHANGED, edition, _ -> true);
   }
 
   /** Emails an event's details to the people who hold tickets of some buyers' orders. */
   public void announceChangeToOtherHolders(EventMetadata event, List<Buyer> buyers)
       throws InterruptedException {
     if (!buyers.isEmpty()) {
-      var _ = queueForOtherHolders(event, CHANGED, 1, buyers);
+      var _ = queueForOtherHolders(event, MailKinds.CHANGED, 1, buyers);
     }
   }
 
   /** The buyers whom a change of an event concerns. */
   public Stream<StoredBuyer> attendingBuyers(EventMetadata event) {
     return buyersOf(event).stream()
-        .filter(stored -> findBookedOrder(event, stored.buyer(), CHANGED) != null);
+        .filter(stored -> findBookedOrder(event, stored.buyer(), MailKinds.CHANGED) != null);
   }
 
   /** Whether {@link #queueForEvent} may find somebody in an order who has not had a reminder. */
@@ -325,7 +312,7 @@ public final class NotificationService {
     if (record == null || record.buyer().mail().isEmpty() || !filter.test(record.buyer())) {
       return false;
     }
-    BuyerMail before = record.buyer().latestMail(REMINDER);
+    BuyerMail before = record.buyer().latestMail(MailKinds.REMINDER);
     return before == null || !isSent(before, number);
   }
 
@@ -382,7 +369,7 @@ public final class NotificationService {
 
   /** An order that ended earlier still changes when it is refunded. */
   private static boolean hasEndedSince(OrderView order, Buyer buyer, long wallMillis) {
-    BuyerMail lastMail = buyer.latestMail(CANCELLED);
+    BuyerMail lastMail = buyer.latestMail(MailKinds.CANCELLED);
     return buyer.bought()
         && order.changedWallMillis() >= wallMillis
         && (lastMail == null || Instant.parse(lastMail.at()).toEpochMilli() >= wallMillis);
@@ -438,7 +425,7 @@ public final class NotificationService {
    */
   private boolean isSent(BuyerMail before, long number) {
     boolean counts = !holds.isAbandoned(before) && before.number() >= number;
-    return before.kind().equals(REMINDER)
+    return before.kind().equals(MailKinds.REMINDER)
         ? before.number() == number || (counts && before.state() == MailState.SENT)
         : counts;
   }
@@ -447,7 +434,7 @@ public final class NotificationService {
     LoadedOrder loadedOrder = orders.findOrNull(metadata.workspace(), buyer.event(), buyer.order());
     return loadedOrder != null
             && loadedOrder.event().group().equals(metadata.group())
-            && attendsEvent(loadedOrder.order(), metadata.number(), kind.equals(CHANGED))
+            && attendsEvent(loadedOrder.order(), metadata.number(), kind.equals(MailKinds.CHANGED))
         ? loadedOrder
         : null;
   }

@@ -38,11 +38,11 @@ import org.jspecify.annotations.Nullable;
 public final class OrderEmailComposer {
   private static final Set<String> CAUSED_BY_BUYERS =
       Set.of(
-          NotificationService.CONFIRMATION,
-          NotificationService.RESERVATION,
-          NotificationService.PAYMENT_REMINDER,
-          NotificationService.CANCELLED,
-          NotificationService.TICKETS);
+          MailKinds.CONFIRMATION,
+          MailKinds.RESERVATION,
+          MailKinds.PAYMENT_REMINDER,
+          MailKinds.CANCELLED,
+          MailKinds.TICKETS);
 
   private final MailGuard mailGuard;
   private final OrderService orders;
@@ -110,7 +110,7 @@ public final class OrderEmailComposer {
     boolean exempt =
         loadedOrder.event().mode() == Mode.TEST
             ? network.equals(MailGuard.LOCAL)
-            : waiting.mail().kind().equals(NotificationService.TICKETS)
+            : waiting.mail().kind().equals(MailKinds.TICKETS)
                 || (loadedOrder.order().wasCaptured() && !loadedOrder.order().isFree());
     return !exempt && !mailGuard.tryAdmitMail(network, record.buyer().mail(), loadedOrder.event());
   }
@@ -121,7 +121,7 @@ public final class OrderEmailComposer {
   /** The envelope of an email about one order, without composing it; null for any other. */
   public @Nullable Envelope envelope(Waiting waiting) {
     if (ContactMails.isToContact(waiting)
-        || waiting.mail().kind().equals(NotificationService.ORDERS)) {
+        || waiting.mail().kind().equals(MailKinds.ORDERS)) {
       return null;
     }
     StoredBuyer record =
@@ -161,17 +161,17 @@ public final class OrderEmailComposer {
       return null;
     }
     Buyer buyer = record.buyer();
-    if (queuedEmail.kind().equals(NotificationService.ORDERS)) {
+    if (queuedEmail.kind().equals(MailKinds.ORDERS)) {
       return linksEmail.compose(waiting, buyer, keys -> messageId(waiting, keys, 0));
     }
     OrderService.LoadedOrder loadedOrder = findOrder(waiting.workspace(), queuedEmail);
-    if (queuedEmail.kind().equals(NotificationService.DISCARDED)) {
+    if (queuedEmail.kind().equals(MailKinds.DISCARDED)) {
       // An order that stands was applied after all, or the provider has reported its payment.
       return loadedOrder != null && OrderNotificationRule.stands(loadedOrder.order())
           ? null
           : composeDiscardNotice(waiting, loadedOrder, buyer);
     }
-    boolean cancelled = queuedEmail.kind().equals(NotificationService.CANCELLED);
+    boolean cancelled = queuedEmail.kind().equals(MailKinds.CANCELLED);
     if (loadedOrder == null || (!cancelled && EventDirectory.isDeleted(loadedOrder.event()))) {
       return null;
     }
@@ -224,15 +224,15 @@ public final class OrderEmailComposer {
     EmailTexts emailTexts = new EmailTexts(texts, buyer.language());
     EmailDraft draft =
         switch (queuedEmail.kind()) {
-          case NotificationService.CANCELLED ->
+          case MailKinds.CANCELLED ->
               unticketed.draftOrderEnded(loadedOrder, buyer, emailTexts);
-          case NotificationService.RESERVATION, NotificationService.PAYMENT_REMINDER ->
+          case MailKinds.RESERVATION, MailKinds.PAYMENT_REMINDER ->
               unticketed.draftReservation(queuedEmail, loadedOrder, buyer, emailTexts);
           case String kind
-              when kind.equals(NotificationService.CHANGED)
+              when kind.equals(MailKinds.CHANGED)
                   && OrderNotificationRule.isReserved(loadedOrder.order()) ->
               unticketed.draftReservation(queuedEmail, loadedOrder, buyer, emailTexts);
-          case NotificationService.CONFIRMATION ->
+          case MailKinds.CONFIRMATION ->
               draftConfirmation(loadedOrder, buyer, emailTexts);
           case String kind when EventMessages.isMessage(kind) ->
               messages.draftEmail(queuedEmail, loadedOrder, buyer, emailTexts, settings.pages());

@@ -117,17 +117,17 @@ public final class OrderLinkRecovery {
     Instant cutoff = time.instant().minus(MIN_INTERVAL);
     boolean told =
         buyers.stream()
-            .map(record -> record.buyer().latestMail(NotificationService.ORDERS))
+            .map(record -> record.buyer().latestMail(MailKinds.ORDERS))
             .anyMatch(last -> last != null && Instant.parse(last.at()).isAfter(cutoff));
     List<RecoveredOrder> recoveredOrders = told ? List.of() : ordersOfBuyers(workspace, buyers);
     if (recoveredOrders.isEmpty()) {
       return true;
     }
     StoredBuyer newest = recoveredOrders.getFirst().stored;
-    BuyerMail before = newest.buyer().latestMail(NotificationService.ORDERS);
+    BuyerMail before = newest.buyer().latestMail(MailKinds.ORDERS);
     long number = before == null ? 1 : before.number() + 1;
     return outbox.enqueue(
-        List.of(new MailOutbox.Addition(workspace, newest, NotificationService.ORDERS, number)));
+        List.of(new MailOutbox.Addition(workspace, newest, MailKinds.ORDERS, number)));
   }
 
   /** The orders of an address, the newest first. */

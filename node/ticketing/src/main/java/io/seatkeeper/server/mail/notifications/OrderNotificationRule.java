@@ -39,13 +39,13 @@ final class OrderNotificationRule {
     NotifiedState notifiedState = buyer.told();
     if (TicketEligibility.hasTickets(order)) {
       DueMail mail = dueTicketMail(order, buyer);
-      mail = mail == null ? dueNotice(order, buyer, NotificationService.TRANSFERRED) : mail;
-      return mail == null ? dueNotice(order, buyer, NotificationService.NOT_RESOLD) : mail;
+      mail = mail == null ? dueNotice(order, buyer, MailKinds.TRANSFERRED) : mail;
+      return mail == null ? dueNotice(order, buyer, MailKinds.NOT_RESOLD) : mail;
     }
     if (isReserved(order)) {
       boolean known =
           notifiedState != null && notifiedStateOf(order).equals(notifiedState.withStarts(null));
-      return nextMailOfKind(buyer, NotificationService.RESERVATION, !known);
+      return nextMailOfKind(buyer, MailKinds.RESERVATION, !known);
     }
     if (TicketEligibility.awaitsPayment(order)) {
       return null;
@@ -53,10 +53,10 @@ final class OrderNotificationRule {
     boolean moreMoney = totalRefund(order) > buyer.notifiedRefund();
     boolean affected =
         moreMoney
-            || buyer.latestMail(NotificationService.TICKETS) != null
+            || buyer.latestMail(MailKinds.TICKETS) != null
             || OfflinePayment.deferredOf(order) != null;
     return affected
-        ? nextMailOfKind(buyer, NotificationService.CANCELLED, moreMoney && notifiedState != null)
+        ? nextMailOfKind(buyer, MailKinds.CANCELLED, moreMoney && notifiedState != null)
         : null;
   }
 
@@ -67,10 +67,10 @@ final class OrderNotificationRule {
     }
     String kind =
         isReserved(order)
-            ? NotificationService.RESERVATION
+            ? MailKinds.RESERVATION
             : awaitsConfirmation(order, buyer)
-                ? NotificationService.CONFIRMATION
-                : NotificationService.TICKETS;
+                ? MailKinds.CONFIRMATION
+                : MailKinds.TICKETS;
     BuyerMail before = buyer.latestMail(kind);
     return new DueMail(kind, before == null ? 1 : before.number() + 1);
   }
@@ -87,7 +87,7 @@ final class OrderNotificationRule {
     boolean paid = laterOrder.wasCaptured() && !laterOrder.isFree();
     if (buyer.mail().isEmpty()
         || (buyer.told() == null && !(paid && live))
-        || buyer.latestMail(NotificationService.DISCARDED) != null
+        || buyer.latestMail(MailKinds.DISCARDED) != null
         || NotificationService.areTicketsHeldBack(buyer)
         || awaitsConfirmation(laterOrder, buyer)) {
       return null;
@@ -95,10 +95,10 @@ final class OrderNotificationRule {
     boolean needed =
         restoredOrder == null
             ? laterOrder.state().isBooked()
-                || (buyer.told() != null && !wasSent(buyer, NotificationService.CANCELLED))
+                || (buyer.told() != null && !wasSent(buyer, MailKinds.CANCELLED))
             : stands(laterOrder) && !stands(restoredOrder);
     long number = paid ? DISCARDED_PAID : laterOrder.isFree() ? DISCARDED_FREE : DISCARDED_UNPAID;
-    return needed ? new DueMail(NotificationService.DISCARDED, number) : null;
+    return needed ? new DueMail(MailKinds.DISCARDED, number) : null;
   }
 
   /** Whether an order has tickets or is reserved, which {@link #dueMail} then reports. */
@@ -121,34 +121,34 @@ final class OrderNotificationRule {
   }
 
   private static @Nullable DueMail dueTicketMail(OrderView order, Buyer buyer) {
-    BuyerMail tickets = buyer.latestMail(NotificationService.TICKETS);
+    BuyerMail tickets = buyer.latestMail(MailKinds.TICKETS);
     if (tickets == null) {
       return nextMailOfKind(
           buyer,
           awaitsConfirmation(order, buyer)
-              ? NotificationService.CONFIRMATION
-              : NotificationService.TICKETS,
+              ? MailKinds.CONFIRMATION
+              : MailKinds.TICKETS,
           false);
     }
-    BuyerMail before = buyer.latestMail(NotificationService.UPDATED);
+    BuyerMail before = buyer.latestMail(MailKinds.UPDATED);
     boolean waits = before != null && before.state() == MailState.WAITING;
     return tickets.state() == MailState.SENT
             && !waits
             && hasUnreportedChange(order, tickets, buyer.told())
-        ? new DueMail(NotificationService.UPDATED, before == null ? 1 : before.number() + 1)
+        ? new DueMail(MailKinds.UPDATED, before == null ? 1 : before.number() + 1)
         : null;
   }
 
   /** Whether a kind of email is about single tickets. */
   static boolean isNotice(String kind) {
-    return kind.equals(NotificationService.TRANSFERRED)
-        || kind.equals(NotificationService.NOT_RESOLD);
+    return kind.equals(MailKinds.TRANSFERRED)
+        || kind.equals(MailKinds.NOT_RESOLD);
   }
 
   /** The buyer's own accepted transfers, or the offers that ended unsold. */
   static List<TicketChange> changesForNotice(OrderView order, String kind) {
     TicketHistory history = order.annotations().tickets();
-    return kind.equals(NotificationService.NOT_RESOLD)
+    return kind.equals(MailKinds.NOT_RESOLD)
         ? history.changesOf(TicketAction.EXPIRE_RETURN)
         : history.transfers().stream()
             .filter(transfer -> !history.isTransferOrdinal(transfer.ordinal()))
@@ -161,7 +161,7 @@ final class OrderNotificationRule {
    */
   private static @Nullable DueMail dueNotice(OrderView order, Buyer buyer, String kind) {
     List<TicketChange> changes = changesForNotice(order, kind);
-    BuyerMail tickets = buyer.latestMail(NotificationService.TICKETS);
+    BuyerMail tickets = buyer.latestMail(MailKinds.TICKETS);
     if (changes.isEmpty()
         || tickets == null
         || !(tickets.state() == MailState.SENT || NotificationService.areTicketsHeldBack(buyer))) {

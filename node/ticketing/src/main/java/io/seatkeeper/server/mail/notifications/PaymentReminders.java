@@ -78,7 +78,7 @@ public final class PaymentReminders {
                 : events.findOrNull(
                     WorkspaceScope.of(workspaceView.workspace()), record.buyer().event());
         if (record != null && event != null && needsReminder(record.buyer(), now)) {
-          notifications.queueNext(event.workspace(), record, NotificationService.PAYMENT_REMINDER);
+          notifications.queueNext(event.workspace(), record, MailKinds.PAYMENT_REMINDER);
         }
       }
     }
@@ -86,8 +86,8 @@ public final class PaymentReminders {
 
   /** A buyer who got the payment details within the last day needs none. */
   private static boolean needsReminder(Buyer buyer, long nowMillis) {
-    BuyerMail details = buyer.latestMail(NotificationService.RESERVATION);
-    BuyerMail reminder = buyer.latestMail(NotificationService.PAYMENT_REMINDER);
+    BuyerMail details = buyer.latestMail(MailKinds.RESERVATION);
+    BuyerMail reminder = buyer.latestMail(MailKinds.PAYMENT_REMINDER);
     return details != null
         && details.state() == MailState.SENT
         && Instant.parse(details.at()).toEpochMilli() < nowMillis - DAY_MILLIS

@@ -78,10 +78,10 @@ final class TicketEmails {
             page,
             orderEventDetails.describe(loadedOrder.event(), events));
     return switch (email.kind()) {
-      case NotificationService.TICKETS -> builder.draftTickets();
-      case NotificationService.UPDATED -> builder.draftOrderUpdate();
-      case NotificationService.CHANGED -> builder.draftEventChange(email.number());
-      case NotificationService.TRANSFERRED, NotificationService.NOT_RESOLD ->
+      case MailKinds.TICKETS -> builder.draftTickets();
+      case MailKinds.UPDATED -> builder.draftOrderUpdate();
+      case MailKinds.CHANGED -> builder.draftEventChange(email.number());
+      case MailKinds.TRANSFERRED, MailKinds.NOT_RESOLD ->
           builder.draftNotice(email.kind());
       default -> builder.draftReminder(email.number());
     };
@@ -322,7 +322,7 @@ final class TicketEmails {
               new OrderLine(change.event(), change.object(), 1, change.ticketType(), 0, 0)
                   .appendTo(lines));
       ResaleTexts resale = new ResaleTexts(words, orderTickets.eventName());
-      boolean transferred = kind.equals(NotificationService.TRANSFERRED);
+      boolean transferred = kind.equals(MailKinds.TRANSFERRED);
       body.paragraph(transferred ? resale.transferAccepted() : resale.notResold())
           .panel(
               found.mapper().mapLines(lines).stream()

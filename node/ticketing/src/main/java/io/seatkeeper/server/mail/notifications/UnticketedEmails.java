@@ -64,8 +64,8 @@ final class UnticketedEmails {
             .title(document.eventName(), TicketEmails.posterOf(shows, document.eventName()))
             .paragraph(OrderEmailComposer.greeting(buyer, texts));
     TicketEmails.addCancelledDates(body, orderEventDetails, loadedOrder, texts);
-    boolean showChanged = email.kind().equals(NotificationService.CHANGED);
-    boolean reminds = email.kind().equals(NotificationService.PAYMENT_REMINDER);
+    boolean showChanged = email.kind().equals(MailKinds.CHANGED);
+    boolean reminds = email.kind().equals(MailKinds.PAYMENT_REMINDER);
     if (showChanged) {
       body.paragraph(texts.eventChangedIntro());
       TicketEmails.addChangedStartTimes(body, shows, buyer, texts);

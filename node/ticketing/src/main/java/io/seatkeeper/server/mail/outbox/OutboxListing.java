@@ -3,7 +3,7 @@ package io.seatkeeper.server.mail.outbox;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.mail.notifications.ContactMails;
 import io.seatkeeper.server.mail.notifications.EventMessages;
-import io.seatkeeper.server.mail.notifications.NotificationService;
+import io.seatkeeper.server.mail.notifications.MailKinds;
 import io.seatkeeper.server.personaldata.store.MailOutbox.Waiting;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.scheduling.BackgroundBudget.SlicedWork;
@@ -33,11 +33,11 @@ public final class OutboxListing {
   /** Anybody can cause these without paying, so tickets never wait behind them. */
   private static final Set<String> REQUESTED =
       Set.of(
-          NotificationService.CONFIRMATION,
-          NotificationService.ORDERS,
-          NotificationService.RESERVATION,
-          NotificationService.PAYMENT_REMINDER,
-          NotificationService.CANCELLED);
+          MailKinds.CONFIRMATION,
+          MailKinds.ORDERS,
+          MailKinds.RESERVATION,
+          MailKinds.PAYMENT_REMINDER,
+          MailKinds.CANCELLED);
 
   private static final Comparator<Waiting> SENDING_ORDER =
       Comparator.<Waiting>comparingInt(entry -> priorityOf(entry.mail().kind()))
@@ -60,7 +60,7 @@ public final class OutboxListing {
   }
 
   private static int priorityOf(String kind) {
-    if (kind.equals(NotificationService.REMINDER) || EventMessages.isMessage(kind)) {
+    if (kind.equals(MailKinds.REMINDER) || EventMessages.isMessage(kind)) {
       return 2;
     }
     return REQUESTED.contains(kind) || kind.endsWith(ContactMails.REQUESTED) ? 1 : 0;

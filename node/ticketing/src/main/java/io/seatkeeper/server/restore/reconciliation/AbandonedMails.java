@@ -5,6 +5,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.events.details.EventDetailsBodies.Show;
 import io.seatkeeper.server.events.details.ShowTimeParser;
 import io.seatkeeper.server.mail.limits.MailHolds;
+import io.seatkeeper.server.mail.notifications.MailKinds;
 import io.seatkeeper.server.mail.notifications.NotificationService;
 import io.seatkeeper.server.personaldata.store.Buyer;
 import io.seatkeeper.server.personaldata.store.BuyerMail;
@@ -39,10 +40,10 @@ import org.jspecify.annotations.Nullable;
 public final class AbandonedMails implements MailHolds {
   private static final Set<String> ABOUT_THE_ORDER =
       Set.of(
-          NotificationService.RESERVATION,
-          NotificationService.TICKETS,
-          NotificationService.UPDATED,
-          NotificationService.CANCELLED);
+          MailKinds.RESERVATION,
+          MailKinds.TICKETS,
+          MailKinds.UPDATED,
+          MailKinds.CANCELLED);
 
   /** Stands for places that no order has, so that the buyer is told of the real ones. */
   private static final int OTHER_PLACES = 0;
@@ -77,8 +78,8 @@ public final class AbandonedMails implements MailHolds {
   private boolean awaitsEventChange(Waiting mail) {
     // The kinds of emails to the recipients of transfers have a prefix.
     String kind = mail.mail().kind();
-    return (kind.endsWith(NotificationService.REMINDER)
-            || kind.endsWith(NotificationService.CHANGED))
+    return (kind.endsWith(MailKinds.REMINDER)
+            || kind.endsWith(MailKinds.CHANGED))
         && restores.isAbandoned(mail.mail().since())
         && undecided.getResident(mail.workspace(), mail.mail().event()).leavesEventInDoubt();
   }
@@ -88,8 +89,8 @@ public final class AbandonedMails implements MailHolds {
     // announcement is queued before it is known whether its order will exist.
     String kind = mail.mail().kind();
     return (restores.isAbandoned(mail.mail().since())
-            || kind.equals(NotificationService.DISCARDED)
-            || kind.equals(NotificationService.CHANGED))
+            || kind.equals(MailKinds.DISCARDED)
+            || kind.equals(MailKinds.CHANGED))
         && restores.laterSales().findPending(mail.workspace(), mail.group(), mail.mail().order())
             != null;
   }
@@ -163,7 +164,7 @@ public final class AbandonedMails implements MailHolds {
         for (String order : batch) {
           StoredBuyer record = personalData.buyer(event.workspace(), event.group(), order);
           if (record != null && isMisinformed(record.buyer(), change)) {
-            additions.add(new Addition(event.workspace(), record, NotificationService.CHANGED, 1));
+            additions.add(new Addition(event.workspace(), record, MailKinds.CHANGED, 1));
           } else if (record != null && change.leavesNoNewsFor(record.buyer())) {
             dropAnnouncement(event, order);
           }
@@ -183,7 +184,7 @@ public final class AbandonedMails implements MailHolds {
     while (true) {
       StoredBuyer record = personalData.buyer(event.workspace(), event.group(), order);
       BuyerMail mail =
-          record == null ? null : record.buyer().latestMail(NotificationService.CHANGED);
+          record == null ? null : record.buyer().latestMail(MailKinds.CHANGED);
       if (record == null
           || mail == null
           || mail.state() != MailState.WAITING
@@ -240,11 +241,11 @@ public final class AbandonedMails implements MailHolds {
   record AbandonedChange(String event, Show restored, Show later, Show current) {
     private static final Set<String> WITH_DETAILS =
         Set.of(
-            NotificationService.TICKETS,
-            NotificationService.RESERVATION,
-            NotificationService.PAYMENT_REMINDER,
-            NotificationService.UPDATED,
-            NotificationService.CHANGED);
+            MailKinds.TICKETS,
+            MailKinds.RESERVATION,
+            MailKinds.PAYMENT_REMINDER,
+            MailKinds.UPDATED,
+            MailKinds.CHANGED);
 
     /**
      * Whether a buyer may have been emailed details that no longer apply.
@@ -262,7 +263,7 @@ public final class AbandonedMails implements MailHolds {
       boolean isRecorded = knownStart != null && isPostponement();
       return mails.stream()
           .filter(mail -> mail.state() == MailState.SENT)
-          .anyMatch(mail -> !isRecorded || mail.kind().equals(NotificationService.CHANGED));
+          .anyMatch(mail -> !isRecorded || mail.kind().equals(MailKinds.CHANGED));
     }
 
     /** Whether an announcement from after the restore point has no news for a buyer any more. */

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.restore.reconciliation;
 
-import io.seatkeeper.server.mail.notifications.NotificationService;
+import io.seatkeeper.server.mail.notifications.MailKinds;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;
 import io.seatkeeper.server.personaldata.store.TicketRecipientStore;
@@ -32,10 +32,10 @@ public final class DiscardedTransfers {
       LoadedOrder order = transfers.orderOf(record);
       if (recipient.acceptedMillis() != 0
           && (order == null || !TransferService.isAccepted(order, recipient))) {
-        long number = recipient.notified().getOrDefault(NotificationService.UPDATED, 0L) + 1;
+        long number = recipient.notified().getOrDefault(MailKinds.UPDATED, 0L) + 1;
         personalData.apply(
             transfers.notificationChanges(
-                record, withdrawnRecipient, NotificationService.UPDATED, number));
+                record, withdrawnRecipient, MailKinds.UPDATED, number));
       }
     }
   }

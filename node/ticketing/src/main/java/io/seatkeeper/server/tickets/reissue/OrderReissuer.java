@@ -4,6 +4,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.auth.CurrentApiKey;
+import io.seatkeeper.server.mail.notifications.MailKinds;
 import io.seatkeeper.server.mail.notifications.NotificationService;
 import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
@@ -149,7 +150,7 @@ public final class OrderReissuer {
     // The email with all links of an address is recorded with only one of its orders.
     return buyer.mails().stream().anyMatch(BuyerMail::mayHaveArrived)
         || personalData.index().buyersWithAddress(order.event().workspace(), buyer.mail()).stream()
-            .anyMatch(other -> other.buyer().latestMail(NotificationService.ORDERS) != null);
+            .anyMatch(other -> other.buyer().latestMail(MailKinds.ORDERS) != null);
   }
 
   /**

@@ -4,7 +4,7 @@ import io.seatkeeper.server.mail.notifications.ContactMails;
 import io.seatkeeper.server.mail.notifications.ContactMails.Draft;
 import io.seatkeeper.server.mail.notifications.EventMessages;
 import io.seatkeeper.server.mail.notifications.EventReminders;
-import io.seatkeeper.server.mail.notifications.NotificationService;
+import io.seatkeeper.server.mail.notifications.MailKinds;
 import io.seatkeeper.server.mail.smtp.EmailBody;
 import io.seatkeeper.server.mail.smtp.GreetingName;
 import io.seatkeeper.server.orders.OrderMapper;
@@ -68,8 +68,8 @@ record RecipientEmails(
             ? transfers.eventOf(record)
             : transfers.eventOf(order, transfers.ticketOf(order, recipient));
     if (event == null
-        || (order == null && !kind.equals(NotificationService.UPDATED))
-        || (kind.equals(NotificationService.REMINDER)
+        || (order == null && !kind.equals(MailKinds.UPDATED))
+        || (kind.equals(MailKinds.REMINDER)
             && !EventReminders.isForStartOf(event, number))) {
       return null;
     }
@@ -112,11 +112,11 @@ record RecipientEmails(
     }
     Wording text =
         switch (kind) {
-          case NotificationService.UPDATED ->
+          case MailKinds.UPDATED ->
               new Wording(words.updatedSubject(event.name()), resale.transferMoved());
-          case NotificationService.CHANGED ->
+          case MailKinds.CHANGED ->
               new Wording(words.changedSubject(event.name()), words.eventChangedIntro());
-          case NotificationService.REMINDER ->
+          case MailKinds.REMINDER ->
               new Wording(words.reminderSubject(event.name()), words.reminder());
           // Only ended signing keys cause a second one.
           default ->
@@ -158,7 +158,7 @@ record RecipientEmails(
               resale.acceptedSubject(),
               body.paragraph(resale.transferAccepted()).panel(facts),
               null);
-      case NotificationService.UPDATED ->
+      case MailKinds.UPDATED ->
           new Draft(
               recipient.mail(),
               words,

@@ -7,7 +7,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.events.cancellation.store.EventCancellationStore;
 import io.seatkeeper.server.mail.notifications.ContactMails;
 import io.seatkeeper.server.mail.notifications.EventMessages;
-import io.seatkeeper.server.mail.notifications.NotificationService;
+import io.seatkeeper.server.mail.notifications.MailKinds;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.personaldata.retention.policy.BuyerRetentionPolicy;
 import io.seatkeeper.server.personaldata.store.BuyerMail;
@@ -267,8 +267,8 @@ final class RecipientNotifications implements ContactMails.Audience {
     boolean changed =
         accepted
             ? !now.place().equals(before.place())
-            : !valid && !before.notified().containsKey(NotificationService.UPDATED);
-    return changed ? NotificationService.UPDATED : null;
+            : !valid && !before.notified().containsKey(MailKinds.UPDATED);
+    return changed ? MailKinds.UPDATED : null;
   }
 
   /** Returns the changes that set the end of retention for an event's recipients. */

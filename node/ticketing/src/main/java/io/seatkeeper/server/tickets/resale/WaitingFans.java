@@ -3,7 +3,7 @@ package io.seatkeeper.server.tickets.resale;
 import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.mail.notifications.ContactMails;
-import io.seatkeeper.server.mail.notifications.NotificationService;
+import io.seatkeeper.server.mail.notifications.MailKinds;
 import io.seatkeeper.server.personaldata.store.BuyerMail;
 import io.seatkeeper.server.personaldata.store.MailState;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;
@@ -20,7 +20,7 @@ record WaitingFans(WaitingListService lists, WaitingContacts contacts, TimeSourc
   @Override
   public List<ContactMails.Holder> ticketHolders(EventMetadata event, String kind) {
     List<ContactMails.Holder> fans = new ArrayList<>();
-    if (kind.equals(NotificationService.CHANGED)) {
+    if (kind.equals(MailKinds.CHANGED)) {
       for (long id : contacts.matchingIds(event, WaitingContacts.Contact::confirmed)) {
         WaitingListEntry entry = lists.findEntry(event, id);
         StoredContact record = contacts.find(event, id);
@@ -38,7 +38,7 @@ record WaitingFans(WaitingListService lists, WaitingContacts contacts, TimeSourc
         PersonalDataStore.normaliseAddress(record.contact().mail()),
         edition == null
             ? null
-            : new BuyerMail(NotificationService.CHANGED, edition, MailState.SENT, "", ""),
+            : new BuyerMail(MailKinds.CHANGED, edition, MailState.SENT, "", ""),
         number ->
             WaitingContacts.emailChanges(
                 event,

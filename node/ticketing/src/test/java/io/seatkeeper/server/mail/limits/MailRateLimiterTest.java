@@ -2,7 +2,7 @@ package io.seatkeeper.server.mail.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.mail.notifications.NotificationService;
+import io.seatkeeper.server.mail.notifications.MailKinds;
 import io.seatkeeper.server.personaldata.store.Buyer;
 import io.seatkeeper.server.personaldata.store.BuyerMail;
 import io.seatkeeper.server.personaldata.store.MailState;
@@ -53,7 +53,7 @@ class MailRateLimiterTest {
   void shouldCountEmailsSentByAnotherNode() {
     BuyerMail sent =
         new BuyerMail(
-            NotificationService.CONFIRMATION,
+            MailKinds.CONFIRMATION,
             1,
             MailState.SENT,
             Instant.ofEpochMilli(NOW).toString(),

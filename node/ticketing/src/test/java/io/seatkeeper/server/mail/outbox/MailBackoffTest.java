@@ -3,7 +3,7 @@ package io.seatkeeper.server.mail.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.time.AdjustableTime;
-import io.seatkeeper.server.mail.notifications.NotificationService;
+import io.seatkeeper.server.mail.notifications.MailKinds;
 import io.seatkeeper.server.mail.outbox.MailBackoff.Delay;
 import io.seatkeeper.server.personaldata.store.MailOutbox.Waiting;
 import io.seatkeeper.server.personaldata.store.QueuedEmail;
@@ -15,9 +15,9 @@ class MailBackoffTest {
 
   @Test
   void shouldHoldBackTheEmailsOfAnOrderWhileOneIsInFlight() {
-    Waiting tickets = queued("A1", NotificationService.TICKETS);
-    Waiting reminder = queued("A1", NotificationService.REMINDER);
-    Waiting other = queued("B2", NotificationService.TICKETS);
+    Waiting tickets = queued("A1", MailKinds.TICKETS);
+    Waiting reminder = queued("A1", MailKinds.REMINDER);
+    Waiting other = queued("B2", MailKinds.TICKETS);
     List<Waiting> all = List.of(tickets, reminder, other);
 
     backoff.beginAttempt(tickets);

@@ -3,7 +3,7 @@ package io.seatkeeper.server.mail.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.time.AdjustableTime;
-import io.seatkeeper.server.mail.notifications.NotificationService;
+import io.seatkeeper.server.mail.notifications.MailKinds;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.personaldata.store.MailOutbox.Waiting;
 import io.seatkeeper.server.personaldata.store.QueuedEmail;
@@ -24,10 +24,10 @@ class OutboxListingTest {
 
   @Test
   void shouldListTicketsBeforeRequestedEmailsAndRemindersLast() {
-    Waiting reminder = queued(NotificationService.REMINDER, 4);
-    Waiting older = queued(NotificationService.TICKETS, 3);
-    Waiting newer = queued(NotificationService.UPDATED, 2);
-    Waiting requested = queued(NotificationService.ORDERS, 5);
+    Waiting reminder = queued(MailKinds.REMINDER, 4);
+    Waiting older = queued(MailKinds.TICKETS, 3);
+    Waiting newer = queued(MailKinds.UPDATED, 2);
+    Waiting requested = queued(MailKinds.ORDERS, 5);
 
     listing.refresh(Stream.of(reminder, newer, older, requested));
 
@@ -36,10 +36,10 @@ class OutboxListingTest {
 
   @Test
   void shouldLeaveDeferredEmailsOutOfTheWaitingTime() {
-    Waiting deferred = queued(NotificationService.TICKETS, 5);
+    Waiting deferred = queued(MailKinds.TICKETS, 5);
     backoff.endAttempt(deferred, backoff.beginAttempt(deferred).afterDeferral(time.nanos()));
 
-    listing.refresh(Stream.of(deferred, queued(NotificationService.TICKETS, 1)));
+    listing.refresh(Stream.of(deferred, queued(MailKinds.TICKETS, 1)));
 
     assertThat(listing.queuedCount()).isEqualTo(2);
     assertThat(listing.deferredCount()).isOne();
@@ -48,9 +48,9 @@ class OutboxListingTest {
 
   @Test
   void shouldCountEmailsThatAreNotQueuedYetInTheWaitingTime() {
-    listing.refresh(Stream.of(queued(NotificationService.TICKETS, 1)));
+    listing.refresh(Stream.of(queued(MailKinds.TICKETS, 1)));
 
-    listing.setUnqueuedSince(queued(NotificationService.TICKETS, 5).mail().since());
+    listing.setUnqueuedSince(queued(MailKinds.TICKETS, 5).mail().since());
 
     assertThat(listing.oldestAgeSeconds()).isBetween(5 * 3600L, 6 * 3600L);
   }
@@ -58,7 +58,7 @@ class OutboxListingTest {
   @Test
   void shouldWantNoMoreEmailsWithABacklogInARush() {
     listing.refresh(
-        IntStream.range(0, 100).mapToObj(age -> queued(NotificationService.TICKETS, age)));
+        IntStream.range(0, 100).mapToObj(age -> queued(MailKinds.TICKETS, age)));
     assertThat(listing.wantsMore(0)).isTrue();
 
     budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
@@ -69,7 +69,7 @@ class OutboxListingTest {
   @Test
   void shouldNotLetRemindersHoldUpTickets() {
     listing.refresh(
-        IntStream.range(0, 100).mapToObj(age -> queued(NotificationService.REMINDER, age)));
+        IntStream.range(0, 100).mapToObj(age -> queued(MailKinds.REMINDER, age)));
     budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
 
     assertThat(listing.wantsMore(0)).isTrue();
@@ -88,7 +88,7 @@ class OutboxListingTest {
   @Test
   void shouldSendABacklogBeforeListingAgainDuringARush() {
     listing.refresh(
-        IntStream.range(0, 100).mapToObj(age -> queued(NotificationService.TICKETS, age)));
+        IntStream.range(0, 100).mapToObj(age -> queued(MailKinds.TICKETS, age)));
     time.advance(Duration.ofMinutes(1));
     assertThat(listing.isStale()).isTrue();
 
@@ -100,7 +100,7 @@ class OutboxListingTest {
   @Test
   void shouldListAgainEveryFewMinutesOfALongRush() {
     listing.refresh(
-        IntStream.range(0, 100).mapToObj(age -> queued(NotificationService.TICKETS, age)));
+        IntStream.range(0, 100).mapToObj(age -> queued(MailKinds.TICKETS, age)));
     time.advance(Duration.ofMinutes(6));
 
     budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
