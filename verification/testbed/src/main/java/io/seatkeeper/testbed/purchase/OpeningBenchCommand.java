@@ -11,7 +11,6 @@ import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.Median;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,8 +32,8 @@ import picocli.CommandLine.Option;
           + " warm rate. Each turn starts new nodes, schedules a sale, waits until they have warmed"
           + " themselves up, and opens it. It then keeps buying until the JVMs have stopped"
           + " compiling, and measures again.",
-      "Purchases are those of bench purchase --paid-only. Requires Linux, an otherwise idle machine"
-          + " and, for three nodes, HAProxy. A turn takes 5 to 10 minutes on two cores."
+      "Purchases are those of bench purchase --paid-only, on one node. Requires Linux and an"
+          + " otherwise idle machine. A turn takes 5 to 10 minutes on two cores."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:measured", "2:invalid usage, or a node failed"})
@@ -48,12 +47,6 @@ public final class OpeningBenchCommand implements Callable<Integer> {
   private static final Pattern READY =
       Pattern.compile("^seatkeeper_warm_up_ready(\\{.*})? 1(\\.0)?$", Pattern.MULTILINE);
   private static final int MAX_WARMING_ROUND = 3_000;
-
-  @Option(
-      names = "--nodes",
-      defaultValue = "1",
-      description = "1, or 3 behind HAProxy (default: ${DEFAULT-VALUE}).")
-  private int size;
 
   @Option(
       names = "--purchases",
@@ -81,9 +74,6 @@ public final class OpeningBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    if (size != 1 && size != 3) {
-      throw new CommandException(ExitCode.USAGE, "--nodes must be 1 or 3.");
-    }
     NumberBounds.check("--purchases", purchases, 1, SeatSupply.PURCHASES_PER_EVENT);
     NumberBounds.check("--turns", turns, 1, 100);
     NumberBounds.check("--warm", warmSeconds, 0, 3_600);
@@ -112,7 +102,7 @@ public final class OpeningBenchCommand implements Callable<Integer> {
         new NodeProcess.Surroundings(
             List.of(), Map.of("SEATKEEPER_WARM_UP", String.valueOf(!noWarmUp)));
     SeatkeeperDeployment nodes =
-        SeatkeeperDeployment.start(size, 1, surroundings, "", ProgramClasspath.STARTERS, cleanup);
+        SeatkeeperDeployment.start(1, 1, surroundings, "", ProgramClasspath.STARTERS, cleanup);
     PurchaseTarget target = nodes.target(cleanup);
     List<Purchase> first = nodes.prepareDraft(purchases);
     openSale(nodes, HttpPurchaseProtocol.eventKey(first.getFirst().pair));
@@ -134,7 +124,7 @@ public final class OpeningBenchCommand implements Callable<Integer> {
     try (EventSetup setup = nodes.openSetup()) {
       if (!noWarmUp) {
         setup.scheduleSale(event, Instant.now().plus(LEAD_TIME));
-        awaitWarmUp(nodes);
+        awaitWarmUp(setup);
       }
       setup.scheduleSale(event, Instant.now().plus(POLL.multipliedBy(3)));
       long deadlineNanos = System.nanoTime() + Duration.ofMinutes(1).toNanos();
@@ -144,13 +134,11 @@ public final class OpeningBenchCommand implements Callable<Integer> {
     }
   }
 
-  private static void awaitWarmUp(SeatkeeperDeployment nodes)
+  private static void awaitWarmUp(EventSetup setup)
       throws IOException, OnSaleException, InterruptedException {
     long beganNanos = System.nanoTime();
-    for (URI node : nodes.urls()) {
-      while (!READY.matcher(nodes.read(node, "/metrics")).find()) {
-        pause(beganNanos + LEAD_TIME.toNanos(), node + " did not warm up before the sale.");
-      }
+    while (!READY.matcher(setup.read("/metrics")).find()) {
+      pause(beganNanos + LEAD_TIME.toNanos(), "The node did not warm up before the sale.");
     }
     System.out.println(
         "  ready after " + Duration.ofNanos(System.nanoTime() - beganNanos).toSeconds() + " s");

@@ -170,12 +170,6 @@ final class SeatkeeperDeployment implements Deployment {
     return PurchaseStep.TWO_REQUESTS;
   }
 
-  String read(URI node, String path) throws IOException, OnSaleException, InterruptedException {
-    try (EventSetup setup = new EventSetup(node, cluster.secretKey())) {
-      return setup.read(path);
-    }
-  }
-
   /** Searches for a purchase's buyer as the box office does, until the search index answers. */
   void findBuyer(Purchase purchase) throws IOException, OnSaleException, InterruptedException {
     JsonObject search = new JsonObject().put("text", purchase.mail());
