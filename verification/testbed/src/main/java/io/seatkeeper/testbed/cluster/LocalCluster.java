@@ -272,6 +272,11 @@ public final class LocalCluster implements ShutdownCleanup.Part {
     return nodes.stream().map(LocalNode::url).toList();
   }
 
+  /** The nodes' process ids, as last polled. */
+  public List<Long> processes() {
+    return status().members().stream().map(member -> member.process().pid()).toList();
+  }
+
   /** Returns HAProxy's URL, or else the first node's. */
   public URI frontUrl() {
     return hasLoadBalancer()

@@ -34,17 +34,18 @@ public final class BaselineHttpPeer extends VerticleBase {
 
   /**
    * Starts a main class that calls {@link #serve}, on the nodes' Java. Its arguments are the port
-   * and the paths.
+   * and the other arguments.
    */
-  public static AttachedProcess startProcess(Class<?> program, int port, Path log, Path... paths)
+  public static AttachedProcess startProcess(
+      Class<?> program, int port, Path log, Object... arguments)
       throws IOException, InterruptedException {
     List<String> command = NodeLauncher.javaCommand(program);
     command.add(String.valueOf(port));
-    for (Path path : paths) {
-      command.add(path.toString());
+    for (Object argument : arguments) {
+      command.add(argument.toString());
     }
     AttachedProcess server = AttachedProcess.start(command, log);
-    PortWaiter.await("The bare handler", server, addressOf(port), _ -> {});
+    PortWaiter.await(program.getSimpleName(), server, addressOf(port), _ -> {});
     return server;
   }
 

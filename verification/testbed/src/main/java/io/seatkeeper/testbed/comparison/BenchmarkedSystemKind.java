@@ -1,23 +1,19 @@
 package io.seatkeeper.testbed.comparison;
 
+import java.util.Locale;
+
 /** The systems that can be benchmarked. */
 public enum BenchmarkedSystemKind {
-  POSTGRES("postgres"),
+  POSTGRES,
   /** With two standbys; a change is answered when one of them has it on disk, too. */
-  POSTGRES3("postgres3"),
-  REDIS("redis"),
-  SEATKEEPER1("seatkeeper1"),
-  SEATKEEPER3("seatkeeper3"),
+  POSTGRES3,
+  REDIS,
+  SEATKEEPER1,
+  SEATKEEPER3,
   /** One node of another build. */
-  EARLIER("earlier"),
+  EARLIER,
   /** Three nodes of another build. */
-  EARLIER3("earlier3");
-
-  private final String key;
-
-  BenchmarkedSystemKind(String key) {
-    this.key = key;
-  }
+  EARLIER3;
 
   /** Returns this build's system with the same number of nodes. */
   BenchmarkedSystemKind counterpart() {
@@ -27,9 +23,9 @@ public enum BenchmarkedSystemKind {
     };
   }
 
-  /** Its name on the command line and in JSON. */
+  /** Its name on the command line. */
   @Override
   public String toString() {
-    return key;
+    return name().toLowerCase(Locale.ROOT);
   }
 }

@@ -16,7 +16,6 @@ import java.util.function.Consumer;
  * time (the disk, other load on the machine) affects all of them.
  */
 public final class ComparisonBench {
-  private static final long FIRST_NUMBER = 1;
   private static final long ROUND_SECONDS = 6;
 
   /** The share of a core that a warm system's JIT compilers may take. */
@@ -27,7 +26,7 @@ public final class ComparisonBench {
 
   private final Options options;
   private final Consumer<String> progress;
-  private long nextNumber = FIRST_NUMBER;
+  private long nextNumber = 1;
 
   /**
    * The benchmark's options.
@@ -122,10 +121,12 @@ public final class ComparisonBench {
       case POSTGRES -> PostgresBenchProtocol.startServer(kind, 0, cleanup);
       case POSTGRES3 -> PostgresBenchProtocol.startServer(kind, 2, cleanup);
       case REDIS -> RedisServer.start(FreePort.any(), cleanup);
-      case SEATKEEPER1 -> BenchmarkedSeatkeeper.start(kind, 1, ProgramClasspath.STARTERS, cleanup);
-      case SEATKEEPER3 -> BenchmarkedSeatkeeper.start(kind, 3, ProgramClasspath.STARTERS, cleanup);
-      case EARLIER -> BenchmarkedSeatkeeper.start(kind, 1, options.earlier(), cleanup);
-      case EARLIER3 -> BenchmarkedSeatkeeper.start(kind, 3, options.earlier(), cleanup);
+      case SEATKEEPER1 ->
+          SeatkeeperBenchProtocol.startNodes(kind, 1, ProgramClasspath.STARTERS, cleanup);
+      case SEATKEEPER3 ->
+          SeatkeeperBenchProtocol.startNodes(kind, 3, ProgramClasspath.STARTERS, cleanup);
+      case EARLIER -> SeatkeeperBenchProtocol.startNodes(kind, 1, options.earlier(), cleanup);
+      case EARLIER3 -> SeatkeeperBenchProtocol.startNodes(kind, 3, options.earlier(), cleanup);
     };
   }
 }

@@ -30,7 +30,7 @@ final class ComparisonLoadGenerator implements ClosedLoopDriver.Workload<BenchCl
         new ClosedLoopDriver<>(
             system.kind().toString(),
             system.addresses(),
-            system.connectionCount(clients),
+            Math.min(clients, system.maxConnections()),
             protocol.transport(),
             client -> client.nextRequest(protocol),
             this);
@@ -40,7 +40,7 @@ final class ComparisonLoadGenerator implements ClosedLoopDriver.Workload<BenchCl
   static Window measure(BenchmarkedSystem system, int clients, long firstNumber, long seconds)
       throws IOException, InterruptedException {
     ComparisonLoadGenerator generator =
-        new ComparisonLoadGenerator(system, system.newProtocol(), clients);
+        new ComparisonLoadGenerator(system, system.protocols().get(), clients);
     try (ClosedLoopDriver<BenchClient> _ = generator.driver) {
       for (int client = 0; client < clients; client++) {
         generator.enqueue(new BenchClient(firstNumber + client), System.nanoTime());

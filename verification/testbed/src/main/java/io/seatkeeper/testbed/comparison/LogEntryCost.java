@@ -22,7 +22,7 @@ record LogEntryCost(double millis, double requests, double switches) {
 
     Meter(BenchmarkedSystem benchmarkedSystem) throws InterruptedException {
       this.benchmarkedSystem = benchmarkedSystem;
-      this.entries = benchmarkedSystem.logEntryCount();
+      this.entries = benchmarkedSystem.log().entryCount();
       this.threads = new ThreadStatistics(benchmarkedSystem.processes());
       this.time = new ProcessorTime(benchmarkedSystem.processes());
       time.begin();
@@ -34,7 +34,7 @@ record LogEntryCost(double millis, double requests, double switches) {
     LogEntryCost read(double serverMicros) throws InterruptedException {
       double millis = time.sinceBegin().toNanos() / 1e6;
       double switches = new ThreadStatistics(benchmarkedSystem.processes()).switchesSince(threads);
-      long newEntries = benchmarkedSystem.logEntryCount() - entries;
+      long newEntries = benchmarkedSystem.log().entryCount() - entries;
       return newEntries <= 0 || serverMicros <= 0
           ? NONE
           : new LogEntryCost(

@@ -45,7 +45,7 @@ final class PostgresBenchProtocol implements BenchProtocol<Transaction> {
       BenchmarkedSystemKind kind, int standbys, ShutdownCleanup cleanup)
       throws IOException, InterruptedException {
     PostgresServer server = cleanup.add(PostgresServer.start(standbys, SCHEMA));
-    return new BenchmarkedServer(
+    return BenchmarkedSystem.ofServer(
         kind, server.servers(), server.address(), PostgresBenchProtocol::new, PostgresServer.POOL);
   }
 

@@ -37,7 +37,7 @@ final class RedisServer {
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     PortWaiter.await("Redis", server, address, _ -> {});
     RedisBenchProtocol.Scripts scripts = loadScripts(address);
-    return new BenchmarkedServer(
+    return BenchmarkedSystem.ofServer(
         BenchmarkedSystemKind.REDIS,
         List.of(server),
         address,

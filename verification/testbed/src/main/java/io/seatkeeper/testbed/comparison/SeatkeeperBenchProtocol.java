@@ -1,12 +1,22 @@
 package io.seatkeeper.testbed.comparison;
 
+import io.seatkeeper.server.cli.NodeProcess;
+import io.seatkeeper.server.cli.NodeReadiness;
+import io.seatkeeper.server.cli.ProgramClasspath;
+import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
+import io.seatkeeper.testbed.cluster.LocalCluster;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.driver.SocketTransport;
 import io.seatkeeper.testbed.driver.Transport;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.http.LoadHttpRequest;
 import io.seatkeeper.testbed.http.RawHttpResponse;
+import io.seatkeeper.testbed.load.EventSetup;
+import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.SeatChoice;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.http.HttpClient;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -25,6 +35,40 @@ final class SeatkeeperBenchProtocol implements BenchProtocol<ByteBuffer> {
   /** The key must be a test workspace's secret key. */
   SeatkeeperBenchProtocol(InetSocketAddress to, String secretKey) {
     this.headers = LoadHttpRequest.commonHeaders(to, secretKey);
+  }
+
+  /** Starts nodes as {@code serve} does: with both JIT compilers, however many nodes there are. */
+  static BenchmarkedSystem startNodes(
+      BenchmarkedSystemKind kind, int nodes, ProgramClasspath build, ShutdownCleanup cleanup)
+      throws IOException, OnSaleException, InterruptedException {
+    LocalCluster cluster =
+        NodeLauncher.inTemporaryFolder("seatkeeper-nodes-", cleanup)
+            .prepareCluster(
+                nodes, 1, ClusterProcessFactory.processes(NodeProcess.Surroundings.NONE), _ -> {});
+    cluster.setBuild(build);
+    cluster.start();
+    String secretKey = cluster.secretKey();
+    try (EventSetup setup = new EventSetup(cluster.urls(), secretKey)) {
+      setup.importDrawing("house", BenchVenueLayout.chartJson());
+      setup.createEvent(BenchVenueLayout.KEY, "house", BenchVenueLayout.KEY);
+      setup.awaitEverywhere(BenchVenueLayout.KEY);
+    }
+    HttpClient health = NodeReadiness.newHttpClient();
+    cleanup.add((ShutdownCleanup.Part) health::close);
+    List<InetSocketAddress> addresses =
+        cluster.urls().stream()
+            .map(url -> new InetSocketAddress(url.getHost(), url.getPort()))
+            .toList();
+    return new BenchmarkedSystem(
+        kind,
+        addresses,
+        () -> new SeatkeeperBenchProtocol(addresses.getFirst(), secretKey),
+        Integer.MAX_VALUE,
+        cluster.processes(),
+        () ->
+            NodeReadiness.fetch(health, cluster.urls().getFirst()).shards().stream()
+                .mapToLong(NodeReadiness.ShardHealth::index)
+                .sum());
   }
 
   @Override

@@ -125,11 +125,6 @@ public final class StripeBenchCommand implements Callable<Integer> {
       node.configure(cluster.nodes(), settings);
     }
     cluster.start();
-    return new StripeBench.Nodes(
-        cluster.urls(),
-        cluster.secretKey(),
-        cluster.nodes().stream()
-            .map(node -> cluster.supervisor(node.name()).status().pid())
-            .toList());
+    return new StripeBench.Nodes(cluster.urls(), cluster.secretKey(), cluster.processes());
   }
 }

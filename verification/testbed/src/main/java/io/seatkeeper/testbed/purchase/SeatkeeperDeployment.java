@@ -245,6 +245,6 @@ final class SeatkeeperDeployment implements Deployment {
 
   @Override
   public List<Long> processes() {
-    return cluster.status().members().stream().map(member -> member.process().pid()).toList();
+    return cluster.processes();
   }
 }

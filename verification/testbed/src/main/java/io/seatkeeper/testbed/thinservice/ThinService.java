@@ -6,9 +6,8 @@ import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.testbed.cluster.AttachedProcess;
 import io.seatkeeper.testbed.comparison.BaselineHttpPeer;
 import io.seatkeeper.testbed.comparison.BenchVenueLayout;
-import io.seatkeeper.testbed.comparison.PortWaiter;
 import io.seatkeeper.testbed.comparison.PostgresPool;
-import io.seatkeeper.testbed.harness.NodeLauncher;
+import io.seatkeeper.testbed.comparison.PostgresServer;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -19,9 +18,9 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgException;
 import io.vertx.sqlclient.Tuple;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -63,13 +62,10 @@ public final class ThinService {
   /** Starts it in a JVM with the nodes' options. */
   public static AttachedProcess startProcess(int port, ShopDatabase database, int connections)
       throws IOException, InterruptedException {
-    List<String> command = NodeLauncher.javaCommand(ThinService.class);
-    IntStream.of(port, database.server().address().getPort(), connections)
-        .forEach(number -> command.add(String.valueOf(number)));
-    AttachedProcess process =
-        AttachedProcess.start(command, database.server().folder().path().resolve("service.log"));
-    PortWaiter.await("The thin service", process, BaselineHttpPeer.addressOf(port), _ -> {});
-    return process;
+    PostgresServer server = database.server();
+    Path log = server.folder().path().resolve("service.log");
+    return BaselineHttpPeer.startProcess(
+        ThinService.class, port, log, server.address().getPort(), connections);
   }
 
   public static void main(String[] arguments) {
