@@ -8,13 +8,16 @@ import io.seatkeeper.testbed.load.MultiEventLoadRun;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.OnSaleOptions;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Runs simulated buyers against events and verifies their purchases from the client side. */
@@ -34,7 +37,21 @@ import picocli.CommandLine.Option;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:verification passed", "1:verification failed", "2:invalid usage"})
 public final class OnsaleCommand implements Callable<Integer> {
-  @Mixin private NodeOptions target = new NodeOptions();
+  @Option(
+      names = "--url",
+      required = true,
+      split = ",",
+      description =
+          "Node URL, http://host:port. For several nodes of one cluster, separate with commas or"
+              + " repeat the option.")
+  private List<URI> urls = List.of();
+
+  @Option(
+      names = "--key",
+      required = true,
+      defaultValue = "${env:SEATKEEPER_KEY}",
+      description = "The test workspace's secret key (or SEATKEEPER_KEY in the environment).")
+  private String key = "";
 
   @Option(
       names = "--event",
@@ -97,9 +114,9 @@ public final class OnsaleCommand implements Callable<Integer> {
     NumberBounds.check("--connections", connections == null ? 1 : connections, 1, 100_000);
     OnSaleOptions options =
         new OnSaleOptions(
-            target.urls(),
+            urls,
             events.getFirst(),
-            target.key(),
+            key,
             fans,
             seconds,
             pace,
@@ -127,7 +144,10 @@ public final class OnsaleCommand implements Callable<Integer> {
 
   private static MultiEventLoadRun.Result run(MultiEventLoadRun multiEventLoadRun)
       throws OnSaleException, InterruptedException {
-    try (SaleProgressPrinter _ = SaleProgressPrinter.start(multiEventLoadRun)) {
+    Runnable printProgress =
+        () -> System.out.println(LoadReportFormatter.formatProgress(multiEventLoadRun.progress()));
+    try (ScheduledExecutorService printer = Executors.newSingleThreadScheduledExecutor()) {
+      var _ = printer.scheduleWithFixedDelay(printProgress, 2, 2, TimeUnit.SECONDS);
       return multiEventLoadRun.run();
     }
   }

@@ -2,7 +2,8 @@ package io.seatkeeper.testbed.cli;
 
 import io.seatkeeper.simulation.cluster.SimulationTotals;
 import java.util.Locale;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -14,40 +15,23 @@ final class SeedProgressBar implements AutoCloseable {
 
   private final SimulationTotals totals;
   private final long seeds;
-  private final boolean terminal;
+  private final boolean terminal = TerminalKeyReader.onTerminal();
   private final long started = System.nanoTime();
-  private final CountDownLatch closing = new CountDownLatch(1);
-  private final Thread printer;
+  private final ScheduledExecutorService printer = Executors.newSingleThreadScheduledExecutor();
 
-  private SeedProgressBar(SimulationTotals totals, long seeds) {
+  SeedProgressBar(SimulationTotals totals, long seeds) {
     this.totals = totals;
     this.seeds = seeds;
 
-    this.terminal = TerminalKeyReader.onTerminal();
-    this.printer = Thread.ofPlatform().name("progress").daemon().unstarted(this::print);
-  }
-
-  static SeedProgressBar start(SimulationTotals totals, long seeds) {
-    SeedProgressBar bar = new SeedProgressBar(totals, seeds);
-    bar.printer.start();
-    return bar;
+    long millis = terminal ? 500 : 10_000;
+    var _ = printer.scheduleWithFixedDelay(this::print, millis, millis, TimeUnit.MILLISECONDS);
   }
 
   private void print() {
-    try {
-      while (!closing.await(terminal ? 500 : 10_000, TimeUnit.MILLISECONDS)) {
-        String line =
-            formatProgress(totals.seeds(), totals.steps(), (System.nanoTime() - started) / 1e9);
-        System.out.print(terminal ? '\r' + line : line + System.lineSeparator());
-        System.out.flush();
-      }
-      if (terminal) {
-        System.out.print(
-            '\r' + " ".repeat(formatProgress(seeds, totals.steps(), 1).length() + 12) + '\r');
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+    String line =
+        formatProgress(totals.seeds(), totals.steps(), (System.nanoTime() - started) / 1e9);
+    System.out.print(terminal ? '\r' + line : line + System.lineSeparator());
+    System.out.flush();
   }
 
   /** One line, with a bar when there is an end to be seen. */
@@ -70,11 +54,10 @@ final class SeedProgressBar implements AutoCloseable {
 
   @Override
   public void close() {
-    closing.countDown();
-    try {
-      printer.join();
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
+    printer.close();
+    if (terminal) {
+      System.out.print(
+          '\r' + " ".repeat(formatProgress(seeds, totals.steps(), 1).length() + 12) + '\r');
     }
   }
 }

@@ -102,7 +102,7 @@ public final class SimulateCommand implements Callable<Integer> {
     long startNanos = System.nanoTime();
     long end = minutes == null ? Long.MAX_VALUE : minutes * MILLIS_A_MINUTE * NANOS_A_MILLI;
     Result failure;
-    try (SeedProgressBar _ = SeedProgressBar.start(search.totals(), count)) {
+    try (SeedProgressBar _ = new SeedProgressBar(search.totals(), count)) {
       failure = search.run(first, count, () -> System.nanoTime() - startNanos > end);
     }
     double seconds = (System.nanoTime() - startNanos) / 1e9;

@@ -13,9 +13,6 @@ import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A TCP proxy on loopback through which everything takes a while, each way, as between two regions;
@@ -36,8 +33,6 @@ public final class SlowLink implements AutoCloseable {
   private final Wire up = new Wire();
   private final Wire down = new Wire();
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition healed = lock.newCondition();
   private boolean cut;
   private boolean closed;
 
@@ -87,13 +82,14 @@ public final class SlowLink implements AutoCloseable {
   }
 
   /** Lets nothing through any more; connections stay, and what is under way waits. */
-  public void cut() {
-    set(true, false);
+  public synchronized void cut() {
+    cut = true;
   }
 
   /** Lets everything through again, what waited first. */
-  public void heal() {
-    set(false, false);
+  public synchronized void heal() {
+    cut = false;
+    notifyAll();
   }
 
   /** Ends all connections, as a machine in between that restarts. */
@@ -103,24 +99,16 @@ public final class SlowLink implements AutoCloseable {
 
   @Override
   public void close() {
-    set(false, true);
+    synchronized (this) {
+      closed = true;
+      notifyAll();
+    }
     try {
       listener.close();
     } catch (IOException _) {
       // It is gone either way.
     }
     drop();
-  }
-
-  private void set(boolean nowCut, boolean nowClosed) {
-    lock.lock();
-    try {
-      cut = nowCut;
-      closed |= nowClosed;
-      healed.signalAll();
-    } finally {
-      lock.unlock();
-    }
   }
 
   private void accept() {
@@ -145,10 +133,7 @@ public final class SlowLink implements AutoCloseable {
       far.setTcpNoDelay(true);
       pump(client, far, up);
       pump(far, client, down);
-    } catch (IOException e) {
-      end(client, far);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    } catch (IOException | InterruptedException _) {
       end(client, far);
     }
   }
@@ -170,11 +155,8 @@ public final class SlowLink implements AutoCloseable {
         buffer = new byte[CHUNK_BYTES];
       }
       underWay.put(new Chunk(ByteBuffer.allocate(0), System.nanoTime() + oneWayNanos));
-    } catch (IOException e) {
+    } catch (IOException | InterruptedException _) {
       writer.interrupt();
-      end(from, to);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
       end(from, to);
     }
   }
@@ -184,7 +166,7 @@ public final class SlowLink implements AutoCloseable {
       OutputStream out = to.getOutputStream();
       while (true) {
         Chunk chunk = underWay.take();
-        awaitNanos(chunk.dueNanos());
+        Thread.sleep(Duration.ofNanos(chunk.dueNanos() - System.nanoTime()));
         passes();
         if (!chunk.bytes().hasRemaining()) {
           break;
@@ -195,35 +177,18 @@ public final class SlowLink implements AutoCloseable {
       if (from.isOutputShutdown()) {
         end(from, to);
       }
-    } catch (IOException e) {
+    } catch (IOException | InterruptedException _) {
       end(from, to);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      end(from, to);
-    }
-  }
-
-  private static void awaitNanos(long dueNanos) throws InterruptedException {
-    for (long left = dueNanos - System.nanoTime(); left > 0; left = dueNanos - System.nanoTime()) {
-      LockSupport.parkNanos(left);
-      if (Thread.interrupted()) {
-        throw new InterruptedException();
-      }
     }
   }
 
   /** Waits while the link is cut. */
-  private void passes() throws InterruptedException, IOException {
-    lock.lock();
-    try {
-      while (cut && !closed) {
-        healed.await();
-      }
-      if (closed) {
-        throw new IOException("the link is closed");
-      }
-    } finally {
-      lock.unlock();
+  private synchronized void passes() throws InterruptedException, IOException {
+    while (cut && !closed) {
+      wait();
+    }
+    if (closed) {
+      throw new IOException("the link is closed");
     }
   }
 
