@@ -4,6 +4,7 @@ import io.seatkeeper.server.charts.demo.BenchmarkVenue;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.testbed.bench.OverloadReport.Phase;
 import io.seatkeeper.testbed.cluster.KeysFile;
+import io.seatkeeper.testbed.faults.SystemCommand;
 import io.seatkeeper.testbed.harness.BenchNode;
 import io.seatkeeper.testbed.harness.CpuMeter;
 import io.seatkeeper.testbed.harness.NodeLauncher;
@@ -25,8 +26,8 @@ import java.util.function.Consumer;
  * overload phase. The node and this process each have their own core.
  */
 public final class OverloadBench {
-  private static final int NODE_CORE = 0;
-  private static final int LOAD_CORE = 1;
+  private static final String NODE_CORE = "0";
+  private static final String LOAD_CORE = "1";
   private static final String CHART = "house";
   private static final int PLACES = 20_000;
 
@@ -75,8 +76,10 @@ public final class OverloadBench {
   /** Leaves this process pinned to one core. */
   public Turns measure() throws OnSaleException, IOException, InterruptedException {
     int cores = Runtime.getRuntime().availableProcessors();
-    new PinnedCpuCore(LOAD_CORE).pinThisProcess();
-    List<String> onNodeCore = new PinnedCpuCore(NODE_CORE).commandPrefix();
+    String pid = String.valueOf(ProcessHandle.current().pid());
+    // With -a, this pins all current threads, and future ones inherit their core.
+    SystemCommand.output(List.of("taskset", "-a", "-p", "-c", LOAD_CORE, pid));
+    List<String> onNodeCore = List.of("taskset", "-c", NODE_CORE);
     BenchNode node = launcher.startNode(onNodeCore, "-Xmx4096m", "");
     return measure(cores, node.process(), node.secretKey());
   }

@@ -4,7 +4,6 @@ import io.seatkeeper.testbed.driver.ClosedLoopDriver.Measurement;
 import io.seatkeeper.testbed.load.Median;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.ToDoubleFunction;
 
 /** Queue join and poll rates, compared with a baseline handler that does no work. */
 public record QueueBenchReport(Pair joins, Pair polls, Growth growth) {
@@ -18,16 +17,12 @@ public record QueueBenchReport(Pair joins, Pair polls, Growth growth) {
     }
 
     double shareOfBaseline() {
-      return median(node, Measurement::perSecond) / median(bare, Measurement::perSecond);
+      return Median.of(node, Measurement::perSecond) / Median.of(bare, Measurement::perSecond);
     }
   }
 
   /** The growth of the live heap and of the log after a number of joins. */
   public record Growth(long people, long heapBytes, long logEntries) {}
-
-  private static double median(List<Measurement> windows, ToDoubleFunction<Measurement> figure) {
-    return Median.of(windows.stream().map(figure::applyAsDouble).toList());
-  }
 
   boolean ok() {
     return joins.shareOfBaseline() >= JOIN_TARGET && polls.shareOfBaseline() >= POLL_TARGET;
@@ -50,12 +45,12 @@ public record QueueBenchReport(Pair joins, Pair polls, Growth growth) {
         "%s: %,.0f a second (p50 %.1f ms, p99 %.1f ms, %.1f µs of processor time each); the bare"
             + " handler %,.0f (%.1f µs): %.2f of it, wanted are %.1f%n",
         label,
-        median(pair.node(), Measurement::perSecond),
-        median(pair.node(), Measurement::p50Millis),
-        median(pair.node(), Measurement::p99Millis),
-        median(pair.node(), Measurement::serverMicros),
-        median(pair.bare(), Measurement::perSecond),
-        median(pair.bare(), Measurement::serverMicros),
+        Median.of(pair.node(), Measurement::perSecond),
+        Median.of(pair.node(), Measurement::p50Millis),
+        Median.of(pair.node(), Measurement::p99Millis),
+        Median.of(pair.node(), Measurement::serverMicros),
+        Median.of(pair.bare(), Measurement::perSecond),
+        Median.of(pair.bare(), Measurement::serverMicros),
         pair.shareOfBaseline(),
         target);
   }

@@ -25,8 +25,7 @@ public final class ComparisonReport {
   }
 
   private double windowMedian(Run run, ToDoubleFunction<Window> figure) {
-    List<Window> measurements = windows.getOrDefault(run, List.of());
-    return Median.of(measurements.stream().map(figure::applyAsDouble).toList());
+    return Median.of(windows.getOrDefault(run, List.of()), figure);
   }
 
   /** Returns a system's windows. */

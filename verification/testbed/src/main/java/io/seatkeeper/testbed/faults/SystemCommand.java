@@ -7,12 +7,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Runs a short operating system command to completion. */
-final class SystemCommand {
+public final class SystemCommand {
   private static final String[] USUAL_FOLDERS = {"/usr/sbin", "/sbin", "/usr/bin", "/bin"};
   private static final long END_SECONDS = 20;
 
@@ -61,24 +62,38 @@ final class SystemCommand {
    */
   static String run(String input, String... command) {
     try {
-      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-      try (OutputStream stdin = process.getOutputStream()) {
-        stdin.write(input.getBytes(UTF_8));
-      }
-      String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-      if (!process.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
-        process.destroyForcibly();
-        throw new FailedException(String.join(" ", command) + " does not end");
-      }
-      if (process.exitValue() != 0) {
-        throw new FailedException(String.join(" ", command) + ": " + output.strip());
-      }
-      return output;
+      return execute(input, List.of(command));
     } catch (IOException e) {
-      throw new FailedException(String.join(" ", command) + ": " + e.getMessage());
+      throw new FailedException(String.valueOf(e.getMessage()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new FailedException("interrupted");
     }
+  }
+
+  /**
+   * Returns what a command without input has printed to either stream.
+   *
+   * @throws IOException if it fails; the message has its output
+   */
+  public static String output(List<String> command) throws IOException, InterruptedException {
+    return execute("", command);
+  }
+
+  private static String execute(String input, List<String> command)
+      throws IOException, InterruptedException {
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    try (OutputStream stdin = process.getOutputStream()) {
+      stdin.write(input.getBytes(UTF_8));
+    }
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    if (!process.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
+      process.destroyForcibly();
+      throw new IOException(String.join(" ", command) + " does not end");
+    }
+    if (process.exitValue() != 0) {
+      throw new IOException(String.join(" ", command) + ": " + output.strip());
+    }
+    return output;
   }
 }

@@ -1,19 +1,15 @@
 package io.seatkeeper.testbed.harness;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.seatkeeper.testbed.faults.SystemCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Measures the memory usage of a node's process from outside the process. */
 public final class NodeMemoryProbe {
-  private static final long TIMEOUT_SECONDS = 30;
   private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");
 
   /** The one heap of some collectors, the two generations of others. */
@@ -33,16 +29,8 @@ public final class NodeMemoryProbe {
   }
 
   private static String jcmd(long pid, String command) throws IOException, InterruptedException {
-    List<String> words = new ArrayList<>();
-    words.add(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString());
-    words.add(String.valueOf(pid));
-    words.add(command);
-    Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
-      throw new IOException("jcmd " + command + " failed: " + output);
-    }
-    return output;
+    Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+    return SystemCommand.output(List.of(jcmd.toString(), String.valueOf(pid), command));
   }
 
   private static long sumMatchedBytes(Pattern pattern, String text) throws IOException {

@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.load;
 
-import java.util.Arrays;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 
 /** The median of measured values, which a single outlier does not affect. */
 public final class Median {
@@ -9,14 +9,13 @@ public final class Median {
 
   /** The middle one, or the mean of the two in the middle; 0 without any. */
   public static double of(List<Double> values) {
-    if (values.isEmpty()) {
-      return 0;
-    }
-    double[] sortedValues = values.stream().mapToDouble(Double::doubleValue).toArray();
-    Arrays.sort(sortedValues);
-    int middle = sortedValues.length / 2;
-    return sortedValues.length % 2 == 1
-        ? sortedValues[middle]
-        : (sortedValues[middle - 1] + sortedValues[middle]) / 2;
+    return of(values, Double::doubleValue);
+  }
+
+  /** The median of one figure of several measurements. */
+  public static <T> double of(List<T> measurements, ToDoubleFunction<T> figure) {
+    double[] values = measurements.stream().mapToDouble(figure).sorted().toArray();
+    int count = values.length;
+    return count == 0 ? 0 : (values[(count - 1) / 2] + values[count / 2]) / 2;
   }
 }

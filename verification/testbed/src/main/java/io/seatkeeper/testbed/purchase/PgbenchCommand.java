@@ -1,12 +1,11 @@
 package io.seatkeeper.testbed.purchase;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.seatkeeper.server.cli.exit.CommandException;
 import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.server.config.NumberBounds;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.comparison.PostgresServer;
+import io.seatkeeper.testbed.faults.SystemCommand;
 import io.seatkeeper.testbed.load.Median;
 import io.seatkeeper.testbed.thinservice.ShopDatabase;
 import java.io.IOException;
@@ -16,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -138,8 +137,8 @@ public final class PgbenchCommand implements Callable<Integer> {
 
   private static void printMedians(String name, List<Turn> turns) {
     String[] cells =
-        Stream.<Function<Turn, Double>>of(Turn::perSecond, Turn::serverMicros, Turn::clientMicros)
-            .map(figure -> Median.of(turns.stream().map(figure).toList()))
+        Stream.<ToDoubleFunction<Turn>>of(Turn::perSecond, Turn::serverMicros, Turn::clientMicros)
+            .map(figure -> Median.of(turns, figure))
             .map(median -> String.format(Locale.ROOT, "%,.0f", median))
             .toArray(String[]::new);
     System.out.println(PurchaseReport.formatRow(name, cells));
@@ -167,8 +166,9 @@ public final class PgbenchCommand implements Callable<Integer> {
         PostgresPurchaseProtocol.chosenSeatsSql().stream()
             .map(sql -> sql.strip().replace("$", ":p") + ";\n")
             .collect(Collectors.joining("", VARIABLES, "")));
-    Process pgbench =
-        new ProcessBuilder(
+    String output =
+        SystemCommand.output(
+            List.of(
                 PostgresServer.findBinFolder().resolve("pgbench").toString(),
                 "--no-vacuum",
                 "--protocol=prepared",
@@ -177,12 +177,9 @@ public final class PgbenchCommand implements Callable<Integer> {
                 "--define=done=0",
                 "--define=first=" + first,
                 "--file=" + script,
-                server.uri())
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(pgbench.getInputStream().readAllBytes(), UTF_8);
+                server.uri()));
     Matcher rate = RATE.matcher(output);
-    if (pgbench.waitFor() != 0 || !rate.find()) {
+    if (!rate.find()) {
       throw new IOException("pgbench has failed: " + output.strip());
     }
     return Double.parseDouble(rate.group(1));

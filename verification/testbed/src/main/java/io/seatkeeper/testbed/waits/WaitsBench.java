@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 
 /** Takes a new node through a sale, and times each {@link Wait} on it, one at a time. */
 final class WaitsBench {
@@ -75,12 +74,8 @@ final class WaitsBench {
       calls.add(callOnce(wait));
     }
     List<Cost> laterCalls = calls.size() == 1 ? calls : calls.subList(1, calls.size());
-    Cost median = new Cost(median(laterCalls, Cost::wall), median(laterCalls, Cost::cpu));
+    Cost median = new Cost(Median.of(laterCalls, Cost::wall), Median.of(laterCalls, Cost::cpu));
     timings.put(wait.name(), new Timing(calls.getFirst(), median));
-  }
-
-  private static double median(List<Cost> calls, Function<Cost, Double> figure) {
-    return Median.of(calls.stream().map(figure).toList());
   }
 
   private Cost callOnce(Wait wait) throws IOException, OnSaleException, InterruptedException {

@@ -1,11 +1,9 @@
 package io.seatkeeper.testbed.waits;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.NodeProcess;
-import io.seatkeeper.server.cli.exit.ExitCode;
 import io.seatkeeper.testbed.cluster.KeysFile;
+import io.seatkeeper.testbed.faults.SystemCommand;
 import io.seatkeeper.testbed.harness.MessageSink;
 import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.http.BlockingApiClient;
@@ -93,10 +91,6 @@ final class WaitsNode {
   static void runCommand(String... arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(NodeProcess.javaCommand());
     command.addAll(List.of(arguments));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    if (process.waitFor() != ExitCode.OK) {
-      throw new IOException(String.join(" ", arguments) + " has failed: " + output.strip());
-    }
+    SystemCommand.output(command);
   }
 }
