@@ -106,12 +106,7 @@ public final class EventSetup implements AutoCloseable {
   }
 
   private static JsonObject newEvent(String event, String chart, String name, boolean draft) {
-    JsonObject body = new JsonObject().put("key", event).put("chart", chart).put("name", name);
-    if (draft) {
-      // Not said otherwise: nodes of a build from before drafts can be rehearsed with, too.
-      body.put("draft", true);
-    }
-    return body;
+    return JsonObject.of("key", event, "chart", chart, "name", name, "draft", draft);
   }
 
   private static boolean wasCreated(FinalReply reply) throws OnSaleException {

@@ -2,6 +2,7 @@ package io.seatkeeper.testbed.load;
 
 import io.seatkeeper.testbed.http.LoadHttpRequest;
 import java.io.IOException;
+import java.util.Locale;
 
 /**
  * The final result of a request, after all its retries.
@@ -31,21 +32,15 @@ record FinalReply(
   /** The outcome as the buyer knows it. */
   enum Verdict {
     /** It was applied. */
-    OK("ok"),
+    OK,
     /** It was not applied, and will not be. */
-    FAILED("failed"),
+    FAILED,
     /** Nobody said whether it was applied. */
-    UNKNOWN("unknown");
-
-    private final String word;
-
-    Verdict(String word) {
-      this.word = word;
-    }
+    UNKNOWN;
 
     /** The word that histories use. */
     String wireName() {
-      return word;
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 

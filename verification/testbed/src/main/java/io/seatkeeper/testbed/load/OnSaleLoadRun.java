@@ -344,7 +344,6 @@ public final class OnSaleLoadRun implements AutoCloseable {
         snapshot.free(),
         snapshot.held(),
         snapshot.booked(),
-        statistics.attempts(),
         statistics.holds(),
         statistics.bookings(),
         statistics.rejectionCount(),

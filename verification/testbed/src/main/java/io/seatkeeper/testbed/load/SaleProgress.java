@@ -10,7 +10,6 @@ import java.util.List;
  * @param free of them
  * @param held of them
  * @param booked of them
- * @param attempts hold requests so far
  * @param holds acknowledged holds so far
  * @param bookings acknowledged bookings so far
  * @param rejections requests rejected so far
@@ -24,7 +23,6 @@ public record SaleProgress(
     long free,
     long held,
     long booked,
-    long attempts,
     long holds,
     long bookings,
     long rejections,
@@ -38,7 +36,6 @@ public record SaleProgress(
         sales.stream().mapToLong(SaleProgress::free).sum(),
         sales.stream().mapToLong(SaleProgress::held).sum(),
         sales.stream().mapToLong(SaleProgress::booked).sum(),
-        statistics.attempts(),
         statistics.holds(),
         statistics.bookings(),
         statistics.rejectionCount(),

@@ -11,10 +11,6 @@ final class SeatChooser {
   private final ClientVenueModel venue;
   private final double favour;
 
-  SeatChooser(ClientVenueModel venue) {
-    this(venue, OnSaleOptions.USUAL_FAVOUR);
-  }
-
   /**
    * Creates a chooser.
    *

@@ -29,7 +29,6 @@ final class SeatMapSnapshot {
   private final long free;
   private final long held;
   private final long booked;
-  private final long offSale;
 
   record AreaCount(int capacity, int held, int booked, int free) {}
 
@@ -46,7 +45,6 @@ final class SeatMapSnapshot {
     int[] order = venue.bestFirst();
     int freeObjects = 0;
     long[] byStatus = new long[3];
-    long otherCount = 0;
     for (int object : order) {
       int state = states[object] & 0xff;
       int status = state & STATUS_BITS;
@@ -55,8 +53,6 @@ final class SeatMapSnapshot {
         byStatus[FREE]++;
       } else if (status == HELD || status == BOOKED) {
         byStatus[status]++;
-      } else {
-        otherCount++;
       }
     }
     this.freeBestFirst = Arrays.copyOf(order, freeObjects);
@@ -66,9 +62,7 @@ final class SeatMapSnapshot {
       AreaCount area = entry.getValue();
       byStatus[HELD] += area.held();
       byStatus[BOOKED] += area.booked();
-      if ((states[entry.getKey()] & OFF_SALE_BITS) != 0) {
-        otherCount += area.free();
-      } else if (area.free() > 0) {
+      if ((states[entry.getKey()] & OFF_SALE_BITS) == 0 && area.free() > 0) {
         openAreas[openCount++] = entry.getKey();
         byStatus[FREE] += area.free();
       }
@@ -77,7 +71,6 @@ final class SeatMapSnapshot {
     this.free = byStatus[FREE];
     this.held = byStatus[HELD];
     this.booked = byStatus[BOOKED];
-    this.offSale = otherCount;
   }
 
   /**
@@ -180,11 +173,6 @@ final class SeatMapSnapshot {
 
   long booked() {
     return booked;
-  }
-
-  /** Returns the places that are not for sale, blocked, or have a custom status. */
-  long offSale() {
-    return offSale;
   }
 
   /** Whether nothing is left to sell and nothing can come back. */

@@ -25,7 +25,7 @@ class SeatChooserTest {
     SeatMapSnapshot snapshot = MapViews.of(venue, seat -> seat % ROW < 6 ? 0 : 2);
 
     for (int fan = 0; fan < 500; fan++) {
-      List<ObjectQuantity> places = new SeatChooser(venue).choose(snapshot, random, 3, true);
+      List<ObjectQuantity> places = chooser(venue).choose(snapshot, random, 3, true);
 
       assertThat(places).isNotEmpty().hasSizeLessThanOrEqualTo(3);
       List<Integer> seats = places.stream().map(p -> venue.indexOf(p.label())).toList();
@@ -41,7 +41,7 @@ class SeatChooserTest {
     SeatMapSnapshot snapshot = MapViews.of(venue, _ -> 0);
 
     for (int fan = 0; fan < 500; fan++) {
-      assertThat(new SeatChooser(venue).choose(snapshot, random, 4, true)).hasSize(4);
+      assertThat(chooser(venue).choose(snapshot, random, 4, true)).hasSize(4);
     }
   }
 
@@ -57,7 +57,7 @@ class SeatChooserTest {
   private int goodShare(ClientVenueModel venue, SeatMapSnapshot snapshot, boolean choosy) {
     int good = 0;
     for (int fan = 0; fan < 1_000; fan++) {
-      String label = new SeatChooser(venue).choose(snapshot, random, 1, choosy).getFirst().label();
+      String label = chooser(venue).choose(snapshot, random, 1, choosy).getFirst().label();
       good += venue.indexOf(label) < 2 * ROW ? 1 : 0;
     }
     return good;
@@ -68,7 +68,7 @@ class SeatChooserTest {
     ClientVenueModel venue = new ClientVenueModel(things);
     SeatMapSnapshot snapshot = MapViews.of(venue, seat -> seat == 17 ? 0 : 2);
 
-    assertThat(new SeatChooser(venue).choose(snapshot, random, 5, false))
+    assertThat(chooser(venue).choose(snapshot, random, 5, false))
         .containsExactly(new ObjectQuantity("S-17", 1));
   }
 
@@ -80,7 +80,7 @@ class SeatChooserTest {
     ClientVenueModel venue = new ClientVenueModel(things);
     SeatMapSnapshot snapshot = MapViews.of(venue, _ -> 0);
 
-    assertThat(new SeatChooser(venue).choose(snapshot, random, 4, true)).hasSize(1);
+    assertThat(chooser(venue).choose(snapshot, random, 4, true)).hasSize(1);
   }
 
   @Test
@@ -90,7 +90,7 @@ class SeatChooserTest {
     SeatMapSnapshot snapshot =
         MapViews.of(venue, _ -> 2, new SeatMapSnapshot.AreaCount(50, 1, 46, 3));
 
-    assertThat(new SeatChooser(venue).choose(snapshot, random, 6, true))
+    assertThat(chooser(venue).choose(snapshot, random, 6, true))
         .containsExactly(new ObjectQuantity("GA", 3));
   }
 
@@ -99,8 +99,11 @@ class SeatChooserTest {
     ClientVenueModel venue = new ClientVenueModel(things);
     SeatMapSnapshot snapshot = MapViews.of(venue, seat -> seat % 2 == 0 ? 2 : 0x40);
 
-    assertThat(new SeatChooser(venue).choose(snapshot, random, 2, true)).isEmpty();
+    assertThat(chooser(venue).choose(snapshot, random, 2, true)).isEmpty();
     assertThat(snapshot.soldOut()).isTrue();
-    assertThat(snapshot.offSale()).isEqualTo(2 * ROW);
+  }
+
+  private static SeatChooser chooser(ClientVenueModel venue) {
+    return new SeatChooser(venue, OnSaleOptions.USUAL_FAVOUR);
   }
 }
