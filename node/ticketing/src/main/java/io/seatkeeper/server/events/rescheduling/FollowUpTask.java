@@ -90,7 +90,7 @@ record FollowUpTask(
       if (followUp.notifiesBuyers()
           && notifications.isMailEnabled()
           && EventSchedule.endTime(show.record()).isAfter(time.instant())) {
-        notifications.announceChange(event, details.editionOf(show));
+        notifications.forEvents().announceChange(event, details.editionOf(show));
       }
     }
     PendingFollowUp finishedFollowUp = PendingFollowUp.keeping(show.record(), baseline);

@@ -138,8 +138,9 @@ final class MessageDeliveryTask {
 
   Audience audience(EventMetadata event, String kind, long untilWallMillis) {
     List<StoredBuyer> buyers =
-        notifications.messageRecipients(
-            event, kind, untilWallMillis, cancellations.cancelledAtMillis(event));
+        notifications
+            .messageRecipients()
+            .find(event, kind, untilWallMillis, cancellations.cancelledAtMillis(event));
     return new Audience(
         buyers, contacts.nonBuyerHolders(event, kind, buyers.stream().map(StoredBuyer::buyer)));
   }

@@ -64,7 +64,7 @@ public final class EventReminders {
   private final EventCancellationStore cancellations;
   private final UndecidedEvents undecided;
   private final PersonalDataStore personalData;
-  private final NotificationService notifications;
+  private final EventNotifications notifications;
   private final DocumentStore<Reminder> overrides;
   private final EventWatcher<Window> watcher;
 
@@ -90,7 +90,7 @@ public final class EventReminders {
     this.cancellations = cancellations;
     this.undecided = undecided;
     this.personalData = personalData;
-    this.notifications = notifications;
+    this.notifications = notifications.forEvents();
     this.overrides = overrides;
     this.time = time;
     this.watcher =

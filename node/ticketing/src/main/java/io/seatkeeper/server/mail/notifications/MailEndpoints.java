@@ -108,7 +108,9 @@ public final class MailEndpoints {
     notifications.requireMailServer();
     EventMetadata metadata = orders.events().find(exchange);
     return recipientCountResponse(
-        notifications.queueForEvent(metadata, kind, minMailNumber(metadata, kind), _ -> true));
+        notifications
+            .forEvents()
+            .queueForEvent(metadata, kind, minMailNumber(metadata, kind), _ -> true));
   }
 
   /** Each revision of the event's details is announced once, even if the request is repeated. */

@@ -1,7 +1,6 @@
 package io.seatkeeper.server.mail.notifications;
 
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.mail.limits.MailHolds;
@@ -19,19 +18,13 @@ import io.seatkeeper.server.personaldata.store.PersonalDataStore.StoredBuyer;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
-import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.events.EventMetadata;
-import io.seatkeeper.server.tickets.TicketEligibility;
 import io.seatkeeper.server.tickets.TicketPlaceLookup;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +66,14 @@ public final class NotificationService {
     this.holds = holds;
     this.contacts = contacts;
     this.places = places;
+  }
+
+  public EventNotifications forEvents() {
+    return new EventNotifications(this, orders, personalData, holds, contacts);
+  }
+
+  public MessageRecipients messageRecipients() {
+    return new MessageRecipients(personalData, places);
   }
 
   public boolean isMailEnabled() {
@@ -224,157 +225,6 @@ public final class NotificationService {
     }
   }
 
-  /**
-   * Queues an email to every ticket holder of an event who has not had it. Buyers who pay later are
-   * notified of changes too.
-   *
-   * @param number distinguishes it from other emails of its kind
-   * @param filter excludes buyers who need none
-   * @return the number of recipients, including earlier ones
-   */
-  int queueForEvent(EventMetadata metadata, String kind, long number, Predicate<Buyer> filter)
-      throws InterruptedException {
-    List<Buyer> notifiedBuyers = new ArrayList<>();
-    List<LoadedOrder> loadedOrders = new ArrayList<>();
-    List<StoredBuyer> batch = new ArrayList<>();
-    for (StoredBuyer record : buyersOf(metadata)) {
-      Buyer buyer = record.buyer();
-      boolean asked = !buyer.mail().isEmpty() && filter.test(buyer);
-      LoadedOrder order = asked ? findBookedOrder(metadata, buyer, kind) : null;
-      if (order == null || OrderNotificationRule.awaitsConfirmation(order.order(), buyer)) {
-        continue;
-      }
-      notifiedBuyers.add(buyer);
-      BuyerMail before = buyer.latestMail(kind);
-      if (before != null && isSent(before, number)) {
-        continue;
-      }
-      loadedOrders.add(order);
-      batch.add(record);
-      if (batch.size() == BATCH) {
-        flushBatch(loadedOrders, batch, kind, number);
-      }
-    }
-    flushBatch(loadedOrders, batch, kind, number);
-    return notifiedBuyers.size() + queueForOtherHolders(metadata, kind, number, notifiedBuyers);
-  }
-
-  /** Returns the number of holders who are not among some buyers, including earlier recipients. */
-  private int queueForOtherHolders(EventMetadata event, String kind, long number, List<Buyer> told)
-      throws InterruptedException {
-    // A background task may change a holder's record at the same time, so a conflict reads again.
-    while (true) {
-      List<ContactMails.Holder> holders = contacts.nonBuyerHolders(event, kind, told.stream());
-      List<ContactMails.Holder> due =
-          holders.stream()
-              .filter(holder -> holder.last() == null || holder.last().number() != number)
-              .toList();
-      if (CommandDispatcher.tryRun(
-          () -> {
-            queueForHolders(due, number);
-            return due;
-          },
-          Rejection.PAPER_CHANGED)) {
-        return holders.size();
-      }
-    }
-  }
-
-  /** Emails an edition of an event's details to everybody whom it concerns, once. */
-  public void announceChange(EventMetadata event, long edition) throws InterruptedException {
-    var _ = queueForEvent(event, MailKinds.CHANGED, edition, _ -> true);
-  }
-
-  /** Emails an event's details to the people who hold tickets of some buyers' orders. */
-  public void announceChangeToOtherHolders(EventMetadata event, List<Buyer> buyers)
-      throws InterruptedException {
-    if (!buyers.isEmpty()) {
-      var _ = queueForOtherHolders(event, MailKinds.CHANGED, 1, buyers);
-    }
-  }
-
-  /** The buyers whom a change of an event concerns. */
-  public Stream<StoredBuyer> attendingBuyers(EventMetadata event) {
-    return buyersOf(event).stream()
-        .filter(stored -> findBookedOrder(event, stored.buyer(), MailKinds.CHANGED) != null);
-  }
-
-  /** Whether {@link #queueForEvent} may find somebody in an order who has not had a reminder. */
-  boolean mayNeedReminder(
-      EventMetadata event, OrderView order, long number, Predicate<Buyer> filter) {
-    if (!order.annotations().tickets().transfers().isEmpty()) {
-      return true;
-    }
-    StoredBuyer record =
-        attendsEvent(order, event.number(), false)
-            ? personalData.buyer(event.workspace(), event.group(), order.reference())
-            : null;
-    if (record == null || record.buyer().mail().isEmpty() || !filter.test(record.buyer())) {
-      return false;
-    }
-    BuyerMail before = record.buyer().latestMail(MailKinds.REMINDER);
-    return before == null || !isSent(before, number);
-  }
-
-  /**
-   * The recipients of a message to an event's buyers: one order for each address that has tickets
-   * or a reservation for the event. An order that has the message already stands for its address.
-   *
-   * @param untilWallMillis leaves out later orders
-   * @param cancelledWallMillis when the event was cancelled, which adds those who lost their places
-   *     since; otherwise the maximum
-   */
-  public List<StoredBuyer> messageRecipients(
-      EventMetadata event, String kind, long untilWallMillis, long cancelledWallMillis) {
-    Map<String, StoredBuyer> byAddress = new LinkedHashMap<>();
-    List<OrderView> eventOrders = event.shard().read(view -> view.orders(event.number()));
-    Set<String> leftEarlier = ordersMovedAwayBefore(event, eventOrders, cancelledWallMillis);
-    for (OrderView order : eventOrders) {
-      StoredBuyer record =
-          order.state().isPastCheckout()
-              ? personalData.buyer(event.workspace(), event.group(), order.reference())
-              : null;
-      if (record == null || record.buyer().mail().isEmpty()) {
-        continue;
-      }
-      String address = PersonalDataStore.normaliseAddress(record.buyer().mail());
-      if (record.buyer().latestMail(kind) != null) {
-        byAddress.put(address, record);
-      } else if (order.openedWallMillis() <= untilWallMillis
-          && (attendsEvent(order, event.number(), true)
-              || (hasEndedSince(order, record.buyer(), cancelledWallMillis)
-                  && !leftEarlier.contains(order.reference())))
-          && !OrderNotificationRule.awaitsConfirmation(order, record.buyer())) {
-        byAddress.putIfAbsent(address, record);
-      }
-    }
-    return List.copyOf(byAddress.values());
-  }
-
-  /** The orders that have changed since a time, but had only other dates by then. */
-  private Set<String> ordersMovedAwayBefore(
-      EventMetadata event, List<OrderView> eventOrders, long wallMillis) {
-    List<OrderView> movedOrders =
-        eventOrders.stream()
-            .filter(order ->
-                order.changedWallMillis() >= wallMillis
-                    && order.lines().stream().noneMatch(line -> line.event() == event.number()))
-            .toList();
-    return places.placesOf(event.shard(), movedOrders).entrySet().stream()
-        .filter(entry ->
-            entry.getValue().returnedWallMillis(event.number()).orElse(wallMillis) < wallMillis)
-        .map(Map.Entry::getKey)
-        .collect(Collectors.toSet());
-  }
-
-  /** An order that ended earlier still changes when it is refunded. */
-  private static boolean hasEndedSince(OrderView order, Buyer buyer, long wallMillis) {
-    BuyerMail lastMail = buyer.latestMail(MailKinds.CANCELLED);
-    return buyer.bought()
-        && order.changedWallMillis() >= wallMillis
-        && (lastMail == null || Instant.parse(lastMail.at()).toEpochMilli() >= wallMillis);
-  }
-
   /** Queues an email to buyers. A batch in which one has changed is left for the next call. */
   public void queueForBuyers(EventMetadata event, List<StoredBuyer> buyers, String kind)
       throws InterruptedException {
@@ -405,54 +255,7 @@ public final class NotificationService {
                 new Addition(workspace, buyer, kind, before == null ? 1 : before.number() + 1)));
   }
 
-  /** A buyer who was moved to another date no longer attends the first. */
-  private static boolean attendsEvent(OrderView order, int event, boolean withReservations) {
-    return order.lines().stream().anyMatch(line -> line.event() == event)
-        && (TicketEligibility.hasTickets(order)
-            || (withReservations && OrderNotificationRule.isReserved(order)));
-  }
-
-  private List<StoredBuyer> buyersOf(EventMetadata event) {
-    return event.shard().read(view -> view.orders(event.number())).stream()
-        .map(order -> personalData.buyer(event.workspace(), event.group(), order.reference()))
-        .flatMap(Stream::ofNullable)
-        .toList();
-  }
-
-  /**
-   * A restore rolls back the revisions that number change emails, but not the record of sent
-   * emails. A reminder's number is the time of its event.
-   */
-  private boolean isSent(BuyerMail before, long number) {
-    boolean counts = !holds.isAbandoned(before) && before.number() >= number;
-    return before.kind().equals(MailKinds.REMINDER)
-        ? before.number() == number || (counts && before.state() == MailState.SENT)
-        : counts;
-  }
-
-  private @Nullable LoadedOrder findBookedOrder(EventMetadata metadata, Buyer buyer, String kind) {
-    LoadedOrder loadedOrder = orders.findOrNull(metadata.workspace(), buyer.event(), buyer.order());
-    return loadedOrder != null
-            && loadedOrder.event().group().equals(metadata.group())
-            && attendsEvent(loadedOrder.order(), metadata.number(), kind.equals(MailKinds.CHANGED))
-        ? loadedOrder
-        : null;
-  }
-
-  /** Queues and clears a batch; one by one if a buyer was modified concurrently. */
-  private void flushBatch(
-      List<LoadedOrder> loadedOrders, List<StoredBuyer> batch, String kind, long number)
-      throws InterruptedException {
-    if (!batch.isEmpty() && !tryQueue(loadedOrders.getFirst(), batch, kind, number)) {
-      for (LoadedOrder order : loadedOrders) {
-        queueForOrder(order, kind, number);
-      }
-    }
-    loadedOrders.clear();
-    batch.clear();
-  }
-
-  private boolean tryQueue(LoadedOrder order, List<StoredBuyer> buyers, String kind, long number)
+  boolean tryQueue(LoadedOrder order, List<StoredBuyer> buyers, String kind, long number)
       throws InterruptedException {
     return outbox.enqueue(
         buyers.stream().map(buyer -> outboxAddition(order, buyer, kind, number)).toList());

@@ -5,6 +5,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.events.details.EventDetailsBodies.Show;
 import io.seatkeeper.server.events.details.ShowTimeParser;
 import io.seatkeeper.server.mail.limits.MailHolds;
+import io.seatkeeper.server.mail.notifications.EventNotifications;
 import io.seatkeeper.server.mail.notifications.MailKinds;
 import io.seatkeeper.server.mail.notifications.NotificationService;
 import io.seatkeeper.server.personaldata.store.Buyer;
@@ -127,7 +128,7 @@ public final class AbandonedMails implements MailHolds {
       EventMetadata event,
       LaterEventChanges decided,
       Show current,
-      NotificationService notifications)
+      EventNotifications notifications)
       throws InterruptedException {
     var change = new AbandonedChange(event.key(), decided.restored(), decided.later(), current);
     notifications.announceChangeToOtherHolders(

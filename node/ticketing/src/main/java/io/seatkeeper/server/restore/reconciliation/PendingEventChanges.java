@@ -203,7 +203,7 @@ record PendingEventChanges(
     if (cancellations.find(event.workspace(), event.key()) == null
         && Stream.of(EventChange.values())
             .anyMatch(change -> change.separates(current, changes.later()))) {
-      abandonedMails.retractChange(event, changes, current, notifications);
+      abandonedMails.retractChange(event, changes, current, notifications.forEvents());
     }
   }
 
