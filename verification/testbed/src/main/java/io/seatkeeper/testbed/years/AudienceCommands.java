@@ -251,18 +251,12 @@ final class AudienceCommands {
   private static PersonalDataChange storeBuyer(Purchase purchase) {
     PlannedEvent event = purchase.event();
     Buyer buyer =
-        new Buyer(
+        Buyer.ofPaidOrder(
             event.key(),
             purchase.reference(),
             NAMES.get(purchase.position() % NAMES.size()),
             emailAddress(event, purchase.position()),
-            "de",
-            true,
-            List.of(),
-            false,
-            null,
-            null,
-            null);
+            "de");
     return PersonalDataChange.store(
         WORKSPACE,
         "order",

@@ -266,7 +266,8 @@ public final class BuyerEndpoints {
             byBuyer && !isTrustedAddress(before, mail),
             before == null ? null : before.buyer().told(),
             checkout.equals(CheckoutRecord.NONE) ? null : checkout,
-            mailGuard.networkOf(exchange));
+            mailGuard.networkOf(exchange),
+            null);
     CommandDispatcher.Attempt<LoadedOrder> store =
         () -> {
           if (changesAddress && (bought || !oldAddress.isEmpty())) {

@@ -42,33 +42,6 @@ public record Buyer(
     mails = mails == null ? List.of() : List.copyOf(mails);
   }
 
-  public Buyer(
-      String event,
-      String order,
-      String name,
-      String mail,
-      String language,
-      boolean bought,
-      List<BuyerMail> mails,
-      boolean unconfirmed,
-      @Nullable NotifiedState told,
-      @Nullable CheckoutRecord checkout,
-      @Nullable String network) {
-    this(
-        event,
-        order,
-        name,
-        mail,
-        language,
-        bought,
-        mails,
-        unconfirmed,
-        told,
-        checkout,
-        network,
-        null);
-  }
-
   /** A person whom staff or a buyer has named for a paid order, and who needs no verification. */
   public static Buyer ofPaidOrder(
       String event, String order, String name, String mail, String language) {

@@ -72,6 +72,7 @@ class MailRateLimiterTest {
               true,
               null,
               null,
+              null,
               null));
     }
 

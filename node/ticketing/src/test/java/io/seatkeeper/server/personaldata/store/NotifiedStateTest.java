@@ -22,6 +22,7 @@ class NotifiedStateTest {
             false,
             refunded,
             null,
+            null,
             null);
     Map<String, String> starts = Map.of("gala", "2099-03-05T19:30:00Z");
     BuyerMail announcement = new BuyerMail(BuyerMail.EVENT_CHANGED, 1, MailState.SENT, "", "");
