@@ -9,7 +9,6 @@ import io.seatkeeper.server.payment.Lookout;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 
 /**
  * Makes the catalogue's leader poll the providers, frequently while orders with a price are
@@ -20,7 +19,7 @@ public final class ProviderPollTrigger implements Lookout, AutoCloseable {
   static final Duration BUSY_WINDOW = Duration.ofMinutes(15);
 
   private final BooleanSupplier onDuty;
-  private final LongSupplier clockNanos;
+  private final TimeSource time;
   private final Shard.Subscription subscription;
   private volatile long changedNanos;
 
@@ -30,21 +29,17 @@ public final class ProviderPollTrigger implements Lookout, AutoCloseable {
    * @param shards the shards that hold events
    */
   public ProviderPollTrigger(BooleanSupplier onDuty, ShardRouter shards, TimeSource time) {
-    this(onDuty, shards, time::nanos);
-  }
-
-  ProviderPollTrigger(BooleanSupplier onDuty, ShardRouter shards, LongSupplier clockNanos) {
     this.onDuty = onDuty;
-    this.clockNanos = clockNanos;
+    this.time = time;
     // The node that led before may have left something.
-    this.changedNanos = clockNanos.getAsLong();
+    this.changedNanos = time.nanos();
     this.subscription = shards.subscribe(_ -> (_, _, _, changes) -> onChanges(changes));
   }
 
   private void onChanges(List<Change> changes) {
     for (Change change : changes) {
       if (change instanceof OrderChanged order && order.total() > 0) {
-        changedNanos = clockNanos.getAsLong();
+        changedNanos = time.nanos();
         return;
       }
     }
@@ -57,7 +52,7 @@ public final class ProviderPollTrigger implements Lookout, AutoCloseable {
 
   @Override
   public boolean isBusy() {
-    return clockNanos.getAsLong() - changedNanos < BUSY_WINDOW.toNanos();
+    return time.nanos() - changedNanos < BUSY_WINDOW.toNanos();
   }
 
   @Override

@@ -3,8 +3,8 @@ package io.seatkeeper.server.payment.processing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.AdjustableTime;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Whether there may be something that a provider has told nobody. */
@@ -12,15 +12,15 @@ class ProviderPollTriggerTest {
   @Test
   void shouldBeBusyWhileOrdersThatCostMoneyChange() {
     PaymentOrderFixture fixture = new PaymentOrderFixture();
-    AtomicLong nanos = new AtomicLong();
+    AdjustableTime time = new AdjustableTime();
     try (ProviderPollTrigger trigger =
         new ProviderPollTrigger(
             () -> fixture.shard().status().leader(),
             new ShardRouter(List.of(fixture.shard())),
-            nanos::get)) {
+            time)) {
       assertThat(trigger.isBusy()).isTrue();
 
-      nanos.addAndGet(ProviderPollTrigger.BUSY_WINDOW.toNanos());
+      time.advance(ProviderPollTrigger.BUSY_WINDOW);
       assertThat(trigger.isBusy()).isFalse();
 
       fixture.open(1);
