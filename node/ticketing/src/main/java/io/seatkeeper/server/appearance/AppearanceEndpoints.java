@@ -29,20 +29,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that read, set and preview the venue's appearance. */
-final class AppearanceEndpoints {
+record AppearanceEndpoints(OrganiserProfileStore profiles, PageTexts texts) {
   private static final String PATH = "/v1/appearance";
   private static final String SAMPLE_ORDER = "K7Q2-9XFD";
 
   /** Looks like a ticket's code, but has no signature. */
   private static final String SAMPLE_CODE = "1234567890".repeat(18);
-
-  private final OrganiserProfileStore profiles;
-  private final PageTexts texts;
-
-  AppearanceEndpoints(OrganiserProfileStore profiles, PageTexts texts) {
-    this.profiles = profiles;
-    this.texts = texts;
-  }
 
   @Json
   @ApiDoc("All fields are optional.")

@@ -19,16 +19,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Endpoints that read and set the websites that may embed the shop. */
-final class EmbedSiteEndpoints {
+record EmbedSiteEndpoints(DocumentStore<EmbedSites> store, Runnable onChange) {
   private static final String PATH = "/v1/embed-sites";
-
-  private final DocumentStore<EmbedSites> store;
-  private final Runnable onChange;
-
-  EmbedSiteEndpoints(DocumentStore<EmbedSites> store, Runnable onChange) {
-    this.store = store;
-    this.onChange = onChange;
-  }
 
   List<Route> routes() {
     return List.of(

@@ -28,16 +28,8 @@ import java.util.Objects;
  * Endpoints that serve tickets to holders of the order key or a ticket key, and the key that
  * verifies them.
  */
-public final class TicketEndpoints {
+public record TicketEndpoints(TicketService service, PageTexts texts) {
   private static final String ALGORITHM = "ECDSA P-256 SHA-256";
-
-  private final TicketService service;
-  private final PageTexts texts;
-
-  public TicketEndpoints(TicketService service, PageTexts texts) {
-    this.service = service;
-    this.texts = texts;
-  }
 
   public List<Route> routes() {
     return List.of(

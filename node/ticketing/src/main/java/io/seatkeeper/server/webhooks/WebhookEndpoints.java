@@ -47,7 +47,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that create, read, test and delete webhooks, and rotate their secrets. */
-final class WebhookEndpoints {
+record WebhookEndpoints(
+    WebhookStore store, ChangeFeed feed, WebhookUrlPolicy webhookUrlPolicy, TimeSource time) {
   private static final int OVERLAP_HOURS = 24;
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
   private static final int MAX_WEBHOOKS = 20;
@@ -55,19 +56,6 @@ final class WebhookEndpoints {
 
   /** The tolerated clock skew between nodes. */
   private static final long CLOCK_SKEW_MILLIS = Duration.ofHours(1).toMillis();
-
-  private final TimeSource time;
-  private final WebhookStore store;
-  private final ChangeFeed feed;
-  private final WebhookUrlPolicy webhookUrlPolicy;
-
-  WebhookEndpoints(
-      WebhookStore store, ChangeFeed feed, WebhookUrlPolicy webhookUrlPolicy, TimeSource time) {
-    this.store = store;
-    this.feed = feed;
-    this.webhookUrlPolicy = webhookUrlPolicy;
-    this.time = time;
-  }
 
   List<Route> routes() {
     return List.of(

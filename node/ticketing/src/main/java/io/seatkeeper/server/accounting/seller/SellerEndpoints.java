@@ -19,16 +19,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints for the seller's details, which apply to all events of a workspace. */
-public final class SellerEndpoints {
+public record SellerEndpoints(DocumentStore<Seller> store) {
   private static final String PATH = "/v1/seller";
   private static final String NAME = "workspace";
   public static final String DOCUMENT = SellerRequests.SELLER.prefix() + NAME;
-
-  private final DocumentStore<Seller> store;
-
-  public SellerEndpoints(DocumentStore<Seller> store) {
-    this.store = store;
-  }
 
   public List<Route> routes() {
     return List.of(

@@ -27,15 +27,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Sums an event's booked tickets by the day of their order, by ticket type and by source. */
-final class DailySalesEndpoint {
-  private final EventDirectory events;
-  private final PaidOrders paidOrders;
-
-  DailySalesEndpoint(EventDirectory events, PaidOrders paidOrders) {
-    this.events = events;
-    this.paidOrders = paidOrders;
-  }
-
+record DailySalesEndpoint(EventDirectory events, PaidOrders paidOrders) {
   Route route() {
     return Route.read("/v1/events/{event}/daily-sales", EVENT, SECRET)
         .allowing(KeyRole.READER, KeyRole.BOX_OFFICE)

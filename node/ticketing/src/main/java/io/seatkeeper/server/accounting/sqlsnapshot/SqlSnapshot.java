@@ -41,7 +41,13 @@ import org.jspecify.annotations.Nullable;
  * Writes a workspace's events, orders and scans, without personal data. Each event is read at one
  * moment. Users' queries depend on the schema: add tables and columns, and change none.
  */
-final class SqlSnapshot {
+record SqlSnapshot(
+    ShardRouter shards,
+    EventArchive archive,
+    TimeSource time,
+    EventDetailsStore eventDetails,
+    TillStore tills,
+    ScanStore scans) {
   private static final String SCHEMA =
       """
       CREATE TABLE snapshot (workspace TEXT NOT NULL, created_at TEXT NOT NULL);
@@ -66,13 +72,6 @@ final class SqlSnapshot {
         event_id INTEGER NOT NULL REFERENCES events, seat TEXT, action TEXT NOT NULL,
         entrance TEXT NOT NULL, scanned_at TEXT NOT NULL);
       """;
-
-  private final ShardRouter shards;
-  private final EventArchive archive;
-  private final TimeSource time;
-  private final EventDetailsStore eventDetails;
-  private final TillStore tills;
-  private final ScanStore scans;
 
   private enum Status {
     ACTIVE,
@@ -104,21 +103,6 @@ final class SqlSnapshot {
   }
 
   private record EventWithOrders(Event event, Stream<OrderView> orders) {}
-
-  SqlSnapshot(
-      ShardRouter shards,
-      EventArchive archive,
-      TimeSource time,
-      EventDetailsStore eventDetails,
-      TillStore tills,
-      ScanStore scans) {
-    this.shards = shards;
-    this.archive = archive;
-    this.time = time;
-    this.eventDetails = eventDetails;
-    this.tills = tills;
-    this.scans = scans;
-  }
 
   void write(String workspace, RowBatches<SnapshotRow> rows, Sql sql) throws SQLException {
     sql.runScript(SCHEMA);

@@ -25,16 +25,8 @@ import org.jspecify.annotations.Nullable;
  * Endpoints for the tax included in an event's prices, which anyone can read and the organiser
  * sets.
  */
-public final class TaxEndpoints {
+public record TaxEndpoints(EventDirectory events, TaxStore store) {
   private static final String PATH = "/v1/events/{event}/taxes";
-
-  private final EventDirectory events;
-  private final TaxStore store;
-
-  public TaxEndpoints(EventDirectory events, TaxStore store) {
-    this.events = events;
-    this.store = store;
-  }
 
   public List<Route> routes() {
     return List.of(

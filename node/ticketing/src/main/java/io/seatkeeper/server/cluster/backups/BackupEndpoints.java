@@ -33,20 +33,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Endpoints that report the node's continuous backup status, and let {@code admin backup} copy the
  * directory of a node that has no peer to ask.
+ *
+ * @param continuousBackup supplies null while no continuous backup is running
  */
-public final class BackupEndpoints {
-
-  private final Node node;
-  private final Supplier<@Nullable ContinuousBackup> continuousBackup;
-
-  /**
-   * @param continuousBackup supplies null while no continuous backup is running
-   */
-  public BackupEndpoints(Node node, Supplier<@Nullable ContinuousBackup> continuousBackup) {
-    this.node = node;
-    this.continuousBackup = continuousBackup;
-  }
-
+public record BackupEndpoints(Node node, Supplier<@Nullable ContinuousBackup> continuousBackup) {
   public List<Route> routes() {
     return List.of(
         Route.get("/v1/cluster/backup", CLUSTER, SECRET)

@@ -25,23 +25,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Endpoints for a node's health and metrics. */
-public final class NodeEndpoints {
-  private final ShardRouter shards;
-  private final MetricRegistry metricRegistry;
-  private final NodeCondition condition;
-  private final Restores restores;
-
-  public NodeEndpoints(
-      ShardRouter shards,
-      MetricRegistry metricRegistry,
-      NodeCondition condition,
-      Restores restores) {
-    this.shards = shards;
-    this.metricRegistry = metricRegistry;
-    this.condition = condition;
-    this.restores = restores;
-  }
-
+public record NodeEndpoints(
+    ShardRouter shards, MetricRegistry metricRegistry, NodeCondition condition, Restores restores) {
   public List<Route> routes() {
     return List.of(
         Route.get("/health/live", NODE, OPEN)

@@ -24,22 +24,12 @@ import java.util.List;
 import java.util.Objects;
 
 /** Endpoints that cancel an event, which cancels and refunds all its orders. */
-public final class EventCancellationEndpoints {
+public record EventCancellationEndpoints(
+    EventDirectory events, EventCancellationStore store, TimeSource time) {
   private static final String PATH = "/v1/events/{event}/calling-off";
 
   private static final CallOffProgress NOT_CANCELLED =
       new CallOffProgress(null, "", false, 0, 0, 0, 0);
-
-  private final TimeSource time;
-  private final EventDirectory events;
-  private final EventCancellationStore store;
-
-  public EventCancellationEndpoints(
-      EventDirectory events, EventCancellationStore store, TimeSource time) {
-    this.events = events;
-    this.store = store;
-    this.time = time;
-  }
 
   public List<Route> routes() {
     return List.of(

@@ -46,51 +46,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints for an event's public details and for adding dates. */
-public final class EventDetailsEndpoints {
+public record EventDetailsEndpoints(
+    EventDirectory events,
+    EventDetailsStore eventDetails,
+    EventCancellationStore cancellations,
+    PictureStore pictures,
+    OrganiserProfileStore profiles,
+    EventListingCache listings,
+    DocumentStore<CheckoutSettings> checkoutSettings,
+    OnlineSaleGate onlineSale,
+    SellerEndpoints sellers,
+    EventCopier copier,
+    EventRescheduler rescheduler,
+    ResalePolicy resale,
+    TimeSource time) {
   private static final String PATH = "/v1/events/{event}/show";
-
-  private final TimeSource time;
-  private final ResalePolicy resale;
-  private final EventDirectory events;
-  private final EventDetailsStore eventDetails;
-  private final EventCancellationStore cancellations;
-  private final PictureStore pictures;
-  private final OrganiserProfileStore profiles;
-  private final EventListingCache listings;
-  private final EventCopier copier;
-  private final EventRescheduler rescheduler;
-  private final DocumentStore<CheckoutSettings> checkoutSettings;
-  private final OnlineSaleGate onlineSale;
-  private final SellerEndpoints sellers;
-
-  public EventDetailsEndpoints(
-      EventDirectory events,
-      EventDetailsStore eventDetails,
-      EventCancellationStore cancellations,
-      PictureStore pictures,
-      OrganiserProfileStore profiles,
-      EventListingCache listings,
-      DocumentStore<CheckoutSettings> checkoutSettings,
-      OnlineSaleGate onlineSale,
-      SellerEndpoints sellers,
-      EventCopier copier,
-      EventRescheduler rescheduler,
-      ResalePolicy resale,
-      TimeSource time) {
-    this.events = events;
-    this.eventDetails = eventDetails;
-    this.cancellations = cancellations;
-    this.pictures = pictures;
-    this.profiles = profiles;
-    this.listings = listings;
-    this.checkoutSettings = checkoutSettings;
-    this.onlineSale = onlineSale;
-    this.sellers = sellers;
-    this.copier = copier;
-    this.rescheduler = rescheduler;
-    this.resale = resale;
-    this.time = time;
-  }
 
   public List<Route> routes() {
     return List.of(

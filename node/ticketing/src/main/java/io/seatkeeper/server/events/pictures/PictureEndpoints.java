@@ -20,14 +20,8 @@ import java.io.InputStream;
 import java.util.List;
 
 /** Endpoints that upload event pictures and serve them publicly. */
-public final class PictureEndpoints {
+public record PictureEndpoints(PictureStore pictures) {
   public static final String PATH = "/v1/pictures/{picture}";
-
-  private final PictureStore pictures;
-
-  public PictureEndpoints(PictureStore pictures) {
-    this.pictures = pictures;
-  }
 
   public List<Route> routes() {
     return List.of(

@@ -28,13 +28,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Serves an event's report by status, category, section and channel. */
-public final class ReportEndpoint {
-  private final EventArchive archive;
-
-  public ReportEndpoint(EventArchive archive) {
-    this.archive = archive;
-  }
-
+public record ReportEndpoint(EventArchive archive) {
   public List<Route> routes() {
     return List.of(
         Route.read("/v1/events/{event}/report", EVENT, SECRET)

@@ -42,35 +42,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that compare an event with the other dates of its run, and change them together. */
-final class RunEndpoints {
+record RunEndpoints(
+    ShardRouter shards,
+    EventDirectory events,
+    CommandDispatcher dispatcher,
+    RunSchedule runs,
+    RunDateReader dates,
+    DateSettingsStore store) {
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
-
-  private final ShardRouter shards;
-  private final EventDirectory events;
-  private final CommandDispatcher dispatcher;
-  private final RunSchedule runs;
-  private final RunDateReader dates;
-  private final DateSettingsStore store;
 
   /** Changes one date, and returns whether anything differed. */
   @FunctionalInterface
   private interface DateChange {
     boolean apply(EventMetadata date, Set<RunSetting> changes) throws InterruptedException;
-  }
-
-  RunEndpoints(
-      ShardRouter shards,
-      EventDirectory events,
-      CommandDispatcher dispatcher,
-      RunSchedule runs,
-      RunDateReader dates,
-      DateSettingsStore store) {
-    this.dispatcher = dispatcher;
-    this.runs = runs;
-    this.shards = shards;
-    this.events = events;
-    this.dates = dates;
-    this.store = store;
   }
 
   List<Route> routes() {

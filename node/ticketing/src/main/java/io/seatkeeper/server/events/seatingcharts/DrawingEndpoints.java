@@ -38,7 +38,8 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
 /** Endpoints that read, save and delete the chart editor's draft drawings. */
-public final class DrawingEndpoints {
+public record DrawingEndpoints(
+    ShardRouter shards, DraftDrawingStore store, ImportLimiter importLimiter) {
   private static final String PATH = "/v1/charts/{chart}/drawing";
   private static final String VERSION = "version";
   private static final String ANY = "*";
@@ -47,17 +48,6 @@ public final class DrawingEndpoints {
   private static final long SLOT_TIMEOUT_MILLIS = 10_000;
 
   private static final Pattern REVISION = Pattern.compile("\"?(\\d{1,18})\"?");
-
-  private final ShardRouter shards;
-  private final DraftDrawingStore store;
-  private final ImportLimiter importLimiter;
-
-  public DrawingEndpoints(
-      ShardRouter shards, DraftDrawingStore store, ImportLimiter importLimiter) {
-    this.shards = shards;
-    this.store = store;
-    this.importLimiter = importLimiter;
-  }
 
   public List<Route> routes() {
     return List.of(

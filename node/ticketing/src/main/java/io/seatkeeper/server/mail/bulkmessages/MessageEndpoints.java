@@ -40,33 +40,17 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Endpoints that preview, send and list messages to an event's buyers. */
-final class MessageEndpoints {
+record MessageEndpoints(
+    ActiveMailServer mailServer,
+    EventDirectory events,
+    TimeSource time,
+    EventMessages messages,
+    NotificationService notifications,
+    MessageDeliveryTask delivery) {
   private static final String PATH = "/v1/events/{event}/messages";
 
   /** Every buyer's record notes each message. */
   private static final int MAX_PER_EVENT = 30;
-
-  private final ActiveMailServer mailServer;
-  private final EventDirectory events;
-  private final TimeSource time;
-  private final EventMessages messages;
-  private final NotificationService notifications;
-  private final MessageDeliveryTask delivery;
-
-  MessageEndpoints(
-      ActiveMailServer mailServer,
-      EventDirectory events,
-      TimeSource time,
-      EventMessages messages,
-      NotificationService notifications,
-      MessageDeliveryTask delivery) {
-    this.mailServer = mailServer;
-    this.events = events;
-    this.time = time;
-    this.messages = messages;
-    this.notifications = notifications;
-    this.delivery = delivery;
-  }
 
   List<Route> routes() {
     return List.of(

@@ -27,25 +27,13 @@ import io.seatkeeper.server.tickets.TicketEligibility;
 import java.util.List;
 
 /** Endpoints for emails to buyers that the organiser requests. */
-public final class MailEndpoints {
+public record MailEndpoints(
+    OrderService orders,
+    EventDetailsStore eventDetails,
+    NotificationService notifications,
+    EventReminders reminders) {
   private static final String REMINDER = "/v1/mails/reminder";
   private static final String EVENT_REMINDER = "/v1/events/{event}/mails/reminder";
-
-  private final OrderService orders;
-  private final EventDetailsStore eventDetails;
-  private final NotificationService notifications;
-  private final EventReminders reminders;
-
-  public MailEndpoints(
-      OrderService orders,
-      EventDetailsStore eventDetails,
-      NotificationService notifications,
-      EventReminders reminders) {
-    this.orders = orders;
-    this.eventDetails = eventDetails;
-    this.notifications = notifications;
-    this.reminders = reminders;
-  }
 
   public List<Route> routes() {
     return List.of(

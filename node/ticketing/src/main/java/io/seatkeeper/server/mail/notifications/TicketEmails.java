@@ -39,22 +39,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Composes the emails about orders that have tickets. */
-final class TicketEmails {
+record TicketEmails(
+    TicketService tickets, OrderEventDetails orderEventDetails, MailSettings settings) {
   /** Larger orders get only a link, because mail servers reject large emails. */
   private static final int MAX_ATTACHED = 100;
 
   /** More codes are easier to show from the PDF or the order page. */
   private static final int MAX_INLINE_CODES = 6;
-
-  private final TicketService tickets;
-  private final OrderEventDetails orderEventDetails;
-  private final MailSettings settings;
-
-  TicketEmails(TicketService tickets, OrderEventDetails orderEventDetails, MailSettings settings) {
-    this.tickets = tickets;
-    this.orderEventDetails = orderEventDetails;
-    this.settings = settings;
-  }
 
   /** Returns null if the order has no tickets. */
   @Nullable EmailDraft compose(

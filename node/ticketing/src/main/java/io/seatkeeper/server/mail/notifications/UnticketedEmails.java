@@ -33,23 +33,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Composes the emails about orders without tickets: reservations, and orders that have ended. */
-final class UnticketedEmails {
-  private final PaymentMethods methods;
-  private final OrderEventDetails orderEventDetails;
-  private final MailHolds holds;
-  private final MailSettings settings;
-
-  UnticketedEmails(
-      PaymentMethods methods,
-      OrderEventDetails orderEventDetails,
-      MailHolds holds,
-      MailSettings settings) {
-    this.holds = holds;
-    this.methods = methods;
-    this.orderEventDetails = orderEventDetails;
-    this.settings = settings;
-  }
-
+record UnticketedEmails(
+    PaymentMethods methods,
+    OrderEventDetails orderEventDetails,
+    MailHolds holds,
+    MailSettings settings) {
   /** The reservation mail with payment instructions; null once the order is paid or ended. */
   @Nullable EmailDraft draftReservation(
       QueuedEmail email, LoadedOrder loadedOrder, Buyer buyer, EmailTexts texts) {

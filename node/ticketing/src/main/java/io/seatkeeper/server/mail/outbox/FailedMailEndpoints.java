@@ -26,23 +26,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Endpoints that list and resend the emails that did not reach their recipients. */
-public final class FailedMailEndpoints {
+public record FailedMailEndpoints(
+    PersonalDataStore personalData, MailOutbox outbox, NotificationService notifications) {
   private static final String PATH = "/v1/mails/failures";
   private static final int MAX_LISTED = 1_000;
 
   /** Buyers per log entry. */
   private static final int BATCH = 100;
-
-  private final PersonalDataStore personalData;
-  private final MailOutbox outbox;
-  private final NotificationService notifications;
-
-  public FailedMailEndpoints(
-      PersonalDataStore personalData, MailOutbox outbox, NotificationService notifications) {
-    this.personalData = personalData;
-    this.outbox = outbox;
-    this.notifications = notifications;
-  }
 
   public List<Route> routes() {
     return List.of(

@@ -31,23 +31,14 @@ import org.slf4j.LoggerFactory;
  * nothing is confirmed: the payment is authorised, captured if the order still owes it, and
  * recorded.
  */
-final class PriceDifferencePayments {
+record PriceDifferencePayments(
+    PaymentOrderAccess orders, ProviderCalls calls, RetryingSubmitter log) {
   private static final Logger LOG = LoggerFactory.getLogger(PriceDifferencePayments.class);
 
   /** A declined payment is final, so each attempt has its own payment. */
   private static final int MAX_TRIES = 20;
 
   private static final int MAX_STEPS = 4;
-
-  private final PaymentOrderAccess orders;
-  private final ProviderCalls calls;
-  private final RetryingSubmitter log;
-
-  PriceDifferencePayments(PaymentOrderAccess orders, ProviderCalls calls, RetryingSubmitter log) {
-    this.orders = orders;
-    this.calls = calls;
-    this.log = log;
-  }
 
   /** Pays the amount that an order owes, or resumes a payment in progress. */
   Standing pay(

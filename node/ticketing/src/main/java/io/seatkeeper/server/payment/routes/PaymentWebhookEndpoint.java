@@ -21,13 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Receives webhooks from payment providers, authenticated by their signature. */
-public final class PaymentWebhookEndpoint {
-  private final Providers providers;
-
-  public PaymentWebhookEndpoint(Providers providers) {
-    this.providers = providers;
-  }
-
+public record PaymentWebhookEndpoint(Providers providers) {
   @io.avaje.jsonb.Json
   @ResponseSchema
   record Received(boolean received) {}

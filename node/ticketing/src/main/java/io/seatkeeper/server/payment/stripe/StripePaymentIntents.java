@@ -27,7 +27,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Moves Stripe's payment intents through their life cycle, and caches the status after each step.
  */
-final class StripePaymentIntents {
+record StripePaymentIntents(
+    Mode mode,
+    AccountErrorCounter counter,
+    StripeApiClient client,
+    StripeRefunds refunds,
+    PaymentStatusCache cache) {
   private static final Logger LOG = LoggerFactory.getLogger(StripePaymentIntents.class);
 
   /** A bank may take this long, and no buyer should be charged after the seats are gone. */
@@ -36,25 +41,6 @@ final class StripePaymentIntents {
   private static final String MISSING = "resource_missing";
   private static final String UNPAID = "requires_payment_method";
   private static final String UNEXPECTED = "payment_intent_unexpected_state";
-
-  private final Mode mode;
-  private final AccountErrorCounter counter;
-  private final StripeApiClient client;
-  private final StripeRefunds refunds;
-  private final PaymentStatusCache cache;
-
-  StripePaymentIntents(
-      Mode mode,
-      AccountErrorCounter counter,
-      StripeApiClient client,
-      StripeRefunds refunds,
-      PaymentStatusCache cache) {
-    this.mode = mode;
-    this.counter = counter;
-    this.client = client;
-    this.refunds = refunds;
-    this.cache = cache;
-  }
 
   /**
    * Authorises a payment with a card, unless one has already been tried.

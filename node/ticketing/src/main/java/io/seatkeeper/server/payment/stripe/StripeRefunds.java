@@ -14,14 +14,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Refunds payments with Stripe, always checking earlier refunds first. */
-final class StripeRefunds {
+record StripeRefunds(StripeApiClient client) {
   private static final Set<Integer> REJECTED = Set.of(400, 402, 404);
-
-  private final StripeApiClient client;
-
-  StripeRefunds(StripeApiClient client) {
-    this.client = client;
-  }
 
   /**
    * Refunds the remainder of a payment. Returns the refund's ID; null while any refund is pending.

@@ -42,21 +42,12 @@ import java.util.Objects;
 /**
  * Endpoints that open a till with a float, record its payments, and close it with the counted cash.
  */
-public final class TillEndpoints {
+public record TillEndpoints(
+    OrderService orderService, OrderOperations operations, TillStore tills) {
   private static final String PATH = "/v1/tills";
   private static final int ID = 8;
   private static final int PAGE = 100;
   private static final int MAX_PAGE_SIZE = 1000;
-
-  private final OrderService orderService;
-  private final OrderOperations operations;
-  private final TillStore tills;
-
-  public TillEndpoints(OrderService orderService, OrderOperations operations, TillStore tills) {
-    this.orderService = orderService;
-    this.operations = operations;
-    this.tills = tills;
-  }
 
   public List<Route> routes() {
     return List.of(

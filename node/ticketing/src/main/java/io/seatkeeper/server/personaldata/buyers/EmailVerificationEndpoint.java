@@ -21,19 +21,8 @@ import io.seatkeeper.server.state.events.EventMetadata;
  * Confirms the email address of a free order's buyer, using a code sent to that address. The order
  * key would prove nothing, because whoever places the order has it.
  */
-public final class EmailVerificationEndpoint {
-
-  private final OrderService orders;
-  private final PersonalDataStore personalData;
-  private final NotificationService notifications;
-
-  public EmailVerificationEndpoint(
-      OrderService orders, PersonalDataStore personalData, NotificationService notifications) {
-    this.orders = orders;
-    this.personalData = personalData;
-    this.notifications = notifications;
-  }
-
+public record EmailVerificationEndpoint(
+    OrderService orders, PersonalDataStore personalData, NotificationService notifications) {
   public Route route() {
     return Route.put("/v1/events/{event}/orders/{order}/buyer/confirmation", ORDER, OPEN)
         .replaying(Route.Replay.BY_ENDPOINT)

@@ -36,28 +36,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Endpoints that show the latest restore, decide its later sales, and end its quarantine. */
-final class RestoreEndpoints {
+record RestoreEndpoints(
+    Shard catalogue,
+    Restores restores,
+    CommandDispatcher dispatcher,
+    PendingSales pending,
+    PendingEventChanges eventChanges) {
   private static final Logger LOG = LoggerFactory.getLogger(RestoreEndpoints.class);
   private static final String PATH = "/v1/restore";
-
-  private final Shard catalogue;
-  private final CommandDispatcher dispatcher;
-  private final Restores restores;
-  private final PendingSales pending;
-  private final PendingEventChanges eventChanges;
-
-  RestoreEndpoints(
-      Shard catalogue,
-      Restores restores,
-      CommandDispatcher dispatcher,
-      PendingSales pending,
-      PendingEventChanges eventChanges) {
-    this.eventChanges = eventChanges;
-    this.catalogue = catalogue;
-    this.restores = restores;
-    this.dispatcher = dispatcher;
-    this.pending = pending;
-  }
 
   List<Route> routes() {
     return List.of(

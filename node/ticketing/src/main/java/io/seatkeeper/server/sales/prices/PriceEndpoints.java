@@ -46,31 +46,15 @@ import java.util.List;
 import java.util.Set;
 
 /** Endpoints for an event's ticket prices, which anyone can read and the organiser sets. */
-public final class PriceEndpoints {
+public record PriceEndpoints(
+    EventDirectory events,
+    CommandDispatcher dispatcher,
+    Providers providers,
+    PromoCodeStore codes,
+    PromoCodeValidator validator,
+    TimeSource time) {
   private static final String PATH = "/v1/events/{event}/prices";
   private static final List<String> ORDERS_KEEP_PRICES = List.of("Open orders keep their prices.");
-
-  private final TimeSource time;
-  private final EventDirectory events;
-  private final CommandDispatcher dispatcher;
-  private final Providers providers;
-  private final PromoCodeStore codes;
-  private final PromoCodeValidator validator;
-
-  public PriceEndpoints(
-      EventDirectory events,
-      CommandDispatcher dispatcher,
-      Providers providers,
-      PromoCodeStore codes,
-      PromoCodeValidator validator,
-      TimeSource time) {
-    this.events = events;
-    this.dispatcher = dispatcher;
-    this.providers = providers;
-    this.codes = codes;
-    this.validator = validator;
-    this.time = time;
-  }
 
   public List<Route> routes() {
     ApiResponse currencies = ApiResponse.json(200, CurrencyList.all());

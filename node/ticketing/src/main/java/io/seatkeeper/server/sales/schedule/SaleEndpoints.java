@@ -30,28 +30,15 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Endpoints that read, schedule, pause and stop an event's sale. */
-public final class SaleEndpoints {
-
+public record SaleEndpoints(
+    EventDirectory events,
+    CommandDispatcher dispatcher,
+    SaleBodies bodies,
+    EventDetailsStore eventDetails) {
   /**
    * The requested state that stops the sale for everyone. Responses report it as a separate flag.
    */
   private static final String STOPPED = "stopped";
-
-  private final EventDirectory events;
-  private final CommandDispatcher dispatcher;
-  private final SaleBodies bodies;
-  private final EventDetailsStore eventDetails;
-
-  public SaleEndpoints(
-      EventDirectory events,
-      CommandDispatcher dispatcher,
-      SaleBodies bodies,
-      EventDetailsStore eventDetails) {
-    this.eventDetails = eventDetails;
-    this.events = events;
-    this.dispatcher = dispatcher;
-    this.bodies = bodies;
-  }
 
   public List<Route> routes() {
     return List.of(

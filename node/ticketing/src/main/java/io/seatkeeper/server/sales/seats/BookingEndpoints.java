@@ -22,16 +22,7 @@ import java.util.HexFormat;
 import java.util.List;
 
 /** Endpoints that book held or available objects. */
-public final class BookingEndpoints {
-
-  private final SaleRequestSupport sale;
-  private final FreeEventGuard freeEventGuard;
-
-  public BookingEndpoints(SaleRequestSupport sale, FreeEventGuard freeEventGuard) {
-    this.sale = sale;
-    this.freeEventGuard = freeEventGuard;
-  }
-
+public record BookingEndpoints(SaleRequestSupport sale, FreeEventGuard freeEventGuard) {
   public List<Route> routes() {
     return List.of(
         Route.post("/v1/events/{event}/bookings", EVENT, PUBLIC)

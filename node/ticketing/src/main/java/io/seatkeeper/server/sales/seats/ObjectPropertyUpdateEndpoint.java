@@ -28,16 +28,8 @@ import io.vertx.core.http.HttpMethod;
 import java.util.List;
 
 /** Updates the organiser's settings for objects, and reports the effect on their buyers. */
-public final class ObjectPropertyUpdateEndpoint {
+public record ObjectPropertyUpdateEndpoint(EventDirectory events, CommandDispatcher dispatcher) {
   private static final int MAX_UPDATES = 100;
-
-  private final EventDirectory events;
-  private final CommandDispatcher dispatcher;
-
-  public ObjectPropertyUpdateEndpoint(EventDirectory events, CommandDispatcher dispatcher) {
-    this.events = events;
-    this.dispatcher = dispatcher;
-  }
 
   public Route route() {
     return Route.keyed(HttpMethod.PATCH, "/v1/events/{event}/objects", EVENT, SECRET)

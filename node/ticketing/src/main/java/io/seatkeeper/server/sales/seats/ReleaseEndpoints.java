@@ -19,14 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that release objects held by a token or booked by an order. */
-public final class ReleaseEndpoints {
-
-  private final SaleRequestSupport sale;
-
-  public ReleaseEndpoints(SaleRequestSupport sale) {
-    this.sale = sale;
-  }
-
+public record ReleaseEndpoints(SaleRequestSupport sale) {
   public List<Route> routes() {
     return List.of(
         Route.post("/v1/events/{event}/releases", EVENT, PUBLIC)

@@ -22,13 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Serves an event's allocations: its channels and blocks, object by object. */
-public final class SeatAllocationEndpoint {
-  private final EventDirectory events;
-
-  public SeatAllocationEndpoint(EventDirectory events) {
-    this.events = events;
-  }
-
+public record SeatAllocationEndpoint(EventDirectory events) {
   public List<Route> routes() {
     return List.of(
         Route.read("/v1/events/{event}/plan", EVENT, SECRET)

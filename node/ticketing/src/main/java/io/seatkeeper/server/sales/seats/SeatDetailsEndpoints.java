@@ -30,16 +30,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints for the details and owners of individual objects. */
-public final class SeatDetailsEndpoints {
+public record SeatDetailsEndpoints(EventDirectory events) {
   private static final int PAGE = 1000;
   private static final int MAX_PAGE = 10_000;
   private static final int MAX_INDEX = 1_000_000_000;
-
-  private final EventDirectory events;
-
-  public SeatDetailsEndpoints(EventDirectory events) {
-    this.events = events;
-  }
 
   public List<Route> routes() {
     return List.of(

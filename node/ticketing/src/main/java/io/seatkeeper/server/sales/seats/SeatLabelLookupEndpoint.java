@@ -16,16 +16,9 @@ import java.util.List;
 import java.util.Set;
 
 /** Finds the objects in a pasted list: a spreadsheet column, or several labels on one line. */
-public final class SeatLabelLookupEndpoint {
-
+public record SeatLabelLookupEndpoint(EventDirectory events) {
   /** Tried in order, and only on text that matches no label: labels may contain separators. */
   private static final List<String> SEPARATORS = List.of("[\\t\\r\\n]+", "[;\"]+", ",+", "\\h+");
-
-  private final EventDirectory events;
-
-  public SeatLabelLookupEndpoint(EventDirectory events) {
-    this.events = events;
-  }
 
   public Route route() {
     return Route.postUnkeyed("/v1/events/{event}/labels", EVENT, SECRET)

@@ -16,14 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that set objects to free or to a custom status. */
-public final class StatusEndpoints {
-
-  private final SaleRequestSupport sale;
-
-  public StatusEndpoints(SaleRequestSupport sale) {
-    this.sale = sale;
-  }
-
+public record StatusEndpoints(SaleRequestSupport sale) {
   public List<Route> routes() {
     return List.of(
         Route.post("/v1/events/{event}/status-changes", EVENT, SECRET)

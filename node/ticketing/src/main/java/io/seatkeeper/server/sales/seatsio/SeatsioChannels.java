@@ -19,23 +19,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The channel routes of the Seats.io API, over the engine's channels. */
-final class SeatsioChannels {
+record SeatsioChannels(SeatsioEvents events, SeatsioConfigStore configs, SeatsioHomes homes) {
   static final String NO_CHANNEL = "NO_CHANNEL";
 
   private static final Pattern KEY = Pattern.compile("[A-Za-z0-9_-]{1,64}");
   private static final String PATH = "events/{event}/channels";
   private static final String DEFAULT_COLOR = "#87A9CD";
   private static final int MAX_CHANNELS = 1000;
-
-  private final SeatsioEvents events;
-  private final SeatsioHomes homes;
-  private final SeatsioConfigStore configs;
-
-  SeatsioChannels(SeatsioEvents events, SeatsioConfigStore configs, SeatsioHomes homes) {
-    this.homes = homes;
-    this.events = events;
-    this.configs = configs;
-  }
 
   @FunctionalInterface
   private interface EditParser {

@@ -45,21 +45,13 @@ import java.util.stream.Gatherers;
 /**
  * Maps Seats.io status changes to engine commands: one per request, so that the request is atomic.
  */
-final class SeatsioCommandMapper {
+record SeatsioCommandMapper(CommandDispatcher dispatcher, TokenLeaseConverter tokenLeaseConverter) {
   private static final Pattern GENERATED_REFERENCE = Pattern.compile("o-[0-9a-f]{32}");
 
   /** The duration of the temporary hold between finding the best places and booking them. */
   private static final long BRIDGE_MILLIS = 60_000;
 
   private static final int FIRST_NOTE_PART = 1 << 16;
-
-  private final CommandDispatcher dispatcher;
-  private final TokenLeaseConverter tokenLeaseConverter;
-
-  SeatsioCommandMapper(CommandDispatcher dispatcher, TokenLeaseConverter tokenLeaseConverter) {
-    this.dispatcher = dispatcher;
-    this.tokenLeaseConverter = tokenLeaseConverter;
-  }
 
   /** A note's text, and the object that is to have it. */
   record NoteUpdate(EventMetadata event, int object, String text) {}

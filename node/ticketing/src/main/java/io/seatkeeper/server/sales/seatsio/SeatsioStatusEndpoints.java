@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** The routes of the Seats.io API for status changes and single objects. */
-final class SeatsioStatusEndpoints {
+record SeatsioStatusEndpoints(
+    SeatsioEvents events, SeatsioCommandMapper mapper, SeatsioHomes homes) {
   /** The actions in their paths, and the status that each stands for. */
   private static final Map<String, String> ACTIONS =
       Map.of(
@@ -28,16 +29,6 @@ final class SeatsioStatusEndpoints {
           SeatsioObjectMapper.HELD,
           "release",
           "free");
-
-  private final SeatsioEvents events;
-  private final SeatsioHomes homes;
-  private final SeatsioCommandMapper mapper;
-
-  SeatsioStatusEndpoints(SeatsioEvents events, SeatsioCommandMapper mapper, SeatsioHomes homes) {
-    this.homes = homes;
-    this.events = events;
-    this.mapper = mapper;
-  }
 
   List<Route> routes() {
     List<Route> routes = new ArrayList<>();

@@ -27,13 +27,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The status change log of the Seats.io API, read from an event's audit log. */
-final class SeatsioStatusLog {
+record SeatsioStatusLog(SeatsioEvents events, EventAuditLog auditLog, SeatsioHomes homes) {
   /** Sorting by label or status reads the whole log. */
   private static final int MAX_SORTED = 200_000;
-
-  private final SeatsioEvents events;
-  private final SeatsioHomes homes;
-  private final EventAuditLog auditLog;
 
   private record Entry(long index, long wallMillis, ObjectChanged change, VenueObject drawn) {
     long id() {
@@ -60,12 +56,6 @@ final class SeatsioStatusLog {
           && change.object() == next.change.object()
           && id() + 1 == next.id();
     }
-  }
-
-  SeatsioStatusLog(SeatsioEvents events, EventAuditLog auditLog, SeatsioHomes homes) {
-    this.homes = homes;
-    this.events = events;
-    this.auditLog = auditLog;
   }
 
   List<Route> routes() {

@@ -34,24 +34,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The organiser's settings and report for the waiting list, returns and transfers. */
-final class ResaleSettingsEndpoints {
+record ResaleSettingsEndpoints(
+    ActiveMailServer mailServer,
+    EventDirectory events,
+    ResalePolicy policy,
+    WaitingListService service) {
   private static final String PATH = "/v1/events/{event}/resale";
-
-  private final ActiveMailServer mailServer;
-  private final EventDirectory events;
-  private final ResalePolicy policy;
-  private final WaitingListService service;
-
-  ResaleSettingsEndpoints(
-      ActiveMailServer mailServer,
-      EventDirectory events,
-      ResalePolicy policy,
-      WaitingListService service) {
-    this.mailServer = mailServer;
-    this.events = events;
-    this.policy = policy;
-    this.service = service;
-  }
 
   List<Route> routes() {
     return List.of(

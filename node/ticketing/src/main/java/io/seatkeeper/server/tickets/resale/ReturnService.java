@@ -41,40 +41,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Offers tickets for return and withdraws them. The engine resells them. Not for event loops. */
-final class ReturnService {
+record ReturnService(
+    Shard catalogue,
+    OrderService orders,
+    OrderOperations operations,
+    TicketPlaceLookup places,
+    ScanStore scans,
+    ResalePolicy resalePolicy,
+    TicketHolders holders,
+    DisputeStore disputes,
+    PendingDecisions decisions) {
   private static final Logger LOG = LoggerFactory.getLogger(ReturnService.class);
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
-
-  private final Shard catalogue;
-  private final OrderService orders;
-  private final OrderOperations operations;
-  private final TicketPlaceLookup places;
-  private final ScanStore scans;
-  private final ResalePolicy resalePolicy;
-  private final TicketHolders holders;
-  private final DisputeStore disputes;
-  private final PendingDecisions decisions;
-
-  ReturnService(
-      Shard catalogue,
-      OrderService orders,
-      OrderOperations operations,
-      TicketPlaceLookup places,
-      ScanStore scans,
-      ResalePolicy resalePolicy,
-      TicketHolders holders,
-      DisputeStore disputes,
-      PendingDecisions decisions) {
-    this.catalogue = catalogue;
-    this.orders = orders;
-    this.operations = operations;
-    this.places = places;
-    this.scans = scans;
-    this.resalePolicy = resalePolicy;
-    this.holders = holders;
-    this.disputes = disputes;
-    this.decisions = decisions;
-  }
 
   Reply offerForReturn(OrderTicket ticket) throws InterruptedException {
     EventMetadata event = ticket.order().event();

@@ -36,33 +36,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The endpoints that return and transfer single tickets. */
-final class TicketChangeEndpoints {
+record TicketChangeEndpoints(
+    OrderService orders,
+    TicketPlaceLookup places,
+    TicketAccess ticketAccess,
+    TicketHolders holders,
+    ReturnService returns,
+    TransferService transfers,
+    MailGuard mailGuard) {
   private static final String TICKET = "/v1/events/{event}/orders/{order}/tickets/{ticket}";
-
-  private final MailGuard mailGuard;
-  private final OrderService orders;
-  private final TicketPlaceLookup places;
-  private final TicketAccess ticketAccess;
-  private final TicketHolders holders;
-  private final ReturnService returns;
-  private final TransferService transfers;
-
-  TicketChangeEndpoints(
-      OrderService orders,
-      TicketPlaceLookup places,
-      TicketAccess ticketAccess,
-      TicketHolders holders,
-      ReturnService returns,
-      TransferService transfers,
-      MailGuard mailGuard) {
-    this.orders = orders;
-    this.places = places;
-    this.ticketAccess = ticketAccess;
-    this.holders = holders;
-    this.returns = returns;
-    this.transfers = transfers;
-    this.mailGuard = mailGuard;
-  }
 
   List<Route> routes() {
     return List.of(

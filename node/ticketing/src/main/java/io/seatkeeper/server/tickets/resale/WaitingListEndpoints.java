@@ -44,35 +44,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The endpoints with which fans and staff join, read and leave a waiting list. */
-final class WaitingListEndpoints {
+record WaitingListEndpoints(
+    EventDirectory events,
+    WaitingListService service,
+    WaitingContacts contacts,
+    ResalePolicy policy,
+    NotificationService notifications,
+    MailGuard mailGuard,
+    CheckoutGuard checkoutGuard) {
   private static final String LIST = "/v1/events/{event}/waiting-list";
   private static final String ENTRY = LIST + "/entries/{entry}";
   private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
-
-  private final MailGuard mailGuard;
-  private final CheckoutGuard checkoutGuard;
-  private final EventDirectory events;
-  private final WaitingListService service;
-  private final WaitingContacts contacts;
-  private final ResalePolicy policy;
-  private final NotificationService notifications;
-
-  WaitingListEndpoints(
-      EventDirectory events,
-      WaitingListService service,
-      WaitingContacts contacts,
-      ResalePolicy policy,
-      NotificationService notifications,
-      MailGuard mailGuard,
-      CheckoutGuard checkoutGuard) {
-    this.events = events;
-    this.service = service;
-    this.contacts = contacts;
-    this.policy = policy;
-    this.notifications = notifications;
-    this.mailGuard = mailGuard;
-    this.checkoutGuard = checkoutGuard;
-  }
 
   List<Route> routes() {
     return List.of(

@@ -70,7 +70,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * The operations on waiting lists, for fans, staff and the background task. Not for event loops.
  */
-final class WaitingListService {
+record WaitingListService(
+    Shard catalogue,
+    PersonalDataStore personalData,
+    EventDirectory events,
+    EventArchive archive,
+    CommandDispatcher dispatcher,
+    TokenLeaseConverter leases,
+    TimeSource time,
+    OrderService orders,
+    BuyerRetentionPolicy retention,
+    ResalePolicy policy,
+    OrderEventDetails details,
+    WaitingContacts contacts,
+    PaymentMethods methods,
+    PromoCodeStore codes) {
   static final String MAIL = ContactMails.KIND + "waiting";
   static final String CONFIRMATION_MAIL = MAIL + ContactMails.REQUESTED;
   static final String OFFER_MAIL = MAIL + "-offer";
@@ -79,52 +93,6 @@ final class WaitingListService {
   static final String ENDED_MAIL = MAIL + "-ended";
 
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
-
-  private final Shard catalogue;
-  private final PersonalDataStore personalData;
-  private final EventDirectory events;
-  private final EventArchive archive;
-  private final CommandDispatcher dispatcher;
-  private final TokenLeaseConverter leases;
-  private final TimeSource time;
-  private final OrderService orders;
-  private final BuyerRetentionPolicy retention;
-  private final ResalePolicy policy;
-  private final OrderEventDetails details;
-  private final WaitingContacts contacts;
-  private final PaymentMethods methods;
-  private final PromoCodeStore codes;
-
-  WaitingListService(
-      Shard catalogue,
-      PersonalDataStore personalData,
-      EventDirectory events,
-      EventArchive archive,
-      CommandDispatcher dispatcher,
-      TokenLeaseConverter leases,
-      TimeSource time,
-      OrderService orders,
-      BuyerRetentionPolicy retention,
-      ResalePolicy policy,
-      OrderEventDetails details,
-      WaitingContacts contacts,
-      PaymentMethods methods,
-      PromoCodeStore codes) {
-    this.catalogue = catalogue;
-    this.personalData = personalData;
-    this.events = events;
-    this.archive = archive;
-    this.dispatcher = dispatcher;
-    this.leases = leases;
-    this.time = time;
-    this.orders = orders;
-    this.retention = retention;
-    this.policy = policy;
-    this.details = details;
-    this.contacts = contacts;
-    this.methods = methods;
-    this.codes = codes;
-  }
 
   /** Reads the event's current state. */
   <T extends @Nullable Object> T readEvent(

@@ -22,14 +22,8 @@ import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that list the texts of the buyers' pages and let an organiser override them. */
-public final class TextEndpoints {
+public record TextEndpoints(CustomTextStore store) {
   private static final String PATH = "/v1/texts/{language}/{text}";
-
-  private final CustomTextStore store;
-
-  public TextEndpoints(CustomTextStore store) {
-    this.store = store;
-  }
 
   public List<Route> routes() {
     return List.of(

@@ -55,8 +55,8 @@ import org.slf4j.LoggerFactory;
  * Endpoints that manage a workspace's API keys. Several can be valid at once, so a key can be
  * rotated during a sale.
  */
-public final class KeyEndpoints {
-
+public record KeyEndpoints(
+    ShardRouter shards, CommandDispatcher dispatcher, ApiKeyCache keys, Keyring keyring) {
   /** The names of revoked keys, by their hashes. */
   public static final DocumentKind<Bytes> REVOKED =
       new DocumentKind<>(
@@ -73,19 +73,6 @@ public final class KeyEndpoints {
   private static final Logger LOG = LoggerFactory.getLogger(KeyEndpoints.class);
   private static final String SECRET = "secret";
   private static final String PUBLIC = "public";
-
-  private final ShardRouter shards;
-  private final CommandDispatcher dispatcher;
-  private final ApiKeyCache keys;
-  private final Keyring keyring;
-
-  public KeyEndpoints(
-      ShardRouter shards, CommandDispatcher dispatcher, ApiKeyCache keys, Keyring keyring) {
-    this.keyring = keyring;
-    this.shards = shards;
-    this.dispatcher = dispatcher;
-    this.keys = keys;
-  }
 
   public List<Route> routes() {
     return List.of(

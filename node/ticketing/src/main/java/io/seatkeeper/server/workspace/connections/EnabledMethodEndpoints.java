@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints with which the owner chooses the payment methods beside cards. */
-final class EnabledMethodEndpoints {
+record EnabledMethodEndpoints(DocumentStore<EnabledMethods> store, MerchantAccountMonitor monitor) {
   private static final String PATH = "/v1/payment-methods";
 
   /** Stripe's bank debits, transfers and vouchers. */
@@ -52,9 +52,6 @@ final class EnabledMethodEndpoints {
 
   private static final Set<String> CARDS = Set.of("card", "apple_pay", "google_pay");
 
-  private final DocumentStore<EnabledMethods> store;
-  private final MerchantAccountMonitor monitor;
-
   /**
    * An account, with either its capabilities or the failure to read them. All are null without an
    * account.
@@ -63,11 +60,6 @@ final class EnabledMethodEndpoints {
       @Nullable MerchantAccount account,
       @Nullable Capabilities capabilities,
       @Nullable AccountException failure) {}
-
-  EnabledMethodEndpoints(DocumentStore<EnabledMethods> store, MerchantAccountMonitor monitor) {
-    this.store = store;
-    this.monitor = monitor;
-  }
 
   List<Route> routes() {
     return List.of(

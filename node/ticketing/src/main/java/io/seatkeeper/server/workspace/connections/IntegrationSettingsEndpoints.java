@@ -48,34 +48,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints with which the owner configures the mail server, Stripe and the public address. */
-final class IntegrationSettingsEndpoints {
+record IntegrationSettingsEndpoints(
+    PaymentSettings paymentSettings,
+    ActiveMailServer mailServer,
+    PageSalePolicy pageSale,
+    TimeSource time,
+    IntegrationSettingsStore store,
+    CertificateRenewer certificates,
+    GoLiveEndpoint goLive) {
   static final String PATH = "/v1/connections";
   private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?");
-
-  private final PaymentSettings paymentSettings;
-  private final ActiveMailServer mailServer;
-  private final PageSalePolicy pageSale;
-  private final TimeSource time;
-  private final IntegrationSettingsStore store;
-  private final CertificateRenewer certificates;
-  private final GoLiveEndpoint goLive;
-
-  IntegrationSettingsEndpoints(
-      PaymentSettings paymentSettings,
-      ActiveMailServer mailServer,
-      PageSalePolicy pageSale,
-      TimeSource time,
-      IntegrationSettingsStore store,
-      CertificateRenewer certificates,
-      GoLiveEndpoint goLive) {
-    this.paymentSettings = paymentSettings;
-    this.mailServer = mailServer;
-    this.pageSale = pageSale;
-    this.time = time;
-    this.store = store;
-    this.certificates = certificates;
-    this.goLive = goLive;
-  }
 
   List<Route> routes() {
     return List.of(

@@ -37,25 +37,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Tests the mail server and the card keys before buyers depend on them. */
-final class MailAndStripeProbe {
-
+record MailAndStripeProbe(
+    PaymentSettings paymentSettings,
+    ActiveMailServer mailServer,
+    PageTexts texts,
+    OrganiserProfileStore profiles) {
   private static final long PAY_MILLIS = 600_000;
-
-  private final PaymentSettings paymentSettings;
-  private final ActiveMailServer mailServer;
-  private final PageTexts texts;
-  private final OrganiserProfileStore profiles;
-
-  MailAndStripeProbe(
-      PaymentSettings paymentSettings,
-      ActiveMailServer mailServer,
-      PageTexts texts,
-      OrganiserProfileStore profiles) {
-    this.paymentSettings = paymentSettings;
-    this.mailServer = mailServer;
-    this.texts = texts;
-    this.profiles = profiles;
-  }
 
   List<Route> routes() {
     String path = IntegrationSettingsEndpoints.PATH;

@@ -32,30 +32,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints for the account of the person who is logged in. Every change needs the password. */
-final class AccountEndpoints {
+record AccountEndpoints(
+    StaffStore store,
+    StaffLogin login,
+    StaffEmails emails,
+    OrganiserProfileStore profiles,
+    ApiKeyCache keys,
+    TimeSource time) {
   private static final String PATH = "/admin/account";
-
-  private final StaffStore store;
-  private final StaffLogin login;
-  private final StaffEmails emails;
-  private final OrganiserProfileStore profiles;
-  private final ApiKeyCache keys;
-  private final TimeSource time;
-
-  AccountEndpoints(
-      StaffStore store,
-      StaffLogin login,
-      StaffEmails emails,
-      OrganiserProfileStore profiles,
-      ApiKeyCache keys,
-      TimeSource time) {
-    this.store = store;
-    this.login = login;
-    this.emails = emails;
-    this.profiles = profiles;
-    this.keys = keys;
-    this.time = time;
-  }
 
   List<Route> routes() {
     return List.of(

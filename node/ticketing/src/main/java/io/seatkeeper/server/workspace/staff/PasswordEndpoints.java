@@ -24,25 +24,10 @@ import java.time.Duration;
 import java.util.List;
 
 /** Endpoints that set a password without a session: by invitation, reset link or recovery code. */
-final class PasswordEndpoints {
-
+record PasswordEndpoints(
+    StaffStore store, StaffLogin login, StaffEmails emails, TimeSource time, MailGuard guard) {
   /** An account gets no second reset email in this time. */
   private static final long RESET_PAUSE_MILLIS = Duration.ofMinutes(5).toMillis();
-
-  private final MailGuard guard;
-  private final StaffStore store;
-  private final StaffLogin login;
-  private final StaffEmails emails;
-  private final TimeSource time;
-
-  PasswordEndpoints(
-      StaffStore store, StaffLogin login, StaffEmails emails, TimeSource time, MailGuard guard) {
-    this.store = store;
-    this.login = login;
-    this.emails = emails;
-    this.time = time;
-    this.guard = guard;
-  }
 
   List<Route> routes() {
     return List.of(

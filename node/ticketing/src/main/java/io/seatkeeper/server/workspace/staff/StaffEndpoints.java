@@ -33,30 +33,16 @@ import java.util.List;
 import java.util.Objects;
 
 /** Endpoints with which an owner invites, lists, changes and removes staff. */
-final class StaffEndpoints {
+record StaffEndpoints(
+    PersonalDataStore personalData,
+    TimeSource time,
+    StaffStore store,
+    StaffEmails emails,
+    ApiKeyCache keys) {
   private static final String PATH = "/v1/staff";
   private static final String ONE = PATH + "/{account}";
   private static final int MAX_ACCOUNTS = 500;
   private static final int ID_BYTES = 6;
-
-  private final PersonalDataStore personalData;
-  private final TimeSource time;
-  private final StaffStore store;
-  private final StaffEmails emails;
-  private final ApiKeyCache keys;
-
-  StaffEndpoints(
-      PersonalDataStore personalData,
-      TimeSource time,
-      StaffStore store,
-      StaffEmails emails,
-      ApiKeyCache keys) {
-    this.personalData = personalData;
-    this.time = time;
-    this.store = store;
-    this.emails = emails;
-    this.keys = keys;
-  }
 
   List<Route> routes() {
     return List.of(
