@@ -39,7 +39,6 @@ import org.openjdk.jmh.annotations.Warmup;
 public class HoldReleaseBenchmark {
   private static final int TOKENS = 10_000;
   private static final int COMMANDS_A_MILLISECOND = 100;
-  private static final long WINDOW_MILLIS = 1000;
 
   /** Seats of the event. */
   @Param({"1000", "10000", "100000", "1000000"})
@@ -56,7 +55,6 @@ public class HoldReleaseBenchmark {
   @Setup
   public void build() {
     engine = new BenchmarkEngine(1, objects);
-    engine.applyOrFail(new Command.ConfigureShard(2_000_000, WINDOW_MILLIS));
     for (int token = 0; token < TOKENS; token++) {
       leases[token] =
           new TokenLease(token + 1, BenchmarkEngine.WORKSPACE, 80_000_000, "buyer" + token);

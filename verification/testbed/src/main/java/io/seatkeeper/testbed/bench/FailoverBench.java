@@ -61,7 +61,7 @@ public final class FailoverBench {
         gaps.transfers());
   }
 
-  /** Like {@link #measure}, and also freezes the leader, as if its machine were down. */
+  /** Kills and transfers the leader {@code runs} times each, and freezes it in between. */
   public static Gaps measureGaps(
       LocalCluster cluster, int runs, int freezes, long warmSeconds, Consumer<String> progress)
       throws OnSaleException, IOException, InterruptedException {

@@ -34,7 +34,7 @@ public final class BaselineHttpPeer extends VerticleBase {
 
   /**
    * Starts a main class that calls {@link #serve}, on the nodes' Java. Its arguments are the port
-   * and the other arguments.
+   * and those given here.
    */
   public static AttachedProcess startProcess(
       Class<?> program, int port, Path log, Object... arguments)

@@ -55,7 +55,9 @@ public final class RushBenchCommand implements Callable<Integer> {
       names = "--warm",
       paramLabel = "PURCHASES",
       defaultValue = "100000",
-      description = "The purchases after the cold ones, which warm the nodes up (default: ${DEFAULT-VALUE}).")
+      description =
+          "The purchases after the cold ones, which warm the nodes up (default:"
+              + " ${DEFAULT-VALUE}).")
   private int warm;
 
   @Option(
