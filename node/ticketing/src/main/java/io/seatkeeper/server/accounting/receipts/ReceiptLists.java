@@ -9,7 +9,6 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.accounting.receipts.ReceiptRows.Row;
-import io.seatkeeper.server.files.tables.CellExport;
 import io.seatkeeper.server.files.tables.CsvTable;
 import io.seatkeeper.server.files.tables.DownloadSlots;
 import io.seatkeeper.server.files.tables.RowBatches;
@@ -19,6 +18,7 @@ import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.route.Content;
+import io.seatkeeper.server.state.placement.CellExport;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.accounting.sqlsnapshot;
 
-import io.seatkeeper.server.files.tables.CellExport;
+import io.seatkeeper.server.state.placement.CellExport;
 import io.seatkeeper.server.state.readmodel.Sql;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;

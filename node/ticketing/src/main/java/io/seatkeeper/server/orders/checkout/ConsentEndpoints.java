@@ -5,7 +5,6 @@ import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.command.KeyRole;
-import io.seatkeeper.server.files.tables.CellExport;
 import io.seatkeeper.server.files.tables.CsvTable;
 import io.seatkeeper.server.files.tables.DownloadSlots;
 import io.seatkeeper.server.files.tables.RowBatches;
@@ -19,6 +18,7 @@ import io.seatkeeper.server.requests.CellRouting;
 import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.route.Content;
+import io.seatkeeper.server.state.placement.CellExport;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Comparator;

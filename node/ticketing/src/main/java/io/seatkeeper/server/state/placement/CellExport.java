@@ -1,4 +1,4 @@
-package io.seatkeeper.server.files.tables;
+package io.seatkeeper.server.state.placement;
 
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.replication.ShardRouter;
@@ -9,15 +9,16 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.cellcalls.CellCall;
 import io.seatkeeper.server.cellcalls.CellCall.Empty;
 import io.seatkeeper.server.cellcalls.Cells;
-import io.seatkeeper.server.files.tables.ExportCursors.Close;
-import io.seatkeeper.server.files.tables.ExportCursors.Open;
-import io.seatkeeper.server.files.tables.ExportCursors.Opened;
-import io.seatkeeper.server.files.tables.ExportCursors.Page;
-import io.seatkeeper.server.files.tables.ExportCursors.Read;
+import io.seatkeeper.server.files.tables.RowBatches;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
+import io.seatkeeper.server.state.placement.ExportCursors.Close;
+import io.seatkeeper.server.state.placement.ExportCursors.Open;
+import io.seatkeeper.server.state.placement.ExportCursors.Opened;
+import io.seatkeeper.server.state.placement.ExportCursors.Page;
+import io.seatkeeper.server.state.placement.ExportCursors.Read;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

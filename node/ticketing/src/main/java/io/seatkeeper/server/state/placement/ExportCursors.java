@@ -1,4 +1,4 @@
-package io.seatkeeper.server.files.tables;
+package io.seatkeeper.server.state.placement;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.outcome.Rejection;
@@ -9,6 +9,7 @@ import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.cellcalls.Binary;
 import io.seatkeeper.server.cellcalls.CellCall.Empty;
+import io.seatkeeper.server.files.tables.RowBatches;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
