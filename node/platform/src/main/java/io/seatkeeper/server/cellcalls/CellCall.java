@@ -11,6 +11,7 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,13 @@ public final class CellCall<Q extends Record, R extends Record> {
     return call(cell, request).value;
   }
 
+  /** Runs at an address, such as an event's home. While all events are here, so is the call. */
+  public R on(int address, Q request) throws InterruptedException {
+    return cells.hasEventsElsewhere()
+        ? on(cells.numbered(address), request)
+        : handler.handle(request);
+  }
+
   /**
    * @param settledMillis see {@link CellMoves#settledMillis}
    */
@@ -95,6 +103,26 @@ public final class CellCall<Q extends Record, R extends Record> {
       time.sleep(CellMoves.RETRY_INTERVAL);
     } while (time.nanos() - deadline < 0);
     throw CellMoves.unsettled();
+  }
+
+  /** Like {@link #onAll}, but omits the cells that fail, and ignores moves. */
+  public Collection<R> onAllReachable(Q request) throws InterruptedException {
+    return cells.hasEventsElsewhere()
+        ? onReachable(cells.directory().active(), request).values()
+        : List.of(handler.handle(request));
+  }
+
+  /** Runs in all other cells, also those that are still joining, and omits those that fail. */
+  public Collection<R> onOthers(Q request) throws InterruptedException {
+    return onReachable(cells.directory().others(), request).values();
+  }
+
+  /** Runs in the {@link Cells#otherHomes}, and returns the responses that came, by address. */
+  public Map<Integer, R> onOtherHomes(Q request) throws InterruptedException {
+    Map<Integer, R> responses = new LinkedHashMap<>();
+    onReachable(cells.directory().others().stream().filter(Cell::active).toList(), request)
+        .forEach((cell, response) -> responses.put(cell.number(), response));
+    return responses;
   }
 
   /** Runs in several cells at once, and omits those that fail. For hints and notifications only. */

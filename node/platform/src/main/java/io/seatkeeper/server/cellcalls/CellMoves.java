@@ -66,6 +66,32 @@ public final class CellMoves implements ChangeListener {
     return move == null ? Phase.HOME : move.phase();
   }
 
+  /** Whether a group is on its way from or to this cell, or has left it. */
+  public boolean isMovingOrAway(String group) {
+    return phaseOf(group) != Phase.HOME;
+  }
+
+  /** Whether a group's data may be changed here, as it still may while it is first copied. */
+  public boolean isWritable(String group) {
+    return phaseOf(group).isWritable();
+  }
+
+  public boolean isAnyArriving() {
+    return all().stream().anyMatch(move -> move.phase() == Phase.INCOMING);
+  }
+
+  /** A group that is at rest on a local shard, after its move here or an aborted move away. */
+  public record Resumed(String group, String shard) {}
+
+  /** The listener must not block. */
+  public void onResumed(Consumer<Resumed> listener) {
+    addListener(move -> {
+      if (move.phase() == Phase.HOME) {
+        listener.accept(new Resumed(move.group(), move.shard()));
+      }
+    });
+  }
+
   public Collection<CellMove> all() {
     return Collections.unmodifiableCollection(byGroup.values());
   }

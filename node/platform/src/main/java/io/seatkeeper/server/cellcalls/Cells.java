@@ -32,9 +32,39 @@ public final class Cells {
     this.moves = new CellMoves(shards, time);
   }
 
-  /** Does not block. */
+  /** The topology, which ordinary features may not use. Does not block. */
   public CellDirectory directory() {
     return shards.cells();
+  }
+
+  /** Whether this node's shards may lack some of the cluster's events. */
+  public boolean hasEventsElsewhere() {
+    return directory().isDivided();
+  }
+
+  /** Whether the data that all cells share is changed here, and not merely copied to here. */
+  public boolean keepsSharedData() {
+    return directory().isPrimary();
+  }
+
+  /** The address under which {@link CellCall#on(int, Record)} reaches this cell. */
+  public int here() {
+    return directory().self();
+  }
+
+  /** The addresses of all cells; empty until a second one is added. */
+  public List<Integer> addresses() {
+    return directory().all().stream().map(Cell::number).toList();
+  }
+
+  /** The addresses of the other cells that may have events. */
+  public List<Integer> otherHomes() {
+    return directory().others().stream().filter(Cell::active).map(Cell::number).toList();
+  }
+
+  /** The regions that a new event can choose from; null if there is no choice of cells. */
+  public @Nullable List<String> regions() {
+    return hasEventsElsewhere() ? directory().regions() : null;
   }
 
   public Cell numbered(int number) {

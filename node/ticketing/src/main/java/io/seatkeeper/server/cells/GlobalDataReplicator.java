@@ -173,7 +173,7 @@ public final class GlobalDataReplicator implements WorkspacePropagation {
    */
   @Override
   public void awaitPropagationSince(Map<String, Long> digests) throws InterruptedException {
-    if (!digests().equals(digests)) {
+    if (cells.hasEventsElsewhere() && !digests().equals(digests)) {
       var _ =
           synchronise.onReachable(
               cells.directory().active().stream()

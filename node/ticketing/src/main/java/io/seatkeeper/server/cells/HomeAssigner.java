@@ -87,6 +87,11 @@ public final class HomeAssigner implements HomeAssignment, CommandDispatcher.Bef
     }
   }
 
+  @Override
+  public @Nullable String localName() {
+    return cells.directory().isEmpty() ? null : cells.directory().own().name();
+  }
+
   /** A group that starts in this cell, such as that of a copied event, is claimed first. */
   @Override
   public @Nullable Rejected intercept(Shard shard, Command command) throws InterruptedException {

@@ -40,7 +40,7 @@ public final class ChangesFeature extends ApiFeature {
             context.keyring(), context.stores(), context.time(), webhookClient, context.cells());
     webhooks = new WebhookEndpoints(store, feed, webhookUrlPolicy, context.time());
     addRoutes(webhooks.routes());
-    if (!context.cells().directory().isPrimary()) {
+    if (!context.cells().keepsSharedData()) {
       context.dispatcher().addListener((_, command) -> webhooks.beforeCopy(command));
     } else {
       schedule(scheduler ->

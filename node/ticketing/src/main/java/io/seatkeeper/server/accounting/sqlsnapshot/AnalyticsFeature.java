@@ -73,7 +73,7 @@ public final class AnalyticsFeature extends ApiFeature {
             throw Problems.overloaded(RETRY_SECONDS).toException();
           }
           // Other cells' orders must not reach this cell's disks.
-          boolean divided = context.cells().directory().isDivided();
+          boolean divided = context.cells().hasEventsElsewhere();
           return SqliteDownload.start(
                   context.readModel().temporaryFolder(),
                   divided,

@@ -6,7 +6,6 @@ import io.seatkeeper.core.state.ShardView.DocumentKey;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.cellcalls.CellMove;
 import io.seatkeeper.server.cellcalls.CellMoves;
 import io.seatkeeper.server.datakinds.DataKinds;
 import io.seatkeeper.server.datakinds.DocumentKind;
@@ -58,8 +57,7 @@ final class FinishedDocuments {
     }
     Map<DocumentKey, Long> lastChanges = lastChanges();
     // The documents of a group arrive before its events.
-    boolean incoming =
-        moves.all().stream().anyMatch(move -> move.phase() == CellMove.Phase.INCOMING);
+    boolean incoming = moves.isAnyArriving();
     Set<String> inUse = residentSubjects();
     long changedBefore = now.minus(delays.afterChange()).toEpochMilli();
     lastChanges.forEach((subject, millis) -> {

@@ -35,6 +35,7 @@ public final class UnusedChartVersionsEndpoint {
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
   private final ShardRouter shards;
+  private final Cells cells;
   private final CommandDispatcher dispatcher;
   private final ReceiptWordingArchive wordingArchive;
   private final CellCall<Chart, Versions> findUsed;
@@ -55,6 +56,7 @@ public final class UnusedChartVersionsEndpoint {
       ReceiptWordingArchive wordingArchive,
       Cells cells) {
     this.shards = shards;
+    this.cells = cells;
     this.dispatcher = dispatcher;
     this.wordingArchive = wordingArchive;
     this.findUsed =
@@ -85,7 +87,7 @@ public final class UnusedChartVersionsEndpoint {
     Removal removal = plan(newest);
     var _ = removeCopies.onAll(removal);
     // The originals come last. Another cell may have begun to use one meanwhile.
-    removeFrom(shards.catalogue(), shards.cells().isDivided() ? plan(newest) : removal);
+    removeFrom(shards.catalogue(), cells.hasEventsElsewhere() ? plan(newest) : removal);
     return CommandDispatcher.withCausalToken(
         ApiResponse.empty(204), shards.catalogue().status().token());
   }
@@ -101,7 +103,7 @@ public final class UnusedChartVersionsEndpoint {
   /** Each shard has its own copies of the primary catalogue's versions. */
   private Empty removeCopies(Removal removal) throws InterruptedException {
     for (Shard shard : shards.shards().reversed()) {
-      if (!shards.cells().isPrimary() || !shard.equals(shards.catalogue())) {
+      if (!cells.keepsSharedData() || !shard.equals(shards.catalogue())) {
         removeFrom(shard, removal);
       }
     }

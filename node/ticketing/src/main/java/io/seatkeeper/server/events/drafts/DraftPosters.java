@@ -17,6 +17,7 @@ import io.seatkeeper.server.state.events.EventMetadata;
 import io.seatkeeper.server.state.events.WorkspaceScope;
 import io.seatkeeper.server.state.readmodel.OrderIndex;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /** Finds out whether only drafts, in any cell, show a picture. */
@@ -26,7 +27,6 @@ public final class DraftPosters {
   private final OrderIndex index;
   private final EventListingCache listings;
   private final OrganiserProfileStore profiles;
-  private final Cells cells;
   private final CellCall<PosterName, PosterUses> uses;
 
   public DraftPosters(
@@ -41,7 +41,6 @@ public final class DraftPosters {
     this.index = index;
     this.listings = listings;
     this.profiles = profiles;
-    this.cells = cells;
     this.uses = cells.define("poster-uses", PosterName.class, PosterUses.class, this::usesInCell);
   }
 
@@ -68,11 +67,7 @@ public final class DraftPosters {
     if (listings.hasPoster(picture) || isBranding(picture) || !isStored(picture)) {
       return List.of();
     }
-    PosterName name = new PosterName(picture);
-    List<PosterUses> allUses =
-        cells.directory().isDivided()
-            ? List.copyOf(uses.onReachable(cells.directory().active(), name).values())
-            : List.of(usesInCell(name));
+    Collection<PosterUses> allUses = uses.onAllReachable(new PosterName(picture));
     return allUses.stream().anyMatch(PosterUses::announced)
         ? List.of()
         : allUses.stream().flatMap(cell -> cell.drafts.stream()).toList();

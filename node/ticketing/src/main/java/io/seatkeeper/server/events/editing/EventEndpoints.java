@@ -253,7 +253,7 @@ public final class EventEndpoints {
         requiredDetails.get(workspace, snapshot.key()).record(),
         ShowTimeParser.of(eventDetails.get(workspace, snapshot.key()).record()),
         cancellations.find(workspace, snapshot.key()) != null,
-        shards.cells().isEmpty() ? null : shards.cells().own().name());
+        homeAssigner.localName());
   }
 
   private static EventSnapshot readSnapshot(Shard shard, int number, String key) {

@@ -100,7 +100,7 @@ final class UnusedPictureTask {
   }
 
   private void run() throws InterruptedException {
-    if (catalogue.isLedHere() && cells.directory().isPrimary()) {
+    if (catalogue.isLedHere() && cells.keepsSharedData()) {
       for (WorkspaceView workspace : catalogue.read(ShardView::workspaces)) {
         removeUnused(workspace.workspace());
       }

@@ -12,8 +12,8 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.cellcalls.CellMove;
 import io.seatkeeper.server.cellcalls.CellMoves;
+import io.seatkeeper.server.cellcalls.CellMoves.Resumed;
 import io.seatkeeper.server.mail.limits.MailRateLimiter;
 import io.seatkeeper.server.mail.notifications.EventReminders;
 import io.seatkeeper.server.mail.notifications.NotificationService;
@@ -57,7 +57,7 @@ public final class OrderNotificationTask implements AutoCloseable {
   private static final int MAX_BACKLOG = 4_000_000;
 
   private final TimeSource time;
-  private final Queue<CellMove> resumedGroups = new ConcurrentLinkedQueue<>();
+  private final Queue<Resumed> resumedGroups = new ConcurrentLinkedQueue<>();
   private final CellMoves moves;
   private final ShardRouter shards;
   private final OrderService orders;
@@ -93,11 +93,7 @@ public final class OrderNotificationTask implements AutoCloseable {
     this.reminders = reminders;
     this.outboxSender = outboxSender;
     this.subscription = shards.subscribe(shard -> (_, _, _, changes) -> onChanges(shard, changes));
-    moves.addListener(move -> {
-      if (move.phase() == CellMove.Phase.HOME) {
-        resumedGroups.add(move);
-      }
-    });
+    moves.onResumed(resumedGroups::add);
   }
 
   private record EventName(String key, String workspace, String group) {
@@ -218,25 +214,21 @@ public final class OrderNotificationTask implements AutoCloseable {
   private Optional<LoadedOrder> findOrder(ChangedOrder change) {
     EventName event = change.shard.read(view -> EventName.of(view.event(change.event)));
     return event == null
-            || !isAtHome(event.group)
+            || moves.isMovingOrAway(event.group)
             || personalData.buyer(event.workspace, event.group, change.order) == null
         ? Optional.empty()
         : findOrder(event.workspace, event.key, change.order);
   }
 
   private Optional<LoadedOrder> findOrder(String workspace, String event, String order) {
-    return isAtHome(EventDirectory.groupOf(event))
-        ? Optional.ofNullable(orders.findOrNull(workspace, event, order))
-        : Optional.empty();
-  }
-
-  private boolean isAtHome(String group) {
-    return moves.phaseOf(group) == CellMove.Phase.HOME;
+    return moves.isMovingOrAway(EventDirectory.groupOf(event))
+        ? Optional.empty()
+        : Optional.ofNullable(orders.findOrNull(workspace, event, order));
   }
 
   /** No cell queues a group's emails while it moves. */
   private void checkResumedGroups() {
-    for (CellMove move = resumedGroups.peek(); move != null; move = resumedGroups.peek()) {
+    for (Resumed move = resumedGroups.peek(); move != null; move = resumedGroups.peek()) {
       String group = move.group();
       Shard shard = Objects.requireNonNullElse(shards.named(move.shard()), shards.catalogue());
       ShardReads.catchUp(List.of(shard), CellMoves.TIMEOUT);

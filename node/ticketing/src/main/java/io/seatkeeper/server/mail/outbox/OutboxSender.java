@@ -3,7 +3,6 @@ package io.seatkeeper.server.mail.outbox;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.coordination.WorkerPool;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.cellcalls.CellMove;
 import io.seatkeeper.server.cellcalls.CellMoves;
 import io.seatkeeper.server.mail.limits.MailHolds;
 import io.seatkeeper.server.mail.limits.MailRateLimiter;
@@ -325,7 +324,7 @@ public final class OutboxSender implements AutoCloseable {
 
   /** Its result could not be recorded any more, and the next cell would send it again. */
   private boolean isMoving(Waiting mail) {
-    return moves.phaseOf(mail.group()) != CellMove.Phase.HOME;
+    return moves.isMovingOrAway(mail.group());
   }
 
   private static Result droppedResult(Waiting mail) {

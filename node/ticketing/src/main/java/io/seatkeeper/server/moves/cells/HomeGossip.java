@@ -166,10 +166,7 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
 
   @Override
   public List<String> findMissingGroups() throws InterruptedException {
-    return askExpected
-        .onReachable(cells.directory().others(), new CellNumber(cells.directory().self()))
-        .values()
-        .stream()
+    return askExpected.onOthers(new CellNumber(cells.here())).stream()
         .flatMap(homes -> homes.all.stream())
         .filter(this::isMissing)
         .map(Home::group)

@@ -22,7 +22,7 @@ import io.seatkeeper.server.requests.CellRouting;
 import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
-import io.seatkeeper.server.state.placement.HomeCalls;
+import io.seatkeeper.server.state.placement.EventHomes;
 import io.seatkeeper.server.state.placement.LookedUpHome;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +33,7 @@ record BasketEndpoints(
     BasketService baskets,
     BasketOperations operations,
     BasketOpener opener,
-    HomeCalls calls,
+    EventHomes homes,
     CommandDispatcher dispatcher) {
   private static final String BASKET_PATH = "/v1/baskets/{basket}";
 
@@ -85,7 +85,7 @@ record BasketEndpoints(
 
   private <T extends Record> Route stepRoute(String name, Class<T> type, Step<T> step) {
     return Route.post(BASKET_PATH + "/" + name, WORKSPACE, SECRET)
-        .routedTo(new LookedUpHome(calls, this::findFirstEvent))
+        .routedTo(new LookedUpHome(homes, this::findFirstEvent))
         .allowing(BOX_OFFICE)
         .accepting(type)
         .returning(200, Basket.class)

@@ -20,7 +20,7 @@ final class BasketNames {
     return NAME.matcher(name).matches();
   }
 
-  /** The name for an idempotency key. Feature version 25 mixed in the cell's number. */
+  /** The name for an idempotency key. The cell is 0, except in names from feature version 25. */
   static String ofKey(RequestKey key, int cell) {
     return format(key.identityHigh(), key.identityLow() ^ cell);
   }

@@ -2,8 +2,8 @@ package io.seatkeeper.server.orders.baskets;
 
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.auth.holdtokens.HoldToken;
+import io.seatkeeper.server.cellcalls.Cells;
 import io.seatkeeper.server.orders.OrderMetadataMapper;
 import io.seatkeeper.server.orders.baskets.BasketBodies.BasketTicket;
 import io.seatkeeper.server.orders.baskets.BasketBodies.NewBasket;
@@ -18,7 +18,7 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.state.events.EventDirectory;
-import io.seatkeeper.server.state.placement.HomeCalls;
+import io.seatkeeper.server.state.placement.EventHomes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +30,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Opens one order per placement group, and ends them again if one is rejected. */
-record BasketOpener(HomeCalls calls, BasketService baskets, BasketOperations operations) {
+record BasketOpener(
+    Cells cells, EventHomes homes, BasketService baskets, BasketOperations operations) {
 
   /**
    * The items in one placement group.
@@ -71,7 +72,7 @@ record BasketOpener(HomeCalls calls, BasketService baskets, BasketOperations ope
             : prepare(exchange, body, token, basket, parts, existingOrders);
     try {
       for (Map.Entry<Part, Opening> entry : openings.entrySet()) {
-        baskets.open(entry.getKey().cell, entry.getValue());
+        baskets.open.on(entry.getKey().cell, entry.getValue());
       }
       return requirePayableTogether(baskets.findCurrent(requester, basket));
     } catch (ProblemException e) {
@@ -86,17 +87,14 @@ record BasketOpener(HomeCalls calls, BasketService baskets, BasketOperations ope
   }
 
   private String newName(RequestKey key) {
-    return calls.cells().directory().isDivided()
-        ? BasketNames.ofRequest(key)
-        : BasketNames.ofKey(key, Cell.PRIMARY);
+    return cells.hasEventsElsewhere() ? BasketNames.ofRequest(key) : BasketNames.ofKey(key, 0);
   }
 
   /** The first attempt may precede an upgrade, or the addition or retirement of a cell. */
   private List<String> possibleNames(RequestKey key) {
     return Stream.concat(
-            Stream.of(BasketNames.ofRequest(key), BasketNames.ofKey(key, Cell.PRIMARY)),
-            calls.cells().directory().all().stream()
-                .map(cell -> BasketNames.ofKey(key, cell.number())))
+            Stream.of(BasketNames.ofRequest(key), BasketNames.ofKey(key, 0)),
+            cells.addresses().stream().map(cell -> BasketNames.ofKey(key, cell)))
         .distinct()
         .toList();
   }
@@ -107,7 +105,7 @@ record BasketOpener(HomeCalls calls, BasketService baskets, BasketOperations ope
       String group = EventDirectory.groupOf(ticket.event());
       Part part = byGroup.get(group);
       if (part == null) {
-        part = new Part(calls.cellOf(ticket.event()), ticket.event(), new ArrayList<>());
+        part = new Part(homes.homeOf(ticket.event()), ticket.event(), new ArrayList<>());
         byGroup.put(group, part);
       }
       part.items.add(ticket);
@@ -154,7 +152,7 @@ record BasketOpener(HomeCalls calls, BasketService baskets, BasketOperations ope
               CommandKey.of(exchange.keys().requestKey(EventDirectory.groupOf(part.event), token)),
               CommandKey.of(seed),
               spansCells);
-      baskets.validate(part.cell, opening);
+      baskets.validate.on(part.cell, opening);
       openings.put(part, opening);
     }
     return openings;

@@ -90,7 +90,7 @@ record BasketOperations(BasketService baskets) {
 
   private Empty apply(Requester requester, Member order, Action action, String payment)
       throws InterruptedException {
-    return baskets.apply(
+    return baskets.apply.on(
         order.cell(),
         new Change(requester, order.event(), order.body().order(), action, payment, "", null));
   }
@@ -120,7 +120,8 @@ record BasketOperations(BasketService baskets) {
       for (Refund oldRefund : Objects.requireNonNull(member.body().refunds())) {
         if (oldRefund.refund().equals(refund)) {
           known = true;
-          retry |= baskets.wasApplied(member.cell(), change.apply(member, oldRefund.payment()));
+          Change oldChange = change.apply(member, oldRefund.payment());
+          retry |= baskets.wasApplied.on(member.cell(), oldChange).value();
         }
       }
     }
@@ -132,7 +133,7 @@ record BasketOperations(BasketService baskets) {
     }
     for (Member member : orders) {
       for (DuePayment duePayment : Objects.requireNonNull(member.body().paymentsDue())) {
-        baskets.apply(member.cell(), change.apply(member, duePayment.payment()));
+        baskets.apply.on(member.cell(), change.apply(member, duePayment.payment()));
       }
     }
   }

@@ -1,7 +1,6 @@
 package io.seatkeeper.server.orders.baskets;
 
 import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.cellcalls.CellCall;
 import io.seatkeeper.server.cellcalls.CellCall.Empty;
@@ -14,7 +13,6 @@ import io.seatkeeper.server.orders.baskets.BasketMessages.Opening;
 import io.seatkeeper.server.orders.baskets.BasketMessages.Query;
 import io.seatkeeper.server.orders.baskets.BasketMessages.Requester;
 import io.seatkeeper.server.problem.ProblemException;
-import io.seatkeeper.server.state.placement.HomeCalls;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -27,21 +25,22 @@ import java.util.stream.Collectors;
  * step follows from their states, so a retry on any node completes what a failed node started.
  */
 final class BasketService {
-  private final HomeCalls calls;
+  private final Cells cells;
   private final Function<String, OrderKeys> orderKeys;
   private final CellCall<Query, Found> find;
-  private final CellCall<Opening, Empty> validate;
-  private final CellCall<Opening, Empty> open;
-  private final CellCall<Change, Empty> apply;
-  private final CellCall<Change, Applied> wasApplied;
+  final CellCall<Opening, Empty> validate;
+  final CellCall<Opening, Empty> open;
+  final CellCall<Change, Empty> apply;
+
+  /** Asks whether the engine has applied a change that has a key. */
+  final CellCall<Change, Applied> wasApplied;
 
   /**
    * @param orderKeys by workspace
    */
-  BasketService(HomeCalls calls, LocalBasketOrders orders, Function<String, OrderKeys> orderKeys) {
-    this.calls = calls;
+  BasketService(Cells cells, LocalBasketOrders orders, Function<String, OrderKeys> orderKeys) {
+    this.cells = cells;
     this.orderKeys = orderKeys;
-    Cells cells = calls.cells();
     this.find = cells.define("basket-find", Query.class, Found.class, orders::find);
     this.validate = cells.define("basket-validate", Opening.class, Empty.class, orders::validate);
     this.open = cells.define("basket-open", Opening.class, Empty.class, orders::open);
@@ -56,20 +55,18 @@ final class BasketService {
       return List.of();
     }
     Query query = new Query(requester, List.of(basket), null, true);
-    CellDirectory directory = calls.cells().directory();
-    List<Member> localOrders = findIn(Set.of(directory.self()), query).orders();
-    if (!directory.isDivided()
+    List<Member> localOrders = findIn(Set.of(cells.here()), query).orders();
+    if (!cells.hasEventsElsewhere()
         || isProvablyWhole(requester, basket, localOrders)
         // A basket from before cells is split only by a move.
-        || (calls.cells().moves().all().isEmpty()
+        || (cells.moves().all().isEmpty()
             && derivesFrom(BasketNames.seed(basket), requester, localOrders))) {
       return localOrders;
     }
     try {
       return findInAll(query).orders();
     } catch (ProblemException e) {
-      List<Member> reachableOrders =
-          Found.merge(find.onReachable(directory.active(), query).values()).orders();
+      List<Member> reachableOrders = Found.merge(find.onAllReachable(query)).orders();
       if (isProvablyWhole(requester, basket, reachableOrders)) {
         return reachableOrders;
       }
@@ -79,7 +76,7 @@ final class BasketService {
 
   /** The same, but without cells it reads this node's state, which has the node's own changes. */
   List<Member> findCurrent(Requester requester, String basket) throws InterruptedException {
-    return calls.cells().directory().isDivided()
+    return cells.hasEventsElsewhere()
         ? findLatest(requester, basket)
         : findInAll(new Query(requester, List.of(basket), null, false)).orders();
   }
@@ -103,28 +100,11 @@ final class BasketService {
     return Found.merge(find.onAll(query));
   }
 
-  Found findIn(Set<Integer> cells, Query query) throws InterruptedException {
+  Found findIn(Set<Integer> homes, Query query) throws InterruptedException {
     List<Found> parts = new ArrayList<>();
-    for (int cell : cells) {
-      parts.add(calls.run(cell, find, query));
+    for (int cell : homes) {
+      parts.add(find.on(cell, query));
     }
     return Found.merge(parts);
-  }
-
-  void validate(int cell, Opening opening) throws InterruptedException {
-    calls.run(cell, validate, opening);
-  }
-
-  void open(int cell, Opening opening) throws InterruptedException {
-    calls.run(cell, open, opening);
-  }
-
-  Empty apply(int cell, Change change) throws InterruptedException {
-    return calls.run(cell, apply, change);
-  }
-
-  /** Whether the engine has applied a change that has a key. */
-  boolean wasApplied(int cell, Change change) throws InterruptedException {
-    return calls.run(cell, wasApplied, change).value();
   }
 }

@@ -7,7 +7,6 @@ import io.seatkeeper.server.orders.baskets.BasketMessages.Member;
 import io.seatkeeper.server.orders.baskets.BasketMessages.Requester;
 import io.seatkeeper.server.orders.routes.OrdersFeature;
 import io.seatkeeper.server.requests.Exchange;
-import io.seatkeeper.server.state.placement.HomeCalls;
 import java.util.List;
 
 /** The routes for baskets. */
@@ -16,15 +15,15 @@ public final class BasketsFeature extends ApiFeature {
   private final BasketService baskets;
 
   public BasketsFeature(ApiContext context, OrdersFeature orders) {
-    HomeCalls calls = new HomeCalls(context.cells(), context.homes());
     baskets =
         new BasketService(
-            calls,
+            context.cells(),
             new LocalBasketOrders(
                 context.shards(),
                 orders.service(),
                 orders.operations(),
                 orders.opener(),
+                context.cells(),
                 context.homes()),
             workspace -> orders.service().keysOf(workspace));
     BasketOperations operations = new BasketOperations(baskets);
@@ -32,8 +31,8 @@ public final class BasketsFeature extends ApiFeature {
         new BasketEndpoints(
                 baskets,
                 operations,
-                new BasketOpener(calls, baskets, operations),
-                calls,
+                new BasketOpener(context.cells(), context.homes(), baskets, operations),
+                context.homes(),
                 context.dispatcher())
             .routes());
   }

@@ -10,6 +10,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.cellcalls.CellCall.Empty;
+import io.seatkeeper.server.cellcalls.Cells;
 import io.seatkeeper.server.orders.OrderBodies.Ticket;
 import io.seatkeeper.server.orders.OrderMetadataMapper;
 import io.seatkeeper.server.orders.OrderOpener;
@@ -47,6 +48,7 @@ record LocalBasketOrders(
     OrderService orders,
     OrderOperations operations,
     OrderOpener opener,
+    Cells cells,
     EventHomes homes) {
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
@@ -71,7 +73,7 @@ record LocalBasketOrders(
   private List<HeldEvent> findHeld(long token) {
     return HoldTokenState.readAll(shards, token, null).stream()
         .flatMap(state -> state.held().stream())
-        .map(hold -> new HeldEvent(shards.cells().self(), hold.event()))
+        .map(hold -> new HeldEvent(cells.here(), hold.event()))
         .toList();
   }
 
@@ -104,7 +106,7 @@ record LocalBasketOrders(
         orders.find(WorkspaceScope.of(requester.workspace()), entry.event, entry.reference);
     OrderView order = loadedOrder.order();
     return new Member(
-        shards.cells().self(),
+        cells.here(),
         entry.event,
         order.isFree(),
         order.state() == OrderState.OPEN,

@@ -1,7 +1,6 @@
 package io.seatkeeper.server.pages.listing;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.cellcalls.CellCall;
 import io.seatkeeper.server.cellcalls.CellCall.Empty;
@@ -45,7 +44,7 @@ final class RemoteListings {
 
   /** Completes with listings that are as fresh as local ones. */
   synchronized CompletionStage<List<PublicEventListing>> fresh() {
-    if (!cells.directory().isDivided()) {
+    if (!cells.hasEventsElsewhere()) {
       byCell.clear();
       return CompletableFuture.completedStage(List.of());
     }
@@ -68,11 +67,9 @@ final class RemoteListings {
   }
 
   private void fetch() {
-    CellDirectory directory = cells.directory();
-    byCell.keySet().removeIf(cell -> directory.find(cell).isEmpty());
+    byCell.keySet().retainAll(cells.addresses());
     try {
-      call.onReachable(directory.without(directory.own()).active(), new Empty())
-          .forEach((cell, listings) -> byCell.put(cell.number(), listings));
+      byCell.putAll(call.onOtherHomes(new Empty()));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

@@ -130,9 +130,7 @@ public final class DisputeStore implements DisputeSink {
         documents.list(exchange.credential().workspace()).entrySet().stream()
             // A group that is moving has its documents in two cells.
             .filter(document ->
-                moves
-                    .phaseOf(EventDirectory.groupOf(document.getValue().record().event()))
-                    .isWritable())
+                moves.isWritable(EventDirectory.groupOf(document.getValue().record().event())))
             .map(document -> toBody(document.getKey(), document.getValue().record()))
             .sorted(URGENT_FIRST)
             .toList();

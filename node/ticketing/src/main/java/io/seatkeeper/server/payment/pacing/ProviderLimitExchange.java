@@ -3,7 +3,6 @@ package io.seatkeeper.server.payment.pacing;
 import io.avaje.json.JsonException;
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.replication.cluster.ClusterAdminClient;
-import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,7 @@ public final class ProviderLimitExchange implements AutoCloseable {
   private final CellCall<Empty, CellDemand> call;
   private final Map<String, Heard> heard = new ConcurrentHashMap<>();
   private final List<ScheduledTask> tasks = new ArrayList<>();
-  private volatile Map<Cell, CellDemand> otherCells = Map.of();
+  private volatile Map<Integer, CellDemand> otherCells = Map.of();
 
   @io.avaje.jsonb.Json
   record NodeDemand(Map<String, Double> calls) {}
@@ -92,7 +92,7 @@ public final class ProviderLimitExchange implements AutoCloseable {
             "provider-limit-cells",
             () -> {
               if (distant.isDue()) {
-                otherCells = call.onReachable(otherActiveCells(), new Empty());
+                otherCells = call.onOtherHomes(new Empty());
               }
             }));
   }
@@ -115,20 +115,13 @@ public final class ProviderLimitExchange implements AutoCloseable {
   /** A cell that cannot be reached may still be selling, so an equal part is left for it. */
   private void divide() {
     List<NodeDemand> others = askPeers();
-    List<Cell> expected = otherActiveCells();
-    List<CellDemand> demands =
-        otherCells.entrySet().stream()
-            .filter(entry -> expected.stream().anyMatch(c -> c.number() == entry.getKey().number()))
-            .map(Map.Entry::getValue)
-            .toList();
-    demands.forEach(cell -> others.addAll(cell.nodes));
+    List<Integer> expected = cells.otherHomes();
+    Map<Integer, CellDemand> demands = new TreeMap<>(otherCells);
+    demands.keySet().retainAll(expected);
+    demands.values().forEach(cell -> others.addAll(cell.nodes));
     sharing.divide(
         others.stream().map(NodeDemand::calls).toList(),
         (demands.size() + 1.0) / (expected.size() + 1));
-  }
-
-  private List<Cell> otherActiveCells() {
-    return cells.directory().others().stream().filter(Cell::active).toList();
   }
 
   private CellDemand cellDemand() {

@@ -22,6 +22,7 @@ final class ClusterTillTotals {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   private final ShardRouter shards;
+  private final Cells cells;
   private final TillTotals totals;
   private final DocumentStore<KeptTill> tills;
   private final TimeSource time;
@@ -40,6 +41,7 @@ final class ClusterTillTotals {
       DocumentStore<KeptTill> tills,
       TimeSource time) {
     this.shards = shards;
+    this.cells = cells;
     this.totals = totals;
     this.tills = tills;
     this.time = time;
@@ -72,7 +74,7 @@ final class ClusterTillTotals {
       awaitClosing(query);
     }
     // The caller's causal token does not reach other cells.
-    if (query.closed || shards.cells().isDivided()) {
+    if (query.closed || cells.hasEventsElsewhere()) {
       ShardReads.catchUp(shards.eventShards(), CATCH_UP_TIMEOUT);
     }
     Map<String, TillSums> sums = new HashMap<>();

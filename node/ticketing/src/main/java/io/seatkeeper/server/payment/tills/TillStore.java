@@ -129,7 +129,7 @@ public final class TillStore {
    */
   public List<Till> openBetween(String workspace, Instant from, Instant until)
       throws InterruptedException {
-    return cells.directory().isPrimary()
+    return cells.keepsSharedData()
         ? loadTills(workspace, index.openBetween(workspace, from, until))
         : List.of();
   }
@@ -168,7 +168,7 @@ public final class TillStore {
   /** Returns {@link KeptTill#NONE} for an unknown till. A copy may lack one that is new. */
   private KeptTill find(String workspace, String id) throws InterruptedException {
     Versioned<KeptTill> record = tills.get(workspace, id);
-    return record.revision() != 0 || cells.directory().isPrimary()
+    return record.revision() != 0 || cells.keepsSharedData()
         ? record.record()
         : lookup.onPrimary(new TillId(workspace, id));
   }
@@ -271,7 +271,7 @@ public final class TillStore {
     }
     KeptTill till = record.record();
     if (till.closedAt() == null) {
-      if (cells.directory().isDivided()) {
+      if (cells.hasEventsElsewhere()) {
         // Leaves the till open while a cell that may be selling with it is unreachable.
         var _ = clusterTotals.sum(workspace, List.of(id));
       }

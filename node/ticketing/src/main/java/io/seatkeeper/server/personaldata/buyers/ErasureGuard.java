@@ -27,7 +27,6 @@ final class ErasureGuard {
   private final OrderService orders;
   private final PersonalDataStore personalData;
   private final OpenClaims claims;
-  private final Cells cells;
   private final CellCall<Debtor, UnsettledOrders> call;
 
   @Json
@@ -41,7 +40,6 @@ final class ErasureGuard {
     this.orders = orders;
     this.personalData = personalData;
     this.claims = claims;
-    this.cells = cells;
     this.call =
         cells.define("unsettled-orders", Debtor.class, UnsettledOrders.class, this::findUnsettled);
   }
@@ -63,9 +61,7 @@ final class ErasureGuard {
   void requirePersonSettled(String workspace, String mail) throws InterruptedException {
     Debtor debtor = new Debtor(workspace, mail);
     List<String> references = new ArrayList<>(findUnsettled(debtor).references);
-    call.onReachable(cells.directory().others(), debtor)
-        .values()
-        .forEach(other -> references.addAll(other.references));
+    call.onOthers(debtor).forEach(other -> references.addAll(other.references));
     if (!references.isEmpty()) {
       throw unsettled(references.stream().distinct().sorted().toList()).toException();
     }

@@ -28,6 +28,7 @@ import io.seatkeeper.server.restore.laterchanges.BackupEvents.LocatedEvent;
 import io.seatkeeper.server.restore.laterchanges.OfflineCluster;
 import io.seatkeeper.server.state.events.Workspaces;
 import io.seatkeeper.server.tickets.checkin.ScannerKeys;
+import io.seatkeeper.server.tickets.checkin.ScannerRevocations;
 import io.seatkeeper.server.workspace.connections.RestoredConnections;
 import java.io.IOException;
 import java.util.List;
@@ -98,11 +99,16 @@ record Revocations(OfflineCluster cluster, ShardView later) {
         : after;
   }
 
-  /** Ends all scanner codes if the cluster could not tell the later ones from the others. */
+  /**
+   * Ends all scanner codes if the cluster could not tell the later ones from the others: its record
+   * of them is full of later ones, or stays behind when their events move to another cell.
+   */
   void revokeScannerCodes(long pointMillis, BackupEvents laterEvents) throws IOException {
+    CellDirectory cells = CellDirectory.readFrom(later);
+    int limit = cells.isDivided() ? 1 : ScannerRevocations.MAX_ENTRIES;
     for (WorkspaceView workspaceView : cluster.catalogue().workspaces()) {
       String workspace = workspaceView.workspace();
-      if (!ScannerKeys.mayMissLaterTokens(later, workspace, pointMillis)) {
+      if (ScannerKeys.countIssuedAfter(later, workspace, pointMillis, cells.isPrimary()) < limit) {
         continue;
       }
       for (LocatedEvent end : laterEvents.all()) {

@@ -271,8 +271,7 @@ final class SeatsioCharts {
   /** In Seats.io, events follow the published version of their chart. */
   private ApiResponse publish(Exchange exchange) throws InterruptedException, ExecutionException {
     ChartView chart = find(exchange);
-    boolean divided = cells.directory().isDivided();
-    if (divided) {
+    if (cells.hasEventsElsewhere()) {
       // Keeps the draft while a cell is missing.
       var _ = eventList.all(chart.workspace());
     }
@@ -281,9 +280,7 @@ final class SeatsioCharts {
           "The chart has no draft. Draw one in the box office, or save one with PUT"
               + " /v1/charts/{chart}/drawing.");
     }
-    if (divided) {
-      propagation.awaitPropagationSince(Map.of());
-    }
+    propagation.awaitPropagationSince(Map.of());
     int version = find(exchange).version();
     for (EventSummary event : eventList.all(chart.workspace())) {
       // Archived events are over, and keep the chart that they were sold with.

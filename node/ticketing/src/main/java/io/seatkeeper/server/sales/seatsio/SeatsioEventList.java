@@ -3,7 +3,6 @@ package io.seatkeeper.server.sales.seatsio;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.cellcalls.Binary;
 import io.seatkeeper.server.cellcalls.CellCall;
 import io.seatkeeper.server.cellcalls.Cells;
@@ -85,18 +84,18 @@ final class SeatsioEventList {
         event.key(),
         event.chart(),
         event.archived(),
-        cells.directory().self());
+        cells.here());
   }
 
   /** The events in the Seats.io format, in the same order. */
   List<JsonObject> toJson(List<EventSummary> summaries) throws InterruptedException {
-    if (!cells.directory().isDivided()) {
+    if (!cells.hasEventsElsewhere()) {
       return describeLocal(summaries);
     }
     Map<EventSummary, JsonObject> jsonByEvent = new HashMap<>();
     for (List<EventSummary> ofCell :
         summaries.stream().collect(Collectors.groupingBy(EventSummary::cell)).values()) {
-      Cell cell = cells.numbered(ofCell.getFirst().cell);
+      int cell = ofCell.getFirst().cell;
       for (List<EventSummary> batch :
           ofCell.stream().gather(Gatherers.windowFixed(EVENTS_PER_CALL)).toList()) {
         JsonArray items =

@@ -4,7 +4,6 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.core.chart.Category;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
-import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.cellcalls.Binary;
@@ -44,7 +43,6 @@ final class SeatsioForSale {
   private static final String EDIT = "edit-for-sale-config";
 
   private final SeatsioEvents events;
-  private final Cells cells;
   private final SeatsioHomes homes;
   private final SeatsioConfigStore configs;
   private final TimeSource time;
@@ -71,7 +69,6 @@ final class SeatsioForSale {
       TimeSource time,
       SeatsioHomes homes,
       Cells cells) {
-    this.cells = cells;
     this.homes = homes;
     this.events = events;
     this.configs = configs;
@@ -152,13 +149,12 @@ final class SeatsioForSale {
         validateEdit(events.find(exchange, key), request);
         edits.put(key, () -> applyEdit(events.find(exchange, key), request));
       } else {
-        Cell cell = cells.numbered(match.cell());
         Validated edit =
             validate.on(
-                cell,
+                match.cell(),
                 new RemoteEdit(
                     workspace, match.key(), encode(request.json()), CurrentApiKey.name()));
-        edits.put(key, () -> decode(apply.on(cell, edit)));
+        edits.put(key, () -> decode(apply.on(match.cell(), edit)));
       }
     }
     JsonObject results = new JsonObject();

@@ -8,7 +8,6 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.auth.holdtokens.HoldToken;
 import io.seatkeeper.server.auth.holdtokens.HoldTokenSigner;
@@ -43,7 +42,6 @@ final class SeatsioHoldTokens {
   private static final int DEFAULT_MINUTES = 15;
 
   private final ShardRouter shards;
-  private final Cells cells;
   private final Keyring keyring;
   private final CommandDispatcher dispatcher;
   private final TokenLeaseConverter tokenLeaseConverter;
@@ -76,7 +74,6 @@ final class SeatsioHoldTokens {
       Cells cells,
       Keyring keyring) {
     this.keyring = keyring;
-    this.cells = cells;
     this.shards = shards;
     this.dispatcher = dispatcher;
     this.tokenLeaseConverter = tokenLeaseConverter;
@@ -121,9 +118,7 @@ final class SeatsioHoldTokens {
     setDeadline(home, token, millis);
     // The text has no deadline, so other cells must be told.
     var _ =
-        changeExpiry.onReachable(
-            cells.directory().others().stream().filter(Cell::active).toList(),
-            new Expiry(signed(token), millis, false, CurrentApiKey.name()));
+        changeExpiry.onOtherHomes(new Expiry(signed(token), millis, false, CurrentApiKey.name()));
     return tokenResponse(
         exchange, registeredToken(signer, token.lease().token(), "").text(), end - wallMillis());
   }

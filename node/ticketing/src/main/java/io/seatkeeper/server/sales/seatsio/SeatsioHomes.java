@@ -7,7 +7,6 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.cellcalls.CellCall;
 import io.seatkeeper.server.cellcalls.Cells;
 import io.seatkeeper.server.problem.Problem;
@@ -25,7 +24,6 @@ import io.seatkeeper.server.state.events.EventDirectory;
 import io.seatkeeper.server.state.events.WorkspaceScope;
 import io.seatkeeper.server.state.placement.EventHomes;
 import io.seatkeeper.server.state.placement.HomeAssignment;
-import io.seatkeeper.server.state.placement.HomeCalls;
 import io.seatkeeper.server.state.placement.LookedUpHome;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
@@ -35,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -115,7 +114,7 @@ final class SeatsioHomes {
   /** The one cell of a request's events. The endpoint reports those that are unknown. */
   CellRouting.Chosen homeOf(Keys keys) {
     return new LookedUpHome(
-        new HomeCalls(cells, homes),
+        homes,
         exchange -> {
           String workspace = exchange.credential().workspace();
           List<String> eventKeys = parse(exchange, keys);
@@ -159,11 +158,11 @@ final class SeatsioHomes {
 
   /** Those of the events that are in other cells, by Seats.io key. */
   Map<String, Match> findRemote(String workspace, List<String> keys) throws InterruptedException {
-    if (!cells.directory().isDivided()) {
+    if (!cells.hasEventsElsewhere()) {
       return Map.of();
     }
     Map<String, Match> matches = find(workspace, keys);
-    matches.values().removeIf(match -> match.cell == cells.directory().self());
+    matches.values().removeIf(match -> match.cell == cells.here());
     return matches;
   }
 
@@ -198,7 +197,10 @@ final class SeatsioHomes {
       return matches;
     }
     try {
-      return searchCells(request);
+      Predicate<Matches> isAnswer = atHome -> allMatch(request, atHome.all, Set.of(OWN_GROUP));
+      return homes.askHomeFirst(request.workspace, lookup, request, isAnswer).stream()
+          .flatMap(part -> part.all.stream())
+          .toList();
     } catch (ProblemException e) {
       // An isolated cell keeps selling the events that were created with these keys.
       if (e.problem().status() == 503 && allMatch(request, matches, Set.of(OWN_GROUP, GONE_LIVE))) {
@@ -206,18 +208,6 @@ final class SeatsioHomes {
       }
       throw e;
     }
-  }
-
-  private List<Match> searchCells(Lookup request) throws InterruptedException {
-    // The usual request should not depend on a third cell.
-    if (cells.directory().active().size() > 2) {
-      Cell home = cells.numbered(homes.findCommon(List.of(request.workspace)));
-      List<Match> atHome = lookup.on(home, request).all;
-      if (allMatch(request, atHome, Set.of(OWN_GROUP))) {
-        return atHome;
-      }
-    }
-    return lookup.onAll(request).stream().flatMap(matches -> matches.all.stream()).toList();
   }
 
   private static boolean allMatch(Lookup request, List<Match> matches, Set<Integer> ranks) {
@@ -232,7 +222,7 @@ final class SeatsioHomes {
   }
 
   @Nullable Match findLocal(String workspace, String outer) {
-    int self = cells.directory().self();
+    int self = cells.here();
     List<String> keys =
         List.of(nativeKey(workspace, outer), outer, nativeKey(workspace, decodedOnceMore(outer)));
     for (int rank = OWN_GROUP; rank < GONE_LIVE; rank++) {

@@ -3,6 +3,7 @@ package io.seatkeeper.server.state.placement;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.workspace.PlacementGroupNameCheck;
 import io.seatkeeper.replication.ShardRouter;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +70,7 @@ public final class EventHomes {
   public @Nullable Integer findCached(String event) {
     String group = groupOf(event);
     int self = cells.directory().self();
-    boolean mayBeHere = cells.moves().phaseOf(group).isWritable();
+    boolean mayBeHere = cells.moves().isWritable(group);
     if (mayBeHere && events.findCached(WorkspaceScope.any(), event) != null) {
       return self;
     }
@@ -136,6 +138,33 @@ public final class EventHomes {
       commonHome = home;
     }
     return commonHome == null ? cells.directory().self() : commonHome;
+  }
+
+  /** The address of an event's home; this cell if the event is unknown. May block. */
+  public int homeOf(String event) throws InterruptedException {
+    return cells.hasEventsElsewhere() ? findCommon(List.of(event)) : cells.here();
+  }
+
+  /** Rejects a call for an event that has left this cell. */
+  public void requireNotMoved(String event) {
+    String group = EventDirectory.groupOf(event);
+    Integer home = cells.hasEventsElsewhere() ? findStored(group) : null;
+    if (home != null && home != cells.here()) {
+      throw Problem.of(Rejection.GROUP_MOVED, group).toException();
+    }
+  }
+
+  /** Asks everywhere unless a group's home has the answer, so that no third cell is needed. */
+  public <Q extends Record, R extends Record> List<R> askHomeFirst(
+      String group, CellCall<Q, R> call, Q request, Predicate<R> isAnswer)
+      throws InterruptedException {
+    if (cells.directory().active().size() > 2) {
+      R response = call.on(findCommon(List.of(group)), request);
+      if (isAnswer.test(response)) {
+        return List.of(response);
+      }
+    }
+    return call.onAll(request);
   }
 
   /** Whether an event's group exists in any cell, even if all its events were deleted. */

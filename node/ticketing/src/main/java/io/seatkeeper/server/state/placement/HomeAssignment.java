@@ -20,4 +20,7 @@ public interface HomeAssignment {
 
   /** Rejects a new event that asks for a region in which this cell has no node. */
   void requireRegion(String region);
+
+  /** The name by which operators know the home of this node's events; null without cells. */
+  @Nullable String localName();
 }

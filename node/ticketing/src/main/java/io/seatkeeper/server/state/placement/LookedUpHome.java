@@ -4,7 +4,7 @@ import io.seatkeeper.server.requests.CellRouting;
 import io.seatkeeper.server.requests.Exchange;
 
 /** Routes a request to the home of an event that it does not name. */
-public record LookedUpHome(HomeCalls calls, Lookup lookup) implements CellRouting.Chosen {
+public record LookedUpHome(EventHomes homes, Lookup lookup) implements CellRouting.Chosen {
 
   /** Finds the event's key, or an empty string if there is none; may block. */
   @FunctionalInterface
@@ -14,6 +14,6 @@ public record LookedUpHome(HomeCalls calls, Lookup lookup) implements CellRoutin
 
   @Override
   public int choose(Exchange exchange) throws InterruptedException {
-    return calls.cellOf(lookup.findEvent(exchange));
+    return homes.homeOf(lookup.findEvent(exchange));
   }
 }

@@ -5,12 +5,13 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.scannercodes.ScannerCode;
 import io.seatkeeper.server.cellcalls.CellCall;
+import io.seatkeeper.server.cellcalls.Cells;
 import io.seatkeeper.server.events.details.EventDetailsStore;
 import io.seatkeeper.server.events.details.ShowTimeParser;
 import io.seatkeeper.server.state.events.EventDirectory;
 import io.seatkeeper.server.state.events.EventMetadata;
 import io.seatkeeper.server.state.events.WorkspaceScope;
-import io.seatkeeper.server.state.placement.HomeCalls;
+import io.seatkeeper.server.state.placement.EventHomes;
 import io.seatkeeper.server.tickets.TicketCode;
 import io.seatkeeper.server.tickets.checkin.CheckInBodies.DoorEvent;
 import java.time.Instant;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes a scanner code's events, which may be in several cells. */
 public final class ScannerEvents {
-  private final HomeCalls calls;
+  private final EventHomes homes;
   private final EventDirectory events;
   private final EventDetailsStore eventDetails;
   private final CellCall<Query, Description> describe;
@@ -34,12 +35,13 @@ public final class ScannerEvents {
   @Json
   record Description(String name, @Nullable String startsAt, @Nullable Long checkInEndMillis) {}
 
-  public ScannerEvents(HomeCalls calls, EventDirectory events, EventDetailsStore eventDetails) {
-    this.calls = calls;
+  public ScannerEvents(
+      Cells cells, EventHomes homes, EventDirectory events, EventDetailsStore eventDetails) {
+    this.homes = homes;
     this.events = events;
     this.eventDetails = eventDetails;
     this.describe =
-        calls.cells().define("scanner-event", Query.class, Description.class, this::describeHere);
+        cells.define("scanner-event", Query.class, Description.class, this::describeHere);
   }
 
   /** The ends of check-in of the events that have a date. Rejects an unknown event. */
@@ -67,7 +69,7 @@ public final class ScannerEvents {
   }
 
   private Description describeAtHome(Query query) throws InterruptedException {
-    return calls.run(calls.cellOf(query.event), describe, query);
+    return describe.on(homes.homeOf(query.event), query);
   }
 
   private Description describeHere(Query query) {

@@ -6,7 +6,6 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.StaffGrants;
@@ -98,25 +97,14 @@ public final class ScannerKeys {
     this.staff = stores.of(StaffGrants.KIND);
   }
 
-  /**
-   * Whether the record of issued tokens cannot end those from after a restore point: it is full of
-   * them, or it stays behind when their events move to another cell.
-   *
-   * @param laterView the catalogue at the end of the backup
-   */
-  public static boolean mayMissLaterTokens(
-      ShardView laterView, String workspace, long pointMillis) {
-    CellDirectory cells = CellDirectory.readFrom(laterView);
-    String name =
-        ScannerRevocations.issuedKind(cells.isPrimary()).prefix() + ScannerRevocations.ISSUED;
-    IssuedTokens tokens = DocumentStore.read(laterView, workspace, name, IssuedTokens.class);
-    long count =
-        tokens == null
-            ? 0
-            : tokens.tokens.stream()
-                .filter(scannerCode -> scannerCode.wallMillis > pointMillis)
-                .count();
-    return count >= (cells.isDivided() ? 1 : ScannerRevocations.MAX_ENTRIES);
+  /** Counts the recorded tokens that were issued after a time. */
+  public static long countIssuedAfter(
+      ShardView catalogue, String workspace, long wallMillis, boolean primaryCell) {
+    String name = ScannerRevocations.issuedKind(primaryCell).prefix() + ScannerRevocations.ISSUED;
+    IssuedTokens tokens = DocumentStore.read(catalogue, workspace, name, IssuedTokens.class);
+    return tokens == null
+        ? 0
+        : tokens.tokens.stream().filter(token -> token.wallMillis > wallMillis).count();
   }
 
   /** The command that ends all tokens of an event that a catalogue accepts. */

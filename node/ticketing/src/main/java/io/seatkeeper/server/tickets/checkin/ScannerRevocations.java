@@ -2,7 +2,6 @@ package io.seatkeeper.server.tickets.checkin;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Command.DocumentCommand;
-import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.auth.RevokedSessions;
 import io.seatkeeper.server.auth.WorkspaceKeys;
@@ -19,7 +18,7 @@ import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.documents.DocumentStore;
 import io.seatkeeper.server.state.documents.DocumentStores;
 import io.seatkeeper.server.state.events.EventMetadata;
-import io.seatkeeper.server.state.placement.HomeCalls;
+import io.seatkeeper.server.state.placement.EventHomes;
 import io.seatkeeper.server.tickets.checkin.CheckInBodies.DoorSeries;
 import io.seatkeeper.server.tickets.checkin.ScannerKeys.Issued;
 import io.seatkeeper.server.tickets.checkin.ScannerKeys.IssuedTokens;
@@ -43,9 +42,10 @@ import java.util.stream.Stream;
 public final class ScannerRevocations {
   static final String ISSUED = "scanners";
   private static final String REPORTED = "revocations";
-  static final int MAX_ENTRIES = 1_000;
+  public static final int MAX_ENTRIES = 1_000;
 
-  private final HomeCalls calls;
+  private final Cells cells;
+  private final EventHomes homes;
   private final Timeline timeline;
   private final TimeSource time;
   private final DocumentStore<DoorSeries> series;
@@ -77,19 +77,20 @@ public final class ScannerRevocations {
   record Reported(List<Revocation> revocations) {}
 
   public ScannerRevocations(
-      HomeCalls calls,
+      Cells cells,
+      EventHomes homes,
       DocumentStores stores,
       Timeline timeline,
       TimeSource time,
       boolean primaryCell) {
-    this.calls = calls;
+    this.cells = cells;
+    this.homes = homes;
     this.timeline = timeline;
     this.time = time;
     this.series = stores.of(ScannerKeys.SERIES);
     this.issued = stores.of(issuedKind(primaryCell));
     this.reported =
         stores.of(ScannerKeys.ISSUED_IN_CELL.withType(Reported.class, new Reported(List.of())));
-    Cells cells = calls.cells();
     this.status = cells.define("scanner-status", Query.class, Status.class, this::readStatus);
     this.register = cells.define("scanner-issued", Query.class, Empty.class, this::storeIssue);
     this.report = cells.define("scanner-revoked", Revocation.class, Empty.class, this::storeReport);
@@ -149,9 +150,8 @@ public final class ScannerRevocations {
     String workspace = event.workspace();
     int next = series.get(workspace, event.key()).record().series() + 1;
     series.store(workspace, event.key(), DocumentCommand.ANY_REVISION, new DoorSeries(next));
-    CellDirectory directory = calls.cells().directory();
-    if (directory.isDivided()) {
-      var _ = report.onReachable(directory.active(), new Revocation(workspace, event.key(), next));
+    if (cells.hasEventsElsewhere()) {
+      var _ = report.onAllReachable(new Revocation(workspace, event.key(), next));
     }
   }
 
@@ -160,14 +160,13 @@ public final class ScannerRevocations {
       CellCall<Query, R> call, Query query, boolean skipUnreachable) throws InterruptedException {
     Map<Integer, List<String>> byCell = new TreeMap<>();
     for (String event : query.events) {
-      attempt(skipUnreachable, () -> calls.cellOf(event))
+      attempt(skipUnreachable, () -> homes.homeOf(event))
           .ifPresent(cell -> byCell.computeIfAbsent(cell, _ -> new ArrayList<>()).add(event));
     }
     List<R> responses = new ArrayList<>();
     for (Map.Entry<Integer, List<String>> home : byCell.entrySet()) {
       Query part = new Query(query.workspace, home.getValue(), query.token);
-      attempt(skipUnreachable, () -> calls.run(home.getKey(), call, part))
-          .ifPresent(responses::add);
+      attempt(skipUnreachable, () -> call.on(home.getKey(), part)).ifPresent(responses::add);
     }
     return responses;
   }
@@ -177,7 +176,7 @@ public final class ScannerRevocations {
     for (String event : query.events) {
       current.put(event, series.get(query.workspace, event).record().series());
       // After the read, because a document that has moved away reads as series 0.
-      calls.requireNotMoved(event);
+      homes.requireNotMoved(event);
     }
     return new Status(
         current,

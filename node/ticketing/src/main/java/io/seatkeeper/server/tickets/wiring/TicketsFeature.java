@@ -7,7 +7,6 @@ import io.seatkeeper.server.appearance.AppearanceFeature;
 import io.seatkeeper.server.events.details.EventDetailsFeature;
 import io.seatkeeper.server.orders.routes.OrdersFeature;
 import io.seatkeeper.server.state.auditlog.EventAuditLog;
-import io.seatkeeper.server.state.placement.HomeCalls;
 import io.seatkeeper.server.tickets.ResalePolicy;
 import io.seatkeeper.server.tickets.TicketAccess;
 import io.seatkeeper.server.tickets.TicketEndpoints;
@@ -68,10 +67,10 @@ public final class TicketsFeature extends ApiFeature {
             context.personalData(),
             context.time());
     barcodes = new ImportedBarcodeStore(context.stores(), places);
-    HomeCalls calls = new HomeCalls(context.cells(), context.homes());
     ScannerRevocations revocations =
         new ScannerRevocations(
-            calls,
+            context.cells(),
+            context.homes(),
             context.stores(),
             context.timeline(),
             context.time(),
@@ -85,7 +84,8 @@ public final class TicketsFeature extends ApiFeature {
                     revocations,
                     context.time()),
                 context.events(),
-                new ScannerEvents(calls, context.events(), details.store()),
+                new ScannerEvents(
+                    context.cells(), context.homes(), context.events(), details.store()),
                 scans,
                 new CheckInListCache(
                     context.events(),

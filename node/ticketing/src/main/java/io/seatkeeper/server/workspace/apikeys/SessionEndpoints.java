@@ -242,6 +242,6 @@ public final class SessionEndpoints {
             KeyRoleNames.nameOf(credential.role()),
             StaffGrants.accountOf(credential),
             GoLiveEndpoint.isDone(catalogue, credential.workspace()) ? Boolean.TRUE : null,
-            cells.directory().isDivided() ? cells.directory().regions() : null));
+            cells.regions()));
   }
 }

@@ -50,7 +50,7 @@ public final class SetupFeature extends ApiFeature {
             context.keyring(),
             context.scheduler(),
             fileSettings,
-            context.cells().directory().isPrimary());
+            context.cells().keepsSharedData());
     certificates = new CertificateRenewer(fileSettings.acme(), store, context.time());
     GoLiveEndpoint endpoint =
         new GoLiveEndpoint(

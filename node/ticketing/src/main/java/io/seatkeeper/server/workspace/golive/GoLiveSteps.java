@@ -107,9 +107,7 @@ public final class GoLiveSteps {
 
   /** Has the other cells copy the live workspace, its charts and its settings. */
   void propagate() throws InterruptedException {
-    if (cells.directory().isDivided()) {
-      propagation.awaitPropagationSince(Map.of());
-    }
+    propagation.awaitPropagationSince(Map.of());
   }
 
   /** Copies documents and personal records. */
@@ -140,7 +138,7 @@ public final class GoLiveSteps {
   private synchronized Copied copyLocal(Copy request) throws InterruptedException {
     requireWorkspace(request.live);
     long beganNanos = time.nanos();
-    boolean primary = cells.directory().isPrimary();
+    boolean primary = cells.keepsSharedData();
     for (StoredDocument document : catalogue.read(view -> view.documents(request.test, ""))) {
       if (kinds.isCopiedOnGoLive(document)
           && (primary || !kinds.isGlobal(document.name()))

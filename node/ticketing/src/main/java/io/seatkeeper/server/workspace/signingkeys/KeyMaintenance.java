@@ -57,7 +57,7 @@ final class KeyMaintenance {
   }
 
   void run() throws InterruptedException {
-    if (!keyring.stored().seals() || !cells.directory().isPrimary()) {
+    if (!keyring.stored().seals() || !cells.keepsSharedData()) {
       return;
     }
     if (catalogue.isLedHere()) {

@@ -23,7 +23,6 @@ final class SealingKeyExchange {
 
   private final Keyring keyring;
   private final WorkerPool workers;
-  private final Cells cells;
   private final CellCall<Empty, Keys> fetchFromCell;
 
   @io.avaje.jsonb.Json
@@ -38,7 +37,6 @@ final class SealingKeyExchange {
   SealingKeyExchange(Keyring keyring, WorkerPool workers, Cells cells) {
     this.keyring = keyring;
     this.workers = workers;
-    this.cells = cells;
     workers.registerHandler(KIND, _ -> keyring.sealingKeys().format().getBytes(UTF_8));
     this.fetchFromCell =
         cells.define(KIND, Empty.class, Keys.class, _ -> new Keys(keyring.sealingKeys().format()));
@@ -58,9 +56,8 @@ final class SealingKeyExchange {
         }
       }
     }
-    if (keyring.lacksSealingKey() && !cells.isStandalone()) {
-      for (Keys keys :
-          fetchFromCell.onReachable(cells.directory().others(), new Empty()).values()) {
+    if (keyring.lacksSealingKey()) {
+      for (Keys keys : fetchFromCell.onOthers(new Empty())) {
         keyring.add(SealingKeys.parse(keys.text));
       }
     }

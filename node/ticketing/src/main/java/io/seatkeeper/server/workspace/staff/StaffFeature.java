@@ -48,7 +48,7 @@ public final class StaffFeature extends ApiFeature {
     addRoutes(
         new AccountEndpoints(store, login, emails, appearance.profiles(), keys, context.time())
             .routes());
-    if (context.cells().directory().isPrimary()) {
+    if (context.cells().keepsSharedData()) {
       schedule(store::scheduleGrantSync);
     }
   }
