@@ -41,6 +41,9 @@ class ModuleArrowsTest {
 
   private static final String PROGRAM = "io.seatkeeper.server";
 
+  private static final String FEATURES =
+      "events sales orders payment tickets accounting mail imports webhooks pages";
+
   /** A module's packages, and those of other modules that it may not know. */
   record Arrow(String module, List<String> unknown) {
     ArchRule rule() {
@@ -96,15 +99,33 @@ class ModuleArrowsTest {
         .check(SEATKEEPER);
   }
 
+  /**
+   * A feature says whom it asks through {@code CellCall}, {@code Cells} and {@code EventHomes}. The
+   * exceptions have formats that name cells: the change feed's cursor, the prefix of a receipt's
+   * number, and the place of the record of scanner codes.
+   */
+  @Test
+  void shouldKeepTheTopologyAndThePhasesOfMovesOutOfOrdinaryFeatures() {
+    String features = FEATURES + " personaldata appearance translations workspace files";
+    noClasses()
+        .that()
+        .resideInAnyPackage(groups(features.split(" ")))
+        .and()
+        .haveNameNotMatching(".*\\.(changefeed\\..*|ReceiptNumbers|TicketsFeature)")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching("io\\.seatkeeper\\..*\\.Cell(Directory|Registry|Move|Move\\$.*)?")
+        .check(SEATKEEPER);
+  }
+
   @Test
   void shouldKeepFeaturesOutOfTheFoldersThatAllOfThemUse() {
-    String features = "events sales orders payment tickets accounting mail imports webhooks pages";
     noClasses()
         .that()
         .resideInAnyPackage(groups("state", "files"))
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage(groups(features.split(" ")))
+        .resideInAnyPackage(groups(FEATURES.split(" ")))
         .check(SEATKEEPER);
   }
 
