@@ -65,10 +65,10 @@ public final class CellCall<Q extends Record, R extends Record> {
     return call(cell, request).value;
   }
 
-  /** Runs at an address, such as an event's home. While all events are here, so is the call. */
-  public R on(int address, Q request) throws InterruptedException {
+  /** Runs in the cell with a number, such as an event's home. Without cells, it runs here. */
+  public R on(int cell, Q request) throws InterruptedException {
     return cells.hasEventsElsewhere()
-        ? on(cells.numbered(address), request)
+        ? on(cells.numbered(cell), request)
         : handler.handle(request);
   }
 
@@ -117,7 +117,7 @@ public final class CellCall<Q extends Record, R extends Record> {
     return onReachable(cells.directory().others(), request).values();
   }
 
-  /** Runs in the {@link Cells#otherHomes}, and returns the responses that came, by address. */
+  /** Runs in the {@link Cells#otherHomes}, and returns the responses by cell number. */
   public Map<Integer, R> onOtherHomes(Q request) throws InterruptedException {
     Map<Integer, R> responses = new LinkedHashMap<>();
     onReachable(cells.directory().others().stream().filter(Cell::active).toList(), request)

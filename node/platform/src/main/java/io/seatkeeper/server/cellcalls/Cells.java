@@ -47,17 +47,17 @@ public final class Cells {
     return directory().isPrimary();
   }
 
-  /** The address under which {@link CellCall#on(int, Record)} reaches this cell. */
+  /** This cell's number, for {@link CellCall#on(int, Record)}. */
   public int here() {
     return directory().self();
   }
 
-  /** The addresses of all cells; empty until a second one is added. */
-  public List<Integer> addresses() {
+  /** The numbers of all cells; empty until a second one is added. */
+  public List<Integer> numbers() {
     return directory().all().stream().map(Cell::number).toList();
   }
 
-  /** The addresses of the other cells that may have events. */
+  /** The numbers of the other cells that may have events. */
   public List<Integer> otherHomes() {
     return directory().others().stream().filter(Cell::active).map(Cell::number).toList();
   }

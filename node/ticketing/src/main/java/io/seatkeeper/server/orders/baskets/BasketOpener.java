@@ -94,7 +94,7 @@ record BasketOpener(
   private List<String> possibleNames(RequestKey key) {
     return Stream.concat(
             Stream.of(BasketNames.ofRequest(key), BasketNames.ofKey(key, 0)),
-            cells.addresses().stream().map(cell -> BasketNames.ofKey(key, cell)))
+            cells.numbers().stream().map(cell -> BasketNames.ofKey(key, cell)))
         .distinct()
         .toList();
   }

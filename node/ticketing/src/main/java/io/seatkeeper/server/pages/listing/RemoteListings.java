@@ -67,7 +67,7 @@ final class RemoteListings {
   }
 
   private void fetch() {
-    byCell.keySet().retainAll(cells.addresses());
+    byCell.keySet().retainAll(cells.numbers());
     try {
       byCell.putAll(call.onOtherHomes(new Empty()));
     } catch (InterruptedException _) {

@@ -140,7 +140,7 @@ public final class EventHomes {
     return commonHome == null ? cells.directory().self() : commonHome;
   }
 
-  /** The address of an event's home; this cell if the event is unknown. May block. */
+  /** The number of an event's cell; this cell's if the event is unknown. May block. */
   public int homeOf(String event) throws InterruptedException {
     return cells.hasEventsElsewhere() ? findCommon(List.of(event)) : cells.here();
   }
