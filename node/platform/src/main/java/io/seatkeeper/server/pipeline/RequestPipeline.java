@@ -1,11 +1,9 @@
 package io.seatkeeper.server.pipeline;
 
-import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
-import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.auth.holdtokens.HoldToken;
 import io.seatkeeper.server.budget.BodyBudget;
 import io.seatkeeper.server.budget.ConcurrencyBudget;
@@ -26,7 +24,6 @@ import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.requests.ExchangeHost;
 import io.seatkeeper.server.requests.OwnOrigin;
 import io.seatkeeper.server.requests.PresentedCredential;
-import io.seatkeeper.server.requests.RequestId;
 import io.seatkeeper.server.requests.RequestValidator;
 import io.seatkeeper.server.requests.ResponseWriter;
 import io.seatkeeper.server.requests.Route;
@@ -35,7 +32,6 @@ import io.seatkeeper.server.requests.TrustedProxies;
 import io.seatkeeper.server.requests.bodies.BodyBuffer;
 import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.route.SeatsioWire;
-import io.seatkeeper.server.telemetry.CurrentTrace;
 import io.seatkeeper.server.telemetry.RequestTrace;
 import io.seatkeeper.server.telemetry.Tracing;
 import io.vertx.core.Handler;
@@ -50,15 +46,12 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.MDC;
 
 /**
  * The pipeline for all requests: admission, routing, keys, headers, body and causal token, in that
  * order, then the endpoint. The first stage that rejects a request sends the response.
  */
 public final class RequestPipeline implements RequestListener, ExchangeHost {
-  private static final int MAX_SCRAPES = 16;
-
   /** Delay before a 429 response; shorter than its {@code Retry-After}. */
   private static final long REJECTION_DELAY_MILLIS = 250;
 
@@ -79,8 +72,7 @@ public final class RequestPipeline implements RequestListener, ExchangeHost {
   private final ConcurrencyBudget inProgress;
   private final ConcurrencyBudget joining;
   private final BodyBudget bodyBytes;
-  private final ConcurrencyBudget blocking;
-  private final ConcurrencyBudget scrapes = new ConcurrencyBudget(MAX_SCRAPES);
+  private final RequestOffloader offloader;
   private final ResponseWriter writer;
   private final RateLimiter rateLimiter;
   private final TrustedProxies proxies;
@@ -128,16 +120,14 @@ public final class RequestPipeline implements RequestListener, ExchangeHost {
     this.inProgress = new ConcurrencyBudget(bounds.requestsInProgress());
     this.joining = new ConcurrencyBudget(bounds.joinsWaiting());
     this.bodyBytes = new BodyBudget(bounds.bodyBytes());
-    this.blocking = new ConcurrencyBudget(bounds.blockingRequests());
+    this.offloader = new RequestOffloader(bounds.blockingRequests(), metricRegistry);
     metricRegistry.gauge("http.in.progress", "Requests in progress", inProgress::used);
     metricRegistry.gauge("http.joining", "Queue join requests in progress", joining::used);
-    metricRegistry.gauge("http.blocking", "Requests on virtual threads", blocking::used);
     this.admissionController =
         new AdmissionController(limits.admission(), metricRegistry, onOverload);
     metricRegistry.rejectionCounter("rate-limit", rateLimiter::rejections);
     metricRegistry.rejectionCounter("requests-in-progress", inProgress::rejections);
     metricRegistry.rejectionCounter("joins-waiting", joining::rejections);
-    metricRegistry.rejectionCounter("blocking-requests", blocking::rejections);
     metricRegistry.rejectionCounter("body-bytes", bodyBytes::rejections);
   }
 
@@ -154,8 +144,7 @@ public final class RequestPipeline implements RequestListener, ExchangeHost {
   @Override
   public @Nullable AdmissionQueue newAdmissionQueue(EventLoopMailbox loop) {
     // The other half is left for reads, and for the payments of those who are admitted.
-    return admissionController.newQueue(
-        loop, writer, () -> 2 * blocking.used() < bounds.blockingRequests());
+    return admissionController.newQueue(loop, writer, offloader::isLessThanHalfFull);
   }
 
   /** Rejects new requests; those in progress complete. */
@@ -354,54 +343,12 @@ public final class RequestPipeline implements RequestListener, ExchangeHost {
 
   @Override
   public <T> void offload(Exchange exchange, Callable<T> work, Consumer<T> callback) {
-    boolean supervision = isMonitoringPath(exchange.request().path());
-    ConcurrencyBudget budget = supervision ? scrapes : blocking;
-    Route route = exchange.routeOrNull();
-    if (budget.tryAcquire(1, supervision || (route != null && route.hasPriority()))) {
-      offload(exchange, budget, work, callback);
-    } else {
-      exchange.reject(Problems.overloaded(1));
-    }
+    offloader.offload(exchange, work, callback);
   }
 
   @Override
   public <T> void offloadUnlimited(Exchange exchange, Callable<T> work, Consumer<T> callback) {
-    blocking.forceAcquire(1);
-    offload(exchange, blocking, work, callback);
-  }
-
-  private static <T> void offload(
-      Exchange exchange, ConcurrencyBudget budget, Callable<T> work, Consumer<T> callback) {
-    String requestId = exchange.requestId();
-    CommandTrace trace = exchange.trace();
-    Credential credential = exchange.credentialOrNull();
-    Thread.ofVirtual()
-        .start(() -> {
-          MDC.put(RequestId.FIELD, requestId);
-          Runnable next;
-          try {
-            T result = CurrentApiKey.callAs(credential, () -> CurrentTrace.callWith(trace, work));
-            next = () -> runOrReject(exchange, () -> callback.accept(result));
-          } catch (Exception e) {
-            next = () -> exchange.reject(e);
-          } catch (Error e) {
-            next = () -> exchange.reject(e);
-          } finally {
-            budget.release(1);
-          }
-          Runnable responder = next;
-          exchange.loop().post(() -> respondOrReset(exchange, responder));
-        });
-  }
-
-  /** Resets the response on an error such as lack of memory, so that the caller does not wait. */
-  private static void respondOrReset(Exchange exchange, Runnable responder) {
-    try {
-      responder.run();
-    } catch (Error e) {
-      exchange.request().response().reset();
-      throw e;
-    }
+    offloader.offloadUnlimited(exchange, work, callback);
   }
 
   @Override
