@@ -268,15 +268,12 @@ public final class ClusterBackup {
   }
 
   private static String leaderOf(List<PeerStatus> nodes, String group) {
-    for (PeerStatus node : nodes) {
-      for (PeerStatus.Log log : node.groups()) {
-        if (log.group().equals(group) && log.leads()) {
-          return node.address();
-        }
-      }
+    PeerStatus leader = OperatorCommandRouter.findLeader(nodes, group);
+    if (leader == null) {
+      throw new PeerRejectedException(
+          "No node leads " + group + " now, so it cannot be backed up. Try again.");
     }
-    throw new PeerRejectedException(
-        "No node leads " + group + " now, so it cannot be backed up. Try again.");
+    return leader.address();
   }
 
   private static SnapshotId copy(

@@ -42,7 +42,6 @@ public final class ClusterSetup implements AutoCloseable {
   private static final long GROUPS_MILLIS = 10_000;
   private static final long MOVE_MILLIS = 70_000;
   private static final long CELL_MOVE_MILLIS = 1_800_000;
-  private static final long FEATURE_VERSION_MILLIS = 20_000;
 
   private final NodeConfig config;
   private final ClusterConfig cluster;
@@ -392,26 +391,7 @@ public final class ClusterSetup implements AutoCloseable {
 
   /** The same through the shard's leader among the given nodes. */
   public void switchFeatureVersion(List<PeerStatus> nodes, String shard, int version) {
-    for (PeerStatus node : nodes) {
-      for (PeerStatus.Log log : node.groups()) {
-        if (log.group().equals(shard) && log.leads()) {
-          if (!node.build().supportsVersion(version)) {
-            throw new PeerRejectedException(FeatureVersionSwitch.unsupportedMessage(node, version));
-          }
-          OperatorCommandRouter.awaitResponse(
-              peers.call(
-                  node.address(),
-                  PeerMethod.BEHAVIOUR,
-                  new PeerWriter().text(shard).number(version).toBytes(),
-                  FEATURE_VERSION_MILLIS));
-          return;
-        }
-      }
-    }
-    throw new PeerRejectedException(
-        "There is no leader for a shard named "
-            + shard
-            + " now. Check 'admin shards' and try again.");
+    router.switchFeatureVersion(nodes, shard, version);
   }
 
   /**

@@ -64,16 +64,13 @@ final class FeatureVersionSwitch {
     LOGGER.info("{} is now at feature version {}", group, version);
   }
 
-  private static void requireSupport(PeerStatus node, int version) {
+  static void requireSupport(PeerStatus node, int version) {
     if (!node.build().supportsVersion(version)) {
-      throw new PeerRejectedException(unsupportedMessage(node, version));
+      throw new PeerRejectedException(
+          "%s (%s) supports feature versions only up to %d, so nothing was switched to %d."
+                  .formatted(node.name(), node.address(), node.build().featureVersion(), version)
+              + " Upgrade it first, then try again.");
     }
-  }
-
-  static String unsupportedMessage(PeerStatus node, int version) {
-    return "%s (%s) supports feature versions only up to %d, so nothing was switched to %d."
-            .formatted(node.name(), node.address(), node.build().featureVersion(), version)
-        + " Upgrade it first, then try again.";
   }
 
   private static PeerStatus awaitStatus(

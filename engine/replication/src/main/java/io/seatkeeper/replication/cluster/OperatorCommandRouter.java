@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Routes each operator command to the node that must handle it.
@@ -20,6 +21,7 @@ import java.util.function.Supplier;
  */
 record OperatorCommandRouter(Transport transport, TimeSource time) {
   private static final long TRANSFER_MILLIS = 10_000;
+  private static final long FEATURE_VERSION_MILLIS = 20_000;
   private static final long DRAIN_MILLIS = 30_000;
   private static final long MEMBERSHIP_MILLIS = 90_000;
   private static final long LEADER_NANOS = 10_000_000_000L;
@@ -40,19 +42,17 @@ record OperatorCommandRouter(Transport transport, TimeSource time) {
    */
   void transferLeadership(List<PeerStatus> nodes, String shard, String name) {
     PeerStatus target = nodeNamed(nodes, name);
-    for (PeerStatus node : nodes) {
-      for (PeerStatus.Log log : node.groups()) {
-        if (log.group().equals(shard) && log.leads()) {
-          byte[] request = new PeerWriter().text(shard).text(target.node()).toBytes();
-          awaitResponse(transport.call(node, PeerMethod.TRANSFER, request, TRANSFER_MILLIS));
-          return;
-        }
-      }
-    }
-    throw new PeerRejectedException(
-        "There is no leader for a shard named "
-            + shard
-            + " now. Check 'admin shards' and try again.");
+    PeerStatus leader = requireLeader(nodes, shard);
+    byte[] request = new PeerWriter().text(shard).text(target.node()).toBytes();
+    awaitResponse(transport.call(leader, PeerMethod.TRANSFER, request, TRANSFER_MILLIS));
+  }
+
+  /** Asks the leader of a shard to switch it to a feature version. */
+  void switchFeatureVersion(List<PeerStatus> nodes, String shard, int version) {
+    PeerStatus leader = requireLeader(nodes, shard);
+    FeatureVersionSwitch.requireSupport(leader, version);
+    byte[] request = new PeerWriter().text(shard).number(version).toBytes();
+    awaitResponse(transport.call(leader, PeerMethod.BEHAVIOUR, request, FEATURE_VERSION_MILLIS));
   }
 
   /** Asks the leader of a log to execute a step of the planner. */
@@ -134,14 +134,34 @@ record OperatorCommandRouter(Transport transport, TimeSource time) {
   private PeerStatus awaitLeader(Supplier<List<PeerStatus>> statuses, String log) {
     long startNanos = time.nanos();
     while (time.nanos() - startNanos < LEADER_NANOS) {
-      for (PeerStatus node : statuses.get()) {
-        if (node.groups().stream().anyMatch(group -> group.group().equals(log) && group.leads())) {
-          return node;
-        }
+      PeerStatus leader = findLeader(statuses.get(), log);
+      if (leader != null) {
+        return leader;
       }
       LockSupport.parkNanos(PAUSE_NANOS);
     }
     throw new PeerRejectedException("No node leads " + log + " now. See 'admin shards'.");
+  }
+
+  private static PeerStatus requireLeader(List<PeerStatus> nodes, String shard) {
+    PeerStatus leader = findLeader(nodes, shard);
+    if (leader == null) {
+      throw new PeerRejectedException(
+          "There is no leader for a shard named "
+              + shard
+              + " now. Check 'admin shards' and try again.");
+    }
+    return leader;
+  }
+
+  /** The first of some nodes that reports leading a log; null if none does. */
+  static @Nullable PeerStatus findLeader(List<PeerStatus> nodes, String log) {
+    for (PeerStatus node : nodes) {
+      if (node.groups().stream().anyMatch(group -> group.group().equals(log) && group.leads())) {
+        return node;
+      }
+    }
+    return null;
   }
 
   private static PeerStatus nodeNamed(List<PeerStatus> nodes, String name) {
