@@ -236,9 +236,7 @@ public final class ClusterSetup implements AutoCloseable {
 
   /** The same, optionally although it lacks events that the other cells expect in it. */
   public void attachCell(boolean acceptLoss) {
-    byte[] request = new PeerWriter().bool(acceptLoss).toBytes();
-    OperatorCommandRouter.awaitResponse(
-        peers.call(catalogueLeader(), PeerMethod.ATTACH_CELL, request, MOVE_MILLIS));
+    callCatalogue(hellos(), PeerMethod.ATTACH_CELL, new PeerWriter().bool(acceptLoss), MOVE_MILLIS);
   }
 
   /**
@@ -267,14 +265,9 @@ public final class ClusterSetup implements AutoCloseable {
    * @param cell empty for the primary cell
    */
   private PeerReader callCell(String cell, PeerMethod method, PeerWriter request) {
-    List<PeerStatus> nodes = discover(cell).requireNodes();
+    long deadlineMillis = method == PeerMethod.MOVE_TO_CELL ? CELL_MOVE_MILLIS : MOVE_MILLIS;
     return new PeerReader(
-        OperatorCommandRouter.awaitResponse(
-            peers.call(
-                catalogueLeader(nodes),
-                method,
-                request.toBytes(),
-                method == PeerMethod.MOVE_TO_CELL ? CELL_MOVE_MILLIS : MOVE_MILLIS)));
+        callCatalogue(discover(cell).requireNodes(), method, request, deadlineMillis));
   }
 
   /**
@@ -372,12 +365,8 @@ public final class ClusterSetup implements AutoCloseable {
    * @throws PeerRejectedException when that is not possible, saying why
    */
   public void move(String group, String toShard) {
-    OperatorCommandRouter.awaitResponse(
-        peers.call(
-            catalogueLeader(),
-            PeerMethod.MOVE,
-            new PeerWriter().text(group).text(toShard).toBytes(),
-            MOVE_MILLIS));
+    PeerWriter request = new PeerWriter().text(group).text(toShard);
+    callCatalogue(hellos(), PeerMethod.MOVE, request, MOVE_MILLIS);
   }
 
   /**
@@ -401,9 +390,8 @@ public final class ClusterSetup implements AutoCloseable {
    * @throws PeerRejectedException when there is no such log or region
    */
   public void preferRegion(String log, String region) {
-    byte[] request = new PeerWriter().text(log).text(region).toBytes();
-    OperatorCommandRouter.awaitResponse(
-        peers.call(catalogueLeader(), PeerMethod.PREFER_REGION, request, GROUPS_MILLIS));
+    PeerWriter request = new PeerWriter().text(log).text(region);
+    callCatalogue(hellos(), PeerMethod.PREFER_REGION, request, GROUPS_MILLIS);
   }
 
   /**
@@ -412,10 +400,8 @@ public final class ClusterSetup implements AutoCloseable {
    * @throws PeerRejectedException when that is not possible, saying why
    */
   public List<String> addShards(int count) {
-    byte[] request = new PeerWriter().number(count).toBytes();
-    byte[] response =
-        OperatorCommandRouter.awaitResponse(
-            peers.call(catalogueLeader(), PeerMethod.ADD_SHARDS, request, MOVE_MILLIS));
+    PeerWriter request = new PeerWriter().number(count);
+    byte[] response = callCatalogue(hellos(), PeerMethod.ADD_SHARDS, request, MOVE_MILLIS);
     return new PeerReader(response).list(PeerReader::text);
   }
 
@@ -431,18 +417,16 @@ public final class ClusterSetup implements AutoCloseable {
   /** Fetches the groups' placements from the catalogue's leader. */
   public List<ShardPlacementView> placements() {
     return ShardPlacementsMessage.decode(
-        OperatorCommandRouter.awaitResponse(
-            peers.call(catalogueLeader(), PeerMethod.GROUPS, new byte[0], GROUPS_MILLIS)));
+        callCatalogue(hellos(), PeerMethod.GROUPS, new PeerWriter(), GROUPS_MILLIS));
   }
 
-  private String catalogueLeader() {
-    return catalogueLeader(hellos());
-  }
-
-  private static String catalogueLeader(List<PeerStatus> nodes) {
+  /** Calls the catalogue's leader among some nodes, and waits for its response. */
+  private byte[] callCatalogue(
+      List<PeerStatus> nodes, PeerMethod method, PeerWriter request, long deadlineMillis) {
     for (PeerStatus node : nodes) {
       if (!node.groups().isEmpty() && node.groups().getFirst().leads()) {
-        return node.address();
+        return OperatorCommandRouter.awaitResponse(
+            peers.call(node.address(), method, request.toBytes(), deadlineMillis));
       }
     }
     throw new PeerRejectedException(
