@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads pages of audit logs. Each page scans a bounded number of segments. */
@@ -101,7 +102,7 @@ final class AuditLogReader implements AuditReader {
     long before = query.from() == 0 ? Long.MAX_VALUE : query.from();
     List<AuditRecord> records = new ArrayList<>();
     int oldest = oldestSegment(head);
-    int segment = lastSegment(before, oldest, head);
+    int segment = lastSegmentWhere(head, oldest, header -> header.versionBefore() + 1 < before);
     HashChainLink end = null;
     for (int segmentCount = 0; segment >= oldest; segment--, segmentCount++) {
       AuditSegment.BlockReader walk = openSegment(head, segment, null);
@@ -164,28 +165,21 @@ final class AuditLogReader implements AuditReader {
 
   /** The segment in which the first wanted change is. */
   private int firstSegment(AuditQuery query, AuditHead head) throws IOException {
-    int low = oldestSegment(head);
-    int high = head.segment();
-    while (low < high) {
-      int middle = (low + high + 1) >>> 1;
-      AuditSegment.Header header = AuditSegment.readHeader(root, head.event(), middle);
-      if (header.versionBefore() <= query.from() || header.indexBefore() <= query.afterIndex()) {
-        low = middle;
-      } else {
-        high = middle - 1;
-      }
-    }
-    return low;
+    return lastSegmentWhere(
+        head,
+        oldestSegment(head),
+        header ->
+            header.versionBefore() <= query.from() || header.indexBefore() <= query.afterIndex());
   }
 
-  /** The segment in which the last change before a version is. */
-  private int lastSegment(long beforeVersion, int oldest, AuditHead head) throws IOException {
+  /** Finds the last segment whose header meets a condition, by bisection; else the oldest. */
+  private int lastSegmentWhere(AuditHead head, int oldest, Predicate<AuditSegment.Header> condition)
+      throws IOException {
     int low = oldest;
     int high = head.segment();
     while (low < high) {
       int middle = (low + high + 1) >>> 1;
-      AuditSegment.Header header = AuditSegment.readHeader(root, head.event(), middle);
-      if (header.versionBefore() + 1 < beforeVersion) {
+      if (condition.test(AuditSegment.readHeader(root, head.event(), middle))) {
         low = middle;
       } else {
         high = middle - 1;
