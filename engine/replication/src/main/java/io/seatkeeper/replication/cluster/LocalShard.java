@@ -251,9 +251,7 @@ public final class LocalShard implements Shard {
 
   @Override
   public @Nullable PlacementGroupExport export(String placementGroup, long epoch) {
-    if (closed || health.isBroken()) {
-      throw stoppingError();
-    }
+    requireOpen();
     return applied.exportGroup(placementGroup, epoch);
   }
 
@@ -276,9 +274,7 @@ public final class LocalShard implements Shard {
     ReadIndexSource source = latest;
     return source == null
         ? CompletableFuture.completedFuture(null)
-        : source
-            .fetch()
-            .thenCompose(index -> await(new CausalToken(incarnation, group, EPOCH, index), bound));
+        : source.fetch().thenCompose(index -> await(tokenAt(index), bound));
   }
 
   private boolean hasReached(CausalToken token) {

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.gateway;
 
+import io.seatkeeper.replication.ClusterConfig;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
@@ -25,10 +26,8 @@ final class DataNode {
   /** A node at {@code host:port}; an IPv6 address is in brackets. */
   DataNode(String address) {
     this.address = address;
-    int colon = address.lastIndexOf(':');
-    String name = address.substring(0, colon);
-    this.host = name.startsWith("[") ? name.substring(1, name.length() - 1) : name;
-    this.port = Integer.parseInt(address.substring(colon + 1));
+    this.host = ClusterConfig.host(address);
+    this.port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     this.server = SocketAddress.inetSocketAddress(port, host);
     for (TrafficClass trafficClass : TrafficClass.values()) {
       inFlight.put(trafficClass, new AtomicInteger());

@@ -3,6 +3,7 @@ package io.seatkeeper.server.telemetry;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
+import io.seatkeeper.replication.NodeHealth;
 import java.util.Collection;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -41,11 +42,7 @@ final class CollectorStatusLog implements SpanExporter {
   }
 
   private static String rootCause(@Nullable Throwable failure) {
-    Throwable cause = failure;
-    while (cause != null && cause.getCause() != null) {
-      cause = cause.getCause();
-    }
-    return cause == null ? "no reason given" : cause.toString();
+    return failure == null ? "no reason given" : NodeHealth.rootCause(failure).toString();
   }
 
   @Override
