@@ -87,19 +87,4 @@ public record GatewayConfig(
     long watchers = Math.min(heapBytes / 2 / WATCHER_BYTES, files / 4 * 3);
     return Math.clamp(watchers, 1, MAX_WATCHERS);
   }
-
-  public GatewayConfig withAddress(String otherHost, int otherPort) {
-    return new GatewayConfig(
-        otherHost,
-        otherPort,
-        nodes,
-        tls,
-        timeoutMillis,
-        watchers,
-        bounds,
-        admission,
-        proxies,
-        origins,
-        https);
-  }
 }

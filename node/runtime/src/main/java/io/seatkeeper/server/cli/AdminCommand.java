@@ -227,7 +227,7 @@ public final class AdminCommand implements Runnable {
 
     @Override
     public Integer call() throws InterruptedException {
-      NodeConfig node = Configuration.read(config).overriddenBy(data, null, null, null).node();
+      NodeConfig node = Configuration.read(config, data, null, null, null).node();
       LocalNodeClient client = LocalNodeClient.forDataDirectory(node.dataDirectory());
       boolean ready =
           WarmUpProgress.startAndAwait(

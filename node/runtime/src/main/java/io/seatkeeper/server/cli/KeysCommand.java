@@ -107,8 +107,7 @@ final class KeysCommand implements Callable<Integer> {
           ExitCode.USAGE,
           "--role applies only to secret keys. Use it with --add, without --public.");
     }
-    Path directory =
-        Configuration.read(config).overriddenBy(data, null, null, null).node().dataDirectory();
+    Path directory = Configuration.read(config, data, null, null, null).node().dataDirectory();
     LocalNodeClient node = LocalNodeClient.forDataDirectory(directory);
     if (added != null) {
       add(node, added);

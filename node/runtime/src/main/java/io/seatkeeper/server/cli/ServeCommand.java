@@ -105,8 +105,7 @@ public final class ServeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Configuration configuration =
-        Configuration.read(config).overriddenBy(data, host, port, keysFile);
+    Configuration configuration = Configuration.read(config, data, host, port, keysFile);
     if (check) {
       ConfigurationCheck.check(configuration);
       System.out.println("The configuration is valid.");

@@ -95,10 +95,21 @@ public record Configuration(
    * @throws CommandException with the file and line of an invalid setting
    */
   public static Configuration read(@Nullable Path file) {
+    return read(file, null, null, null, null);
+  }
+
+  /** The same with command-line options, which override the file unless they are null. */
+  public static Configuration read(
+      @Nullable Path file,
+      @Nullable Path dataOption,
+      @Nullable String hostOption,
+      @Nullable Integer portOption,
+      @Nullable Path keysFileOption) {
     YamlSection root = file == null ? YamlSection.empty() : YamlSection.read(file);
     Path data = Objects.requireNonNullElse(root.path("data", DATA), DATA);
-    String host = root.text("host", ServerConfig.HOST);
-    int port = root.number("port", ServerConfig.PORT, 0, 65_535);
+    String host = Objects.requireNonNullElse(hostOption, root.text("host", ServerConfig.HOST));
+    int port =
+        Objects.requireNonNullElse(portOption, root.number("port", ServerConfig.PORT, 0, 65_535));
     Path keysFile = root.path("keys-file", defaultKeysFile());
     YamlSection workspace = root.section("workspace");
     String name = workspace.textMatching("name", ServerConfig.WORKSPACE, WORKSPACE);
@@ -109,7 +120,7 @@ public record Configuration(
     long endMillis = nodeSection.number("end-millis", EXIT_DELAY_MILLIS, 0, 60_000);
     NodeConfig node =
         new NodeConfig(
-            data,
+            Objects.requireNonNullElse(dataOption, data),
             readBatching(log),
             readMaintenance(log),
             readTimeouts(log),
@@ -151,13 +162,15 @@ public record Configuration(
     BackupSettings backup = BackupSection.read(root);
     boolean warmUp = root.bool("warm-up", readWarmUpDefault());
     root.rejectUnknownKeys();
+    // The file's port has been checked, so only the option can be out of range.
+    NumberBounds.check("--port", port, 0, 65_535);
     return new Configuration(
         node,
         host,
         port,
         name,
         mode,
-        keysFile,
+        keysFileOption == null ? keysFile : keysFileOption,
         http,
         limits,
         origins,
@@ -171,42 +184,6 @@ public record Configuration(
         mail,
         https,
         gateway,
-        backup,
-        integrations,
-        warmUp);
-  }
-
-  /** Applies the command-line options that are not null. */
-  public Configuration overriddenBy(
-      @Nullable Path otherData,
-      @Nullable String otherHost,
-      @Nullable Integer otherPort,
-      @Nullable Path otherKeysFile) {
-    if (otherPort != null) {
-      NumberBounds.check("--port", otherPort, 0, 65_535);
-    }
-    String itsHost = otherHost == null ? host : otherHost;
-    int itsPort = otherPort == null ? port : otherPort;
-    return new Configuration(
-        otherData == null ? node : node.at(otherData),
-        itsHost,
-        itsPort,
-        workspace,
-        mode,
-        otherKeysFile == null ? keysFile : otherKeysFile,
-        http,
-        limits,
-        origins,
-        retries,
-        logFormat,
-        telemetry,
-        metricsAddress,
-        exitDelayMillis,
-        gatewayPort,
-        stripe,
-        mail,
-        https,
-        gateway == null ? null : gateway.withAddress(itsHost, itsPort),
         backup,
         integrations,
         warmUp);

@@ -210,8 +210,12 @@ class ConfigurationTest {
   @Test
   void shouldLetTheCommandLineWin() throws IOException {
     Configuration configuration =
-        Configuration.read(file("data: /d\nhost: 0.0.0.0\nport: 1\nkeys-file: k\n"))
-            .overriddenBy(Path.of("/e"), "::1", 2, Path.of("l"));
+        Configuration.read(
+            file("data: /d\nhost: 0.0.0.0\nport: 1\nkeys-file: k\n"),
+            Path.of("/e"),
+            "::1",
+            2,
+            Path.of("l"));
 
     assertThat(configuration.node().dataDirectory()).isEqualTo(Path.of("/e"));
     assertThat(configuration.host()).isEqualTo("::1");
@@ -260,7 +264,7 @@ class ConfigurationTest {
   @Test
   void shouldRejectAPortThatDoesNotExist() {
     assertThatExceptionOfType(CommandException.class)
-        .isThrownBy(() -> Configuration.read(null).overriddenBy(null, null, 65_536, null))
+        .isThrownBy(() -> Configuration.read(null, null, null, 65_536, null))
         .withMessageContaining("--port must be from 0 to 65535");
   }
 
