@@ -28,12 +28,7 @@ final class BackupSection {
     int usualDays = (int) Duration.ofMillis(BackupSettings.KEEP_MILLIS).toDays();
     int seconds = backup.number("every-seconds", usualSeconds, 1, MAX_SECONDS);
     int days = backup.number("keep-days", usualDays, 1, MAX_DAYS);
-    BackupEncryption encryption;
-    try {
-      encryption = new BackupEncryption(backup.texts("recipients"));
-    } catch (IllegalArgumentException e) {
-      throw backup.invalidSetting("recipients", String.valueOf(e.getMessage()));
-    }
+    BackupEncryption encryption = backup.texts("recipients", BackupEncryption::new);
     backup.rejectUnknownKeys();
     return new BackupSettings(
         folder,

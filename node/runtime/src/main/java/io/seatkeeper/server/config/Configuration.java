@@ -133,7 +133,7 @@ public record Configuration(
     YamlSection bounds = root.section("http");
     HttpBounds http = readHttpBounds(bounds, gatewayOnly);
     RateLimits limits = LimitSettings.read(bounds);
-    AllowedOrigins origins = readOrigins(bounds);
+    AllowedOrigins origins = bounds.texts("allowed-origins", AllowedOrigins::of);
     HttpsSettings https = readHttps(bounds.section("tls"));
     bounds.rejectUnknownKeys();
     YamlSection memory = root.section("retries");
@@ -265,14 +265,6 @@ public record Configuration(
     return settings;
   }
 
-  private static AllowedOrigins readOrigins(YamlSection section) {
-    try {
-      return AllowedOrigins.of(section.texts("allowed-origins"));
-    } catch (IllegalArgumentException e) {
-      throw section.invalidSetting("allowed-origins", String.valueOf(e.getMessage()));
-    }
-  }
-
   private static RetryMemory readRetries(YamlSection memory) {
     RetryMemory defaults = RetryMemory.DEFAULT;
     return new RetryMemory(
@@ -285,14 +277,9 @@ public record Configuration(
   }
 
   private static WebhookUrlPolicy readWebhookPolicy(YamlSection webhooks) {
-    try {
-      WebhookUrlPolicy webhookUrlPolicy =
-          WebhookUrlPolicy.allowingHosts(webhooks.texts("own-network"));
-      webhooks.rejectUnknownKeys();
-      return webhookUrlPolicy;
-    } catch (IllegalArgumentException e) {
-      throw webhooks.invalidSetting("own-network", String.valueOf(e.getMessage()));
-    }
+    WebhookUrlPolicy policy = webhooks.texts("own-network", WebhookUrlPolicy::allowingHosts);
+    webhooks.rejectUnknownKeys();
+    return policy;
   }
 
   /** The container image names a file, because all of a container's output is logged. */

@@ -31,21 +31,13 @@ final class LimitSettings {
         readRate(section, "test-address", defaults.testAddress()),
         readRate(section, "public-key", defaults.publicKey()),
         readRate(section, "admission", defaults.admission()),
-        readProxies(section),
+        section.texts("trusted-proxies", TrustedProxies::of),
         section.bool("signed-buyers", defaults.signedBuyers()));
   }
 
   private static boolean isSet(YamlSection section, String prefix) {
     return section.number(prefix + "-requests", UNSET, 0, Rate.MAX) != UNSET
         || section.number(prefix + "-burst", UNSET, 1, Rate.MAX) != UNSET;
-  }
-
-  private static TrustedProxies readProxies(YamlSection section) {
-    try {
-      return TrustedProxies.of(section.texts("trusted-proxies"));
-    } catch (IllegalArgumentException e) {
-      throw section.invalidSetting("trusted-proxies", String.valueOf(e.getMessage()));
-    }
   }
 
   private static Rate readRate(YamlSection section, String prefix, Rate defaults) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -219,6 +220,15 @@ public final class YamlSection {
     throw errorAt(value, "'" + qualifiedKey(key) + "' must be a list of strings");
   }
 
+  /** Parses a list of texts, and reports the parser's {@link IllegalArgumentException}. */
+  <T> T texts(String key, Function<List<String>, T> parser) {
+    try {
+      return parser.apply(texts(key));
+    } catch (IllegalArgumentException e) {
+      throw invalidSetting(key, String.valueOf(e.getMessage()));
+    }
+  }
+
   boolean isPresent() {
     return !entries.isEmpty();
   }
@@ -235,13 +245,9 @@ public final class YamlSection {
             "there is no setting '"
                 + qualifiedKey(entry.getKey())
                 + "'. Valid settings here: "
-                + listKnownKeys());
+                + String.join(", ", known));
       }
     }
-  }
-
-  private String listKnownKeys() {
-    return String.join(", ", known);
   }
 
   private @Nullable Node value(String key) {
