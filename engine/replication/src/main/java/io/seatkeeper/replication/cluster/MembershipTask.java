@@ -3,7 +3,6 @@ package io.seatkeeper.replication.cluster;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.NodeHealth;
-import io.seatkeeper.replication.cluster.PeerMonitor.Neighbour;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerWriter;
@@ -77,32 +76,19 @@ final class MembershipTask {
 
   /** Whether the log's leader does not list this node as a member. */
   private boolean isOmittedByLeader(String group) {
-    for (Neighbour neighbour : peerMonitor.knownPeers()) {
-      for (PeerStatus.Log log : neighbour.status().groups()) {
-        if (isLeaderOf(neighbour, log, group)) {
-          return !containsSelf(log.peers());
-        }
-      }
-    }
-    return false;
+    PeerStatus leader = leaderOf(group);
+    return leader != null
+        && leader.groups().stream()
+            .anyMatch(log -> log.group().equals(group) && !containsSelf(log.peers()));
   }
 
-  private @Nullable String leaderOf(String group) {
-    for (Neighbour neighbour : peerMonitor.knownPeers()) {
-      for (PeerStatus.Log log : neighbour.status().groups()) {
-        if (isLeaderOf(neighbour, log, group)) {
-          return neighbour.status().address();
-        }
-      }
-    }
-    return null;
-  }
-
-  private boolean isLeaderOf(Neighbour neighbour, PeerStatus.Log log, String group) {
-    return neighbour.isFresh()
-        && log.group().equals(group)
-        && log.leads()
-        && neighbour.status().cluster().equals(identity.cluster().toString());
+  private @Nullable PeerStatus leaderOf(String group) {
+    String clusterId = identity.cluster().toString();
+    List<PeerStatus> nodes =
+        peerMonitor.freshStatuses().stream()
+            .filter(node -> node.cluster().equals(clusterId))
+            .toList();
+    return OperatorCommandRouter.findLeader(nodes, group);
   }
 
   /**
@@ -115,9 +101,10 @@ final class MembershipTask {
     }
     nextRequestNanos = time.nanos() + RETRY_NANOS;
     for (Replica replica : replicas.get()) {
-      String leader = !replica.hasLog() || isMemberOf(replica) ? null : leaderOf(replica.group());
+      PeerStatus leader =
+          !replica.hasLog() || isMemberOf(replica) ? null : leaderOf(replica.group());
       if (leader != null) {
-        pendingRequest = requestMembership(leader, replica.group());
+        pendingRequest = requestMembership(leader.address(), replica.group());
         return;
       }
     }
@@ -161,11 +148,7 @@ final class MembershipTask {
         waits.add(replica.group() + " to have a leader and to catch up");
       }
     }
-    List<PeerStatus> statuses =
-        peerMonitor.knownPeers().stream()
-            .filter(Neighbour::isFresh)
-            .map(Neighbour::status)
-            .toList();
+    List<PeerStatus> statuses = peerMonitor.freshStatuses();
     return (waits.isEmpty() ? "the shards to be ready" : String.join(", ", waits))
         + "; "
         + (statuses.isEmpty()

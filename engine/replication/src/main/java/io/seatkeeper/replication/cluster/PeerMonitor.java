@@ -102,6 +102,11 @@ final class PeerMonitor implements AutoCloseable {
     return List.copyOf(byAddress.values());
   }
 
+  /** The latest status of every peer that has responded recently. */
+  List<PeerStatus> freshStatuses() {
+    return byAddress.values().stream().filter(Neighbour::isFresh).map(Neighbour::status).toList();
+  }
+
   /** A node's latest status, from any address; null if it has never responded. */
   @Nullable Neighbour byId(String node) {
     return byAddress.values().stream()

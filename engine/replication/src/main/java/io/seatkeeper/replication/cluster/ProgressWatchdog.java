@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
@@ -90,8 +88,7 @@ public final class ProgressWatchdog implements AutoCloseable {
   private void checkProgress(WatchedLog watchedLog) {
     Replica replica = watchedLog.replica();
     try {
-      Indexes now =
-          readIndexes(replica.member().division(), replica.appliedState()::index, replica);
+      Indexes now = readIndexes(replica);
       boolean replacing = replica.isInstallingSnapshot();
       String log = "The log " + replica.group();
       if (watchedLog
@@ -150,11 +147,10 @@ public final class ProgressWatchdog implements AutoCloseable {
     }
   }
 
-  private static Indexes readIndexes(
-      RaftServer.Division division, LongSupplier applied, Replica replica) {
-    RaftLog log = division.getRaftLog();
+  private static Indexes readIndexes(Replica replica) throws IOException {
+    RaftLog log = replica.member().division().getRaftLog();
     // What is applied is read first: it must not seem to be behind what came between.
-    long appliedIndex = applied.getAsLong();
+    long appliedIndex = replica.appliedState().index();
     long flushIndex = log.getFlushIndex();
     TermIndex last = log.getLastEntryTermIndex();
     return new Indexes(

@@ -64,9 +64,7 @@ final class QuorumTracker {
   }
 
   private List<PeerStatus.Log> peerReportsOf(String group) {
-    return peerMonitor.knownPeers().stream()
-        .filter(Neighbour::isFresh)
-        .map(Neighbour::status)
+    return peerMonitor.freshStatuses().stream()
         .filter(hello -> hello.isInClusterOf(identity))
         .flatMap(hello -> hello.groups().stream())
         .filter(log -> log.group().equals(group))
