@@ -11,7 +11,6 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,11 +43,9 @@ public final class SnapshotStore {
    */
   public static SnapshotStore open(Path directory, @Nullable TimeSource time) throws IOException {
     DurableFiles.createDirectories(directory);
-    try (Stream<Path> files = Files.list(directory)) {
-      for (Path file : files.toList()) {
-        if (String.valueOf(file.getFileName()).endsWith(".tmp")) {
-          Files.delete(file);
-        }
+    for (Path file : DurableFiles.list(directory)) {
+      if (String.valueOf(file.getFileName()).endsWith(".tmp")) {
+        Files.delete(file);
       }
     }
     // A process may have been killed between a rename and its sync, and the log is purged by these.

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,15 +72,10 @@ public final class RaftGroupDirectory {
 
   /** Deletes all staged audit logs, complete or not, except those for the snapshot at an index. */
   public void dropIncomingAudits(long keptIndex) throws IOException {
-    if (!Files.isDirectory(root)) {
-      return;
-    }
     Path keep = incomingAudit(keptIndex);
-    try (Stream<Path> files = Files.list(root)) {
-      for (Path file : files.toList()) {
-        if (file.getFileName().toString().startsWith(INCOMING_AUDIT) && !file.equals(keep)) {
-          DurableFiles.deleteTree(file);
-        }
+    for (Path file : DurableFiles.list(root)) {
+      if (file.getFileName().toString().startsWith(INCOMING_AUDIT) && !file.equals(keep)) {
+        DurableFiles.deleteTree(file);
       }
     }
   }
