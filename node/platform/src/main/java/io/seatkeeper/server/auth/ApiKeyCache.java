@@ -89,19 +89,11 @@ public final class ApiKeyCache {
   }
 
   /**
-   * Creates a cache without staff grants, revoked sessions, versions of keys or an operator key.
-   *
-   * @param workspaces reads all workspaces; may block
-   * @param stateIndex the log index of the state, cheap
-   */
-  public ApiKeyCache(Supplier<List<WorkspaceView>> workspaces, LongSupplier stateIndex) {
-    this(workspaces, List::of, stateIndex, null, null, mode -> mode == Mode.TEST);
-  }
-
-  /**
    * Creates a cache.
    *
+   * @param workspaces reads all workspaces; may block
    * @param documents reads {@link #readAuthDocuments(ShardView)}; may block
+   * @param stateIndex the log index of the state, cheap
    * @param operatorKey a secret key for the {@linkplain #primaryWorkspace primary} workspace, valid
    *     only on this node; null for none
    * @param pageSells whether the built-in page sells in workspaces of a mode

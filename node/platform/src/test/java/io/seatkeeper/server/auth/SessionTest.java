@@ -41,7 +41,9 @@ class SessionTest {
             WorkspaceKeys.hash(LIVE_KEY),
             WorkspaceKeys.hash("pk_live_" + "d".repeat(32)),
             Bytes.copyOf("a secret of the live workspace".getBytes(UTF_8)));
-    ApiKeyCache keys = new ApiKeyCache(() -> List.of(test, live), () -> 7);
+    ApiKeyCache keys =
+        new ApiKeyCache(
+            () -> List.of(test, live), List::of, () -> 7, null, null, mode -> mode == Mode.TEST);
     keys.refresh();
     return keys;
   }

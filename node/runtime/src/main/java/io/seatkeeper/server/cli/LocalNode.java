@@ -38,16 +38,8 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
   /**
    * Returns the existing nodes in a folder, or plans new ones on free ports above the given one.
    *
+   * @param hosts the address of a new node by its name
    * @throws CommandException if the folder has a different number of nodes
-   */
-  static List<LocalNode> plan(Path folder, int nodes, int port) throws IOException {
-    return plan(folder, nodes, port, _ -> LOOPBACK);
-  }
-
-  /**
-   * {@link #plan(Path, int, int)}, with addresses for the new ones.
-   *
-   * @param hosts the address of a node by its name
    */
   public static List<LocalNode> plan(Path folder, int nodes, int port, UnaryOperator<String> hosts)
       throws IOException {
@@ -167,13 +159,8 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
     return host + ":" + clusterPort;
   }
 
-  /** Writes its configuration, unless it was written before. */
-  void configure(List<LocalNode> nodes) throws IOException {
-    configure(nodes, "");
-  }
-
   /**
-   * {@link #configure(List)}, with more in it.
+   * Writes its configuration, unless it was written before.
    *
    * @param settings more lines, which follow the section {@code cluster}
    */

@@ -23,7 +23,7 @@ class LocalNodeTest {
     try (ServerSocket taken = new ServerSocket(0)) {
       int port = taken.getLocalPort();
 
-      List<LocalNode> nodes = LocalNode.plan(folder, 3, port - 1);
+      List<LocalNode> nodes = plan(3, port - 1);
 
       assertThat(nodes).extracting(LocalNode::name).containsExactly("n1", "n2", "n3");
       assertThat(nodes.stream().flatMap(n -> Stream.of(n.port(), n.clusterPort())).distinct())
@@ -41,7 +41,7 @@ class LocalNodeTest {
             new LocalNode("n2", folder.resolve("it's n2"), 8082, 7102));
 
     for (LocalNode node : nodes) {
-      node.configure(nodes);
+      node.configure(nodes, "");
     }
 
     LocalNode second = nodes.get(1);
@@ -72,7 +72,7 @@ class LocalNodeTest {
     assertThat(root.text("host", "")).isEqualTo("127.0.0.12");
     assertThat(root.section("cluster").text("address", "")).startsWith("127.0.0.12:");
     assertThat(Files.readString(second.config())).endsWith("  repair-after-millis: 3000\n");
-    assertThat(LocalNode.plan(folder, 2, 9000)).isEqualTo(nodes);
+    assertThat(plan(2, 9000)).isEqualTo(nodes);
   }
 
   @Test
@@ -82,12 +82,16 @@ class LocalNodeTest {
             new LocalNode("n1", folder.resolve("n1"), 18081, 17101),
             new LocalNode("n2", folder.resolve("n2"), 18092, 17109));
     for (LocalNode node : nodes) {
-      node.configure(nodes);
+      node.configure(nodes, "");
     }
 
-    assertThat(LocalNode.plan(folder, 2, 9000)).isEqualTo(nodes);
+    assertThat(plan(2, 9000)).isEqualTo(nodes);
     assertThatExceptionOfType(CommandException.class)
-        .isThrownBy(() -> LocalNode.plan(folder, 3, 9000))
+        .isThrownBy(() -> plan(3, 9000))
         .withMessageContaining("Pass --nodes 2");
+  }
+
+  private List<LocalNode> plan(int nodes, int port) throws IOException {
+    return LocalNode.plan(folder, nodes, port, _ -> LocalNode.LOOPBACK);
   }
 }
