@@ -83,11 +83,6 @@ public record NodeConfig(
     return scheduler.time();
   }
 
-  public NodeConfig at(Path other) {
-    return new NodeConfig(
-        other, batching, maintenance, stallTimeouts, cluster, erasureMillis, scheduler);
-  }
-
   public NodeConfig inCluster(@Nullable ClusterConfig other) {
     return new NodeConfig(
         dataDirectory, batching, maintenance, stallTimeouts, other, erasureMillis, scheduler);
