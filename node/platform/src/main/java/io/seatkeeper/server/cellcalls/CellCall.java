@@ -67,9 +67,7 @@ public final class CellCall<Q extends Record, R extends Record> {
 
   /** Runs in the cell with a number, such as an event's home. Without cells, it runs here. */
   public R on(int cell, Q request) throws InterruptedException {
-    return cells.hasEventsElsewhere()
-        ? on(cells.numbered(cell), request)
-        : handler.handle(request);
+    return cells.hasEventsElsewhere() ? on(cells.numbered(cell), request) : handler.handle(request);
   }
 
   /**

@@ -42,8 +42,7 @@ public final class WatchersBenchCommand implements Callable<Integer> {
 
   private int measure(NodeLauncher launcher)
       throws OnSaleException, IOException, InterruptedException {
-    WatchersReport report =
-        new WatchersBench(launcher, watchers, System.out::println).measure();
+    WatchersReport report = new WatchersBench(launcher, watchers, System.out::println).measure();
     System.out.println(report.text());
     return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }

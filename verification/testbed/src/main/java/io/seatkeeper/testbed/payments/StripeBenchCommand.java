@@ -89,8 +89,7 @@ public final class StripeBenchCommand implements Callable<Integer> {
     launcher.cleanup().add(stop);
     System.out.printf(
         "Starting %s and a fake Stripe that takes %s ms and grants %s a second ...%n",
-        nodes == 1 ? "one node" : nodes + " nodes", StripeBench.LATENCY.toMillis(),
-        limit);
+        nodes == 1 ? "one node" : nodes + " nodes", StripeBench.LATENCY.toMillis(), limit);
     StripeBench bench =
         new StripeBench(
             stripe,

@@ -120,8 +120,7 @@ public final class OrderEmailComposer {
 
   /** The envelope of an email about one order, without composing it; null for any other. */
   public @Nullable Envelope envelope(Waiting waiting) {
-    if (ContactMails.isToContact(waiting)
-        || waiting.mail().kind().equals(MailKinds.ORDERS)) {
+    if (ContactMails.isToContact(waiting) || waiting.mail().kind().equals(MailKinds.ORDERS)) {
       return null;
     }
     StoredBuyer record =
@@ -224,16 +223,14 @@ public final class OrderEmailComposer {
     EmailTexts emailTexts = new EmailTexts(texts, buyer.language());
     EmailDraft draft =
         switch (queuedEmail.kind()) {
-          case MailKinds.CANCELLED ->
-              unticketed.draftOrderEnded(loadedOrder, buyer, emailTexts);
+          case MailKinds.CANCELLED -> unticketed.draftOrderEnded(loadedOrder, buyer, emailTexts);
           case MailKinds.RESERVATION, MailKinds.PAYMENT_REMINDER ->
               unticketed.draftReservation(queuedEmail, loadedOrder, buyer, emailTexts);
           case String kind
               when kind.equals(MailKinds.CHANGED)
                   && OrderNotificationRule.isReserved(loadedOrder.order()) ->
               unticketed.draftReservation(queuedEmail, loadedOrder, buyer, emailTexts);
-          case MailKinds.CONFIRMATION ->
-              draftConfirmation(loadedOrder, buyer, emailTexts);
+          case MailKinds.CONFIRMATION -> draftConfirmation(loadedOrder, buyer, emailTexts);
           case String kind when EventMessages.isMessage(kind) ->
               messages.draftEmail(queuedEmail, loadedOrder, buyer, emailTexts, settings.pages());
           default -> tickets.compose(queuedEmail, loadedOrder, buyer, emailTexts);

@@ -68,9 +68,7 @@ final class OrderNotificationRule {
     String kind =
         isReserved(order)
             ? MailKinds.RESERVATION
-            : awaitsConfirmation(order, buyer)
-                ? MailKinds.CONFIRMATION
-                : MailKinds.TICKETS;
+            : awaitsConfirmation(order, buyer) ? MailKinds.CONFIRMATION : MailKinds.TICKETS;
     BuyerMail before = buyer.latestMail(kind);
     return new DueMail(kind, before == null ? 1 : before.number() + 1);
   }
@@ -125,9 +123,7 @@ final class OrderNotificationRule {
     if (tickets == null) {
       return nextMailOfKind(
           buyer,
-          awaitsConfirmation(order, buyer)
-              ? MailKinds.CONFIRMATION
-              : MailKinds.TICKETS,
+          awaitsConfirmation(order, buyer) ? MailKinds.CONFIRMATION : MailKinds.TICKETS,
           false);
     }
     BuyerMail before = buyer.latestMail(MailKinds.UPDATED);
@@ -141,8 +137,7 @@ final class OrderNotificationRule {
 
   /** Whether a kind of email is about single tickets. */
   static boolean isNotice(String kind) {
-    return kind.equals(MailKinds.TRANSFERRED)
-        || kind.equals(MailKinds.NOT_RESOLD);
+    return kind.equals(MailKinds.TRANSFERRED) || kind.equals(MailKinds.NOT_RESOLD);
   }
 
   /** The buyer's own accepted transfers, or the offers that ended unsold. */

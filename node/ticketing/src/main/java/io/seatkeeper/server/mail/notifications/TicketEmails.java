@@ -72,8 +72,7 @@ record TicketEmails(
       case MailKinds.TICKETS -> builder.draftTickets();
       case MailKinds.UPDATED -> builder.draftOrderUpdate();
       case MailKinds.CHANGED -> builder.draftEventChange(email.number());
-      case MailKinds.TRANSFERRED, MailKinds.NOT_RESOLD ->
-          builder.draftNotice(email.kind());
+      case MailKinds.TRANSFERRED, MailKinds.NOT_RESOLD -> builder.draftNotice(email.kind());
       default -> builder.draftReminder(email.number());
     };
   }

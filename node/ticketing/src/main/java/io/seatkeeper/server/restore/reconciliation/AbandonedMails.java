@@ -40,11 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AbandonedMails implements MailHolds {
   private static final Set<String> ABOUT_THE_ORDER =
-      Set.of(
-          MailKinds.RESERVATION,
-          MailKinds.TICKETS,
-          MailKinds.UPDATED,
-          MailKinds.CANCELLED);
+      Set.of(MailKinds.RESERVATION, MailKinds.TICKETS, MailKinds.UPDATED, MailKinds.CANCELLED);
 
   /** Stands for places that no order has, so that the buyer is told of the real ones. */
   private static final int OTHER_PLACES = 0;
@@ -79,8 +75,7 @@ public final class AbandonedMails implements MailHolds {
   private boolean awaitsEventChange(Waiting mail) {
     // The kinds of emails to the recipients of transfers have a prefix.
     String kind = mail.mail().kind();
-    return (kind.endsWith(MailKinds.REMINDER)
-            || kind.endsWith(MailKinds.CHANGED))
+    return (kind.endsWith(MailKinds.REMINDER) || kind.endsWith(MailKinds.CHANGED))
         && restores.isAbandoned(mail.mail().since())
         && undecided.getResident(mail.workspace(), mail.mail().event()).leavesEventInDoubt();
   }
@@ -184,8 +179,7 @@ public final class AbandonedMails implements MailHolds {
   private void dropAnnouncement(EventMetadata event, String order) throws InterruptedException {
     while (true) {
       StoredBuyer record = personalData.buyer(event.workspace(), event.group(), order);
-      BuyerMail mail =
-          record == null ? null : record.buyer().latestMail(MailKinds.CHANGED);
+      BuyerMail mail = record == null ? null : record.buyer().latestMail(MailKinds.CHANGED);
       if (record == null
           || mail == null
           || mail.state() != MailState.WAITING

@@ -34,8 +34,7 @@ public final class DiscardedTransfers {
           && (order == null || !TransferService.isAccepted(order, recipient))) {
         long number = recipient.notified().getOrDefault(MailKinds.UPDATED, 0L) + 1;
         personalData.apply(
-            transfers.notificationChanges(
-                record, withdrawnRecipient, MailKinds.UPDATED, number));
+            transfers.notificationChanges(record, withdrawnRecipient, MailKinds.UPDATED, number));
       }
     }
   }

@@ -69,8 +69,7 @@ record RecipientEmails(
             : transfers.eventOf(order, transfers.ticketOf(order, recipient));
     if (event == null
         || (order == null && !kind.equals(MailKinds.UPDATED))
-        || (kind.equals(MailKinds.REMINDER)
-            && !EventReminders.isForStartOf(event, number))) {
+        || (kind.equals(MailKinds.REMINDER) && !EventReminders.isForStartOf(event, number))) {
       return null;
     }
     EmailTexts words = new EmailTexts(texts, recipient.language());

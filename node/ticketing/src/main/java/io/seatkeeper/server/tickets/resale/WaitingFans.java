@@ -36,9 +36,7 @@ record WaitingFans(WaitingListService lists, WaitingContacts contacts, TimeSourc
     Long edition = record.contact().notifiedEdition();
     return new ContactMails.Holder(
         PersonalDataStore.normaliseAddress(record.contact().mail()),
-        edition == null
-            ? null
-            : new BuyerMail(MailKinds.CHANGED, edition, MailState.SENT, "", ""),
+        edition == null ? null : new BuyerMail(MailKinds.CHANGED, edition, MailState.SENT, "", ""),
         number ->
             WaitingContacts.emailChanges(
                 event,

@@ -53,11 +53,7 @@ class MailRateLimiterTest {
   void shouldCountEmailsSentByAnotherNode() {
     BuyerMail sent =
         new BuyerMail(
-            MailKinds.CONFIRMATION,
-            1,
-            MailState.SENT,
-            Instant.ofEpochMilli(NOW).toString(),
-            "");
+            MailKinds.CONFIRMATION, 1, MailState.SENT, Instant.ofEpochMilli(NOW).toString(), "");
     for (int order = 1; order <= MailRateLimiter.MAX_PER_HOUR; order++) {
       limiter.recoverCounts(
           "gala",

@@ -57,8 +57,7 @@ class OutboxListingTest {
 
   @Test
   void shouldWantNoMoreEmailsWithABacklogInARush() {
-    listing.refresh(
-        IntStream.range(0, 100).mapToObj(age -> queued(MailKinds.TICKETS, age)));
+    listing.refresh(IntStream.range(0, 100).mapToObj(age -> queued(MailKinds.TICKETS, age)));
     assertThat(listing.wantsMore(0)).isTrue();
 
     budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
@@ -68,8 +67,7 @@ class OutboxListingTest {
 
   @Test
   void shouldNotLetRemindersHoldUpTickets() {
-    listing.refresh(
-        IntStream.range(0, 100).mapToObj(age -> queued(MailKinds.REMINDER, age)));
+    listing.refresh(IntStream.range(0, 100).mapToObj(age -> queued(MailKinds.REMINDER, age)));
     budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
 
     assertThat(listing.wantsMore(0)).isTrue();
@@ -87,8 +85,7 @@ class OutboxListingTest {
 
   @Test
   void shouldSendABacklogBeforeListingAgainDuringARush() {
-    listing.refresh(
-        IntStream.range(0, 100).mapToObj(age -> queued(MailKinds.TICKETS, age)));
+    listing.refresh(IntStream.range(0, 100).mapToObj(age -> queued(MailKinds.TICKETS, age)));
     time.advance(Duration.ofMinutes(1));
     assertThat(listing.isStale()).isTrue();
 
@@ -99,8 +96,7 @@ class OutboxListingTest {
 
   @Test
   void shouldListAgainEveryFewMinutesOfALongRush() {
-    listing.refresh(
-        IntStream.range(0, 100).mapToObj(age -> queued(MailKinds.TICKETS, age)));
+    listing.refresh(IntStream.range(0, 100).mapToObj(age -> queued(MailKinds.TICKETS, age)));
     time.advance(Duration.ofMinutes(6));
 
     budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
