@@ -79,12 +79,16 @@ final class DelimitedTextReader {
       throw new TableFile.UnreadableException(
           0, "This is neither a text file nor a workbook. Save the list as .xlsx or CSV.");
     }
+    String text = new String(bytes, UTF_8);
+    long nonAscii = text.chars().filter(letter -> letter > 0x7F).count();
+    long invalid = text.chars().filter(letter -> letter == '\uFFFD').count();
     EncodingRanking ranking = new EncodingRanking(bytes);
-    if (ranking.isMostlyUtf8()) {
+    // Many Chinese and Korean characters happen to be valid UTF-8 as well.
+    if (2 * invalid < nonAscii && !ranking.favoursEastAsianOverUtf8()) {
       throw new TableFile.UnreadableException(
           (int) new String(bytes, 0, invalidByte + 1, UTF_8).lines().count(),
-          "A letter in this line is in a different encoding from the rest of the list, which is in"
-              + " UTF-8. Type it again.");
+          "A letter in this line is in a different encoding from the rest of the list, which seems"
+              + " to be in UTF-8. Type it again, or save the list as \"CSV UTF-8\".");
     }
     return ranking.findLikely();
   }

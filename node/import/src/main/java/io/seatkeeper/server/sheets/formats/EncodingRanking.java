@@ -56,13 +56,6 @@ final class EncodingRanking {
    */
   private static final double WESTERN_PRIOR = 20;
 
-  /**
-   * A western reading loses its prior if it has Icelandic letters, which is how Turkish and
-   * Croatian ones come out, or a sign between two capitals, as in BERGSTR…M.
-   */
-  private static final Pattern RARE_IN_THE_WEST =
-      Pattern.compile("[ðþýÐÞÝ]|\\p{Lu}[^\\p{L}\\p{ASCII}’´–\\h]\\p{Lu}");
-
   /** The user is asked if a second reading scores within this distance of the best. */
   private static final double DOUBT_MARGIN = 20;
 
@@ -71,9 +64,16 @@ final class EncodingRanking {
 
   /**
    * Names have rarer characters than prose, and the wrong Chinese encoding can gain a little with
-   * each one. The margin therefore also grows by this share of the best score.
+   * each one. That margin therefore also grows with the list, by this share of the best score.
    */
   private static final double EAST_ASIAN_DOUBT_SHARE = 0.1;
+
+  /**
+   * Icelandic letters, which is how Turkish and Croatian ones come out, or a sign between two
+   * capitals, as in BERGSTR…M. A western reading with these must have its lead without the prior.
+   */
+  private static final Pattern RARE_IN_THE_WEST =
+      Pattern.compile("[ðþýÐÞÝ]|\\p{Lu}[^\\p{L}\\p{ASCII}’´–\\h]\\p{Lu}");
 
   /**
    * Tika has learned from prose, and takes GÉRARD or O’Brien for Chinese, so these capitals are
@@ -92,14 +92,12 @@ final class EncodingRanking {
   /** The sample as it reads in one encoding. */
   private record Reading(Charset charset, List<String> words, double score) {}
 
-  private final byte[] bytes;
   private final byte[] sample;
 
   /** Best first. Of the encodings in which the sample reads alike, only the best is kept. */
   private final List<Reading> readings;
 
   EncodingRanking(byte[] bytes) {
-    this.bytes = bytes;
     sample = sample(bytes);
     Set<List<String>> seen = new HashSet<>();
     readings =
@@ -111,20 +109,9 @@ final class EncodingRanking {
             .toList();
   }
 
-  /**
-   * Whether the list is in UTF-8 apart from some cells. Many Chinese and Korean names happen to be
-   * valid UTF-8 as well, so their encodings must also score lower than UTF-8.
-   */
-  boolean isMostlyUtf8() {
-    String text = new String(bytes, UTF_8);
-    long invalid = text.chars().filter(letter -> letter == '\uFFFD').count();
-    long valid =
-        cells(text)
-            .filter(cell -> !cell.contains("\uFFFD"))
-            .flatMapToInt(String::chars)
-            .filter(letter -> letter > 0x7F)
-            .count();
-    return valid > invalid && !(isEastAsian() && readings.getFirst().score() > read(UTF_8).score());
+  /** Whether the best encoding is Chinese, Japanese or Korean, and scores higher than UTF-8. */
+  boolean favoursEastAsianOverUtf8() {
+    return isEastAsian() && readings.getFirst().score() > read(UTF_8).score();
   }
 
   private boolean isEastAsian() {
@@ -136,11 +123,20 @@ final class EncodingRanking {
    * first. Each comes with the words that tell it from the others.
    */
   Map<Charset, String> findLikely() {
-    double best = readings.getFirst().score();
-    double margin =
-        isEastAsian() ? EAST_ASIAN_DOUBT_MARGIN - EAST_ASIAN_DOUBT_SHARE * best : DOUBT_MARGIN;
-    boolean isClear = readings.size() == 1 || best - readings.get(1).score() > margin;
+    boolean isClear =
+        readings.size() == 1 || readings.getFirst().score() - readings.get(1).score() > margin();
     return withExamples(isClear ? readings.subList(0, 1) : readings);
+  }
+
+  private double margin() {
+    Reading best = readings.getFirst();
+    if (isEastAsian()) {
+      return EAST_ASIAN_DOUBT_MARGIN + EAST_ASIAN_DOUBT_SHARE * Math.abs(best.score());
+    }
+    boolean isOddWestern =
+        best.charset().equals(WESTERN)
+            && best.words().stream().anyMatch(RARE_IN_THE_WEST.asPredicate());
+    return isOddWestern ? DOUBT_MARGIN + WESTERN_PRIOR : DOUBT_MARGIN;
   }
 
   private Reading read(Charset charset) {
@@ -152,9 +148,10 @@ final class EncodingRanking {
     double[] scores = DETECTOR.scoreClasses(prose.getBytes(charset));
     double score =
         scores == null ? Double.NEGATIVE_INFINITY : scores[SCORED_CHARSETS.lastIndexOf(charset)];
-    boolean isUsual = charset.equals(WESTERN) && !RARE_IN_THE_WEST.matcher(text).find();
     return new Reading(
-        charset, List.of(text.trim().split("[ \n]+")), score + (isUsual ? WESTERN_PRIOR : 0));
+        charset,
+        List.of(text.trim().split("[ \n]+")),
+        score + (charset.equals(WESTERN) ? WESTERN_PRIOR : 0));
   }
 
   /**
@@ -163,16 +160,14 @@ final class EncodingRanking {
    * see where words begin and end.
    */
   private static byte[] sample(byte[] bytes) {
-    return cells(new String(bytes, ISO_8859_1))
+    return CELL.matcher(new String(bytes, ISO_8859_1))
+        .results()
+        .map(MatchResult::group)
         .filter(cell -> cell.chars().anyMatch(unit -> unit > 0x7F))
         .distinct()
         .limit(SAMPLE_CELLS)
         .collect(Collectors.joining(" \n ", " ", " "))
         .getBytes(ISO_8859_1);
-  }
-
-  private static Stream<String> cells(String text) {
-    return CELL.matcher(text).results().map(MatchResult::group);
   }
 
   /** For each pair of readings, the examples contain the first word in which the two differ. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lists in the encodings that the manual promises to read. */
 class ListEncodingTest {
@@ -102,7 +103,8 @@ class ListEncodingTest {
           windows-1250; Rina Hađa
           windows-1254; Tuğba Arslan
           x-MacRoman; BERGSTRÖM Hanna
-          Big5; 孔立軒
+          windows-1252; Cantù|Michèle Noël|Novotný
+          windows-1252; Macrì|VIP·A
           Big5; 盧曉博|於靖琪|程楷瑞|鄒健雄|崔嘉懿
           """)
   void shouldOfferTheRightReadingOfNamesThatAlsoFitAnotherEncoding(String encoding, String names)
@@ -139,6 +141,20 @@ class ListEncodingTest {
         .isThrownBy(() -> lastName(list.toByteArray(), ""))
         .withMessageContaining("different encoding")
         .satisfies(error -> assertThat(error.location()).isEqualTo("line 4"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Jürgen Müller-Lü", "Мария Смирнова"})
+  void shouldRejectUtf8InWhichANameIsCutWithinALetter(String name) {
+    byte[] whole = name.getBytes(UTF_8);
+    ByteArrayOutputStream list = new ByteArrayOutputStream();
+    list.writeBytes("Name;Seat\n".getBytes(UTF_8));
+    list.write(whole, 0, whole.length - 1);
+    list.writeBytes(";A-1\n".getBytes(UTF_8));
+
+    assertThatExceptionOfType(TableFile.UnreadableException.class)
+        .isThrownBy(() -> lastName(list.toByteArray(), ""))
+        .satisfies(error -> assertThat(error.location()).isEqualTo("line 2"));
   }
 
   private static Map<Charset, String> guesses(String names, String encoding) throws IOException {
