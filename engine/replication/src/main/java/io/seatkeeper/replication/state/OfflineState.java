@@ -144,7 +144,8 @@ public final class OfflineState implements AutoCloseable {
   /** Writes the state as the initial snapshot of a new incarnation. */
   public void writeTo(SnapshotStore store, long incarnation, ReplicatedState.Factory states)
       throws IOException, InterruptedException {
-    // The new log's terms begin anew, below none of its own.
+    // The restored cluster counts Raft terms from 1 again, so its first snapshot gets term 0. With
+    // the old cluster's term, the snapshot would seem newer than the entries that follow it.
     SnapshotId after = new SnapshotId(0, last.index());
     ShardAuditLogs auditLogs = Objects.requireNonNull(logs);
     try {

@@ -20,7 +20,7 @@ import java.util.concurrent.FutureTask;
 
 /**
  * A blocking call to cells. It throws the handler's own error, or 503 with the name of a cell that
- * does not respond, so it never returns a partial result.
+ * does not respond. Only the methods that say so omit such a cell instead.
  */
 public final class CellCall<Q extends Record, R extends Record> {
   private final Cells cells;
@@ -65,9 +65,9 @@ public final class CellCall<Q extends Record, R extends Record> {
     return call(cell, request).value;
   }
 
-  /** Runs in the cell with a number, such as an event's home. Without cells, it runs here. */
+  /** Runs in the cell with a number, such as an event's home. */
   public R on(int cell, Q request) throws InterruptedException {
-    return cells.hasEventsElsewhere() ? on(cells.numbered(cell), request) : handler.handle(request);
+    return cell == cells.here() ? handler.handle(request) : on(cells.numbered(cell), request);
   }
 
   /**
@@ -115,7 +115,7 @@ public final class CellCall<Q extends Record, R extends Record> {
     return onReachable(cells.directory().others(), request).values();
   }
 
-  /** Runs in the {@link Cells#otherHomes}, and returns the responses by cell number. */
+  /** Runs in the {@link Cells#otherHomes}, and omits those that fail. Keyed by cell number. */
   public Map<Integer, R> onOtherHomes(Q request) throws InterruptedException {
     Map<Integer, R> responses = new LinkedHashMap<>();
     onReachable(cells.directory().others().stream().filter(Cell::active).toList(), request)

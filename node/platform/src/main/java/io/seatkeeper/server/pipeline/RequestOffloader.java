@@ -19,11 +19,11 @@ import org.slf4j.MDC;
  * result on the request's event loop.
  */
 final class RequestOffloader {
-  private static final int MAX_SCRAPES = 16;
+  private static final int MAX_MONITORING = 16;
 
   private final int maxBlocking;
   private final ConcurrencyBudget blocking;
-  private final ConcurrencyBudget scrapes = new ConcurrencyBudget(MAX_SCRAPES);
+  private final ConcurrencyBudget monitoring = new ConcurrencyBudget(MAX_MONITORING);
 
   RequestOffloader(int maxBlocking, MetricRegistry metricRegistry) {
     this.maxBlocking = maxBlocking;
@@ -38,10 +38,10 @@ final class RequestOffloader {
 
   /** Rejects the request at the limit. Monitoring has its own, so that it works under any load. */
   <T> void offload(Exchange exchange, Callable<T> work, Consumer<T> callback) {
-    boolean supervision = RequestPipeline.isMonitoringPath(exchange.request().path());
-    ConcurrencyBudget budget = supervision ? scrapes : blocking;
+    boolean isMonitoring = RequestPipeline.isMonitoringPath(exchange.request().path());
+    ConcurrencyBudget budget = isMonitoring ? monitoring : blocking;
     Route route = exchange.routeOrNull();
-    if (budget.tryAcquire(1, supervision || (route != null && route.hasPriority()))) {
+    if (budget.tryAcquire(1, isMonitoring || (route != null && route.hasPriority()))) {
       start(exchange, budget, work, callback);
     } else {
       exchange.reject(Problems.overloaded(1));

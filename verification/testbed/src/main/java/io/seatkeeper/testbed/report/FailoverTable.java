@@ -16,7 +16,8 @@ final class FailoverTable {
     int turns = run.size(7, 2);
     LocalCluster cluster = run.startCluster(3);
     FailoverBench.Gaps gaps =
-        FailoverBench.measureGaps(cluster, turns, turns, run.size(25, 1), run.progress());
+        FailoverBench.measureGaps(
+            cluster, turns, /* freezes= */ turns, run.size(25, 1), run.progress());
     return List.of(
         new Table(
             "Failover",

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
       "2:invalid usage, or a node failed"
     })
 public final class YearsBenchCommand implements Callable<Integer> {
-  private static final int PERCENT = 100;
+  private static final int PERCENT_OF_FULL_SIZE = 100;
   private static final int PICTURE_BYTES = 330 * 1024;
   private static final int ROUNDS = 100;
 
@@ -79,7 +79,8 @@ public final class YearsBenchCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     // Injected time cannot go back, so the history begins in the future.
     Instant start = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(2));
-    HistoryPlan plan = new HistoryPlan(scenario, PERCENT, PICTURE_BYTES, ROUNDS, start);
+    HistoryPlan plan =
+        new HistoryPlan(scenario, PERCENT_OF_FULL_SIZE, PICTURE_BYTES, ROUNDS, start);
     YearsReport report =
         new YearsBench(Duration.ofSeconds(seconds), launcher.cleanup(), System.out::println)
             .measure(plan, launcher.folder());

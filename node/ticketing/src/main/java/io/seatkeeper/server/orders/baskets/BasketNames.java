@@ -20,8 +20,13 @@ final class BasketNames {
     return NAME.matcher(name).matches();
   }
 
-  /** The name for an idempotency key. The cell is 0, except in names from feature version 25. */
-  static String ofKey(RequestKey key, int cell) {
+  /** The name for an idempotency key. */
+  static String ofKey(RequestKey key) {
+    return format(key.identityHigh(), key.identityLow());
+  }
+
+  /** The name that feature version 25 gave a basket, which mixed in its cell's number. */
+  static String legacyOfKey(RequestKey key, int cell) {
     return format(key.identityHigh(), key.identityLow() ^ cell);
   }
 

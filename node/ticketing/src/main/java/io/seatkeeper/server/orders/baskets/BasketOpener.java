@@ -87,14 +87,14 @@ record BasketOpener(
   }
 
   private String newName(RequestKey key) {
-    return cells.hasEventsElsewhere() ? BasketNames.ofRequest(key) : BasketNames.ofKey(key, 0);
+    return cells.hasEventsElsewhere() ? BasketNames.ofRequest(key) : BasketNames.ofKey(key);
   }
 
   /** The first attempt may precede an upgrade, or the addition or retirement of a cell. */
   private List<String> possibleNames(RequestKey key) {
     return Stream.concat(
-            Stream.of(BasketNames.ofRequest(key), BasketNames.ofKey(key, 0)),
-            cells.numbers().stream().map(cell -> BasketNames.ofKey(key, cell)))
+            Stream.of(BasketNames.ofRequest(key), BasketNames.ofKey(key)),
+            cells.numbers().stream().map(cell -> BasketNames.legacyOfKey(key, cell)))
         .distinct()
         .toList();
   }

@@ -154,7 +154,10 @@ public final class EventHomes {
     }
   }
 
-  /** Asks everywhere unless a group's home has the answer, so that no third cell is needed. */
+  /**
+   * Asks a group's home first, and all cells only if that lacks the answer, so that the usual
+   * request does not depend on a third cell. With two cells there is no third, and both are asked.
+   */
   public <Q extends Record, R extends Record> List<R> askHomeFirst(
       String group, CellCall<Q, R> call, Q request, Predicate<R> isAnswer)
       throws InterruptedException {
