@@ -61,16 +61,16 @@ public final class Api implements AutoCloseable {
         new RushThrottle(context.shards(), context.metrics(), context.background(), context.time());
     context.readModel().start(context.scheduler(), context.metrics());
     replicator().awaitFirstCopy();
-    features.signingKeys().awaitKeys();
-    features.signingKeys().start(context.scheduler());
+    features.signingKeys.awaitKeys();
+    features.signingKeys.start(context.scheduler());
     // It serves the stored certificate, and orders none in quarantine.
-    features.setup().start(context.scheduler());
+    features.setup.start(context.scheduler());
     quarantine =
         new Quarantine(
             restores,
             context.scheduler(),
             features.features().stream()
-                .filter(feature -> feature != features.setup() && feature != features.signingKeys())
+                .filter(feature -> feature != features.setup && feature != features.signingKeys)
                 .<Consumer<Scheduler>>map(feature -> feature::start)
                 .toList());
     idempotency =
@@ -81,7 +81,7 @@ public final class Api implements AutoCloseable {
             context.time(),
             context.cells().moves(),
             context.keyring(),
-            features.personalFields());
+            features.personalFields);
     eviction = idempotency.start(context.scheduler());
   }
 
@@ -116,7 +116,8 @@ public final class Api implements AutoCloseable {
   private CompletionStage<String> pageKey(EventMetadata event) {
     return event.pageKey().isEmpty()
         ? CompletableFuture.supplyAsync(
-            () -> features.paymentMethods().pagePublicKey(event), Thread::startVirtualThread)
+            () -> features.payments.paymentMethods().pagePublicKey(event),
+            Thread::startVirtualThread)
         : CompletableFuture.completedStage(event.pageKey());
   }
 
@@ -133,32 +134,32 @@ public final class Api implements AutoCloseable {
 
   /** The venue's appearance on buyers' pages. Does not block. */
   public PageTheme pageTheme() {
-    return features.pageTheme();
+    return features.appearance.pageTheme();
   }
 
   public DraftPosters draftPosters() {
-    return features.draftPosters();
+    return features.draftPosters;
   }
 
   public EventListingCache listings() {
-    return features.listings();
+    return features.listing.listings();
   }
 
   public CustomTextStore texts() {
-    return features.texts();
+    return features.texts.store();
   }
 
   /** Returns the source of automatically issued certificates for the HTTPS listeners. */
   public CertificateRenewer certificates() {
-    return features.setup().certificates();
+    return features.setup.certificates();
   }
 
   public GlobalDataReplicator replicator() {
-    return features.replicator();
+    return features.cells.replicator();
   }
 
   public CellMover cellMover() {
-    return features.cellMover();
+    return features.moves.mover();
   }
 
   public EventDirectory events() {

@@ -8,10 +8,8 @@ import io.seatkeeper.server.api.feature.ApiFeature;
 import io.seatkeeper.server.api.idempotency.PersonalFields;
 import io.seatkeeper.server.api.kinds.StoredData;
 import io.seatkeeper.server.appearance.AppearanceFeature;
-import io.seatkeeper.server.appearance.theme.PageTheme;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.cells.CellsFeature;
-import io.seatkeeper.server.cells.GlobalDataReplicator;
 import io.seatkeeper.server.cluster.status.NodeCondition;
 import io.seatkeeper.server.datakinds.DataKinds;
 import io.seatkeeper.server.events.archive.ArchiveFeature;
@@ -26,14 +24,11 @@ import io.seatkeeper.server.events.wiring.EventsFeature;
 import io.seatkeeper.server.imports.guests.ListImportsFeature;
 import io.seatkeeper.server.mail.bulkmessages.MessagesFeature;
 import io.seatkeeper.server.mail.wiring.MailsFeature;
-import io.seatkeeper.server.moves.cells.CellMover;
 import io.seatkeeper.server.moves.cells.MovesFeature;
 import io.seatkeeper.server.orders.baskets.BasketsFeature;
 import io.seatkeeper.server.orders.checkout.CheckoutFeature;
 import io.seatkeeper.server.orders.routes.OrdersFeature;
-import io.seatkeeper.server.pages.listing.EventListingCache;
 import io.seatkeeper.server.pages.listing.ListingFeature;
-import io.seatkeeper.server.payment.paylater.PaymentMethods;
 import io.seatkeeper.server.payment.routes.PaymentsFeature;
 import io.seatkeeper.server.personaldata.buyers.BuyersFeature;
 import io.seatkeeper.server.restore.reconciliation.AbandonedMails;
@@ -52,7 +47,6 @@ import io.seatkeeper.server.state.placement.HomeAssignment;
 import io.seatkeeper.server.state.placement.WorkspacePropagation;
 import io.seatkeeper.server.tickets.resale.ResaleFeature;
 import io.seatkeeper.server.tickets.wiring.TicketsFeature;
-import io.seatkeeper.server.translations.custom.CustomTextStore;
 import io.seatkeeper.server.translations.custom.CustomTextsFeature;
 import io.seatkeeper.server.webhooks.ChangesFeature;
 import io.seatkeeper.server.workspace.connections.IntegrationFileSettings;
@@ -66,16 +60,16 @@ import java.util.List;
 /** Creates the features in dependency order, and passes each the earlier ones that it needs. */
 final class FeatureGraph {
 
-  private final ListingFeature listing;
-  private final DraftPosters draftPosters;
-  private final AppearanceFeature appearance;
-  private final MovesFeature moves;
-  private final CellsFeature cells;
-  private final CustomTextsFeature texts;
-  private final PaymentsFeature payments;
-  private final PersonalFields personalFields;
-  private final SetupFeature setup;
-  private final SigningKeysFeature signingKeys;
+  final ListingFeature listing;
+  final DraftPosters draftPosters;
+  final AppearanceFeature appearance;
+  final MovesFeature moves;
+  final CellsFeature cells;
+  final CustomTextsFeature texts;
+  final PaymentsFeature payments;
+  final PersonalFields personalFields;
+  final SetupFeature setup;
+  final SigningKeysFeature signingKeys;
   private final List<ApiFeature> features = new ArrayList<>();
 
   FeatureGraph(
@@ -224,45 +218,5 @@ final class FeatureGraph {
 
   List<ApiFeature> features() {
     return List.copyOf(features);
-  }
-
-  PersonalFields personalFields() {
-    return personalFields;
-  }
-
-  SetupFeature setup() {
-    return setup;
-  }
-
-  SigningKeysFeature signingKeys() {
-    return signingKeys;
-  }
-
-  PageTheme pageTheme() {
-    return appearance.pageTheme();
-  }
-
-  DraftPosters draftPosters() {
-    return draftPosters;
-  }
-
-  EventListingCache listings() {
-    return listing.listings();
-  }
-
-  CustomTextStore texts() {
-    return texts.store();
-  }
-
-  PaymentMethods paymentMethods() {
-    return payments.paymentMethods();
-  }
-
-  GlobalDataReplicator replicator() {
-    return cells.replicator();
-  }
-
-  CellMover cellMover() {
-    return moves.mover();
   }
 }
