@@ -2,7 +2,6 @@ package io.seatkeeper.server.webhooks;
 
 import io.seatkeeper.server.api.feature.ApiContext;
 import io.seatkeeper.server.api.feature.ApiFeature;
-import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.webhooks.changefeed.ChangeEndpoints;
 import io.seatkeeper.server.webhooks.changefeed.ChangeFeed;
 import io.seatkeeper.server.webhooks.changefeed.ChangeMapper;
@@ -43,16 +42,14 @@ public final class ChangesFeature extends ApiFeature {
     if (!context.cells().keepsSharedData()) {
       context.dispatcher().addListener((_, command) -> webhooks.beforeCopy(command));
     } else {
-      schedule(scheduler ->
-          PeriodicTask.every(
-              scheduler,
-              RESEAL_MILLIS,
-              "reseal-webhooks",
-              () -> {
-                if (context.catalogue().isLedHere()) {
-                  store.resealAll();
-                }
-              }));
+      scheduleEvery(
+          RESEAL_MILLIS,
+          "reseal-webhooks",
+          () -> {
+            if (context.catalogue().isLedHere()) {
+              store.resealAll();
+            }
+          });
     }
     WebhookDispatcher dispatcher =
         new WebhookDispatcher(

@@ -5,6 +5,7 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.cellcalls.MoveParticipant;
 import io.seatkeeper.server.livefeed.LiveAnnouncement;
 import io.seatkeeper.server.requests.Route;
+import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.state.placement.CellExport;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,11 @@ public abstract class ApiFeature implements AutoCloseable {
   /** Registers a periodic task, which starts once all features exist. */
   protected final void schedule(Function<Scheduler, ScheduledTask> work) {
     startActions.add(scheduler -> onClose(work.apply(scheduler)::close));
+  }
+
+  /** The same for work that only needs an interval and a name. */
+  protected final void scheduleEvery(long millis, String name, Scheduler.Work work) {
+    schedule(scheduler -> PeriodicTask.every(scheduler, millis, name, work));
   }
 
   protected final void onStart(Consumer<Scheduler> start) {

@@ -31,8 +31,7 @@ public final class ArchiveFeature extends ApiFeature {
     this.heap = new HeapUsage(context.shards());
     this.groups = new FinishedGroups(details.store(), details.undecided());
     this.documents = new FinishedDocuments(context.shards(), kinds, context.cells().moves());
-    schedule(
-        scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "archive", this::archiveFinished));
+    scheduleEvery(EVERY_MILLIS, "archive", this::archiveFinished);
   }
 
   private void archiveFinished() throws InterruptedException {

@@ -12,7 +12,6 @@ import io.seatkeeper.server.metrics.CommandRates;
 import io.seatkeeper.server.sales.prices.PricesFeature;
 import io.seatkeeper.server.sales.waitingroom.admission.WaitingRoomTask;
 import io.seatkeeper.server.sales.waitingroom.draw.DrandClient;
-import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.state.events.EventMetadata;
 import io.seatkeeper.server.state.events.WorkspaceScope;
 import io.seatkeeper.server.translations.custom.CustomTextsFeature;
@@ -42,9 +41,7 @@ public final class WaitingRoomFeature extends ApiFeature {
             context.time());
     onClose(batcher::close);
     RecentJoins recentJoins = new RecentJoins(context.time());
-    schedule(scheduler ->
-        PeriodicTask.every(
-            scheduler, RecentJoins.BEFORE_MILLIS, "recent-slips", recentJoins::evictExpired));
+    scheduleEvery(RecentJoins.BEFORE_MILLIS, "recent-slips", recentJoins::evictExpired);
     WebhookClient webhookClient = new WebhookClient(webhookUrlPolicy, context.time());
     onClose(webhookClient::close);
     RegistrationLinkSender links =

@@ -10,7 +10,6 @@ import io.seatkeeper.server.datakinds.DataKinds;
 import io.seatkeeper.server.events.wiring.EventsFeature;
 import io.seatkeeper.server.orders.routes.OrdersFeature;
 import io.seatkeeper.server.payment.method.EnabledMethods;
-import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.state.documents.DocumentStore;
 import io.seatkeeper.server.state.placement.WorkspacePropagation;
 import io.seatkeeper.server.translations.custom.CustomTextsFeature;
@@ -104,14 +103,10 @@ public final class SetupFeature extends ApiFeature {
     addRoutes(new EnabledMethodEndpoints(methods, monitor).routes());
     addRoutes(endpoint.route());
     store.refresh();
-    schedule(
-        scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "connections", store::refresh));
-    schedule(scheduler ->
-        PeriodicTask.every(scheduler, EVERY_MILLIS, "reseal-connections", store::resealAll));
-    schedule(scheduler ->
-        PeriodicTask.every(scheduler, EVERY_MILLIS, "certificate", certificates::renewIfDue));
-    schedule(scheduler ->
-        PeriodicTask.every(scheduler, EVERY_MILLIS, "merchant-account", monitor::checkIfDue));
+    scheduleEvery(EVERY_MILLIS, "connections", store::refresh);
+    scheduleEvery(EVERY_MILLIS, "reseal-connections", store::resealAll);
+    scheduleEvery(EVERY_MILLIS, "certificate", certificates::renewIfDue);
+    scheduleEvery(EVERY_MILLIS, "merchant-account", monitor::checkIfDue);
   }
 
   public CertificateRenewer certificates() {

@@ -41,10 +41,8 @@ public final class SigningKeysFeature extends ApiFeature {
     addRoutes(
         new SigningKeyEndpoints(keyring, rotation, context.catalogue(), context.personalData())
             .routes());
-    schedule(scheduler ->
-        PeriodicTask.every(scheduler, EVERY_MILLIS, "sealing-keys", exchange::fetchMissing));
-    schedule(
-        scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "signing-keys", maintenance::run));
+    scheduleEvery(EVERY_MILLIS, "sealing-keys", exchange::fetchMissing);
+    scheduleEvery(EVERY_MILLIS, "signing-keys", maintenance::run);
   }
 
   /** Gives a starting node some time to get its keys, so that its first requests do not fail. */
