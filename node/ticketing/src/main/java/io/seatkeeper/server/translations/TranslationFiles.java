@@ -1,16 +1,15 @@
 package io.seatkeeper.server.translations;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.seatkeeper.server.pages.files.WebLibrary;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -63,26 +62,9 @@ public final class TranslationFiles {
 
   /** Writes texts as JSON for the pages' modules. */
   static String toJson(Map<String, Map<String, String>> texts) {
-    StringWriter out = new StringWriter();
-    try (JsonGenerator json = JSON.createGenerator(out)) {
-      json.writeStartObject();
-      for (Map.Entry<String, Map<String, String>> text : texts.entrySet()) {
-        json.writeFieldName(text.getKey());
-        String singleForm = text.getValue().get(ONLY);
-        if (singleForm != null) {
-          json.writeString(singleForm);
-        } else {
-          json.writeStartObject();
-          for (Map.Entry<String, String> form : text.getValue().entrySet()) {
-            json.writeStringField(form.getKey(), form.getValue());
-          }
-          json.writeEndObject();
-        }
-      }
-      json.writeEndObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return out.toString();
+    JsonObject json = new JsonObject();
+    texts.forEach(
+        (name, forms) -> json.put(name, Objects.requireNonNullElse(forms.get(ONLY), forms)));
+    return json.encode();
   }
 }

@@ -7,12 +7,9 @@ import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteScope.NODE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.avaje.json.JsonWriter;
-import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.storage.Stop;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.listener.MetricsPort;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.requests.ApiResponse;
@@ -20,9 +17,9 @@ import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.restore.records.Restores;
 import io.seatkeeper.server.route.Content;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** Endpoints for a node's health and metrics. */
 public record NodeEndpoints(
@@ -50,83 +47,50 @@ public record NodeEndpoints(
   /** The endpoint is public, so the details of a shutdown are only logged. */
   private ApiResponse livenessResponse() {
     Optional<Stop> stop = condition.stopReason();
-    return ApiResponse.json(
-        stop.isEmpty() ? 200 : 503,
-        Json.write(
-            64,
-            writer -> {
-              writer.beginObject();
-              writer.name("live");
-              writer.value(stop.isEmpty());
-              writeReason(writer, stop.map(cause -> cause.reason().word()).orElse(""));
-              writer.endObject();
-            }));
+    JsonObject body = JsonObject.of("live", stop.isEmpty());
+    putReason(body, stop.map(cause -> cause.reason().word()).orElse(""));
+    return ApiResponse.json(stop.isEmpty() ? 200 : 503, body.toBuffer().getBytes());
   }
 
   /** For tools that stop, drain or replace nodes. */
   private ApiResponse readinessResponse() {
-    List<ShardStatus> statuses = shards.shards().stream().map(Shard::status).toList();
+    List<JsonObject> statuses =
+        shards.shards().stream().map(shard -> toJson(shard.status())).toList();
     Readiness readiness = condition.readiness();
     // A node that is shutting down gives the same one-word reason as the liveness check.
     String reason =
         condition.stopReason().map(stop -> stop.reason().word()).orElse(readiness.reason());
-    return healthResponse(
-        readiness.ready(),
-        writer -> {
-          writer.name("ready");
-          writer.value(readiness.ready());
-          writeReason(writer, reason);
-          writer.name("shards");
-          writer.beginArray();
-          for (ShardStatus status : statuses) {
-            writer.beginObject();
-            writer.name("shard");
-            writer.value(status.group());
-            writer.name("ready");
-            writer.value(status.ready());
-            writer.name("leader");
-            writer.value(status.leader());
-            writer.name("index");
-            writer.value(status.index());
-            writer.endObject();
-          }
-          writer.endArray();
-        });
+    JsonObject body = JsonObject.of("ready", readiness.ready());
+    putReason(body, reason);
+    return healthResponse(readiness.ready(), body.put("shards", statuses));
+  }
+
+  private static JsonObject toJson(ShardStatus status) {
+    return JsonObject.of("shard", status.group())
+        .put("ready", status.ready())
+        .put("leader", status.leader())
+        .put("index", status.index());
   }
 
   /** For load balancers. */
   private ApiResponse servingResponse() {
     Readiness readiness = condition.readiness();
-    return healthResponse(
-        readiness.serving(),
-        writer -> {
-          writer.name("serving");
-          writer.value(readiness.serving());
-          writeReason(writer, readiness.serving() ? "" : readiness.reason());
-        });
+    JsonObject body = JsonObject.of("serving", readiness.serving());
+    putReason(body, readiness.serving() ? "" : readiness.reason());
+    return healthResponse(readiness.serving(), body);
   }
 
-  private static void writeReason(JsonWriter writer, String reason) {
+  private static void putReason(JsonObject body, String reason) {
     if (!reason.isEmpty()) {
-      writer.name("reason");
-      writer.value(reason);
+      body.put("reason", reason);
     }
   }
 
-  private ApiResponse healthResponse(boolean healthy, Consumer<JsonWriter> fields) {
-    byte[] body =
-        Json.write(
-            256,
-            writer -> {
-              writer.beginObject();
-              fields.accept(writer);
-              if (restores.wasQuarantined()) {
-                writer.name("quarantined");
-                writer.value(true);
-              }
-              writer.endObject();
-            });
-    ApiResponse response = ApiResponse.json(healthy ? 200 : 503, body);
+  private ApiResponse healthResponse(boolean healthy, JsonObject body) {
+    if (restores.wasQuarantined()) {
+      body.put("quarantined", true);
+    }
+    ApiResponse response = ApiResponse.json(healthy ? 200 : 503, body.toBuffer().getBytes());
     return healthy ? response : response.withHeader("retry-after", "1");
   }
 

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.pages.files;
 
+import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** The import map that tells browsers where to find libraries imported by name. */
 public final class ImportMap {
@@ -22,8 +22,6 @@ public final class ImportMap {
       names.put(library.module(), lit ? LASTING_LIT : library.basePath() + library.entry());
       names.put(library.module() + "/", library.basePath());
     }
-    return names.entrySet().stream()
-        .map(name -> '"' + name.getKey() + "\":\"" + name.getValue() + '"')
-        .collect(Collectors.joining(",", "{\"imports\":{", "}}"));
+    return JsonObject.of("imports", names).encode();
   }
 }
