@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.idempotency;
 
+import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.requests.ApiResponse;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayInputStream;
@@ -9,7 +10,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.DeflaterOutputStream;
@@ -25,7 +25,6 @@ import javax.crypto.spec.SecretKeySpec;
 final class EncryptedResponse {
   private static final int NONCE_BYTES = 12;
   private static final int TAG_BITS = 128;
-  private static final SecureRandom RANDOM = new SecureRandom();
 
   private EncryptedResponse() {}
 
@@ -41,8 +40,7 @@ final class EncryptedResponse {
       }
       out.write(response.body().getBytes());
     }
-    byte[] nonce = new byte[NONCE_BYTES];
-    RANDOM.nextBytes(nonce);
+    byte[] nonce = SealingKeys.randomBytes(NONCE_BYTES);
     byte[] ciphertext = cipher(Cipher.ENCRYPT_MODE, key, nonce).doFinal(plaintext.toByteArray());
     return ByteBuffer.allocate(NONCE_BYTES + ciphertext.length).put(nonce).put(ciphertext).array();
   }

@@ -15,7 +15,6 @@ import io.seatkeeper.server.cluster.status.NodeReport.ReplicaReport;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -82,16 +81,9 @@ public record NodeReporter(
     if (!(log instanceof ShardView view)) {
       return new FencedEvents(log.featureVersion(), 0, List.of());
     }
-    int count = 0;
-    List<String> first = new ArrayList<>();
-    for (EventView event : view.residentEvents()) {
-      if (event.fenced()) {
-        count++;
-        if (first.size() < MAX_FENCED_NAMED) {
-          first.add(event.key());
-        }
-      }
-    }
-    return new FencedEvents(view.featureVersion(), count, first);
+    List<String> keys =
+        view.residentEvents().stream().filter(EventView::fenced).map(EventView::key).toList();
+    return new FencedEvents(
+        view.featureVersion(), keys.size(), keys.stream().limit(MAX_FENCED_NAMED).toList());
   }
 }

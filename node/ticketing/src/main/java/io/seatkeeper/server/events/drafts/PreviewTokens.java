@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.events.drafts.DraftPosters.Draft;
+import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.server.keys.Hmac;
 import io.seatkeeper.server.keys.Keyring;
 import io.seatkeeper.server.keys.SigningKeys;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -52,6 +52,6 @@ public record PreviewTokens(Keyring keyring, TimeSource time) {
         Hmac.sign(
             Hmac.key(Hmac.sign(key, "draft preview".getBytes(UTF_8))),
             (event.key() + " " + event.number() + " " + expirySeconds).getBytes(UTF_8));
-    return expirySeconds + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
+    return expirySeconds + "." + Base64Url.of(signature);
   }
 }

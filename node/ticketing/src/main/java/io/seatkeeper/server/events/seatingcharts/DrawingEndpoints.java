@@ -28,14 +28,10 @@ import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.requests.bodies.ReceivedBody;
 import io.seatkeeper.server.route.Content;
 import io.vertx.core.http.HttpHeaders;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.GZIPInputStream;
 
 /** Endpoints that read, save and delete the chart editor's draft drawings. */
 public record DrawingEndpoints(
@@ -83,8 +79,7 @@ public record DrawingEndpoints(
   }
 
   /** The ETag is the draft's revision for the next save, even if a chart version is returned. */
-  private ApiResponse read(Exchange exchange)
-      throws IOException, InterruptedException, ExecutionException {
+  private ApiResponse read(Exchange exchange) throws InterruptedException, ExecutionException {
     String workspace = exchange.credential().workspace();
     String chart = exchange.param("chart");
     int version = (int) exchange.query(VERSION, 1, Integer.MAX_VALUE, 0);
@@ -117,16 +112,13 @@ public record DrawingEndpoints(
     return chartView;
   }
 
-  private static ApiResponse draftResponse(Exchange exchange, StoredDocument document)
-      throws IOException {
+  private static ApiResponse draftResponse(Exchange exchange, StoredDocument document) {
     byte[] gzipBytes = document.bytes().toArray();
     String acceptEncoding = exchange.header(HttpHeaders.ACCEPT_ENCODING);
     if (Gzip.isAccepted(acceptEncoding)) {
       return ApiResponse.json(200, gzipBytes).withHeader("content-encoding", "gzip");
     }
-    try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(gzipBytes))) {
-      return ApiResponse.json(200, in.readAllBytes());
-    }
+    return ApiResponse.json(200, Gzip.decompress(gzipBytes));
   }
 
   private ApiResponse save(Exchange exchange) throws InterruptedException, ExecutionException {

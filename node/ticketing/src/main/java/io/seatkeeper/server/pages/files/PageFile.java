@@ -1,6 +1,7 @@
 package io.seatkeeper.server.pages.files;
 
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.json.Base64Url;
 import io.vertx.core.buffer.Buffer;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ public record PageFile(
   private static final int VERSION_CHARS = 10;
 
   public static PageFile of(String contentType, byte[] content, boolean forever) {
-    String digest = Base64.getUrlEncoder().withoutPadding().encodeToString(sha256(content));
+    String digest = Base64Url.of(sha256(content));
     Buffer buffer = Buffer.buffer(content);
     return new PageFile(contentType, buffer, new GzippedFile(buffer), etagOf(digest), forever);
   }

@@ -2,8 +2,7 @@ package io.seatkeeper.server.pages.listing;
 
 import io.seatkeeper.server.events.details.EventSpan;
 import io.seatkeeper.server.translations.PageTexts;
-import java.math.BigDecimal;
-import java.text.NumberFormat;
+import io.seatkeeper.server.translations.TicketTexts;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -107,15 +106,7 @@ public final class EventListingTexts {
 
   /** Formats an amount in minor units. */
   public String formatPrice(long amount, String currencyCode) {
-    Currency currency = Currency.getInstance(currencyCode);
-    NumberFormat money = NumberFormat.getCurrencyInstance(locale);
-    money.setCurrency(currency);
-    money.setMinimumFractionDigits(currency.getDefaultFractionDigits());
-    money.setMaximumFractionDigits(currency.getDefaultFractionDigits());
-    return money.format(toMajorUnits(amount, currency));
-  }
-
-  static BigDecimal toMajorUnits(long amount, Currency currency) {
-    return BigDecimal.valueOf(amount, currency.getDefaultFractionDigits());
+    int digits = Currency.getInstance(currencyCode).getDefaultFractionDigits();
+    return new TicketTexts(texts, language).formatAmount(amount, currencyCode, digits);
   }
 }

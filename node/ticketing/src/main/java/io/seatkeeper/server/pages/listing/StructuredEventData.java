@@ -3,6 +3,7 @@ package io.seatkeeper.server.pages.listing;
 import io.seatkeeper.server.text.Markdown;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Currency;
@@ -107,9 +108,9 @@ final class StructuredEventData {
             .put("url", origin + EventListingPage.eventPath(show))
             .put("availability", SCHEMA + availability);
     if (show.minAmount() >= 0 && !show.currency().isEmpty()) {
-      Currency currency = Currency.getInstance(show.currency());
+      int digits = Currency.getInstance(show.currency()).getDefaultFractionDigits();
       offer
-          .put("price", EventListingTexts.toMajorUnits(show.minAmount(), currency).toPlainString())
+          .put("price", BigDecimal.valueOf(show.minAmount(), digits).toPlainString())
           .put("priceCurrency", show.currency());
     }
     putIfNotEmpty(offer, "validFrom", isoTime(show, show.onSaleAt()));

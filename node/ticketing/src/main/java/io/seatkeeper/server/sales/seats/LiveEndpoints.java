@@ -22,7 +22,6 @@ import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.sales.seats.SeatResponses.AreaState;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
@@ -116,19 +115,15 @@ public final class LiveEndpoints {
     if (map.matchesEtag(ifNoneMatch)) {
       response = ApiResponse.empty(304);
     } else if (gzip) {
-      response = jsonResponse(map.gzip(ageMillis)).withHeader("content-encoding", "gzip");
+      response = ApiResponse.json(200, map.gzip(ageMillis)).withHeader("content-encoding", "gzip");
     } else {
-      response = jsonResponse(map.json(ageMillis));
+      response = ApiResponse.json(200, map.json(ageMillis));
     }
     return response
         .withHeader("etag", map.etag())
         .withHeader("cache-control", "no-cache")
         .withHeader("vary", "accept-encoding")
         .withHeader(RequestPipeline.SEATKEEPER_TOKEN.toString(), map.token().toString());
-  }
-
-  private static ApiResponse jsonResponse(byte[] body) {
-    return new ApiResponse(200, ApiResponse.JSON, Buffer.buffer(body), List.of());
   }
 
   private void streamChanges(Exchange exchange) {

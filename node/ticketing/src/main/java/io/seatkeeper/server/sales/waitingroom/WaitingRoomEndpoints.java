@@ -4,6 +4,7 @@ import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static java.util.Objects.requireNonNullElse;
 import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.AdmissionPolicy;
@@ -38,7 +39,6 @@ import io.seatkeeper.server.webhooks.client.WebhookUrlPolicy;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -220,10 +220,10 @@ public final class WaitingRoomEndpoints {
                 : QueueRegistrationEndpoints.validateUrl(
                         wish.url(), defaultBeacon.url(), webhookUrlPolicy, "/beacon/url")
                     .replaceFirst("/+$", ""),
-            Objects.requireNonNullElse(wish.publicKey(), defaultBeacon.publicKey())
+            requireNonNullElse(wish.publicKey(), defaultBeacon.publicKey())
                 .toLowerCase(Locale.ROOT),
-            orDefault(wish.genesisSeconds(), defaultBeacon.genesisSeconds()),
-            Objects.requireNonNullElse(wish.periodSeconds(), defaultBeacon.periodSeconds()));
+            requireNonNullElse(wish.genesisSeconds(), defaultBeacon.genesisSeconds()),
+            requireNonNullElse(wish.periodSeconds(), defaultBeacon.periodSeconds()));
     if (!beacon.hasValidKey()) {
       throw Problems.invalidValue(
           "/beacon/publicKey",
@@ -258,24 +258,20 @@ public final class WaitingRoomEndpoints {
   /** Keeps the puzzle and, while the queue is not empty, the length of the seed chain. */
   private WaitingRoomSettings buildSettings(
       QueueRequests.WaitingRoom body, String beacon, CurrentState before) {
-    long draw = orDefault(body.drawBeforeMillis(), DRAW_BEFORE_MILLIS);
+    long draw = requireNonNullElse(body.drawBeforeMillis(), DRAW_BEFORE_MILLIS);
     boolean isNew = before.settings().puzzle().length() == 0;
     boolean hasMoved = before.isEmpty() && draw != before.settings().drawBeforeMillis();
     byte[] puzzle = new byte[QueueDrawHasher.SECRET_BYTES];
     random.nextBytes(puzzle);
     return new WaitingRoomSettings(
         body.on(),
-        Math.max(draw, orDefault(body.opensBeforeMillis(), OPENS_BEFORE_MILLIS)),
+        Math.max(draw, requireNonNullElse(body.opensBeforeMillis(), OPENS_BEFORE_MILLIS)),
         draw,
-        orDefault(body.insideMillis(), INSIDE_MILLIS),
+        requireNonNullElse(body.insideMillis(), INSIDE_MILLIS),
         isNew ? Bytes.copyOf(puzzle) : before.settings().puzzle(),
-        body.puzzleBits() == null ? PUZZLE_BITS : body.puzzleBits(),
+        requireNonNullElse(body.puzzleBits(), PUZZLE_BITS),
         isNew || hasMoved ? SeedDifficulty.stepsFor(draw / 2) : before.settings().chainSteps(),
         beacon);
-  }
-
-  private static long orDefault(@Nullable Long value, long fallback) {
-    return value == null ? fallback : value;
   }
 
   private ApiResponse setAdmissionPolicy(Exchange exchange) throws InterruptedException {

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.workspace.staff;
 
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.keys.SealingKeys;
 import java.time.Duration;
 import java.util.HexFormat;
 
@@ -19,7 +20,7 @@ record PasswordLink(String token, StaffAccount.Link stored) {
   private static final int TOKEN_BYTES = 20;
 
   static PasswordLink validFor(Duration time, long nowMillis, String issuer) {
-    String token = HexFormat.of().formatHex(StaffSecrets.randomBytes(TOKEN_BYTES));
+    String token = HexFormat.of().formatHex(SealingKeys.randomBytes(TOKEN_BYTES));
     return new PasswordLink(
         token,
         new StaffAccount.Link(

@@ -50,7 +50,7 @@ public record SecondFactor(
   /** With a new secret that still has to be confirmed. */
   SecondFactor withNewSecret(Keyring keyring) {
     return new SecondFactor(
-        keyring.seal(Base32.toBase32String(StaffSecrets.randomBytes(SECRET_BYTES))),
+        keyring.seal(Base32.toBase32String(SealingKeys.randomBytes(SECRET_BYTES))),
         false,
         0,
         recoveryCodes,
@@ -130,7 +130,7 @@ public record SecondFactor(
 
   static List<String> newRecoveryCodes() {
     return Stream.generate(() ->
-            Base32.toBase32String(StaffSecrets.randomBytes(RECOVERY_CODE_BYTES))
+            Base32.toBase32String(SealingKeys.randomBytes(RECOVERY_CODE_BYTES))
                 .replaceAll("(.{4})(?!$)", "$1-"))
         .limit(RECOVERY_CODES)
         .toList();

@@ -10,6 +10,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.KeyRoleNames;
 import io.seatkeeper.server.auth.StaffGrants;
+import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.personaldata.store.MailAddress;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;
 import io.seatkeeper.server.problem.Problem;
@@ -119,7 +120,7 @@ record StaffEndpoints(
     }
     StaffAccount account =
         StaffAccount.invited(
-            HexFormat.of().formatHex(StaffSecrets.randomBytes(ID_BYTES)),
+            HexFormat.of().formatHex(SealingKeys.randomBytes(ID_BYTES)),
             name,
             mail,
             Objects.requireNonNullElse(body.language(), ""),

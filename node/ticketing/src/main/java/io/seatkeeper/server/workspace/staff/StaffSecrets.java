@@ -2,8 +2,8 @@ package io.seatkeeper.server.workspace.staff;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.keys.SealingKeys;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.text.Normalizer;
 import java.util.Base64;
 import java.util.regex.Matcher;
@@ -11,11 +11,9 @@ import java.util.regex.Pattern;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
-/** Hashes passwords with Argon2id, and makes random secrets. */
+/** Hashes passwords with Argon2id. */
 final class StaffSecrets {
   static final int MIN_PASSWORD = 12;
-
-  private static final SecureRandom RANDOM = new SecureRandom();
 
   /** OWASP's parameters: 19 MiB and two passes. Each hash stores its own. */
   private static final int MEMORY_KIB = 19_456;
@@ -28,15 +26,9 @@ final class StaffSecrets {
 
   private StaffSecrets() {}
 
-  static byte[] randomBytes(int bytes) {
-    byte[] random = new byte[bytes];
-    RANDOM.nextBytes(random);
-    return random;
-  }
-
   /** A password's hash, in the PHC string format. */
   static String hash(String password) {
-    return hash(password, MEMORY_KIB, PASSES, randomBytes(SALT_BYTES));
+    return hash(password, MEMORY_KIB, PASSES, SealingKeys.randomBytes(SALT_BYTES));
   }
 
   /** Takes as long without a stored hash, so that timing does not reveal who has an account. */
