@@ -207,17 +207,9 @@ public final class WebhookStore {
    */
   void updateProgress(Versioned<Hook> hook, UnaryOperator<WebhookProgress> change)
       throws InterruptedException {
-    while (true) {
-      Versioned<WebhookProgress> storedProgress = progress.get(hook.workspace(), hook.name());
-      WebhookProgress next = change.apply(storedProgress.record());
-      if (storedProgress.revision() == 0 || next.equals(storedProgress.record())) {
-        return;
-      }
-      if (CommandDispatcher.tryRun(
-          () -> progress.store(hook.workspace(), hook.name(), storedProgress.revision(), next),
-          Rejection.PAPER_CHANGED)) {
-        return;
-      }
+    while (!CommandDispatcher.tryRun(
+        () -> progress.replace(hook.workspace(), hook.name(), change), Rejection.PAPER_CHANGED)) {
+      // The change is applied again, to the progress that somebody else has stored meanwhile.
     }
   }
 }

@@ -15,7 +15,6 @@ import io.seatkeeper.server.datakinds.DataKinds;
 import io.seatkeeper.server.datakinds.DocumentKind;
 import io.seatkeeper.server.datakinds.DocumentOwner.OnDeletion;
 import io.seatkeeper.server.payment.tills.TillStore;
-import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.documents.DocumentStore;
@@ -142,14 +141,9 @@ public final class DeletedEventDocuments {
   }
 
   private void submit(DocumentCommand command) throws InterruptedException {
-    try {
-      dispatcher.submit(catalogue, Request.unkeyed(command));
-    } catch (ProblemException e) {
-      // The periodic task or another node was faster.
-      if (!e.problem().is(Rejection.PAPER_UNKNOWN)) {
-        throw e;
-      }
-    }
+    // The periodic task or another node may have been faster.
+    CommandDispatcher.tryRun(
+        () -> dispatcher.submit(catalogue, Request.unkeyed(command)), Rejection.PAPER_UNKNOWN);
   }
 
   /** Removes the documents of purged events, and completes undeletions that a crash interrupted. */

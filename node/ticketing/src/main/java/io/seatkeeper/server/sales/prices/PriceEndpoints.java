@@ -38,7 +38,6 @@ import io.seatkeeper.server.sales.prices.PriceBodies.TypeOfTicket;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.events.EventDirectory;
 import io.seatkeeper.server.state.events.EventMetadata;
-import io.seatkeeper.server.state.events.WorkspaceScope;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -131,7 +130,7 @@ public record PriceEndpoints(
     }
     List<String> before = codes.get(metadata).hidden();
     return Set.copyOf(before).equals(Set.copyOf(hiddenTypes))
-        ? dispatcher.retryWhileMoving(() -> set(metadata, prices))
+        ? set(metadata, prices)
         : set(metadata, prices, before, hiddenTypes);
   }
 
@@ -146,13 +145,13 @@ public record PriceEndpoints(
     union.addAll(hiddenTypes);
     setHiddenTypes(metadata, List.copyOf(union));
     try {
-      dispatcher.retryWhileMoving(() -> set(metadata, rotatePrices(prices)));
+      set(metadata, rotatePrices(prices));
     } catch (ProblemException e) {
       setHiddenTypes(metadata, before);
       throw e;
     }
     setHiddenTypes(metadata, hiddenTypes);
-    return dispatcher.retryWhileMoving(() -> set(metadata, prices));
+    return set(metadata, prices);
   }
 
   /**
@@ -171,8 +170,7 @@ public record PriceEndpoints(
   }
 
   private Reply set(EventMetadata event, Prices prices) throws InterruptedException {
-    EventMetadata metadata = events.find(WorkspaceScope.of(event), event.key());
-    return dispatcher.submit(metadata, Request.unkeyed(new SetPrices(metadata.number(), prices)));
+    return dispatcher.submit(event, at -> Request.unkeyed(new SetPrices(at.number(), prices)));
   }
 
   /** Returns the ticket types that need a code. An omitted flag leaves a type unchanged. */

@@ -16,7 +16,6 @@ import io.seatkeeper.server.auth.holdtokens.HoldToken;
 import io.seatkeeper.server.cellcalls.CellResponses;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.requests.ApiResponse;
 import io.seatkeeper.server.requests.CellRouting;
 import io.seatkeeper.server.requests.Exchange;
@@ -95,14 +94,9 @@ public final class HoldExtensionEndpoint {
   /** No shard lists a token whose holds are moving, but the source shard's rejection reveals it. */
   private void checkNotMoving(long token) throws InterruptedException {
     for (Shard shard : shards.eventShards()) {
-      try {
-        dispatcher.submit(shard, Request.unkeyed(new ExtendToken(token, 0)));
-      } catch (ProblemException e) {
-        Integer number = e.problem().number();
-        if (number == null || number != Rejection.TOKEN_EXPIRED.number()) {
-          throw e;
-        }
-      }
+      CommandDispatcher.tryRun(
+          () -> dispatcher.submit(shard, Request.unkeyed(new ExtendToken(token, 0))),
+          Rejection.TOKEN_EXPIRED);
     }
   }
 

@@ -260,15 +260,17 @@ public final class DocumentStore<T> {
   /**
    * Modifies a document, if it exists and the change alters it.
    *
+   * @return the modified record
    * @throws ProblemException if it was changed meanwhile
    */
-  public void replace(String workspace, String name, UnaryOperator<T> change)
+  public T replace(String workspace, String name, UnaryOperator<T> change)
       throws InterruptedException {
     Versioned<T> current = get(workspace, name);
     T newRecord = change.apply(current.record);
     if (current.revision != 0 && !newRecord.equals(current.record)) {
       store(workspace, name, current.revision, newRecord);
     }
+    return newRecord;
   }
 
   /** Returns the number of writes through this node. Does not block. */

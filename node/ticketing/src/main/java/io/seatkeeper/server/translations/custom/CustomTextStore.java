@@ -12,7 +12,7 @@ import io.seatkeeper.server.datakinds.DocumentKind.QuotaClass;
 import io.seatkeeper.server.datakinds.DocumentOwner;
 import io.seatkeeper.server.datakinds.Location;
 import io.seatkeeper.server.datakinds.OnGoLive;
-import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.documents.DocumentStore;
 import io.seatkeeper.server.state.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.translations.PageTexts;
@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -114,19 +115,13 @@ public final class CustomTextStore {
     Versioned<OwnTexts> current = documents.get(workspace, language);
     NavigableMap<String, Wording> index = indexByName(current);
     Wording before = wording == null ? index.remove(name) : index.put(name, wording);
-    if (wording == null ? before == null : wording.equals(before)) {
+    if (Objects.equals(wording, before)) {
       return true;
     }
     List<OwnText> texts =
         index.entrySet().stream().map(text -> new OwnText(text.getKey(), text.getValue())).toList();
-    try {
-      documents.store(workspace, language, current.revision(), new OwnTexts(texts));
-      return true;
-    } catch (ProblemException e) {
-      if (e.problem().is(Rejection.PAPER_CHANGED)) {
-        return false;
-      }
-      throw e;
-    }
+    return CommandDispatcher.tryRun(
+        () -> documents.store(workspace, language, current.revision(), new OwnTexts(texts)),
+        Rejection.PAPER_CHANGED);
   }
 }
