@@ -24,6 +24,7 @@ import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.events.ShardReads;
+import io.seatkeeper.server.state.events.Workspaces;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -80,10 +81,7 @@ public final class UnusedChartVersionsEndpoint {
     String workspace = exchange.credential().workspace();
     String chart = exchange.param("chart");
     ShardReads.catchUp(List.of(shards.catalogue()), CATCH_UP);
-    ChartView newest = shards.catalogue().read(view -> view.chart(workspace, chart));
-    if (newest == null) {
-      throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
-    }
+    ChartView newest = Workspaces.requireChart(shards.catalogue(), workspace, chart, 0);
     Removal removal = plan(newest);
     var _ = removeCopies.onAll(removal);
     // The originals come last. Another cell may have begun to use one meanwhile.

@@ -6,7 +6,6 @@ import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
 
 import io.seatkeeper.core.command.WaitingListCommand;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.accounting.seller.SellerEndpoints;
 import io.seatkeeper.server.accounting.seller.SellerRequests.Seller;
@@ -123,24 +122,18 @@ public record EventDetailsEndpoints(
   }
 
   private ApiResponse detailsResponse(EventMetadata metadata, Versioned<Show> details) {
-    String name =
-        metadata
-            .shard()
-            .read(view -> {
-              EventView eventView = view.event(metadata.number());
-              return eventView == null ? null : eventView.name();
-            });
+    String name = metadata.read((_, view) -> view.name());
     Letterhead letterhead = profiles.letterhead(metadata.workspace());
     Seller seller = sellers.sellerOf(metadata.workspace());
     boolean ticketList =
         Boolean.TRUE.equals(
             checkoutSettings.get(metadata.workspace(), metadata.key()).record().ticketList());
-    List<FurtherDate> others = listings.otherDates(metadata.key(), requireName(metadata, name));
+    List<FurtherDate> others = listings.otherDates(metadata.key(), name);
     return ApiResponse.json(
         200,
         new KeptShow(
             metadata.key(),
-            requireName(metadata, name),
+            name,
             eventDetails.documents().editionOf(details),
             details.record(),
             cancellationNote(metadata),
@@ -159,13 +152,6 @@ public record EventDetailsEndpoints(
   private @Nullable String cancellationNote(EventMetadata metadata) {
     CalledOff cancellation = cancellations.find(metadata.workspace(), metadata.key());
     return cancellation == null ? null : cancellation.note();
-  }
-
-  private static String requireName(EventMetadata metadata, @Nullable String name) {
-    if (name == null) {
-      throw Problems.eventUnknown(metadata.key()).toException();
-    }
-    return name;
   }
 
   private ApiResponse copyToDates(Exchange exchange) throws InterruptedException {

@@ -9,7 +9,6 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.state.EventRevenueView;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.events.reports.EventResponses.Figures;
 import io.seatkeeper.server.events.reports.EventResponses.Money;
@@ -18,7 +17,6 @@ import io.seatkeeper.server.livefeed.LiveFeed;
 import io.seatkeeper.server.metrics.EventRates;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.metrics.PublicSaleInventory;
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.requests.ApiResponse;
 import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.requests.Route;
@@ -29,7 +27,6 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Serves an event's live statistics: places, revenue, watchers, and activity over the last few
@@ -72,10 +69,8 @@ public final class EventStatisticsEndpoint {
   private ApiResponse readStatistics(Exchange exchange) {
     EventMetadata event =
         events.findIncludingDeleted(WorkspaceScope.of(exchange), exchange.param("event"));
-    PlaceCounts count = event.shard().read(view -> PlaceCounts.of(view, event.number()));
-    if (count == null) {
-      throw Problems.eventUnknown(event.key()).toException();
-    }
+    PlaceCounts count =
+        event.read((view, state) -> new PlaceCounts(state, view.revenue(event.number())));
     EventRates.Series series = metricRegistry.eventRates().series(event.number());
     Figures figures =
         count.toFigures(
@@ -137,11 +132,6 @@ public final class EventStatisticsEndpoint {
           addSeat(state);
         }
       }
-    }
-
-    static @Nullable PlaceCounts of(ShardView view, int number) {
-      EventView event = view.event(number);
-      return event == null ? null : new PlaceCounts(event, view.revenue(number));
     }
 
     private void addSeat(int state) {

@@ -16,7 +16,6 @@ import io.seatkeeper.core.command.Command.StoreChartChunk;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome.ChartStored;
-import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.state.VenueSummary;
@@ -47,6 +46,7 @@ import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.commands.SetupListener;
 import io.seatkeeper.server.state.events.EventDirectory;
 import io.seatkeeper.server.state.events.EventMetadata;
+import io.seatkeeper.server.state.events.Workspaces;
 import io.vertx.core.http.HttpHeaders;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
@@ -286,12 +286,9 @@ public final class ChartEndpoints {
   }
 
   private ApiResponse read(Exchange exchange) {
-    String key = exchange.param("chart");
+    String workspace = exchange.credential().workspace();
     ChartView chart =
-        shards.catalogue().read(view -> view.chart(exchange.credential().workspace(), key));
-    if (chart == null) {
-      throw Problem.of(Rejection.CHART_UNKNOWN, key).toException();
-    }
+        Workspaces.requireChart(shards.catalogue(), workspace, exchange.param("chart"), 0);
     return ApiResponse.json(200, describe(chart));
   }
 

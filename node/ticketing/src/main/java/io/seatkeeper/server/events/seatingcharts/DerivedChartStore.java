@@ -7,7 +7,6 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.ChartStored;
-import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
@@ -15,11 +14,11 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.cellcalls.Binary;
 import io.seatkeeper.server.cellcalls.CellCall;
 import io.seatkeeper.server.cellcalls.Cells;
-import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.commands.SetupListener;
 import io.seatkeeper.server.state.commands.ShardProvisioner;
 import io.seatkeeper.server.state.events.ShardReads;
+import io.seatkeeper.server.state.events.Workspaces;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -56,11 +55,7 @@ final class DerivedChartStore {
 
   /** Returns a version of a chart, or the latest for 0. */
   ChartView require(String workspace, String chart, int version) {
-    ChartView chartView = find(workspace, chart, version);
-    if (chartView == null) {
-      throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
-    }
-    return chartView;
+    return Workspaces.requireChart(shards.catalogue(), workspace, chart, version);
   }
 
   void copyTo(Shard shard, ChartView chart) throws InterruptedException {

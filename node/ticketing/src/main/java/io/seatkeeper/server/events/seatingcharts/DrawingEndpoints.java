@@ -9,7 +9,6 @@ import static io.seatkeeper.server.route.RouteScope.NODE;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.command.Command.DocumentCommand;
-import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.ShardRouter;
@@ -27,6 +26,7 @@ import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.requests.bodies.ReceivedBody;
 import io.seatkeeper.server.route.Content;
+import io.seatkeeper.server.state.events.Workspaces;
 import io.vertx.core.http.HttpHeaders;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -86,30 +86,17 @@ public record DrawingEndpoints(
     StoredDocument document = store.find(workspace, chart);
     ApiResponse response =
         document == null || version > 0
-            ? ApiResponse.json(200, serialiseChart(requireChart(workspace, chart, version)))
+            ? ApiResponse.json(200, serialiseChart(workspace, chart, version))
             : draftResponse(exchange, document);
     return response
         .withHeader("etag", "\"" + (document == null ? 0 : document.revision()) + "\"")
         .withHeader("cache-control", "no-store");
   }
 
-  private static byte[] serialiseChart(ChartView chart)
+  private byte[] serialiseChart(String workspace, String key, int version)
       throws InterruptedException, ExecutionException {
+    ChartView chart = Workspaces.requireChart(shards.catalogue(), workspace, key, version);
     return ImportLimiter.runOnOwnThread(() -> NativeDrawingWriter.write(chart.venue()));
-  }
-
-  private ChartView requireChart(String workspace, String chart, int version) {
-    ChartView chartView =
-        shards
-            .catalogue()
-            .read(view ->
-                version == 0
-                    ? view.chart(workspace, chart)
-                    : view.chart(workspace, chart, version));
-    if (chartView == null) {
-      throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
-    }
-    return chartView;
   }
 
   private static ApiResponse draftResponse(Exchange exchange, StoredDocument document) {

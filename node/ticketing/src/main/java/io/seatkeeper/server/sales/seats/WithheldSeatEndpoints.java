@@ -13,7 +13,6 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.cache.BoundedCache;
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.requests.ApiResponse;
 import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.requests.Route;
@@ -90,11 +89,7 @@ public final class WithheldSeatEndpoints {
   }
 
   private ApiResponse cachedResponse(EventMetadata event, PresaleCode code, List<String> channels) {
-    BuyerAccess access =
-        event.shard().read(view -> buyerAccess(view, event.number(), code, channels));
-    if (access == null) {
-      throw Problems.eventUnknown(event.key()).toException();
-    }
+    BuyerAccess access = event.read((view, state) -> buyerAccess(view, state, code, channels));
     CacheEntry cacheEntry =
         cache.compute(
             access,
@@ -109,12 +104,8 @@ public final class WithheldSeatEndpoints {
    * Returns a buyer's access. Seats on general sale count as available even before the sale and
    * during a pause, unless the buyer is in a presale.
    */
-  private static @Nullable BuyerAccess buyerAccess(
-      ShardView view, int number, PresaleCode code, List<String> channelNames) {
-    EventView event = view.event(number);
-    if (event == null) {
-      return null;
-    }
+  private static BuyerAccess buyerAccess(
+      ShardView view, EventView event, PresaleCode code, List<String> channelNames) {
     EventSale sale = event.sale();
     Set<String> channels = new HashSet<>();
     for (PresaleWindow window : sale.schedule().presales()) {
@@ -130,7 +121,7 @@ public final class WithheldSeatEndpoints {
       // Each unknown channel name would cause another scan of the venue.
       channelNames.stream().filter(event::hasChannel).forEach(channels::add);
     }
-    return new BuyerAccess(number, Set.copyOf(channels), codeOpens);
+    return new BuyerAccess(event.event(), Set.copyOf(channels), codeOpens);
   }
 
   private CacheEntry computeResponse(EventMetadata event, BuyerAccess access) {

@@ -26,6 +26,7 @@ import io.seatkeeper.server.state.commands.SetupListener;
 import io.seatkeeper.server.state.events.EventDirectory;
 import io.seatkeeper.server.state.events.EventMetadata;
 import io.seatkeeper.server.state.events.WorkspaceScope;
+import io.seatkeeper.server.state.events.Workspaces;
 import io.seatkeeper.server.state.placement.EventShardAssigner;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -143,10 +144,7 @@ final class SeatsioEventEndpoints {
       throws InterruptedException {
     String workspace = exchange.credential().workspace();
     events.catchUpAll();
-    ChartView chartView = shards.catalogue().read(view -> view.chart(workspace, chart));
-    if (chartView == null) {
-      throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
-    }
+    ChartView chartView = Workspaces.requireChart(shards.catalogue(), workspace, chart, 0);
     List<Outer> outers = new ArrayList<>();
     for (SeatsioRequest request : requests) {
       RequestKey key = exchange.keys().requestKey(workspace, null, outers.size());

@@ -235,14 +235,9 @@ public final class SeatsioEvents {
   }
 
   static <T> T readState(EventMetadata metadata, BiFunction<ShardView, EventView, T> reader) {
-    Optional<T> result =
-        metadata
-            .shard()
-            .read(view ->
-                Optional.ofNullable(view.event(metadata.number()))
-                    .map(event -> reader.apply(view, event)));
-    return result.orElseThrow(
-        () -> Problem.of(Rejection.GROUP_MOVED, metadata.group()).toException());
+    return metadata
+        .readOr(Optional.<T>empty(), reader.andThen(Optional::of))
+        .orElseThrow(() -> Problem.of(Rejection.GROUP_MOVED, metadata.group()).toException());
   }
 
   /** An event in the Seats.io format, plus the native key that the seat map needs. */
