@@ -101,6 +101,16 @@ public final class Problems {
     return Problem.of(ProblemCode.QUERY_INVALID, detail).withField(parameter).toException();
   }
 
+  public static ProblemException invalidPathParameter(String parameter, String detail) {
+    return Problem.of(ProblemCode.VALUE_INVALID, detail).withField(parameter).toException();
+  }
+
+  /** For a caller who has used up an allowance. The reason is a whole sentence. */
+  public static Problem tooManyRequests(String reason, int waitSeconds) {
+    String detail = reason + " Try again in " + waitSeconds + " seconds.";
+    return Problem.of(ProblemCode.TOO_MANY_REQUESTS, detail).retryAfter(waitSeconds);
+  }
+
   public static RuntimeException fieldConflict(String field, String other) {
     return Problem.of(
             ProblemCode.FIELDS_IN_CONFLICT,

@@ -188,12 +188,10 @@ record WebhookEndpoints(
   private static String webhookName(Exchange exchange) {
     String name = exchange.param("webhook");
     if (!NAME.matcher(name).matches()) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "A webhook name must be 1 to 32 lower-case letters, digits and hyphens, such as"
-                  + " shop.")
-          .withField("webhook")
-          .toException();
+      throw Problems.invalidPathParameter(
+          "webhook",
+          "A webhook name must be 1 to 32 lower-case letters, digits and hyphens, such as"
+              + " shop.");
     }
     return name;
   }

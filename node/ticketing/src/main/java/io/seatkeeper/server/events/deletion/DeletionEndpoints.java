@@ -22,8 +22,6 @@ import io.seatkeeper.server.events.deletion.DeletionBodies.DeletedEvent;
 import io.seatkeeper.server.events.deletion.DeletionBodies.DeletedEvents;
 import io.seatkeeper.server.events.deletion.DeletionBodies.Deletion;
 import io.seatkeeper.server.events.details.EventDetailsStore;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.requests.ApiResponse;
@@ -111,9 +109,7 @@ public final class DeletionEndpoints {
 
   private static boolean parseOver(@Nullable String value) {
     if (value != null && !value.equals("true") && !value.equals("false")) {
-      throw Problem.of(ProblemCode.QUERY_INVALID, "The value of over must be true or false.")
-          .withField("over")
-          .toException();
+      throw Problems.invalidQuery("over", "The value of over must be true or false.");
     }
     return "true".equals(value);
   }

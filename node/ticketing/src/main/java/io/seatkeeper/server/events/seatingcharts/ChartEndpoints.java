@@ -34,6 +34,7 @@ import io.seatkeeper.server.events.seatingcharts.ImportLimiter.Permit;
 import io.seatkeeper.server.network.Gzip;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.question.OpenQuestion;
 import io.seatkeeper.server.question.RememberedAnswers;
@@ -231,12 +232,10 @@ public final class ChartEndpoints {
   static String parseChartKey(Exchange exchange) {
     String chart = exchange.param("chart");
     if (!KEY.matcher(chart).matches()) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "A chart key must be up to 64 letters, digits, _ and -, beginning with a letter or"
-                  + " digit.")
-          .withField("chart")
-          .toException();
+      throw Problems.invalidPathParameter(
+          "chart",
+          "A chart key must be up to 64 letters, digits, _ and -, beginning with a letter or"
+              + " digit.");
     }
     return chart;
   }

@@ -32,33 +32,20 @@ final class ImportProblems {
                     fault.place(), fault.label(), fault.message(), fault.code().name()))
             .toList();
     ImportError first = faults.getFirst();
-    return switch (first.code()) {
-      case BAD_JSON ->
-          Problem.of(ProblemCode.JSON_MALFORMED, first.message())
-              .withFaults(drawingFaults)
-              .withQuestion(question)
-              .toException();
-      case TOO_LARGE ->
-          Problem.of(ProblemCode.BODY_TOO_LARGE, first.message())
-              .withFaults(drawingFaults)
-              .withQuestion(question)
-              .toException();
-      case UNKNOWN_FORMAT, UNCLEAR ->
-          Problem.of(ProblemCode.CHART_FAULTY, first.message())
-              .withFaults(drawingFaults)
-              .withQuestion(question)
-              .toException();
-      default ->
-          Problem.of(
+    Problem problem =
+        switch (first.code()) {
+          case BAD_JSON -> Problem.of(ProblemCode.JSON_MALFORMED, first.message());
+          case TOO_LARGE -> Problem.of(ProblemCode.BODY_TOO_LARGE, first.message());
+          case UNKNOWN_FORMAT, UNCLEAR -> Problem.of(ProblemCode.CHART_FAULTY, first.message());
+          default ->
+              Problem.of(
                   ProblemCode.CHART_FAULTY,
                   "The drawing cannot be used for sales: it has "
                       + (faults.size() == 1
                           ? "an error, listed with its location. Correct it"
                           : faults.size() + " errors, each listed with its location. Correct them")
-                      + " and send it again.")
-              .withFaults(drawingFaults)
-              .withQuestion(question)
-              .toException();
-    };
+                      + " and send it again.");
+        };
+    return problem.withFaults(drawingFaults).withQuestion(question).toException();
   }
 }

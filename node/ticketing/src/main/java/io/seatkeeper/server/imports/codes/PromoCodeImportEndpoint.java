@@ -19,8 +19,7 @@ import io.seatkeeper.server.imports.columns.UploadedSpreadsheetRows;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.personaldata.retention.policy.BuyerRetentionPolicy;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.question.RememberedAnswers;
 import io.seatkeeper.server.requests.ApiResponse;
 import io.seatkeeper.server.requests.Exchange;
@@ -128,12 +127,10 @@ public final class PromoCodeImportEndpoint {
   private KeptList requireImportableList(EventMetadata metadata, Exchange exchange) {
     KeptList list = PromoCodeExport.requireList(store.get(metadata), exchange);
     if (!list.isImported()) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "The codes of this list were generated and cannot be replaced. To import your own,"
-                  + " create a list with 0 codes.")
-          .withField("list")
-          .toException();
+      throw Problems.invalidPathParameter(
+          "list",
+          "The codes of this list were generated and cannot be replaced. To import your own,"
+              + " create a list with 0 codes.");
     }
     return list;
   }

@@ -8,8 +8,7 @@ import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.mail.limits.MailAllowances.Limit;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.personaldata.store.MailAddress;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.requests.ClientConnection;
 import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.requests.RequestValidator;
@@ -95,11 +94,7 @@ public final class MailGuard {
                 time.millis());
     if (waitMillis > 0) {
       int seconds = (int) Math.ceilDiv(waitMillis, 1000);
-      throw Problem.of(
-              ProblemCode.TOO_MANY_REQUESTS,
-              "Too many emails were requested. Try again in " + seconds + " seconds.")
-          .retryAfter(seconds)
-          .toException();
+      throw Problems.tooManyRequests("Too many emails were requested.", seconds).toException();
     }
   }
 

@@ -8,8 +8,6 @@ import io.seatkeeper.server.auth.FailedAttemptLimiter;
 import io.seatkeeper.server.mail.limits.MailGuard;
 import io.seatkeeper.server.personaldata.store.MailAddress;
 import io.seatkeeper.server.personaldata.store.PersonalDataRequests.Person;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.requests.ApiResponse;
 import io.seatkeeper.server.requests.CellRouting;
@@ -59,12 +57,7 @@ public final class LostOrderEndpoint {
     int waitSeconds = limiter.waitSeconds(caller, time.nanos());
     boolean outsider = mailGuard.networkOf(exchange) != null;
     if (outsider && waitSeconds > 0) {
-      throw Problem.of(
-              ProblemCode.TOO_MANY_REQUESTS,
-              "Too many email requests from your IP address. Try again in "
-                  + waitSeconds
-                  + " seconds.")
-          .retryAfter(waitSeconds)
+      throw Problems.tooManyRequests("Too many email requests from your IP address.", waitSeconds)
           .toException();
     }
     if (outsider) {

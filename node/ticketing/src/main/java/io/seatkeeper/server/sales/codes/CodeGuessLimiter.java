@@ -4,8 +4,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.FailedAttemptLimiter;
 import io.seatkeeper.server.auth.WorkspaceKeys;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.requests.ClientConnection;
 import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.requests.TrustedProxies;
@@ -40,13 +39,8 @@ public final class CodeGuessLimiter {
     int waitSeconds =
         isShop(exchange, metadata) ? 0 : limiter.waitSeconds(clientKey(exchange), time.nanos());
     if (waitSeconds > 0) {
-      throw Problem.of(
-              ProblemCode.TOO_MANY_REQUESTS,
-              "Too many invalid codes from your IP address. Try again in "
-                  + waitSeconds
-                  + " seconds.")
+      throw Problems.tooManyRequests("Too many invalid codes from your IP address.", waitSeconds)
           .withPointer(place)
-          .retryAfter(waitSeconds)
           .toException();
     }
   }

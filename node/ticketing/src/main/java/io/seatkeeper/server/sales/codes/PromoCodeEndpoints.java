@@ -125,26 +125,22 @@ public final class PromoCodeEndpoints {
     String text = exchange.param("code").strip();
     String plainCode = EventPromoCodes.normalise(text);
     if (plainCode.length() < CommonRequests.MIN_CODE || text.length() > CommonRequests.MAX_CODE) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "A promo code must have "
-                  + CommonRequests.MIN_CODE
-                  + " to "
-                  + CommonRequests.MAX_CODE
-                  + " characters, not counting spaces and hyphens.")
-          .withField("code")
-          .toException();
+      throw Problems.invalidPathParameter(
+          "code",
+          "A promo code must have "
+              + CommonRequests.MIN_CODE
+              + " to "
+              + CommonRequests.MAX_CODE
+              + " characters, not counting spaces and hyphens.");
     }
     check.validate(metadata, terms, "");
     KeptList importedList = store.findImportedList(metadata, text);
     if (importedList != null && !importedList.ended()) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "The list "
-                  + importedList.name()
-                  + " already contains this code. Change it there, or choose another.")
-          .withField("code")
-          .toException();
+      throw Problems.invalidPathParameter(
+          "code",
+          "The list "
+              + importedList.name()
+              + " already contains this code. Change it there, or choose another.");
     }
     return updateAndRespond(
         exchange,
@@ -173,14 +169,12 @@ public final class PromoCodeEndpoints {
   private static void requireSameNumbers(String first, String text) {
     boolean hasParts = text.length() > EventPromoCodes.normalise(text).length();
     if (hasParts && !digitGroups(first).equals(digitGroups(text))) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "The event already has the promo code "
-                  + first
-                  + ", which is the same when spaces and hyphens are ignored. To change it, use"
-                  + " that spelling. To create another code, add a letter or zeros.")
-          .withField("code")
-          .toException();
+      throw Problems.invalidPathParameter(
+          "code",
+          "The event already has the promo code "
+              + first
+              + ", which is the same when spaces and hyphens are ignored. To change it, use"
+              + " that spelling. To create another code, add a letter or zeros.");
     }
   }
 
@@ -216,11 +210,9 @@ public final class PromoCodeEndpoints {
     EventMetadata metadata = findEvent(exchange);
     String key = exchange.param("list");
     if (!LIST_KEY.matcher(key).matches()) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "A list key must be 1 to 64 letters, digits, hyphens and underscores.")
-          .withField("list")
-          .toException();
+      throw Problems.invalidPathParameter(
+          "list",
+          "A list key must be 1 to 64 letters, digits, hyphens and underscores.");
     }
     check.validate(metadata, request.terms(), "/terms");
     String signingKey = SignedPromoCodes.newKey(random);

@@ -284,12 +284,7 @@ public final class QueueRegistrationEndpoints {
     String caller = connection == null ? "nobody" : Long.toHexString(connection.network());
     int waitSeconds = limiter.waitSeconds(caller, time.nanos());
     if (waitSeconds > 0) {
-      throw Problem.of(
-              ProblemCode.TOO_MANY_REQUESTS,
-              "Too many registrations from your IP address. Try again in "
-                  + waitSeconds
-                  + " seconds.")
-          .retryAfter(waitSeconds)
+      throw Problems.tooManyRequests("Too many registrations from your IP address.", waitSeconds)
           .toException();
     }
     return caller;

@@ -185,11 +185,9 @@ record StaffEndpoints(
     personalData.catchUp(requireStaffWorkspace(exchange));
     String id = exchange.param("account");
     if (id.equals(StaffGrants.accountOf(exchange.credential()))) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "This is your own account. Ask another owner, or use a secret key.")
-          .withField("account")
-          .toException();
+      throw Problems.invalidPathParameter(
+          "account",
+          "This is your own account. Ask another owner, or use a secret key.");
     }
     return store
         .byId(id)

@@ -231,11 +231,7 @@ public final class StaffLogin {
 
   private static void requireNoWait(int seconds) {
     if (seconds > 0) {
-      throw Problem.of(
-              ProblemCode.TOO_MANY_REQUESTS,
-              "Too many attempts. Try again in " + seconds + " seconds.")
-          .retryAfter(seconds)
-          .toException();
+      throw Problems.tooManyRequests("Too many attempts.", seconds).toException();
     }
   }
 
