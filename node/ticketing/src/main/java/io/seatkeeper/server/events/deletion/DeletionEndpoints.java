@@ -8,7 +8,6 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.Command.BringEventBack;
-import io.seatkeeper.core.command.Command.EventCommand;
 import io.seatkeeper.core.command.Command.ForgetEvent;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.Request;
@@ -114,10 +113,6 @@ public final class DeletionEndpoints {
     return "true".equals(value);
   }
 
-  private Reply submit(EventMetadata event, EventCommand command) throws InterruptedException {
-    return dispatcher.submit(event, Request.unkeyed(command));
-  }
-
   private ApiResponse list(Exchange exchange) {
     String workspace = exchange.credential().workspace();
     List<DeletedEvent> deletedEvents = new ArrayList<>();
@@ -178,7 +173,7 @@ public final class DeletionEndpoints {
         return CommandDispatcher.withCausalToken(
             ApiResponse.empty(204), undeletedEvent.shard().status().token());
       }
-      Reply reply = submit(event, new BringEventBack(event.number()));
+      Reply reply = dispatcher.submit(event, Request.unkeyed(new BringEventBack(event.number())));
       documents.restore(event);
       undeleteListener.afterUndelete(event);
       return CommandDispatcher.withCausalToken(ApiResponse.empty(204), reply);
@@ -192,7 +187,7 @@ public final class DeletionEndpoints {
         throw Problems.eventUnknown(exchange.param("event")).toException();
       }
       documents.beforePurge(event);
-      Reply reply = submit(event, new ForgetEvent(event.number()));
+      Reply reply = dispatcher.submit(event, Request.unkeyed(new ForgetEvent(event.number())));
       cleanUpUnlessMoving(() -> documents.afterPurge(event));
       return CommandDispatcher.withCausalToken(ApiResponse.empty(204), reply);
     });

@@ -199,7 +199,7 @@ public final class ChartEndpoints {
         success.answers());
   }
 
-  private static List<Bytes> splitIntoChunks(byte[] bytes) {
+  static List<Bytes> splitIntoChunks(byte[] bytes) {
     List<Bytes> pieces = new ArrayList<>();
     for (int from = 0; from < bytes.length; from += CHUNK_BYTES) {
       int to = Math.min(bytes.length, from + CHUNK_BYTES);

@@ -20,14 +20,12 @@ import io.seatkeeper.server.state.commands.ShardProvisioner;
 import io.seatkeeper.server.state.events.ShardReads;
 import io.seatkeeper.server.state.events.Workspaces;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Stores the chart versions that the server derives for events, reusing recent equal ones. */
 final class DerivedChartStore {
-  private static final int CHUNK_BYTES = 512 * 1024;
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
   /** The number of recent chart versions searched for an existing copy. */
@@ -153,15 +151,12 @@ final class DerivedChartStore {
 
   /** Only the primary cell numbers chart versions. A repeated call leaves an unused one. */
   private StoredVersion storeChart(NewVersion chart) throws InterruptedException {
-    byte[] bytes = chart.venue.toBytes();
+    List<Bytes> pieces = ChartEndpoints.splitIntoChunks(chart.venue.toBytes());
     long upload = ThreadLocalRandom.current().nextLong();
-    int chunks = Math.ceilDiv(bytes.length, CHUNK_BYTES);
     for (int chunk = 0; ; chunk++) {
-      int from = chunk * CHUNK_BYTES;
-      byte[] piece = Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + CHUNK_BYTES));
       StoreChartChunk command =
           new StoreChartChunk(
-              chart.workspace, chart.chart, upload, chunk, chunks, Bytes.copyOf(piece));
+              chart.workspace, chart.chart, upload, chunk, pieces.size(), pieces.get(chunk));
       Reply reply = submit(shards.catalogue(), Request.unkeyed(command));
       if (reply.outcome() instanceof ChartStored outcome) {
         return new StoredVersion(outcome.version());

@@ -99,29 +99,24 @@ public final class PromoCodeEndpoints {
         Route.read(LIST + "/codes.csv", EVENT, SECRET)
             .allowing(BOX_OFFICE)
             .returning(200, Content.CSV)
-            .handle(exchange -> export.exportList(exchange, findEvent(exchange), new CsvTable())),
+            .handle(exchange -> export.exportList(exchange, events.find(exchange), new CsvTable())),
         Route.read(LIST + "/codes.xlsx", EVENT, SECRET)
             .allowing(BOX_OFFICE)
             .returning(200, Content.XLSX)
             .handle(exchange ->
                 export.exportList(
-                    exchange, findEvent(exchange), new XlsxTable("Codes", ZoneOffset.UTC))));
-  }
-
-  private EventMetadata findEvent(Exchange exchange) {
-    EventMetadata metadata = events.find(exchange);
-    return metadata;
+                    exchange, events.find(exchange), new XlsxTable("Codes", ZoneOffset.UTC))));
   }
 
   private ApiResponse read(Exchange exchange) {
-    return codesResponse(exchange, findEvent(exchange));
+    return codesResponse(exchange, events.find(exchange));
   }
 
   // ---- codes with a text of the organiser's choice ----
 
   private ApiResponse setCode(Exchange exchange) throws InterruptedException {
     CodeTerms terms = exchange.body(CodeTerms.class);
-    EventMetadata metadata = findEvent(exchange);
+    EventMetadata metadata = events.find(exchange);
     String text = exchange.param("code").strip();
     String plainCode = EventPromoCodes.normalise(text);
     if (plainCode.length() < CommonRequests.MIN_CODE || text.length() > CommonRequests.MAX_CODE) {
@@ -183,7 +178,7 @@ public final class PromoCodeEndpoints {
   }
 
   private ApiResponse endCode(Exchange exchange) throws InterruptedException {
-    EventMetadata metadata = findEvent(exchange);
+    EventMetadata metadata = events.find(exchange);
     String plainCode = EventPromoCodes.normalise(exchange.param("code"));
     return updateAndRespond(
         exchange,
@@ -207,7 +202,7 @@ public final class PromoCodeEndpoints {
 
   private ApiResponse setList(Exchange exchange) throws InterruptedException {
     NewCodeList request = exchange.body(NewCodeList.class);
-    EventMetadata metadata = findEvent(exchange);
+    EventMetadata metadata = events.find(exchange);
     String key = exchange.param("list");
     if (!LIST_KEY.matcher(key).matches()) {
       throw Problems.invalidPathParameter(
@@ -259,7 +254,7 @@ public final class PromoCodeEndpoints {
   }
 
   private ApiResponse endList(Exchange exchange) throws InterruptedException {
-    EventMetadata metadata = findEvent(exchange);
+    EventMetadata metadata = events.find(exchange);
     return updateAndRespond(
         exchange,
         metadata,

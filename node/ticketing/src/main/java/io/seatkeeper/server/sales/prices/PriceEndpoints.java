@@ -86,7 +86,8 @@ public record PriceEndpoints(
             && credential.workspace().equals(metadata.workspace());
     TierAvailability prices = readState(metadata).tiers();
     EventPromoCodes promoCodes = codes.get(metadata);
-    return toResponse(
+    return ApiResponse.json(
+        200,
         shop ? PriceList.forOrganiser(prices, promoCodes, null) : PriceList.of(prices, promoCodes));
   }
 
@@ -99,7 +100,7 @@ public record PriceEndpoints(
     if (code.maxOrders() > 0 && state.codeUses() >= code.maxOrders()) {
       throw Problem.of(Rejection.CODE_USED_UP, code.name()).withPointer("/code").toException();
     }
-    return toResponse(PriceList.withCode(state.tiers(), codes.get(metadata), code));
+    return ApiResponse.json(200, PriceList.withCode(state.tiers(), codes.get(metadata), code));
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
@@ -109,7 +110,8 @@ public record PriceEndpoints(
     Reply reply = setPrices(metadata, prices, hiddenTypes(body, codes.get(metadata).hidden()));
     PriceState state = readState(events.find(exchange));
     return CommandDispatcher.withCausalToken(
-        toResponse(
+        ApiResponse.json(
+            200,
             PriceList.forOrganiser(
                 state.tiers(),
                 codes.get(metadata),
@@ -228,9 +230,5 @@ public record PriceEndpoints(
             TierAvailability.of(event, Math.max(view.wallMillis(), time.millis())),
             view.revenue(metadata.number()).open() > 0,
             code.isEmpty() ? 0 : event.codeUses(code)));
-  }
-
-  private static ApiResponse toResponse(PriceList list) {
-    return ApiResponse.json(200, list);
   }
 }

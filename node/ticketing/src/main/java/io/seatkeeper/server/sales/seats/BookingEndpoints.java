@@ -95,7 +95,7 @@ public record BookingEndpoints(SaleRequestSupport sale, FreeEventGuard freeEvent
   }
 
   /** Derives a reference from the idempotency key, so that retries get the same one. */
-  private static String defaultOrderReference(RequestKey key) {
+  public static String defaultOrderReference(RequestKey key) {
     HexFormat hex = HexFormat.of();
     return "o-" + hex.toHexDigits(key.identityHigh()) + hex.toHexDigits(key.identityLow());
   }

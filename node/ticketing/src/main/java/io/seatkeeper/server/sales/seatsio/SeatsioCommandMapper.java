@@ -26,13 +26,13 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.requests.Exchange;
+import io.seatkeeper.server.sales.seats.BookingEndpoints;
 import io.seatkeeper.server.sales.seatsio.SeatsioStatusChange.Target;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.events.EventMetadata;
 import io.seatkeeper.server.state.events.TokenLeaseConverter;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,12 +108,7 @@ record SeatsioCommandMapper(CommandDispatcher dispatcher, TokenLeaseConverter to
     requireAllowed(target, now);
     boolean fits =
         !change.orderId().isEmpty() && change.orderId().length() <= Limits.ORDER_CHARACTERS;
-    String order =
-        fits
-            ? change.orderId()
-            : "o-"
-                + HexFormat.of().toHexDigits(key.identityHigh())
-                + HexFormat.of().toHexDigits(key.identityLow());
+    String order = fits ? change.orderId() : BookingEndpoints.defaultOrderReference(key);
     // An area counts its places, and knows no other status than booked.
     String status = target.isArea() && !change.status().equals("free") ? "booked" : change.status();
     String note =

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.sales.seatsio;
 
-import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.UpdateEvent;
 import io.seatkeeper.core.command.EventSettings;
@@ -313,8 +312,9 @@ final class SeatsioEventEndpoints {
                 before.unnamed() && !request.has("name"),
                 now));
     if (request.has("name")) {
-      submit(
-          metadata, new UpdateEvent(metadata.number(), request.text("name"), SettingsChange.NONE));
+      UpdateEvent rename =
+          new UpdateEvent(metadata.number(), request.text("name"), SettingsChange.NONE);
+      dispatcher.submit(metadata, Request.unkeyed(rename));
     }
     return ApiResponse.empty(204);
   }
@@ -334,9 +334,5 @@ final class SeatsioEventEndpoints {
     }
     documents.releaseKey(metadata);
     return ApiResponse.empty(204);
-  }
-
-  private void submit(EventMetadata metadata, Command command) throws InterruptedException {
-    dispatcher.submit(metadata, Request.unkeyed(command));
   }
 }

@@ -132,7 +132,7 @@ public final class QueueRegistrationEndpoints {
 
   private ApiResponse setMethods(Exchange exchange) throws InterruptedException {
     QueueRequests.RegistrationWays body = exchange.body(QueueRequests.RegistrationWays.class);
-    EventMetadata metadata = findEvent(exchange);
+    EventMetadata metadata = events.find(exchange);
     if (Boolean.TRUE.equals(body.mail())) {
       links.requireMail(exchange.credential().workspace());
     }
@@ -187,7 +187,7 @@ public final class QueueRegistrationEndpoints {
 
   private ApiResponse generateCodes(Exchange exchange) throws InterruptedException {
     int count = exchange.body(QueueRequests.NewLineCodes.class).count();
-    EventMetadata metadata = findEvent(exchange);
+    EventMetadata metadata = events.find(exchange);
     DocumentStore.UpdateResult<QueueSupplementalSettings> result =
         store.update(metadata, current -> withCodes(current, count));
     int codeCount = result.record().codes();
@@ -211,11 +211,6 @@ public final class QueueRegistrationEndpoints {
         current.smsUrl(),
         current.byCode(),
         current.codes() + count);
-  }
-
-  private EventMetadata findEvent(Exchange exchange) {
-    EventMetadata metadata = events.find(exchange);
-    return metadata;
   }
 
   /** The result of a registration. */

@@ -51,16 +51,12 @@ record MailAndStripeProbe(
             .routedTo(PRIMARY)
             .accepting(TestMail.class)
             .returning(200, Tried.class)
-            .handle(exchange -> toResponse(sendTestMail(exchange))),
+            .handle(exchange -> ApiResponse.json(200, sendTestMail(exchange))),
         Route.postUnkeyed(path + "/cards/tests", WORKSPACE, SECRET)
             .routedTo(PRIMARY)
             .accepting(TestPayment.class)
             .returning(200, Tried.class)
-            .handle(exchange -> toResponse(makeTestPayment(exchange))));
-  }
-
-  private static ApiResponse toResponse(Tried result) {
-    return ApiResponse.json(200, result);
+            .handle(exchange -> ApiResponse.json(200, makeTestPayment(exchange))));
   }
 
   private Tried sendTestMail(Exchange exchange) throws InterruptedException {

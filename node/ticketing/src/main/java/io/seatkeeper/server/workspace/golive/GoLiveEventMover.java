@@ -1,6 +1,5 @@
 package io.seatkeeper.server.workspace.golive;
 
-import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.OrderState;
@@ -112,7 +111,7 @@ public final class GoLiveEventMover {
           payment -> "trial/" + WorkspaceKeys.hash(payment).substring(0, 16),
           _ -> null);
     }
-    submit(event, new DeleteEvent(event.number(), true));
+    dispatcher.submit(event, Request.unkeyed(new DeleteEvent(event.number(), true)));
     deletedDocuments.releaseKey(event);
   }
 
@@ -120,9 +119,5 @@ public final class GoLiveEventMover {
     return event.shard().read(view -> view.orders(event.number())).stream()
         .filter(OrderView::isUnsettled)
         .toList();
-  }
-
-  private void submit(EventMetadata event, Command command) throws InterruptedException {
-    dispatcher.submit(event, Request.unkeyed(command));
   }
 }
