@@ -417,12 +417,16 @@ public final class DrawingObjectPositioner {
       if (!at.isDrawable()) {
         return List.of();
       }
-      points.add(new Outline.Point(toTenths(at.x()), toTenths(at.y())));
+      points.add(toPoint(at));
     }
     return points;
   }
 
-  public static int toTenths(double units) {
+  public static Outline.Point toPoint(Position at) {
+    return new Outline.Point(toTenths(at.x()), toTenths(at.y()));
+  }
+
+  private static int toTenths(double units) {
     return (int) Math.round(units * 10);
   }
 }

@@ -364,16 +364,10 @@ public final class VenueAssembler {
       return null;
     }
     List<Outline.Point> points =
-        scenery.shape().corners().stream()
-            .map(at ->
-                new Outline.Point(
-                    DrawingObjectPositioner.toTenths(at.x()),
-                    DrawingObjectPositioner.toTenths(at.y())))
-            .toList();
+        scenery.shape().corners().stream().map(DrawingObjectPositioner::toPoint).toList();
     Extent extent = new Extent();
-    extent.include(
-        DrawingObjectPositioner.toTenths(center.x()), DrawingObjectPositioner.toTenths(center.y()));
-    points.forEach(corner -> extent.include(corner.x(), corner.y()));
+    extent.include(DrawingObjectPositioner.toPoint(center));
+    points.forEach(extent::include);
     List<Outline.Point> corners = List.of();
     if (points.size() > 2 && !extent.matchesCorners(points)) {
       corners =
@@ -408,16 +402,16 @@ public final class VenueAssembler {
     private int right = Integer.MIN_VALUE;
     private int lower = Integer.MIN_VALUE;
 
-    private void include(int x, int y) {
-      left = Math.min(left, x);
-      right = Math.max(right, x);
-      upper = Math.min(upper, y);
-      lower = Math.max(lower, y);
+    private void include(Outline.Point point) {
+      left = Math.min(left, point.x());
+      right = Math.max(right, point.x());
+      upper = Math.min(upper, point.y());
+      lower = Math.max(lower, point.y());
     }
 
     private void include(PositionedDrawingObject object) {
-      include(object.x(), object.y());
-      object.corners().forEach(corner -> include(corner.x(), corner.y()));
+      include(new Outline.Point(object.x(), object.y()));
+      object.corners().forEach(this::include);
     }
 
     private void include(PlacedPart part) {

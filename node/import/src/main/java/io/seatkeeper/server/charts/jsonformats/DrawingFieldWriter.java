@@ -1,8 +1,10 @@
 package io.seatkeeper.server.charts.jsonformats;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.seatkeeper.core.chart.Outline;
 import io.seatkeeper.server.charts.drawing.Drawing.Position;
 import java.io.IOException;
+import java.util.List;
 
 /** Writes the fields of Seatkeeper's own format, omitting those that carry no information. */
 final class DrawingFieldWriter {
@@ -71,10 +73,15 @@ final class DrawingFieldWriter {
     number("y", at.y());
   }
 
-  void writeCoordinatePair(Position at) throws IOException {
-    json.writeStartArray();
-    number(at.x());
-    number(at.y());
+  /** Writes corners, which are in tenths, as pairs of drawing units relative to a position. */
+  void outline(List<Outline.Point> corners, Position from) throws IOException {
+    json.writeArrayFieldStart("outline");
+    for (Outline.Point corner : corners) {
+      json.writeStartArray();
+      number(corner.x() / 10.0 - from.x());
+      number(corner.y() / 10.0 - from.y());
+      json.writeEndArray();
+    }
     json.writeEndArray();
   }
 }

@@ -216,14 +216,7 @@ final class DrawingObjectWriter {
       json.number("height", height);
       return;
     }
-    json.list(
-        "outline",
-        () -> {
-          for (Outline.Point corner : corners) {
-            json.writeCoordinatePair(
-                new Position(corner.x() / 10.0 - at.x(), corner.y() / 10.0 - at.y()));
-          }
-        });
+    json.outline(corners, at);
   }
 
   private static double extentOf(int[] coordinates) {

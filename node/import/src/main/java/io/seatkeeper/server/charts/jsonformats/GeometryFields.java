@@ -105,11 +105,7 @@ final class GeometryFields {
     double right = width / 2;
     double lower = height / 2;
     if (!round) {
-      return List.of(
-          new Position(-right, -lower),
-          new Position(right, -lower),
-          new Position(right, lower),
-          new Position(-right, lower));
+      return Shape.rectangleAround(Position.ORIGIN, new Position(right, lower)).corners();
     }
     List<Position> corners = new ArrayList<>(ROUND_CORNERS);
     for (int corner = 0; corner < ROUND_CORNERS; corner++) {

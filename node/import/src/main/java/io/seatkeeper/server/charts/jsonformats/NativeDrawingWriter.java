@@ -139,7 +139,7 @@ public final class NativeDrawingWriter {
       json.requiredText("kind", STAGE.matcher(decoration.text()).find() ? "stage" : "other");
       json.writePosition(at);
       json.text("text", decoration.text());
-      json.list("outline", () -> outline(corners(decoration), at));
+      json.outline(corners(decoration), at);
     }
     json.text("color", decoration.color());
   }
@@ -154,12 +154,5 @@ public final class NativeDrawingWriter {
             new Outline.Point(right, lower),
             new Outline.Point(decoration.x(), lower))
         : decoration.corners();
-  }
-
-  private void outline(List<Outline.Point> corners, Position from) throws IOException {
-    for (Outline.Point corner : corners) {
-      json.writeCoordinatePair(
-          new Position(corner.x() / 10.0 - from.x(), corner.y() / 10.0 - from.y()));
-    }
   }
 }

@@ -12,8 +12,6 @@ import java.util.List;
  * rectangle or just a point.
  */
 final class ShapeReader {
-  private static final int ELLIPSE_CORNERS = 32;
-  private static final int RECTANGLE_CORNERS = 4;
   private static final int MAX_POINTS = 10_000;
 
   private final DrawingCursor cursor;
@@ -105,12 +103,10 @@ final class ShapeReader {
     }
     Position middle = knownCenter();
     if (radiusX > 0 && radiusY > 0) {
-      cursor.countCorners(ELLIPSE_CORNERS);
-      return new Shape(middle, ellipse(middle));
+      return shapeAround(middle, GeometryFields.outlineOfSize(true, 2 * radiusX, 2 * radiusY));
     }
     if (width > 0 && height > 0) {
-      cursor.countCorners(RECTANGLE_CORNERS);
-      return new Shape(middle, rectangle(middle));
+      return shapeAround(middle, GeometryFields.outlineOfSize(false, width, height));
     }
     return new Shape(middle, List.of());
   }
@@ -129,21 +125,10 @@ final class ShapeReader {
         : corner.plus(new Position(width / 2, height / 2));
   }
 
-  private List<Position> ellipse(Position middle) {
-    List<Position> corners = new ArrayList<>(ELLIPSE_CORNERS);
-    for (int corner = 0; corner < ELLIPSE_CORNERS; corner++) {
-      double angle = 2 * Math.PI * corner / ELLIPSE_CORNERS;
-      corners.add(rotateAround(middle, radiusX * Math.cos(angle), radiusY * Math.sin(angle)));
-    }
-    return corners;
-  }
-
-  private List<Position> rectangle(Position middle) {
-    return List.of(
-        rotateAround(middle, -width / 2, -height / 2),
-        rotateAround(middle, width / 2, -height / 2),
-        rotateAround(middle, width / 2, height / 2),
-        rotateAround(middle, -width / 2, height / 2));
+  private Shape shapeAround(Position middle, List<Position> outline) throws IOException {
+    cursor.countCorners(outline.size());
+    return new Shape(
+        middle, outline.stream().map(point -> rotateAround(middle, point.x(), point.y())).toList());
   }
 
   private Position rotateAround(Position middle, double dx, double dy) {

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.charts.seatlist;
 
-import io.seatkeeper.core.chart.Outline;
 import io.seatkeeper.server.charts.drawing.AisleDetector;
 import io.seatkeeper.server.charts.drawing.Drawing;
 import io.seatkeeper.server.charts.drawing.Drawing.Area;
@@ -211,12 +210,7 @@ final class SeatListDrawingBuilder {
     List<Integer> aisles =
         new ArrayList<>(
             AisleDetector.find(
-                seats.stream()
-                    .map(seat ->
-                        new Outline.Point(
-                            DrawingObjectPositioner.toTenths(seat.at().x()),
-                            DrawingObjectPositioner.toTenths(seat.at().y())))
-                    .toList()));
+                seats.stream().map(Seat::at).map(DrawingObjectPositioner::toPoint).toList()));
     IntStream.range(1, order.size())
         .filter(i -> row.hasAisleAfter(Math.min(order.get(i - 1), order.get(i))))
         .forEach(aisles::add);
