@@ -11,6 +11,7 @@ import io.seatkeeper.server.charts.drawing.Drawing.Row;
 import io.seatkeeper.server.charts.drawing.Drawing.Seat;
 import io.seatkeeper.server.charts.drawing.Drawing.Shape;
 import io.seatkeeper.server.charts.drawing.Drawing.Table;
+import io.seatkeeper.server.charts.drawing.SeatLabelParts.Group;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -98,14 +99,9 @@ public final class DrawingObjectPositioner {
     return objects;
   }
 
-  /** The row of a seat, or the table of a chair; without a name for what stands alone. */
-  private record Group(String label, String displayed) {
-    private static final Group NONE = new Group("", "");
-  }
-
   private void addSeat(
       List<PositionedDrawingObject> objects, Part part, Group row, Position offset, Seat seat) {
-    String label = label(seat, "seat", part.prefix(), row.label());
+    String label = label(seat, "seat", part.prefix(), row.name());
     String displayedLabel = displayedLabel(seat, "seat", part, row);
     int category = category(part, seat::place, label, seat.categoryKey());
     Position at = validatePosition(offset.plus(seat.at()), seat::place, label);
@@ -284,13 +280,13 @@ public final class DrawingObjectPositioner {
       String givenLabel = object.given().displayed();
       return validateLabel(object, kind, givenLabel) ? givenLabel : "";
     }
-    if (part.displayed().isEmpty() && group.displayed().isEmpty() && object.displayed().isEmpty()) {
+    if (part.displayed().isEmpty() && group.shown().isEmpty() && object.displayed().isEmpty()) {
       return "";
     }
     String displayedLabel =
         SeatLabelParts.join(
             firstNonEmpty(part.displayed(), part.section()),
-            firstNonEmpty(group.displayed(), group.label()),
+            firstNonEmpty(group.shown(), group.name()),
             firstNonEmpty(object.displayed(), object.label()));
     return validateLabel(object, kind, displayedLabel) ? displayedLabel : "";
   }

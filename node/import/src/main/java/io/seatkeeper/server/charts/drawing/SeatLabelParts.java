@@ -2,6 +2,7 @@ package io.seatkeeper.server.charts.drawing;
 
 import io.seatkeeper.core.chart.Section;
 import io.seatkeeper.core.chart.VenueObject;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -41,25 +42,13 @@ public record SeatLabelParts(String name, String shown, String label, String lab
     private static String commonRowName(String section, List<String> labels) {
       String first = labels.getFirst();
       int start = section.isEmpty() ? 0 : section.length() + 1;
-      int prefixLength = first.length();
-      for (String label : labels) {
-        if (!isPrefixOf(section, label)) {
-          return "";
-        }
-        prefixLength = Math.min(prefixLength, commonPrefixLength(first, label));
+      if (!labels.stream().allMatch(label -> isPrefixOf(section, label))) {
+        return "";
       }
+      int prefixLength = commonPrefixLength(labels);
       // A number of one seat may be how another one begins: 1 and 12.
       int end = first.lastIndexOf('-', labels.size() > 1 ? prefixLength - 1 : prefixLength);
       return end > start ? first.substring(start, end) : "";
-    }
-
-    private static int commonPrefixLength(String first, String other) {
-      int limit = Math.min(first.length(), other.length());
-      int length = 0;
-      while (length < limit && first.charAt(length) == other.charAt(length)) {
-        length++;
-      }
-      return length;
     }
   }
 
@@ -98,6 +87,16 @@ public record SeatLabelParts(String name, String shown, String label, String lab
         : label;
   }
 
+  /** Returns how many characters all labels begin with. There must be at least one label. */
+  static int commonPrefixLength(List<String> labels) {
+    char[] first = labels.getFirst().toCharArray();
+    return labels.stream()
+        .mapToInt(label -> Arrays.mismatch(first, label.toCharArray()))
+        .filter(mismatch -> mismatch >= 0)
+        .min()
+        .orElse(first.length);
+  }
+
   private static boolean isPrefixOf(String before, String label) {
     return before.isEmpty()
         || (label.length() > before.length()
@@ -106,7 +105,7 @@ public record SeatLabelParts(String name, String shown, String label, String lab
   }
 
   /** The parts of a label that are not empty, with dashes between them. */
-  static String join(String... parts) {
+  public static String join(String... parts) {
     StringBuilder label = new StringBuilder();
     for (String part : parts) {
       if (!part.isEmpty()) {

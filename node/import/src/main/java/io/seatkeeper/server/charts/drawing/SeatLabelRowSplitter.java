@@ -6,9 +6,11 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,19 +83,11 @@ public final class SeatLabelRowSplitter {
 
   /** Neighbours have the same label up to there. */
   private int rowEndFromNeighbours(int run) {
-    String first = displayedLabel(venue.objectAtSpot(venue.runStart(run)));
-    int prefixLength = first.length();
-    for (int seat = venue.runStart(run) + 1; seat < venue.runEnd(run); seat++) {
-      String label = displayedLabel(venue.objectAtSpot(seat));
-      int length = 0;
-      while (length < prefixLength
-          && length < label.length()
-          && label.charAt(length) == first.charAt(length)) {
-        length++;
-      }
-      prefixLength = length;
-    }
-    return first.lastIndexOf('-', prefixLength - 1);
+    List<String> labels =
+        IntStream.range(venue.runStart(run), venue.runEnd(run))
+            .mapToObj(spot -> displayedLabel(venue.objectAtSpot(spot)))
+            .toList();
+    return labels.getFirst().lastIndexOf('-', SeatLabelParts.commonPrefixLength(labels) - 1);
   }
 
   /**

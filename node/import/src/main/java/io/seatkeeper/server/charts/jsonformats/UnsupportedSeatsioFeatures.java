@@ -12,6 +12,7 @@ import io.seatkeeper.server.charts.drawing.Drawing.Row;
 import io.seatkeeper.server.charts.drawing.Drawing.Seat;
 import io.seatkeeper.server.charts.drawing.Drawing.Table;
 import io.seatkeeper.server.charts.drawing.ImportErrors;
+import io.seatkeeper.server.charts.drawing.SeatLabelParts;
 import io.seatkeeper.server.sheets.values.ExampleCollector;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -120,7 +121,7 @@ final class UnsupportedSeatsioFeatures {
   private void collectDetails(Part part, ChartDetails details, Consumer<String> labels) {
     BiFunction<String, Seat, String> seat =
         (parent, object) -> {
-          String label = joinLabel(parent, object.label());
+          String label = SeatLabelParts.join(parent, object.label());
           labels.accept(label);
           seatMarks
               .getOrDefault(object, List.of())
@@ -129,13 +130,13 @@ final class UnsupportedSeatsioFeatures {
           return label;
         };
     for (Row row : part.rows()) {
-      String parent = joinLabel(part.prefix(), row.label());
+      String parent = SeatLabelParts.join(part.prefix(), row.label());
       for (Seat object : row.seats()) {
         var _ = seat.apply(parent, object);
       }
     }
     for (Table table : part.tables()) {
-      String label = joinLabel(part.prefix(), table.label());
+      String label = SeatLabelParts.join(part.prefix(), table.label());
       String category = table.categoryKey().isEmpty() ? part.categoryKey() : table.categoryKey();
       labels.accept(label);
       List<Chair> chairs = new ArrayList<>();
@@ -148,19 +149,15 @@ final class UnsupportedSeatsioFeatures {
                       chair.categoryKey().isEmpty() ? category : chair.categoryKey())));
       details.tables().add(new DrawnTable(label, category, chairs));
     }
-    part.booths().forEach(booth -> labels.accept(joinLabel(part.prefix(), booth.label())));
+    part.booths().forEach(booth -> labels.accept(SeatLabelParts.join(part.prefix(), booth.label())));
     for (Area area : part.areas()) {
-      String label = joinLabel(part.prefix(), area.label());
+      String label = SeatLabelParts.join(part.prefix(), area.label());
       labels.accept(label);
       Integer min = minOccupancies.get(area);
       if (min != null) {
         details.boxes().add(new Box(label, min, (int) area.capacity()));
       }
     }
-  }
-
-  private static String joinLabel(String parent, String label) {
-    return parent.isEmpty() || label.isEmpty() ? parent + label : parent + "-" + label;
   }
 
   /** Records an unrecognised field of a floor or section. */
