@@ -6,8 +6,10 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Infers the columns of a list without headers from their contents. */
 public final class ColumnGuesser {
@@ -22,7 +24,13 @@ public final class ColumnGuesser {
   private static final Pattern MONEY =
       Pattern.compile("\\D{0,4}\\d{1,6}[.,]\\d\\d\\D{0,4}|\\p{Sc}.*\\d.*|\\d.*\\p{Sc}");
 
-  private ColumnGuesser() {}
+  private final List<ColumnStats> freeColumns;
+  private SeatListColumnMapping columns;
+
+  private ColumnGuesser(List<ColumnStats> freeColumns, SeatListColumnMapping columns) {
+    this.freeColumns = new ArrayList<>(freeColumns);
+    this.columns = columns;
+  }
 
   /**
    * Counts of a column's cells.
@@ -97,83 +105,47 @@ public final class ColumnGuesser {
     int width = sample.stream().mapToInt(SheetRow::width).max().orElse(0);
     List<String> words = mapping.optionValues(width);
     List<ColumnStats> freeColumns =
-        new ArrayList<>(
-            IntStream.range(0, width)
-                .filter(column -> words.get(column).isEmpty())
-                .mapToObj(column -> ColumnStats.of(sample, column))
-                .filter(content -> content.filled() > 0)
-                .toList());
+        IntStream.range(0, width)
+            .filter(column -> words.get(column).isEmpty())
+            .mapToObj(column -> ColumnStats.of(sample, column))
+            .filter(content -> content.filled() > 0)
+            .toList();
+    return new ColumnGuesser(freeColumns, mapping).guess();
+  }
+
+  private SeatListColumnMapping guess() {
     boolean hasRanges = freeColumns.stream().anyMatch(ColumnStats::hasRanges);
-    SeatListColumnMapping columns = mapping;
-    if (!columns.has(Column.SEAT) && !(columns.has(Column.FROM) && columns.has(Column.TO))) {
-      columns =
-          assignFirstCandidate(
-              columns,
-              Column.SEAT,
-              freeColumns,
-              freeColumns.stream()
-                  .filter(ColumnStats::hasSeats)
-                  .sorted(
-                      Comparator.comparing((ColumnStats stats) -> !stats.hasRanges())
-                          .thenComparing(stats -> stats.isAllDistinct() && freeColumns.size() > 2)
-                          .thenComparing(Comparator.comparingInt(ColumnStats::changes).reversed()))
-                  .toList());
+    if (!(columns.has(Column.FROM) && columns.has(Column.TO))) {
+      assign(
+          Column.SEAT,
+          freeColumns(ColumnStats::hasSeats)
+              .sorted(
+                  Comparator.comparing((ColumnStats stats) -> !stats.hasRanges())
+                      .thenComparing(stats -> stats.isAllDistinct() && freeColumns.size() > 2)
+                      .thenComparing(Comparator.comparingInt(ColumnStats::changes).reversed())));
     }
-    if (!columns.has(Column.PRICE)) {
-      columns =
-          assignFirstCandidate(
-              columns,
-              Column.PRICE,
-              freeColumns,
-              freeColumns.stream().filter(ColumnStats::isMoney).toList());
-    }
-    if (!columns.has(Column.ROW)) {
-      columns =
-          assignFirstCandidate(
-              columns,
-              Column.ROW,
-              freeColumns,
-              freeColumns.stream()
-                  .filter(stats ->
-                      stats.isShort()
-                          && (hasRanges || !stats.isAllDistinct() || stats.hasLetters()))
-                  .sorted(Comparator.comparingInt(ColumnStats::changes).reversed())
-                  .toList());
-    }
+    assign(Column.PRICE, freeColumns(ColumnStats::isMoney));
+    assign(
+        Column.ROW,
+        freeColumns(ColumnStats::isShort)
+            .filter(stats -> hasRanges || !stats.isAllDistinct() || stats.hasLetters())
+            .sorted(Comparator.comparingInt(ColumnStats::changes).reversed()));
     int seat = columns.indexOf(columns.has(Column.SEAT) ? Column.SEAT : Column.FROM);
-    if (!columns.has(Column.SECTION)) {
-      columns =
-          assignFirstCandidate(
-              columns,
-              Column.SECTION,
-              freeColumns,
-              freeColumns.stream()
-                  .filter(each -> each.column() < seat && !each.isAllDistinct())
-                  .toList());
-    }
-    if (!columns.has(Column.CATEGORY)) {
-      columns =
-          assignFirstCandidate(
-              columns,
-              Column.CATEGORY,
-              freeColumns,
-              freeColumns.stream()
-                  .filter(each -> each.column() > seat && !each.isAllDistinct())
-                  .toList());
-    }
+    assign(Column.SECTION, freeColumns(stats -> stats.column() < seat && !stats.isAllDistinct()));
+    assign(Column.CATEGORY, freeColumns(stats -> stats.column() > seat && !stats.isAllDistinct()));
     return columns;
   }
 
-  /** Gives the first of some columns a meaning, if there is one. */
-  private static SeatListColumnMapping assignFirstCandidate(
-      SeatListColumnMapping columns,
-      Column meaning,
-      List<ColumnStats> freeColumns,
-      List<ColumnStats> candidates) {
-    if (candidates.isEmpty()) {
-      return columns;
+  private Stream<ColumnStats> freeColumns(Predicate<ColumnStats> filter) {
+    return freeColumns.stream().filter(filter);
+  }
+
+  /** Gives a meaning that no column has yet to the first candidate, if there is one. */
+  private void assign(Column meaning, Stream<ColumnStats> candidates) {
+    ColumnStats first = columns.has(meaning) ? null : candidates.findFirst().orElse(null);
+    if (first != null) {
+      freeColumns.remove(first);
+      columns = columns.withColumn(meaning, List.of(first.column()));
     }
-    freeColumns.remove(candidates.getFirst());
-    return columns.withColumn(meaning, List.of(candidates.getFirst().column()));
   }
 }
