@@ -9,6 +9,7 @@ import io.seatkeeper.server.charts.jsonformats.DrawingImporter;
 import io.seatkeeper.server.charts.jsonformats.SeatsioDrawingWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * Generates the bundled arena with a capacity of 20,000: a stage, a standing and seated floor,
@@ -193,6 +194,7 @@ public final class DemoArena {
               writeRow(
                   row,
                   width,
+                  "",
                   seat -> {
                     double x = middle + (seat - (width - 1) / 2.0) * SEAT_PITCH;
                     return new Position(x, y - x * x / 4_000);
@@ -350,24 +352,15 @@ public final class DemoArena {
     });
   }
 
-  /** Maps a seat's index in its row, from 0, to its position. */
-  @FunctionalInterface
-  private interface SeatPlace {
-    Position positionOf(int seat);
-  }
-
-  private void writeRow(int row, int seats, SeatPlace place) {
-    writeRow(row, seats, "", place);
-  }
-
-  private void writeRow(int row, int seats, String category, SeatPlace place) {
+  /** The function maps a seat's index in its row, from 0, to its position. */
+  private void writeRow(int row, int seats, String category, IntFunction<Position> place) {
     out.object(() -> {
       out.field("label", String.valueOf((char) ('A' + row)));
       out.list(
           "seats",
           () -> {
             for (int seat = 0; seat < seats; seat++) {
-              out.seat(String.valueOf(seat + 1), category, place.positionOf(seat));
+              out.seat(String.valueOf(seat + 1), category, place.apply(seat));
             }
           });
     });

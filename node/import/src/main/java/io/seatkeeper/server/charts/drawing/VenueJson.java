@@ -161,26 +161,18 @@ public final class VenueJson {
   private static void writeColumn(
       JsonGenerator json, Venue venue, String name, ToIntFunction<VenueObject> value)
       throws IOException {
-    int[] column = new int[venue.spotCount()];
-    for (int spot = 0; spot < column.length; spot++) {
-      column[spot] = value.applyAsInt(venue.objectAtSpot(spot));
-    }
-    json.writeFieldName(name);
-    json.writeArray(column, 0, column.length);
+    IntStream spots = IntStream.range(0, venue.spotCount());
+    writeNumbers(json, name, spots.mapToObj(venue::objectAtSpot).mapToInt(value));
   }
 
   private static void writeRuns(JsonGenerator json, Venue venue) throws IOException {
-    int[] runs = new int[2 * venue.runCount()];
-    for (int run = 0; run < venue.runCount(); run++) {
-      runs[2 * run] = venue.runStart(run);
-      runs[2 * run + 1] = venue.runEnd(run);
-    }
-    json.writeFieldName("runs");
-    json.writeArray(runs, 0, runs.length);
+    writeNumbers(
+        json,
+        "runs",
+        IntStream.range(0, venue.runCount())
+            .flatMap(run -> IntStream.of(venue.runStart(run), venue.runEnd(run))));
     SeatLabelRowSplitter names = new SeatLabelRowSplitter(venue);
-    int[] ends = IntStream.range(0, venue.runCount()).map(names::rowNameEnd).toArray();
-    json.writeFieldName("rowEnds");
-    json.writeArray(ends, 0, ends.length);
+    writeNumbers(json, "rowEnds", IntStream.range(0, venue.runCount()).map(names::rowNameEnd));
   }
 
   private static void writeOutlines(JsonGenerator json, Venue venue) throws IOException {
@@ -193,12 +185,14 @@ public final class VenueJson {
 
   private static void writePoints(JsonGenerator json, String name, List<Outline.Point> corners)
       throws IOException {
-    int[] points = new int[2 * corners.size()];
-    for (int corner = 0; corner < corners.size(); corner++) {
-      points[2 * corner] = corners.get(corner).x();
-      points[2 * corner + 1] = corners.get(corner).y();
-    }
+    writeNumbers(
+        json, name, corners.stream().flatMapToInt(corner -> IntStream.of(corner.x(), corner.y())));
+  }
+
+  private static void writeNumbers(JsonGenerator json, String name, IntStream numbers)
+      throws IOException {
+    int[] array = numbers.toArray();
     json.writeFieldName(name);
-    json.writeArray(points, 0, points.length);
+    json.writeArray(array, 0, array.length);
   }
 }

@@ -27,70 +27,42 @@ public final class SeatsioDrawingWriter {
   }
 
   public byte[] bytes() {
-    try {
-      json.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    generate(json::close);
     return bytes.toByteArray();
   }
 
   /** An object that stands in a list or is the whole. */
   public void object(Content content) {
-    try {
-      json.writeStartObject();
-      content.write();
-      json.writeEndObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    generate(json::writeStartObject);
+    content.write();
+    generate(json::writeEndObject);
   }
 
   public void objectField(String name, Content content) {
-    name(name);
+    generate(() -> json.writeFieldName(name));
     object(content);
   }
 
   public void list(String name, Content content) {
-    try {
-      json.writeArrayFieldStart(name);
-      content.write();
-      json.writeEndArray();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    generate(() -> json.writeArrayFieldStart(name));
+    content.write();
+    generate(json::writeEndArray);
   }
 
   public void field(String name, String value) {
-    try {
-      json.writeStringField(name, value);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    generate(() -> json.writeStringField(name, value));
   }
 
   public void field(String name, boolean value) {
-    try {
-      json.writeBooleanField(name, value);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    generate(() -> json.writeBooleanField(name, value));
   }
 
   public void field(String name, double value) {
-    try {
-      json.writeNumberField(name, Math.round(value * 10) / 10.0);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    generate(() -> json.writeNumberField(name, Math.round(value * 10) / 10.0));
   }
 
   public void field(String name, int value) {
-    try {
-      json.writeNumberField(name, value);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    generate(() -> json.writeNumberField(name, value));
   }
 
   public void point(String name, Position at) {
@@ -129,9 +101,10 @@ public final class SeatsioDrawingWriter {
     field("y", at.y());
   }
 
-  private void name(String name) {
+  /** The generator declares an exception that writing to memory does not cause. */
+  private static void generate(DrawingFieldWriter.Content step) {
     try {
-      json.writeFieldName(name);
+      step.write();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
