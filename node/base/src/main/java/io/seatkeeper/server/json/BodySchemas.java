@@ -50,15 +50,11 @@ public final class BodySchemas {
 
   /** Whether a record's schema has a name. */
   static boolean hasNamedSchema(Class<?> type) {
-    return type.isAnnotationPresent(ApiDoc.class) || responseAnnotation(type) != null;
-  }
-
-  private static @Nullable ResponseSchema responseAnnotation(Class<?> type) {
-    return type.getAnnotation(ResponseSchema.class);
+    return type.isAnnotationPresent(ApiDoc.class) || type.isAnnotationPresent(ResponseSchema.class);
   }
 
   private static Map<String, Object> schema(Class<? extends Record> type) {
-    ResponseSchema responseSchema = responseAnnotation(type);
+    ResponseSchema responseSchema = type.getAnnotation(ResponseSchema.class);
     return responseSchema == null
         ? requestSchema(type)
         : ResponseSchemas.of(type, responseSchema.value(), responseSchema.writesNulls());
@@ -66,7 +62,7 @@ public final class BodySchemas {
 
   public static String schemaName(Class<?> type) {
     ApiDoc doc = type.getAnnotation(ApiDoc.class);
-    ResponseSchema responseSchema = responseAnnotation(type);
+    ResponseSchema responseSchema = type.getAnnotation(ResponseSchema.class);
     String name =
         doc != null ? doc.schemaName() : responseSchema != null ? responseSchema.schemaName() : "";
     return name.isEmpty() ? type.getSimpleName() : name;

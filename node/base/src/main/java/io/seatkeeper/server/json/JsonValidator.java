@@ -21,6 +21,7 @@ import io.seatkeeper.server.json.JsonShape.Pairs;
 import io.seatkeeper.server.json.JsonShape.Text;
 import io.seatkeeper.server.json.JsonShape.TextOrFields;
 import io.seatkeeper.server.json.JsonShape.WholeNumber;
+import io.seatkeeper.server.text.UnicodeText;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -236,7 +237,7 @@ final class JsonValidator {
     requireType(parser.hasToken(JsonToken.VALUE_STRING), "a string");
     String text = parser.getText();
     // JSON can escape half of a character, which the log could not store as UTF-8.
-    if (text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
+    if (UnicodeText.hasLoneSurrogate(text)) {
       throw error(Kind.JSON_MALFORMED, "The string here has an unpaired surrogate. Correct it.");
     }
     if (!shape.allowed().isEmpty()) {

@@ -47,6 +47,11 @@ public final class UnicodeText {
     }
   }
 
+  /** Whether a text has half of a character, which no encoding can represent. */
+  public static boolean hasLoneSurrogate(String text) {
+    return text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE);
+  }
+
   /** Returns the text without its byte order mark. Invalid bytes become U+FFFD. */
   public static String decode(byte[] bytes, Charset charset) {
     String text = new String(bytes, charset);

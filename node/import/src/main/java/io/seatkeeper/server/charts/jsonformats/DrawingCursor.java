@@ -7,6 +7,7 @@ import io.seatkeeper.server.charts.drawing.Drawing.Position;
 import io.seatkeeper.server.charts.drawing.DrawingLimits;
 import io.seatkeeper.server.charts.drawing.ImportError;
 import io.seatkeeper.server.charts.drawing.ImportErrors;
+import io.seatkeeper.server.text.UnicodeText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -170,23 +171,13 @@ final class DrawingCursor {
 
   /** Other encodings cannot represent a lone surrogate, so two labels could become one. */
   private String checkSurrogates(String text) {
-    if (hasLoneSurrogate(text)) {
+    if (UnicodeText.hasLoneSurrogate(text)) {
       reportError(
           ImportError.Code.BAD_JSON,
           "The text here has an incomplete character, an escape between \\ud800 and \\udfff without"
               + " its other half: correct it.");
     }
     return text;
-  }
-
-  private static boolean hasLoneSurrogate(String text) {
-    for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
-      int point = text.codePointAt(i);
-      if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** Returns {@code NaN} if the current value is not a number. */

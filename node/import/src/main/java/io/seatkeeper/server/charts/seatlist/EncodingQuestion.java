@@ -3,7 +3,6 @@ package io.seatkeeper.server.charts.seatlist;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.server.question.SeatListImportQuestion.Choice;
 import io.seatkeeper.server.sheets.formats.TableFile;
-import io.seatkeeper.server.sheets.values.SeatListColumnMapping;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +29,6 @@ public final class EncodingQuestion {
         choices.getFirst().value(),
         List.of(),
         choices,
-        SeatListSampler.sample(
-            file.sheets().getFirst().lines(), 0, SeatListColumnMapping.fromOption(List.of())));
+        SeatListSampler.sample(file.sheets().getFirst().lines()));
   }
 }

@@ -131,7 +131,7 @@ public final class SeatListImporter {
           new VenueAssembler(
               SpreadsheetSeatPlanReader.read(rows, fills, hiddenRows, options, categories, errors),
               errors),
-          SpreadsheetSeatPlanReader.sample(rows),
+          SeatListSampler.sample(rows),
           categories.prices(),
           List.of());
     }

@@ -3,6 +3,7 @@ package io.seatkeeper.server.charts.seatlist;
 import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.question.ListSample.Line;
 import io.seatkeeper.server.sheets.values.DateCorruptedRange;
+import io.seatkeeper.server.sheets.values.ExampleCollector;
 import io.seatkeeper.server.sheets.values.SeatListColumnMapping;
 import io.seatkeeper.server.sheets.values.SheetRow;
 import java.util.List;
@@ -12,9 +13,13 @@ import java.util.function.IntFunction;
 public final class SeatListSampler {
   private static final int MAX_LINES = 6;
   private static final int MAX_COLUMNS = 40;
-  private static final int MAX_CELL_LENGTH = 80;
 
   private SeatListSampler() {}
+
+  /** The beginning of a plan, or of a list whose columns have no meanings yet. */
+  static ListSample sample(List<SheetRow> lines) {
+    return sample(lines, 0, SeatListColumnMapping.fromOption(List.of()));
+  }
 
   /** The lines from one on, headers included. */
   public static ListSample sample(List<SheetRow> lines, int from, SeatListColumnMapping columns) {
@@ -48,7 +53,6 @@ public final class SeatListSampler {
   }
 
   private static String previewText(String cell) {
-    String text = DateCorruptedRange.displayText(cell);
-    return text.length() > MAX_CELL_LENGTH ? text.substring(0, MAX_CELL_LENGTH) + "…" : text;
+    return ExampleCollector.truncate(DateCorruptedRange.displayText(cell));
   }
 }

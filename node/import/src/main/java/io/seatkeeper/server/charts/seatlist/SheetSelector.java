@@ -73,8 +73,7 @@ final class SheetSelector {
         plans.getFirst().name(),
         List.of(),
         plans.stream().map(sheet -> new Choice(sheet.name(), "")).toList(),
-        SeatListSampler.sample(
-            plans.getFirst().lines(), 0, SeatListColumnMapping.fromOption(List.of())));
+        SeatListSampler.sample(plans.getFirst().lines()));
   }
 
   private static SeatListImportQuestion sheetChoiceQuestion(List<NamedSheet> lists)

@@ -133,7 +133,7 @@ final class SpreadsheetSeatPlanReader {
     reportErrors(plan.findings(), errors);
     PlanFindings.PossibleTotal possibleTotal = plan.findings().possibleTotal();
     if (possibleTotal != null && options.order() == null) {
-      askAboutTotals(possibleTotal, sample(lines), asks, errors);
+      askAboutTotals(possibleTotal, SeatListSampler.sample(lines), asks, errors);
     }
     reportNotes(plan, errors);
     reportNotes(legend, fills, asks, errors);
@@ -151,11 +151,6 @@ final class SpreadsheetSeatPlanReader {
 
   private static boolean isTaken(PlanColourLegend.Meaning colour) {
     return colour.price().isEmpty() && TakenSeatWords.is(colour.name());
-  }
-
-  /** The beginning of a plan, whose columns have no meanings. */
-  static ListSample sample(List<SheetRow> lines) {
-    return SeatListSampler.sample(lines, 0, SeatListColumnMapping.fromOption(List.of()));
   }
 
   private static void askAboutTotals(
