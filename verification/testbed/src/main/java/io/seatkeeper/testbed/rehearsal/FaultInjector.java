@@ -286,7 +286,7 @@ final class FaultInjector {
         .orElse("was killed; its log had no end to tear");
   }
 
-  private static String formatSeconds(long millis) {
+  static String formatSeconds(long millis) {
     return String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
   }
 

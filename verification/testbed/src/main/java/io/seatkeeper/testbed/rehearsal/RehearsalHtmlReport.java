@@ -1,5 +1,7 @@
 package io.seatkeeper.testbed.rehearsal;
 
+import static io.seatkeeper.testbed.rehearsal.FaultInjector.formatSeconds;
+
 import io.seatkeeper.server.text.HtmlTemplate;
 import io.seatkeeper.testbed.history.LinearizabilityResult;
 import io.seatkeeper.testbed.load.LoadReport;
@@ -26,7 +28,7 @@ public final class RehearsalHtmlReport {
                 "faultCount", report.faults().size(),
                 "doubleSold", RehearsalReport.formatCount(report.doubleSold()),
                 "lostAcks", RehearsalReport.formatCount(report.lostAcks()),
-                "longestGap", seconds(report.gap().millis()),
+                "longestGap", formatSeconds(report.gap().millis()),
                 "chart", TimelineSvgChart.svg(report),
                 "faults", report.faults().stream().map(RehearsalHtmlReport::row).toList(),
                 "methods", methods(report)));
@@ -48,12 +50,9 @@ public final class RehearsalHtmlReport {
     String recovery =
         fault.recoveredMillis() < 0
             ? "not in time"
-            : seconds(fault.recoveredMillis() - fault.startMillis());
-    return new FaultRow(fault, seconds(fault.startMillis()), seconds(fault.gapMillis()), recovery);
-  }
-
-  private static String seconds(long millis) {
-    return String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
+            : formatSeconds(fault.recoveredMillis() - fault.startMillis());
+    return new FaultRow(
+        fault, formatSeconds(fault.startMillis()), formatSeconds(fault.gapMillis()), recovery);
   }
 
   private static List<String> methods(RehearsalReport report) {

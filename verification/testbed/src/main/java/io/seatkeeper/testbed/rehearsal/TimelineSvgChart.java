@@ -1,10 +1,11 @@
 package io.seatkeeper.testbed.rehearsal;
 
 import io.seatkeeper.server.text.HtmlTemplate;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Formatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /** An SVG chart of sales, latency and faults on one timeline. */
 final class TimelineSvgChart {
@@ -31,37 +32,32 @@ final class TimelineSvgChart {
   private final RehearsalReport report;
   private final List<String> nodes;
   private final int seconds;
-  private final StringBuilder svg = new StringBuilder(16 * 1024);
+  private final Formatter svg = new Formatter(Locale.ROOT);
 
-  private TimelineSvgChart(RehearsalReport report, List<String> nodes) {
+  private TimelineSvgChart(RehearsalReport report) {
     this.report = report;
-    this.nodes = nodes;
+    this.nodes =
+        IntStream.rangeClosed(1, report.setting().nodes()).mapToObj(node -> "n" + node).toList();
     this.seconds = Math.max(1, report.timeline().size());
   }
 
   static String svg(RehearsalReport report) {
-    List<String> nodes = new ArrayList<>();
-    for (int node = 1; node <= report.setting().nodes(); node++) {
-      nodes.add("n" + node);
-    }
-    return new TimelineSvgChart(report, nodes).draw();
+    return new TimelineSvgChart(report).draw();
   }
 
   private String draw() {
     int bottom = LANES_TOP + LANE * nodes.size();
-    svg.append(
-        String.format(
-            Locale.ROOT,
-            "<svg viewBox='0 0 %d %d' role='img' aria-label='Sales, latency and faults by time'>%n",
-            WIDTH,
-            bottom + AXIS));
+    svg.format(
+        "<svg viewBox='0 0 %d %d' role='img' aria-label='Sales, latency and faults by time'>%n",
+        WIDTH,
+        bottom + AXIS);
     shadeGap(bottom);
     shadeFaults(bottom);
     drawTimeAxis(bottom);
     drawSales();
     drawLatency();
     drawFaultLanes();
-    return svg.append("</svg>\n").toString();
+    return svg.format("</svg>\n").toString();
   }
 
   private double secondToX(double second) {
@@ -71,28 +67,24 @@ final class TimelineSvgChart {
   private void shadeGap(int bottom) {
     double from = secondToX(report.gap().startMillis() / 1000.0);
     double to = secondToX(report.gap().endMillis() / 1000.0);
-    svg.append(
-        String.format(
-            Locale.ROOT,
-            "<rect class='gap' x='%.1f' y='%d' width='%.1f' height='%d'>"
-                + "<title>longest time without a sale: %.1f s</title></rect>%n",
-            from,
-            SOLD_TOP,
-            Math.max(1, to - from),
-            bottom - SOLD_TOP,
-            report.gap().millis() / 1000.0));
+    svg.format(
+        "<rect class='gap' x='%.1f' y='%d' width='%.1f' height='%d'>"
+            + "<title>longest time without a sale: %.1f s</title></rect>%n",
+        from,
+        SOLD_TOP,
+        Math.max(1, to - from),
+        bottom - SOLD_TOP,
+        report.gap().millis() / 1000.0);
   }
 
   private void shadeFaults(int bottom) {
     for (InjectedFault fault : report.faults()) {
       double from = secondToX(fault.startMillis() / 1000.0);
-      svg.append(
-          String.format(
-              Locale.ROOT,
-              "<line class='mark' x1='%1$.1f' y1='%2$d' x2='%1$.1f' y2='%3$d'/>%n",
-              from,
-              SOLD_TOP,
-              bottom));
+      svg.format(
+          "<line class='mark' x1='%1$.1f' y1='%2$d' x2='%1$.1f' y2='%3$d'/>%n",
+          from,
+          SOLD_TOP,
+          bottom);
     }
   }
 
@@ -103,13 +95,11 @@ final class TimelineSvgChart {
             .findFirst()
             .orElse(STEPS[STEPS.length - 1]);
     for (int second = 0; second <= seconds; second += step) {
-      svg.append(
-          String.format(
-              Locale.ROOT,
-              "<text class='axis' x='%.1f' y='%d' text-anchor='middle'>%d s</text>%n",
-              secondToX(second),
-              bottom + AXIS - 6,
-              second));
+      svg.format(
+          "<text class='axis' x='%.1f' y='%d' text-anchor='middle'>%d s</text>%n",
+          secondToX(second),
+          bottom + AXIS - 6,
+          second);
     }
   }
 
@@ -123,17 +113,15 @@ final class TimelineSvgChart {
     for (int second = 0; second < report.timeline().size(); second++) {
       int soldCount = report.timeline().get(second).sold();
       double height = (double) PANEL * soldCount / maxSold;
-      svg.append(
-          String.format(
-              Locale.ROOT,
-              "<rect class='sold' x='%.1f' y='%.1f' width='%.1f' height='%.1f'>"
-                  + "<title>second %d: %d places</title></rect>%n",
-              secondToX(second) + width * 0.1,
-              SOLD_TOP + PANEL - height,
-              width * 0.8,
-              height,
-              second,
-              soldCount));
+      svg.format(
+          "<rect class='sold' x='%.1f' y='%.1f' width='%.1f' height='%.1f'>"
+              + "<title>second %d: %d places</title></rect>%n",
+          secondToX(second) + width * 0.1,
+          SOLD_TOP + PANEL - height,
+          width * 0.8,
+          height,
+          second,
+          soldCount);
     }
   }
 
@@ -144,18 +132,12 @@ final class TimelineSvgChart {
     drawHeading(LATENCY_TOP, "holds as buyers felt them: median and longest in each second");
     for (double millis = MIN_MILLIS; millis <= top; millis *= DECADE) {
       double y = latencyY(millis, top);
-      svg.append(
-          String.format(
-              Locale.ROOT,
-              "<line class='grid' x1='%d' y1='%.1f' x2='%d' y2='%.1f'/>%n",
-              LEFT,
-              y,
-              WIDTH - RIGHT,
-              y));
+      svg.format(
+          "<line class='grid' x1='%d' y1='%.1f' x2='%d' y2='%.1f'/>%n", LEFT, y, WIDTH - RIGHT, y);
       drawScaleLabel(
           y, millis < 1000 ? Math.round(millis) + " ms" : Math.round(millis / 1000) + " s");
     }
-    StringBuilder medians = new StringBuilder();
+    Formatter medians = new Formatter(Locale.ROOT);
     boolean drawing = false;
     for (int second = 0; second < report.timeline().size(); second++) {
       SaleTimeline.Second sample = report.timeline().get(second);
@@ -164,27 +146,19 @@ final class TimelineSvgChart {
         continue;
       }
       double x = secondToX(second + 0.5);
-      medians.append(
-          String.format(
-              Locale.ROOT,
-              "%s%.1f %.1f",
-              drawing ? "L" : "M",
-              x,
-              latencyY(sample.medianMillis(), top)));
+      medians.format("%s%.1f %.1f", drawing ? "L" : "M", x, latencyY(sample.medianMillis(), top));
       drawing = true;
-      svg.append(
-          String.format(
-              Locale.ROOT,
-              "<circle class='most' cx='%.1f' cy='%.1f' r='2'><title>second %d: median %.1f ms,"
-                  + " longest %.0f ms of %d</title></circle>%n",
-              x,
-              latencyY(sample.maxMillis(), top),
-              second,
-              sample.medianMillis(),
-              sample.maxMillis(),
-              sample.holds()));
+      svg.format(
+          "<circle class='most' cx='%.1f' cy='%.1f' r='2'><title>second %d: median %.1f ms,"
+              + " longest %.0f ms of %d</title></circle>%n",
+          x,
+          latencyY(sample.maxMillis(), top),
+          second,
+          sample.medianMillis(),
+          sample.maxMillis(),
+          sample.holds());
     }
-    svg.append("<path class='median' d='").append(medians).append("'/>\n");
+    svg.format("<path class='median' d='%s'/>\n", medians);
   }
 
   private static double latencyY(double millis, double top) {
@@ -198,13 +172,11 @@ final class TimelineSvgChart {
     for (int lane = 0; lane < nodes.size(); lane++) {
       int middle = LANES_TOP + LANE * lane + LANE / 2;
       drawScaleLabel(middle + 4, nodes.get(lane));
-      svg.append(
-          String.format(
-              Locale.ROOT,
-              "<line class='grid' x1='%1$d' y1='%2$d' x2='%3$d' y2='%2$d'/>%n",
-              LEFT,
-              middle,
-              WIDTH - RIGHT));
+      svg.format(
+          "<line class='grid' x1='%1$d' y1='%2$d' x2='%3$d' y2='%2$d'/>%n",
+          LEFT,
+          middle,
+          WIDTH - RIGHT);
     }
     for (InjectedFault fault : report.faults()) {
       int top = LANES_TOP + LANE * Math.max(0, nodes.indexOf(fault.node())) + 4;
@@ -212,42 +184,33 @@ final class TimelineSvgChart {
       double end = secondToX(fault.endMillis() / 1000.0);
       double recoveryX =
           fault.recoveredMillis() < 0 ? WIDTH - RIGHT : secondToX(fault.recoveredMillis() / 1000.0);
-      svg.append(
-          String.format(
-              Locale.ROOT,
-              "<g>%s<rect class='recovery' x='%.1f' y='%d' width='%.1f'"
-                  + " height='%d'/><rect class='fault %s' x='%.1f' y='%d' width='%.1f'"
-                  + " height='%d'/><text class='%s' x='%.1f' y='%d'>%d</text></g>%n",
-              FAULT_TITLE.render(fault),
-              end,
-              top,
-              Math.max(0, recoveryX - end),
-              LANE - 8,
-              fault.kind(),
-              from,
-              top,
-              Math.max(3, end - from),
-              LANE - 8,
-              end - from > NUMBER ? "number" : "beside",
-              end - from > NUMBER ? from + 5 : Math.max(end, from + 3) + 3,
-              top + 13,
-              fault.number()));
+      svg.format(
+          "<g>%s<rect class='recovery' x='%.1f' y='%d' width='%.1f'"
+              + " height='%d'/><rect class='fault %s' x='%.1f' y='%d' width='%.1f'"
+              + " height='%d'/><text class='%s' x='%.1f' y='%d'>%d</text></g>%n",
+          FAULT_TITLE.render(fault),
+          end,
+          top,
+          Math.max(0, recoveryX - end),
+          LANE - 8,
+          fault.kind(),
+          from,
+          top,
+          Math.max(3, end - from),
+          LANE - 8,
+          end - from > NUMBER ? "number" : "beside",
+          end - from > NUMBER ? from + 5 : Math.max(end, from + 3) + 3,
+          top + 13,
+          fault.number());
     }
   }
 
   private void drawHeading(double top, String text) {
-    svg.append(
-        String.format(
-            Locale.ROOT, "<text class='heading' x='%d' y='%.1f'>%s</text>%n", LEFT, top - 8, text));
+    svg.format("<text class='heading' x='%d' y='%.1f'>%s</text>%n", LEFT, top - 8, text);
   }
 
   private void drawScaleLabel(double y, String text) {
-    svg.append(
-        String.format(
-            Locale.ROOT,
-            "<text class='axis' x='%d' y='%.1f' text-anchor='end'>%s</text>%n",
-            LEFT - 6,
-            y,
-            text));
+    svg.format(
+        "<text class='axis' x='%d' y='%.1f' text-anchor='end'>%s</text>%n", LEFT - 6, y, text);
   }
 }
