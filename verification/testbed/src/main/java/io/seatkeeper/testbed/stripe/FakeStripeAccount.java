@@ -314,24 +314,13 @@ final class FakeStripeAccount {
     }
     Matcher match = NOTED.matcher(query);
     boolean any = !match.find();
-    return ok(
-        listObject(
-            payments.values().stream()
-                .filter(intent -> intent.isOneOf(status.group(1)))
-                .filter(intent -> any || match.group(2).equals(intent.metadata.get(match.group(1))))
-                .map(FakePaymentIntent::toJsonMap)
-                .toList(),
-            "search_result"));
-  }
-
-  private static Map<String, @Nullable Object> listObject(
-      List<Map<String, @Nullable Object>> data, String kind) {
-    Map<String, @Nullable Object> list = new LinkedHashMap<>();
-    list.put("object", kind);
-    list.put("url", "/v1");
-    list.put("has_more", false);
-    list.put("data", data);
-    return list;
+    List<Map<String, @Nullable Object>> intents =
+        payments.values().stream()
+            .filter(intent -> intent.isOneOf(status.group(1)))
+            .filter(intent -> any || match.group(2).equals(intent.metadata.get(match.group(1))))
+            .map(FakePaymentIntent::toJsonMap)
+            .toList();
+    return FakeStripeResponse.page("search_result", "/v1", false, intents);
   }
 
   synchronized FakeStripeResponse refund(Map<String, String> form) {
@@ -389,7 +378,7 @@ final class FakeStripeAccount {
           refund.put("status", "succeeded");
           events.emit("refund.updated", new LinkedHashMap<>(refund), Map.of("status", "pending"));
         });
-    return ok(listObject(items, "list"));
+    return FakeStripeResponse.list(items);
   }
 
   /** A page of all payments or of all refunds, newest first. Ignores when they were created. */
@@ -405,8 +394,6 @@ final class FakeStripeAccount {
                 .toList()
                 .indexOf(form.getOrDefault("starting_after", ""));
     int to = Math.min(items.size(), from + Integer.parseInt(form.getOrDefault("limit", "10")));
-    Map<String, @Nullable Object> page = listObject(items.subList(from, to), "list");
-    page.put("has_more", to < items.size());
-    return ok(page);
+    return FakeStripeResponse.page("list", "/v1", to < items.size(), items.subList(from, to));
   }
 }

@@ -1,5 +1,7 @@
 package io.seatkeeper.testbed.stripe;
 
+import static io.seatkeeper.testbed.stripe.FakeStripeResponse.list;
+
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -121,10 +123,5 @@ public final class FakeStripeDashboard {
     domain.put("google_pay", activeStatus);
     domain.put("link", activeStatus);
     return domain;
-  }
-
-  private static FakeStripeResponse list(List<Map<String, @Nullable Object>> data) {
-    return FakeStripeResponse.ok(
-        Map.of("object", "list", "url", "/v1", "has_more", false, "data", data));
   }
 }

@@ -154,12 +154,8 @@ final class FakeStripeEvents {
         after == null
             ? matches.subList(0, size)
             : matches.subList(matches.size() - size, matches.size());
-    Map<String, @Nullable Object> list = new LinkedHashMap<>();
-    list.put("object", "list");
-    list.put("url", "/v1/events");
-    list.put("has_more", size < matches.size());
-    list.put("data", page.stream().map(event -> event.body).toList());
-    return FakeStripeResponse.ok(list);
+    List<?> data = page.stream().map(event -> event.body).toList();
+    return FakeStripeResponse.page("list", "/v1/events", size < matches.size(), data);
   }
 
   private int indexOf(String id) {

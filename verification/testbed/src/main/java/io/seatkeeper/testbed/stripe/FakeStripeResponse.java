@@ -1,9 +1,6 @@
 package io.seatkeeper.testbed.stripe;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
+import io.vertx.core.json.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +8,24 @@ import org.jspecify.annotations.Nullable;
 
 /** A response of the fake Stripe: a status and an object to serialise as JSON. */
 record FakeStripeResponse(int status, Map<String, @Nullable Object> body) {
-  private static final JsonFactory JSON = new JsonFactory();
 
   static FakeStripeResponse ok(Map<String, @Nullable Object> body) {
     return new FakeStripeResponse(200, body);
+  }
+
+  /** A page of a list, or of a search's results. */
+  static FakeStripeResponse page(String kind, String url, boolean hasMore, List<?> data) {
+    Map<String, @Nullable Object> page = new LinkedHashMap<>();
+    page.put("object", kind);
+    page.put("url", url);
+    page.put("has_more", hasMore);
+    page.put("data", data);
+    return ok(page);
+  }
+
+  /** A list that fits on one page. */
+  static FakeStripeResponse list(List<?> data) {
+    return page("list", "/v1", false, data);
   }
 
   /** A rejection as Stripe words it; some carry the payment as it is now. */
@@ -31,33 +42,8 @@ record FakeStripeResponse(int status, Map<String, @Nullable Object> body) {
   }
 
   /** The body as it is sent, with {@code null} for what is not there, as Stripe does. */
-  byte[] json() throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (JsonGenerator json = JSON.createGenerator(bytes)) {
-      write(json, body);
-    }
-    return bytes.toByteArray();
-  }
-
-  private static void write(JsonGenerator json, @Nullable Object value) throws IOException {
-    switch (value) {
-      case Map<?, ?> fields -> {
-        json.writeStartObject();
-        for (Map.Entry<?, ?> field : fields.entrySet()) {
-          json.writeFieldName(String.valueOf(field.getKey()));
-          write(json, field.getValue());
-        }
-        json.writeEndObject();
-      }
-      case List<?> items -> {
-        json.writeStartArray();
-        for (Object item : items) {
-          write(json, item);
-        }
-        json.writeEndArray();
-      }
-      case null, default -> json.writeObject(value);
-    }
+  byte[] json() {
+    return Json.encodeToBuffer(body).getBytes();
   }
 
   static FakeStripeResponse invalidRequest(String code) {

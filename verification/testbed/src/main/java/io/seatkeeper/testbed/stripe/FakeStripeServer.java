@@ -291,7 +291,7 @@ public final class FakeStripeServer implements AutoCloseable {
 
   /** Returns an order's captured amount, less refunds. */
   public long taken(String order) {
-    return paymentsOf(order)
+    return account.paymentsOf(order).stream()
         .filter(intent -> intent.isOneOf("succeeded"))
         .mapToLong(intent -> intent.amount - intent.refundedAmount())
         .sum();
@@ -310,14 +310,10 @@ public final class FakeStripeServer implements AutoCloseable {
 
   /** Returns an order's authorised amount that is not captured yet. */
   public long reserved(String order) {
-    return paymentsOf(order)
+    return account.paymentsOf(order).stream()
         .filter(intent -> intent.isOneOf("requires_capture"))
         .mapToLong(intent -> intent.amount)
         .sum();
-  }
-
-  private java.util.stream.Stream<FakePaymentIntent> paymentsOf(String order) {
-    return account.paymentsOf(order).stream();
   }
 
   private void handle(HttpExchange exchange) throws IOException {
@@ -331,14 +327,11 @@ public final class FakeStripeServer implements AutoCloseable {
     calls.add(method + " " + path);
     travel();
     if (!("Bearer " + secretKey).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
-      send(
-          exchange,
-          FakeStripeResponse.error(401, "invalid_request_error", "api_key_invalid", null),
-          false);
+      reject(exchange, 401, "api_key_invalid");
       return;
     }
     if (restricted) {
-      send(exchange, FakeStripeResponse.error(403, "invalid_request_error", "", null), false);
+      reject(exchange, 403, "");
       return;
     }
     Map<String, String> form =
@@ -352,17 +345,11 @@ public final class FakeStripeServer implements AutoCloseable {
     FailureMode mood = method.equals("POST") ? nextFailure() : null;
     if (mood == FailureMode.TOO_BUSY || !limit.permits(method + callKind(path))) {
       rejections.incrementAndGet();
-      send(
-          exchange,
-          FakeStripeResponse.error(429, "invalid_request_error", "rate_limit", null),
-          false);
+      reject(exchange, 429, "rate_limit");
       return;
     }
     if (mood == FailureMode.LOCKED) {
-      send(
-          exchange,
-          FakeStripeResponse.error(429, "invalid_request_error", "lock_timeout", null),
-          false);
+      reject(exchange, 429, "lock_timeout");
       return;
     }
     if (mood == FailureMode.SLOW) {
@@ -459,6 +446,10 @@ public final class FakeStripeServer implements AutoCloseable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private void reject(HttpExchange exchange, int status, String code) throws IOException {
+    send(exchange, FakeStripeResponse.error(status, "invalid_request_error", code, null), false);
   }
 
   private void send(HttpExchange exchange, FakeStripeResponse response, boolean again)
