@@ -68,30 +68,12 @@ public interface ClusterProcessFactory {
 
   private static ClusterProcessFactory processes(
       NodeProcess.Surroundings surroundings, Function<LocalNode, Map<String, String>> variables) {
-    return new ClusterProcessFactory() {
-      @Override
-      public ProcessSupervisor.Child serve(
-          LocalNode node, ProgramClasspath build, List<String> options)
-          throws IOException, InterruptedException {
-        Map<String, String> environment = new HashMap<>(surroundings.environment());
-        environment.putAll(variables.apply(node));
-        NodeProcess.Surroundings nodeSurroundings =
-            new NodeProcess.Surroundings(
-                surroundings.prefix(), environment, surroundings.classes());
-        return NodeProcess.start(node.log(), nodeSurroundings.running(build), options);
-      }
-
-      @Override
-      public AdminCommandResult runAdmin(
-          Path folder, ProgramClasspath build, List<String> arguments)
-          throws IOException, InterruptedException {
-        return AdminCommandResult.run(folder, build, arguments);
-      }
-
-      @Override
-      public Optional<Path> findHaproxy() {
-        return HaproxyProcess.findExecutable();
-      }
+    return (node, build, options) -> {
+      Map<String, String> environment = new HashMap<>(surroundings.environment());
+      environment.putAll(variables.apply(node));
+      NodeProcess.Surroundings nodeSurroundings =
+          new NodeProcess.Surroundings(surroundings.prefix(), environment, surroundings.classes());
+      return NodeProcess.start(node.log(), nodeSurroundings.running(build), options);
     };
   }
 
@@ -104,8 +86,10 @@ public interface ClusterProcessFactory {
       throws IOException, InterruptedException;
 
   /** Runs {@code admin} to completion, with its output in a temporary file in the folder. */
-  AdminCommandResult runAdmin(Path folder, ProgramClasspath build, List<String> arguments)
-      throws IOException, InterruptedException;
+  default AdminCommandResult runAdmin(Path folder, ProgramClasspath build, List<String> arguments)
+      throws IOException, InterruptedException {
+    return AdminCommandResult.run(folder, build, arguments);
+  }
 
   /** The IP address that a new node gets, by its name. */
   default String host(String node) {
@@ -117,5 +101,7 @@ public interface ClusterProcessFactory {
     return "";
   }
 
-  Optional<Path> findHaproxy();
+  default Optional<Path> findHaproxy() {
+    return HaproxyProcess.findExecutable();
+  }
 }

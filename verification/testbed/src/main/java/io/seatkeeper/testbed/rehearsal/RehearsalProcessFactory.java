@@ -4,7 +4,6 @@ import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.ProcessSupervisor;
 import io.seatkeeper.server.cli.ProgramClasspath;
-import io.seatkeeper.testbed.cluster.AdminCommandResult;
 import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,12 +48,6 @@ record RehearsalProcessFactory(
         new NodeProcess.Surroundings(
             capabilities.commandPrefix(node.name()), environment, classes, build.classPath()),
         options);
-  }
-
-  @Override
-  public AdminCommandResult runAdmin(Path folder, ProgramClasspath build, List<String> arguments)
-      throws IOException, InterruptedException {
-    return AdminCommandResult.run(folder, build, arguments);
   }
 
   @Override
