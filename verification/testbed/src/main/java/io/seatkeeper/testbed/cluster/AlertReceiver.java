@@ -13,8 +13,8 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 
 /** Receives Alertmanager webhook notifications and formats them as text. */
 public final class AlertReceiver implements ShutdownCleanup.Part {
@@ -22,7 +22,7 @@ public final class AlertReceiver implements ShutdownCleanup.Part {
   private static final int MAX_LINES = 1_000;
 
   private final HttpServer server;
-  private final Queue<String> lines = new ArrayBlockingQueue<>(MAX_LINES);
+  private final BlockingQueue<String> lines = new ArrayBlockingQueue<>(MAX_LINES);
 
   private AlertReceiver(HttpServer server) {
     this.server = server;
@@ -43,9 +43,7 @@ public final class AlertReceiver implements ShutdownCleanup.Part {
   /** Returns one line per alert since the last call. Alerts beyond the buffer are dropped. */
   public List<String> drainAlerts() {
     List<String> alerts = new ArrayList<>();
-    for (String line = lines.poll(); line != null; line = lines.poll()) {
-      alerts.add(line);
-    }
+    lines.drainTo(alerts);
     return alerts;
   }
 

@@ -1,5 +1,6 @@
 package io.seatkeeper.testbed.faults;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -103,11 +104,7 @@ public final class SlowLink implements AutoCloseable {
       closed = true;
       notifyAll();
     }
-    try {
-      listener.close();
-    } catch (IOException _) {
-      // It is gone either way.
-    }
+    close(listener);
     drop();
   }
 
@@ -199,7 +196,7 @@ public final class SlowLink implements AutoCloseable {
     sockets.remove(other);
   }
 
-  private static void close(Socket socket) {
+  private static void close(Closeable socket) {
     try {
       socket.close();
     } catch (IOException _) {

@@ -2,9 +2,9 @@ package io.seatkeeper.testbed.load;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
+import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.testbed.http.LoadHttpRequest;
 import io.vertx.core.json.JsonObject;
-import java.util.Base64;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +65,7 @@ final class SimulatedQueueVisitor {
     byte[] secret = new byte[QueueDrawHasher.SECRET_BYTES];
     random.nextBytes(secret);
     byte[] slip = hashes.entryHash(event, secret);
-    FinalReply reply = postToEvent("/line", new JsonObject().put("slip", base64Url(slip)));
+    FinalReply reply = postToEvent("/line", new JsonObject().put("slip", Base64Url.of(slip)));
     if (!reply.ok()) {
       // The draw closes, or the sale is over.
       buyerPacer.sleepUnlessClosed(LOOK_MILLIS);
@@ -74,7 +74,7 @@ final class SimulatedQueueVisitor {
     JsonObject place = new JsonObject(reply.body());
     JsonObject entry =
         new JsonObject()
-            .put("secret", base64Url(secret))
+            .put("secret", Base64Url.of(secret))
             .put("batch", place.getInteger("batch"))
             .put("leaf", place.getInteger("leaf"))
             .put("path", place.getString("path"));
@@ -106,9 +106,5 @@ final class SimulatedQueueVisitor {
   private FinalReply postToEvent(String path, JsonObject body) throws InterruptedException {
     return caller.call(
         LoadHttpRequest.post("/v1/events/" + event + path, "", body.encode()), random::nextDouble);
-  }
-
-  private static String base64Url(byte[] bytes) {
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }
 }

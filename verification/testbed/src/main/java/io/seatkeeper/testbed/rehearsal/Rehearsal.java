@@ -270,7 +270,7 @@ public final class Rehearsal {
     LinearizabilityResult verdict = null;
     SaleTimeline timeline = new SaleTimeline(List.of());
     try {
-      timeline = SaleTimeline.read(List.of(options.history()), start);
+      timeline = SaleTimeline.read(options.history(), start);
       progress.accept("Checking the history ...");
       verdict = LinearizabilityChecker.check(List.of(options.history()));
       if (!verdict.ok()) {

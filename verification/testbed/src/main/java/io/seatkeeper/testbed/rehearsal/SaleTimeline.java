@@ -17,7 +17,7 @@ import java.util.Set;
 
 /**
  * The timeline of a sale as its buyers saw it: when each request was sent and when it was
- * acknowledged. Built from the sale's histories.
+ * acknowledged. Built from the sale's history.
  */
 final class SaleTimeline {
   private static final Set<String> BUYING = Set.of("hold", "best", "book");
@@ -62,22 +62,20 @@ final class SaleTimeline {
   }
 
   /**
-   * Reads histories.
+   * Reads a history.
    *
    * @param start the rehearsal's start
-   * @throws IOException when one cannot be read
+   * @throws IOException when it cannot be read
    */
-  static SaleTimeline read(List<Path> histories, Instant start) throws IOException {
+  static SaleTimeline read(Path history, Instant start) throws IOException {
     List<TimedRequest> requests = new ArrayList<>();
-    for (Path history : histories) {
-      try (BufferedReader lines = Files.newBufferedReader(history)) {
-        long offsetMicros = offsetMicros(lines.readLine(), start);
-        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-          addRequest(requests, new JsonObject(line), offsetMicros);
-        }
-      } catch (DecodeException | ClassCastException | NullPointerException e) {
-        throw new IOException("The history " + history + " is not what a sale writes.", e);
+    try (BufferedReader lines = Files.newBufferedReader(history)) {
+      long offsetMicros = offsetMicros(lines.readLine(), start);
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        addRequest(requests, new JsonObject(line), offsetMicros);
       }
+    } catch (DecodeException | ClassCastException | NullPointerException e) {
+      throw new IOException("The history " + history + " is not what a sale writes.", e);
     }
     return new SaleTimeline(requests);
   }

@@ -92,7 +92,7 @@ class SaleTimelineTest {
             {"end":true,"lines":4}
             """);
 
-    SaleTimeline timeline = SaleTimeline.read(List.of(history), start);
+    SaleTimeline timeline = SaleTimeline.read(history, start);
 
     assertThat(timeline.perSecond(3_000))
         .extracting(SaleTimeline.Second::sold)
@@ -105,7 +105,7 @@ class SaleTimelineTest {
     Path history = Files.writeString(folder.resolve("history"), "{\"history\":1}\n");
 
     assertThatExceptionOfType(IOException.class)
-        .isThrownBy(() -> SaleTimeline.read(List.of(history), Instant.EPOCH))
+        .isThrownBy(() -> SaleTimeline.read(history, Instant.EPOCH))
         .withMessageContaining(history.toString());
   }
 
