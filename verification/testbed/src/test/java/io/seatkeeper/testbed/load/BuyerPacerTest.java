@@ -17,6 +17,7 @@ class BuyerPacerTest {
   private static final long HOUR_MILLIS = TimeUnit.HOURS.toMillis(1);
 
   private final ClientVenueModel venue = house();
+  private final BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
 
   private static ClientVenueModel house() {
     List<ClientVenueModel.BookableObject> things = new ArrayList<>();
@@ -28,8 +29,6 @@ class BuyerPacerTest {
 
   @Test
   void shouldAdmitEverybodyWhileEnoughSeatsAreLeft() throws InterruptedException {
-    BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
-
     buyerPacer.adjustPermits(withBooked(0), 0);
 
     assertThat(entered(buyerPacer, 50)).isEqualTo(50);
@@ -37,8 +36,6 @@ class BuyerPacerTest {
 
   @Test
   void shouldAdmitFewForTheLastSeats() throws InterruptedException {
-    BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
-
     buyerPacer.adjustPermits(withBooked(SEATS - 2), 0);
     buyerPacer.adjustPermits(withBooked(SEATS - 2), 10);
 
@@ -47,7 +44,6 @@ class BuyerPacerTest {
 
   @Test
   void shouldAdmitMoreOnceSomebodyLeaves() throws InterruptedException {
-    BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
     buyerPacer.adjustPermits(withBooked(SEATS - 1), 0);
     buyerPacer.releaseSlot();
 
@@ -58,37 +54,36 @@ class BuyerPacerTest {
 
   @Test
   void shouldKeepPace() throws InterruptedException {
-    BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.evenly(10_000), 1_000);
+    BuyerPacer paced = new BuyerPacer(BuyerPacer.Pace.evenly(10_000), 1_000);
 
-    buyerPacer.adjustPermits(withBooked(0), 1_000);
+    paced.adjustPermits(withBooked(0), 1_000);
 
     // A tenth of the time has passed: a hundred places should be taken, by forty parties.
-    assertThat(entered(buyerPacer, 1_000)).isEqualTo(41);
+    assertThat(entered(paced, 1_000)).isEqualTo(41);
   }
 
   @Test
   void shouldWaitWhenTheSaleIsAheadOfItsPace() throws InterruptedException {
-    BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.evenly(10_000), 1_000);
+    BuyerPacer paced = new BuyerPacer(BuyerPacer.Pace.evenly(10_000), 1_000);
 
-    buyerPacer.adjustPermits(withBooked(500), 1_000);
+    paced.adjustPermits(withBooked(500), 1_000);
 
-    assertThat(entered(buyerPacer, 1_000)).isZero();
+    assertThat(entered(paced, 1_000)).isZero();
   }
 
   @Test
   void shouldStopAllBuyersWhenItCloses() throws InterruptedException {
-    BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 1);
+    BuyerPacer single = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 1);
 
-    buyerPacer.close();
-    buyerPacer.close();
+    single.close();
+    single.close();
 
-    assertThat(buyerPacer.awaitAdmission()).isFalse();
-    assertThat(buyerPacer.isClosed()).isTrue();
+    assertThat(single.awaitAdmission()).isFalse();
+    assertThat(single.isClosed()).isTrue();
   }
 
   @Test
   void shouldRevokeUnusedPermitsWhenFewSeatsAreLeft() throws InterruptedException {
-    BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
     buyerPacer.adjustPermits(withBooked(0), 0);
 
     buyerPacer.adjustPermits(withBooked(SEATS - 2), 10);
@@ -98,7 +93,6 @@ class BuyerPacerTest {
 
   @Test
   void shouldGiveThePermitOfABackingOffBuyerToAnother() throws InterruptedException {
-    BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
     buyerPacer.adjustPermits(withBooked(SEATS - 1), 0);
     assertThat(entered(buyerPacer, 3)).isEqualTo(3);
     Thread waits = Thread.startVirtualThread(() -> stepOut(buyerPacer));
@@ -113,7 +107,6 @@ class BuyerPacerTest {
 
   @Test
   void shouldWakeBackingOffBuyersWhenItCloses() throws InterruptedException {
-    BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
     Thread waits = Thread.startVirtualThread(() -> stepOut(buyerPacer));
     Until.holds("somebody waits", () -> waits.getState() == Thread.State.TIMED_WAITING);
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.seatkeeper.replication.CausalToken;
+import io.seatkeeper.testbed.load.SeatMapSnapshot.AreaCount;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -269,10 +270,8 @@ public final class FakeNode implements AutoCloseable {
   private Given book(JsonObject body) {
     String token = body.getString("holdToken");
     List<ObjectQuantity> places = ObjectQuantity.parse(objects(body));
-    for (ObjectQuantity place : places) {
-      if (!holds(token, place)) {
-        return rejected(409, "NOT_HELD_BY_TOKEN");
-      }
+    if (!places.stream().allMatch(place -> holds(token, place))) {
+      return rejected(409, "NOT_HELD_BY_TOKEN");
     }
     release(token, places);
     if (!(fault == Fault.LOSES_BOOKINGS && count % 10 == 0)) {
@@ -287,10 +286,8 @@ public final class FakeNode implements AutoCloseable {
   private Given giveBack(JsonObject body) {
     String token = body.getString("holdToken");
     List<ObjectQuantity> places = ObjectQuantity.parse(objects(body));
-    for (ObjectQuantity place : places) {
-      if (!holds(token, place)) {
-        return rejected(409, "NOT_HELD_BY_TOKEN");
-      }
+    if (!places.stream().allMatch(place -> holds(token, place))) {
+      return rejected(409, "NOT_HELD_BY_TOKEN");
     }
     release(token, places);
     return new Given(200, "{\"released\":1}");
@@ -384,21 +381,9 @@ public final class FakeNode implements AutoCloseable {
     }
     int held = taken("GA", false);
     int booked = taken("GA", true);
-    return new JsonObject()
-        .put("version", version)
-        .put("statuses", new JsonArray().add("free").add("held").add("booked"))
-        .put("objects", Base64.getEncoder().encodeToString(states))
-        .put(
-            "areas",
-            new JsonObject()
-                .put(
-                    String.valueOf(seats),
-                    new JsonObject()
-                        .put("capacity", areaCapacity)
-                        .put("held", held)
-                        .put("booked", booked)
-                        .put("free", Math.max(0, areaCapacity - held - booked))))
-        .encode();
+    int free = Math.max(0, areaCapacity - held - booked);
+    AreaCount area = new AreaCount(areaCapacity, held, booked, free);
+    return MapViews.json(version, states, Map.of(seats, area)).encode();
   }
 
   private String object(String label) {

@@ -1,14 +1,14 @@
 package io.seatkeeper.testbed.load;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.testbed.load.FinalReply.Verdict;
 import io.seatkeeper.testbed.load.FinalSeatOwnership.OwnerShare;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.seatkeeper.testbed.load.SeatMapSnapshot.AreaCount;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Hand-made worlds: the sound one passes, and each broken one is seen for what it is. */
@@ -211,24 +211,9 @@ class SaleVerifierTest {
   }
 
   private FinalSeatOwnership state() {
-    JsonObject area =
-        new JsonObject()
-            .put("capacity", 10)
-            .put("held", areaHeld)
-            .put("booked", areaBooked)
-            .put("free", 10 - areaHeld - areaBooked);
-    byte[] bytes = new byte[3];
-    for (int object = 0; object < bytes.length; object++) {
-      bytes[object] = (byte) states.charAt(object);
-    }
+    AreaCount area = new AreaCount(10, areaHeld, areaBooked, 10 - areaHeld - areaBooked);
     String json =
-        new JsonObject()
-            .put("version", 7)
-            .put("fenced", fenced)
-            .put("statuses", new JsonArray().add("free").add("held").add("booked"))
-            .put("objects", Base64.getEncoder().encodeToString(bytes))
-            .put("areas", new JsonObject().put("2", area))
-            .encode();
+        MapViews.json(7, states.getBytes(US_ASCII), Map.of(2, area)).put("fenced", fenced).encode();
     return new FinalSeatOwnership(HOUSE, SeatMapSnapshot.parse(HOUSE, json), owned, quiet);
   }
 }
