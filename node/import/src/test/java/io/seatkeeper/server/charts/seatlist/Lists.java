@@ -38,13 +38,21 @@ public final class Lists {
   }
 
   public static Success imported(String list) {
-    return imported(list.getBytes(UTF_8), SeatListImportOptions.NONE);
+    return imported(list.getBytes(UTF_8));
+  }
+
+  public static Success imported(byte[] list) {
+    return imported(list, SeatListImportOptions.NONE);
   }
 
   public static Success imported(byte[] list, SeatListImportOptions options) {
     ImportResult result = read(list, options);
     assertThat(result).isInstanceOf(Success.class);
     return (Success) result;
+  }
+
+  public static Failure rejected(byte[] list) {
+    return rejected(list, SeatListImportOptions.NONE);
   }
 
   public static Failure rejected(byte[] list, SeatListImportOptions options) {

@@ -9,7 +9,6 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.server.charts.drawing.ImportResult;
 import io.seatkeeper.server.charts.drawing.ImportResult.Failure;
 import io.seatkeeper.server.charts.drawing.ImportResult.Success;
-import java.io.ByteArrayInputStream;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,8 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Seat lists as box offices, theatres and clubs write them, all of one small venue. */
 class ListsOfPeopleTest {
   private static final Charset WINDOWS = Charset.forName("windows-1252");
-  private static final SeatListImportOptions ASKING =
-      new SeatListImportOptions("", "", List.of(), true);
   private static final String HOUSE = "Parkett-A 1 2 3, Parkett-B 1 2, Balkon-A 1 2";
 
   /** A description, a list, its encoding, and the expected venue, question or error. */
@@ -254,7 +251,7 @@ class ListsOfPeopleTest {
       String kind, String list, Charset charset, String expected) {
     byte[] bytes = list.getBytes(charset);
 
-    assertThat(outcome(SeatListImporter.read(() -> new ByteArrayInputStream(bytes), ASKING)))
+    assertThat(outcome(Lists.read(bytes, Lists.ASKING)))
         .as(kind)
         .startsWith(expected.startsWith("!") ? "!" : expected)
         .contains(expected.replaceFirst("^! ", ""));

@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.server.charts.drawing.ImportError;
-import io.seatkeeper.server.charts.drawing.ImportResult;
-import io.seatkeeper.server.charts.drawing.ImportResult.Failure;
-import io.seatkeeper.server.charts.drawing.ImportResult.Success;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.stream.IntStream;
@@ -80,14 +76,8 @@ class OpenBookTest {
         + "</text:p></table:table-cell>";
   }
 
-  private static ImportResult read(byte[] list) {
-    return SeatListImporter.read(() -> new ByteArrayInputStream(list), SeatListImportOptions.NONE);
-  }
-
   private static Venue venue(byte[] list) {
-    ImportResult result = read(list);
-    assertThat(result).isInstanceOf(Success.class);
-    return ((Success) result).venue();
+    return Lists.imported(list).venue();
   }
 
   private static String objects(Venue venue) {
@@ -159,7 +149,7 @@ class OpenBookTest {
                             "<table:table-row" + " table:number-rows-repeated=\"2\">")));
 
     assertThat(venue(list).object(0).label()).isEqualTo("1-1");
-    assertThat(((Failure) read(twice)).faults().getFirst().place()).isEqualTo("line 3");
+    assertThat(Lists.rejected(twice).faults().getFirst().place()).isEqualTo("line 3");
   }
 
   @Test
@@ -176,7 +166,7 @@ class OpenBookTest {
                     + cell
                     + "</table:table-row>"));
 
-    assertThat(((Failure) read(list)).faults().getFirst().code())
+    assertThat(Lists.rejected(list).faults().getFirst().code())
         .isEqualTo(ImportError.Code.TOO_LARGE);
   }
 
@@ -184,20 +174,14 @@ class OpenBookTest {
   void shouldRejectAnOversizedCellText() throws IOException {
     byte[] endless = book(sheet("ta1", row(text("Row"), text("x".repeat(2 << 20)))));
 
-    assertThat(
-            SeatListImporter.read(
-                () -> new ByteArrayInputStream(endless), SeatListImportOptions.NONE))
-        .isInstanceOfSatisfying(
-            Failure.class,
-            result ->
-                assertThat(result.faults().getFirst().message())
-                    .startsWith("The workbook has a text of more"));
+    assertThat(Lists.rejected(endless).faults().getFirst().message())
+        .startsWith("The workbook has a text of more");
   }
 
   @Test
   void shouldReportThatAWorkbookIsDamaged() throws IOException {
     byte[] list = book("</wrong>");
 
-    assertThat(((Failure) read(list)).faults().getFirst().message()).contains("password");
+    assertThat(Lists.rejected(list).faults().getFirst().message()).contains("password");
   }
 }

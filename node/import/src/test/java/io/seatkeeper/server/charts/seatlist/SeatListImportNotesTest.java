@@ -8,13 +8,10 @@ import io.seatkeeper.server.charts.drawing.ImportResult.Success;
 import io.seatkeeper.server.charts.jsonformats.DrawingImporter;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.server.question.SeatListImportQuestion.Choice;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
-import org.dhatim.fastexcel.Workbook;
-import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +22,7 @@ class SeatListImportNotesTest {
   private static final String VENUES = "venue_id,Row,Seat\n7,A,1\n7,A,2\n8,A,1\n8,B,1\n";
 
   private static String fault(byte[] list) {
-    return Lists.rejected(list, SeatListImportOptions.NONE).faults().getFirst().message();
+    return Lists.rejected(list).faults().getFirst().message();
   }
 
   @ParameterizedTest
@@ -135,7 +132,7 @@ class SeatListImportNotesTest {
   void shouldReadListsFromEastAsia(String charset, String section) {
     byte[] list = ("Section,Row,Seat\n" + section + ",1,1\n").getBytes(Charset.forName(charset));
 
-    assertThat(Lists.imported(list, SeatListImportOptions.NONE).venue().object(0).label())
+    assertThat(Lists.imported(list).venue().object(0).label())
         .isEqualTo(section + "-1-1");
   }
 
@@ -149,7 +146,7 @@ class SeatListImportNotesTest {
 
   @Test
   void shouldAskWhichVenueIsMeant() {
-    Failure rejected = Lists.rejected(VENUES.getBytes(UTF_8), SeatListImportOptions.NONE);
+    Failure rejected = Lists.rejected(VENUES.getBytes(UTF_8));
 
     assertThat(rejected.question())
         .isNotNull()
@@ -202,15 +199,13 @@ class SeatListImportNotesTest {
 
   @Test
   void shouldNameHiddenRows() throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (Workbook book = new Workbook(bytes, "test", "1.0")) {
-      Worksheet sheet = book.newWorksheet("Seats");
-      List<String> seats = List.of("Seat", "A1", "A2", "A3");
+    List<String> seats = List.of("Seat", "A1", "A2", "A3");
+    byte[] book = Lists.oneSheet(sheet -> {
       seats.forEach(seat -> sheet.value(seats.indexOf(seat), 0, seat));
       sheet.hideRow(2);
-    }
+    });
 
-    Success imported = Lists.imported(bytes.toByteArray(), SeatListImportOptions.NONE);
+    Success imported = Lists.imported(book);
 
     assertThat(Lists.neighbours(imported)).isEqualTo("A 1 2 3");
     assertThat(imported.notes())

@@ -13,7 +13,6 @@ import io.seatkeeper.server.sheets.columns.ColumnAnswer;
 import io.seatkeeper.server.sheets.values.SeatListColumnMapping;
 import io.seatkeeper.testsupport.InventedWords;
 import io.seatkeeper.testsupport.TestSeed;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +21,6 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.dhatim.fastexcel.Workbook;
-import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -125,9 +122,7 @@ class SeatListQuestionsTest {
           ,,STAGE/A,1,2,3/B,1,2,3,4/C,1,2,3 ; A-1 A-2 A-3 C-1 C-2 C-3
           """)
   void shouldNotSellTheSeatsOfAHiddenRow(String list, String expected) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (Workbook book = new Workbook(bytes, "test", "1.0")) {
-      Worksheet sheet = book.newWorksheet("Seats");
+    byte[] book = Lists.oneSheet(sheet -> {
       String[] lines = list.split("/", -1);
       for (int line = 0; line < lines.length; line++) {
         String[] cells = lines[line].split(",", -1);
@@ -136,11 +131,11 @@ class SeatListQuestionsTest {
         }
       }
       sheet.hideRow(2);
-    }
+    });
 
-    ImportResult result = Lists.read(bytes.toByteArray(), Lists.ASKING);
+    ImportResult result = Lists.read(book, Lists.ASKING);
     if (result instanceof Failure asked) {
-      result = read(bytes.toByteArray(), Objects.requireNonNull(asked.question()).proposal());
+      result = read(book, Objects.requireNonNull(asked.question()).proposal());
     }
 
     assertThat(seats(result)).containsExactlyInAnyOrder(expected.split(" ", -1));

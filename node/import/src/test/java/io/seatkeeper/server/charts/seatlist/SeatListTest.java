@@ -1,6 +1,7 @@
 package io.seatkeeper.server.charts.seatlist;
 
 import static io.seatkeeper.server.charts.jsonformats.Drawings.labels;
+import static io.seatkeeper.server.charts.seatlist.Lists.imported;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,11 +10,8 @@ import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.server.charts.drawing.ImportError;
-import io.seatkeeper.server.charts.drawing.ImportResult;
 import io.seatkeeper.server.charts.drawing.ImportResult.Failure;
-import io.seatkeeper.server.charts.drawing.ImportResult.Success;
 import io.seatkeeper.server.question.SeatListImportQuestion;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -38,16 +36,6 @@ class SeatListTest {
 
   private static final List<String> LABELS =
       List.of("Größe-A-1", "Größe-A-2", "Größe-A-10", "Größe-B-1");
-
-  private static ImportResult read(byte[] list) {
-    return SeatListImporter.read(() -> new ByteArrayInputStream(list), SeatListImportOptions.NONE);
-  }
-
-  private static Success imported(byte[] list) {
-    ImportResult result = read(list);
-    assertThat(result).isInstanceOf(Success.class);
-    return (Success) result;
-  }
 
   private static void row(Worksheet sheet, int row, Object... cells) {
     for (int column = 0; column < cells.length; column++) {
@@ -121,7 +109,7 @@ class SeatListTest {
 
   @Test
   void shouldNameTheLineOfASeatThatIsThereTwice() {
-    Failure rejected = (Failure) read((CLEAN + "Größe,A,2,Gold\n").getBytes(UTF_8));
+    Failure rejected = Lists.rejected((CLEAN + "Größe,A,2,Gold\n").getBytes(UTF_8));
 
     assertThat(rejected.faults())
         .singleElement()
@@ -161,14 +149,14 @@ class SeatListTest {
 
   @Test
   void shouldNameTheLineWhoseQuotationMarkIsNotClosed() {
-    Failure rejected = (Failure) read("Row,Seat\nA,1\n\"B,1\nC,1\nD,1\n".getBytes(UTF_8));
+    Failure rejected = Lists.rejected("Row,Seat\nA,1\n\"B,1\nC,1\nD,1\n".getBytes(UTF_8));
 
     assertThat(rejected.faults().getFirst().place()).isEqualTo("line 3");
   }
 
   @Test
   void shouldAskForHeaders() {
-    Failure rejected = (Failure) read("A,1\nA,2\n".getBytes(UTF_8));
+    Failure rejected = Lists.rejected("A,1\nA,2\n".getBytes(UTF_8));
 
     assertThat(rejected.faults().getFirst().message())
         .contains("headers such as Section, Row and Seat");
@@ -183,7 +171,7 @@ class SeatListTest {
           sheet.style(1, 1).format("d. mmm").set();
         });
 
-    assertThat(((Failure) read(list)).faults().getFirst().message())
+    assertThat(Lists.rejected(list).faults().getFirst().message())
         .contains("turned this line's seat into a date");
   }
 
@@ -202,7 +190,7 @@ class SeatListTest {
     }
     byte[] list = bytes.toByteArray();
 
-    Failure rejected = (Failure) read(list);
+    Failure rejected = Lists.rejected(list);
     assertThat(rejected.faults().getFirst().code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
     assertThat(rejected.question())
         .isNotNull()
@@ -218,9 +206,6 @@ class SeatListTest {
   }
 
   private static Venue ofSheet(byte[] list, String sheet) {
-    SeatListImportOptions options = new SeatListImportOptions("", sheet, List.of(), true);
-    ImportResult result = SeatListImporter.read(() -> new ByteArrayInputStream(list), options);
-    assertThat(result).isInstanceOf(Success.class);
-    return ((Success) result).venue();
+    return imported(list, new SeatListImportOptions("", sheet, List.of(), true)).venue();
   }
 }
