@@ -1,5 +1,6 @@
 package io.seatkeeper.server.charts.drawing;
 
+import static io.seatkeeper.server.charts.jsonformats.Drawings.oneRow;
 import static io.seatkeeper.server.charts.jsonformats.Drawings.row;
 import static io.seatkeeper.server.charts.jsonformats.Drawings.seat;
 import static io.seatkeeper.server.charts.jsonformats.Drawings.seatsio;
@@ -39,7 +40,7 @@ class VenueJsonTest {
   void shouldMarkCompanionsSeats() {
     String seat = "{'label':'1','x':0,'y':0,'categoryKey':1,'companionSeat':true}";
 
-    assertThat(write(seatsio("'rows':[" + row("A", seat) + "]"))).contains("'flags':'CA=='");
+    assertThat(write(oneRow(seat))).contains("'flags':'CA=='");
   }
 
   @Test

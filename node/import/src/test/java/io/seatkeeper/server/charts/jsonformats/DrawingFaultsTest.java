@@ -4,6 +4,7 @@ import static io.seatkeeper.server.charts.jsonformats.Drawings.CATEGORIES;
 import static io.seatkeeper.server.charts.jsonformats.Drawings.assertFaults;
 import static io.seatkeeper.server.charts.jsonformats.Drawings.fault;
 import static io.seatkeeper.server.charts.jsonformats.Drawings.faults;
+import static io.seatkeeper.server.charts.jsonformats.Drawings.oneRow;
 import static io.seatkeeper.server.charts.jsonformats.Drawings.row;
 import static io.seatkeeper.server.charts.jsonformats.Drawings.seat;
 import static io.seatkeeper.server.charts.jsonformats.Drawings.seatsio;
@@ -19,16 +20,12 @@ class DrawingFaultsTest {
   @Test
   void shouldReportEveryFaultOfARowWithItsPlace() {
     assertFaults(
-        seatsio(
-            "'rows':["
-                + row(
-                    "A",
-                    seat("1", 0, 0),
-                    seat("1", 20, 0),
-                    seat("?", 40, 0),
-                    "{'label':'4','x':60,'y':0}",
-                    seat("5", 80, 0))
-                + "]"),
+        oneRow(
+            seat("1", 0, 0),
+            seat("1", 20, 0),
+            seat("?", 40, 0),
+            "{'label':'4','x':60,'y':0}",
+            seat("5", 80, 0)),
         fault(SEATS + "[1]", "A-1", ImportError.Code.DUPLICATE_LABEL),
         fault(SEATS + "[2]", "", ImportError.Code.MISSING_LABEL),
         fault(SEATS + "[3]", "A-4", ImportError.Code.NO_CATEGORY));
@@ -36,7 +33,7 @@ class DrawingFaultsTest {
 
   @Test
   void shouldNameTheOtherPlaceOfADuplicate() {
-    assertThat(faults(seatsio("'rows':[" + row("A", seat("1", 0, 0), seat("1", 9, 0)) + "]")))
+    assertThat(faults(oneRow(seat("1", 0, 0), seat("1", 9, 0))))
         .singleElement()
         .satisfies(fault -> assertThat(fault.message()).contains("A-1", SEATS + "[0]"));
   }
@@ -125,9 +122,9 @@ class DrawingFaultsTest {
   @Test
   void shouldReportLabelsThatCannotBePrinted() {
     assertFaults(
-        seatsio("'rows':[" + row("A", seat("x\\u0007", 0, 0)) + "]"),
+        oneRow(seat("x\\u0007", 0, 0)),
         fault(SEATS + "[0]", "A-x\u0007", ImportError.Code.BAD_LABEL));
-    assertThat(faults(seatsio("'rows':[" + row("A", seat("x".repeat(200), 0, 0)) + "]")))
+    assertThat(faults(oneRow(seat("x".repeat(200), 0, 0))))
         .extracting(ImportError::code)
         .containsExactly(ImportError.Code.BAD_LABEL);
   }

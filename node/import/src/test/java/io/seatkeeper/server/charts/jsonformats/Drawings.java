@@ -30,6 +30,11 @@ public final class Drawings {
     return "{'name':'House'," + CATEGORIES + ",'subChart':{" + subChart + "}}";
   }
 
+  /** Such a drawing with nothing but these seats in row A. */
+  public static String oneRow(String... seats) {
+    return seatsio("'rows':[" + row("A", seats) + "]");
+  }
+
   public static String seat(String label, double x, double y) {
     return "{'label':'" + label + "','x':" + x + ",'y':" + y + ",'categoryKey':1}";
   }

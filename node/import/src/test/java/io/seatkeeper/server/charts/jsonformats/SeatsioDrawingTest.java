@@ -3,6 +3,7 @@ package io.seatkeeper.server.charts.jsonformats;
 import static io.seatkeeper.server.charts.jsonformats.Drawings.CATEGORIES;
 import static io.seatkeeper.server.charts.jsonformats.Drawings.imported;
 import static io.seatkeeper.server.charts.jsonformats.Drawings.labels;
+import static io.seatkeeper.server.charts.jsonformats.Drawings.oneRow;
 import static io.seatkeeper.server.charts.jsonformats.Drawings.row;
 import static io.seatkeeper.server.charts.jsonformats.Drawings.seat;
 import static io.seatkeeper.server.charts.jsonformats.Drawings.seatsio;
@@ -25,8 +26,7 @@ import org.junit.jupiter.api.Test;
 class SeatsioDrawingTest {
   @Test
   void shouldReadSeatsInTenthsOfAUnit() {
-    Venue venue =
-        venue(seatsio("'rows':[" + row("A", seat("1", 10.04, 20), seat("2", 30, -5.06)) + "]"));
+    Venue venue = venue(oneRow(seat("1", 10.04, 20), seat("2", 30, -5.06)));
 
     assertThat(venue.name()).isEqualTo("House");
     assertThat(labels(venue)).containsExactly("A-1", "A-2");
@@ -40,7 +40,7 @@ class SeatsioDrawingTest {
 
   @Test
   void shouldAcceptNumbersAndTextsAsCategoryKeysAndDropInvalidColors() {
-    Venue venue = venue(seatsio("'rows':[" + row("A", seat("1", 0, 0)) + "]"));
+    Venue venue = venue(oneRow(seat("1", 0, 0)));
 
     assertThat(venue.categories())
         .containsExactly(
@@ -106,16 +106,12 @@ class SeatsioDrawingTest {
   void shouldSplitARowAtItsAisle() {
     Venue venue =
         venue(
-            seatsio(
-                "'rows':["
-                    + row(
-                        "A",
-                        seat("1", 0, 0),
-                        seat("2", 20, 0),
-                        seat("3", 41, 0),
-                        seat("4", 80, 0),
-                        seat("5", 100, 0))
-                    + "]"));
+            oneRow(
+                seat("1", 0, 0),
+                seat("2", 20, 0),
+                seat("3", 41, 0),
+                seat("4", 80, 0),
+                seat("5", 100, 0)));
 
     assertThat(venue.runCount()).isEqualTo(2);
     assertThat(venue.runEnd(0)).isEqualTo(3);
@@ -126,12 +122,7 @@ class SeatsioDrawingTest {
   @Test
   void shouldKeepAnUnevenRowWhole() {
     Venue venue =
-        venue(
-            seatsio(
-                "'rows':["
-                    + row(
-                        "A", seat("1", 0, 0), seat("2", 20, 0), seat("3", 50, 0), seat("4", 70, 0))
-                    + "]"));
+        venue(oneRow(seat("1", 0, 0), seat("2", 20, 0), seat("3", 50, 0), seat("4", 70, 0)));
 
     assertThat(venue.runCount()).isEqualTo(1);
   }
