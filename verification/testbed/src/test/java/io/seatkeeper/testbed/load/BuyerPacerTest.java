@@ -54,32 +54,32 @@ class BuyerPacerTest {
 
   @Test
   void shouldKeepPace() throws InterruptedException {
-    BuyerPacer paced = new BuyerPacer(BuyerPacer.Pace.evenly(10_000), 1_000);
+    BuyerPacer evenPacer = new BuyerPacer(BuyerPacer.Pace.evenly(10_000), 1_000);
 
-    paced.adjustPermits(withBooked(0), 1_000);
+    evenPacer.adjustPermits(withBooked(0), 1_000);
 
     // A tenth of the time has passed: a hundred places should be taken, by forty parties.
-    assertThat(entered(paced, 1_000)).isEqualTo(41);
+    assertThat(entered(evenPacer, 1_000)).isEqualTo(41);
   }
 
   @Test
   void shouldWaitWhenTheSaleIsAheadOfItsPace() throws InterruptedException {
-    BuyerPacer paced = new BuyerPacer(BuyerPacer.Pace.evenly(10_000), 1_000);
+    BuyerPacer evenPacer = new BuyerPacer(BuyerPacer.Pace.evenly(10_000), 1_000);
 
-    paced.adjustPermits(withBooked(500), 1_000);
+    evenPacer.adjustPermits(withBooked(500), 1_000);
 
-    assertThat(entered(paced, 1_000)).isZero();
+    assertThat(entered(evenPacer, 1_000)).isZero();
   }
 
   @Test
   void shouldStopAllBuyersWhenItCloses() throws InterruptedException {
-    BuyerPacer single = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 1);
+    BuyerPacer smallPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 1);
 
-    single.close();
-    single.close();
+    smallPacer.close();
+    smallPacer.close();
 
-    assertThat(single.awaitAdmission()).isFalse();
-    assertThat(single.isClosed()).isTrue();
+    assertThat(smallPacer.awaitAdmission()).isFalse();
+    assertThat(smallPacer.isClosed()).isTrue();
   }
 
   @Test

@@ -381,8 +381,8 @@ public final class FakeNode implements AutoCloseable {
     }
     int held = taken("GA", false);
     int booked = taken("GA", true);
-    int free = Math.max(0, areaCapacity - held - booked);
-    AreaCount area = new AreaCount(areaCapacity, held, booked, free);
+    int freeCount = Math.max(0, areaCapacity - held - booked);
+    AreaCount area = new AreaCount(areaCapacity, held, booked, freeCount);
     return MapViews.json(version, states, Map.of(seats, area)).encode();
   }
 

@@ -149,7 +149,8 @@ final class UnsupportedSeatsioFeatures {
                       chair.categoryKey().isEmpty() ? category : chair.categoryKey())));
       details.tables().add(new DrawnTable(label, category, chairs));
     }
-    part.booths().forEach(booth -> labels.accept(SeatLabelParts.join(part.prefix(), booth.label())));
+    part.booths()
+        .forEach(booth -> labels.accept(SeatLabelParts.join(part.prefix(), booth.label())));
     for (Area area : part.areas()) {
       String label = SeatLabelParts.join(part.prefix(), area.label());
       labels.accept(label);
