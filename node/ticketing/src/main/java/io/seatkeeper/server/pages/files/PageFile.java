@@ -3,7 +3,6 @@ package io.seatkeeper.server.pages.files;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.json.Base64Url;
 import io.vertx.core.buffer.Buffer;
-import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**

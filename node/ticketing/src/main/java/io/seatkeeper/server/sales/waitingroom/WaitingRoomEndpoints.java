@@ -4,8 +4,8 @@ import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
-import static java.util.Objects.requireNonNullElse;
 import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+import static java.util.Objects.requireNonNullElse;
 
 import io.seatkeeper.core.command.AdmissionPolicy;
 import io.seatkeeper.core.command.Bytes;
