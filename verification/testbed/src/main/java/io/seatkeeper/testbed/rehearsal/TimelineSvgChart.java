@@ -49,8 +49,7 @@ final class TimelineSvgChart {
     int bottom = LANES_TOP + LANE * nodes.size();
     svg.format(
         "<svg viewBox='0 0 %d %d' role='img' aria-label='Sales, latency and faults by time'>%n",
-        WIDTH,
-        bottom + AXIS);
+        WIDTH, bottom + AXIS);
     shadeGap(bottom);
     shadeFaults(bottom);
     drawTimeAxis(bottom);
@@ -70,11 +69,7 @@ final class TimelineSvgChart {
     svg.format(
         "<rect class='gap' x='%.1f' y='%d' width='%.1f' height='%d'>"
             + "<title>longest time without a sale: %.1f s</title></rect>%n",
-        from,
-        SOLD_TOP,
-        Math.max(1, to - from),
-        bottom - SOLD_TOP,
-        report.gap().millis() / 1000.0);
+        from, SOLD_TOP, Math.max(1, to - from), bottom - SOLD_TOP, report.gap().millis() / 1000.0);
   }
 
   private void shadeFaults(int bottom) {
@@ -82,9 +77,7 @@ final class TimelineSvgChart {
       double from = secondToX(fault.startMillis() / 1000.0);
       svg.format(
           "<line class='mark' x1='%1$.1f' y1='%2$d' x2='%1$.1f' y2='%3$d'/>%n",
-          from,
-          SOLD_TOP,
-          bottom);
+          from, SOLD_TOP, bottom);
     }
   }
 
@@ -97,9 +90,7 @@ final class TimelineSvgChart {
     for (int second = 0; second <= seconds; second += step) {
       svg.format(
           "<text class='axis' x='%.1f' y='%d' text-anchor='middle'>%d s</text>%n",
-          secondToX(second),
-          bottom + AXIS - 6,
-          second);
+          secondToX(second), bottom + AXIS - 6, second);
     }
   }
 
@@ -174,9 +165,7 @@ final class TimelineSvgChart {
       drawScaleLabel(middle + 4, nodes.get(lane));
       svg.format(
           "<line class='grid' x1='%1$d' y1='%2$d' x2='%3$d' y2='%2$d'/>%n",
-          LEFT,
-          middle,
-          WIDTH - RIGHT);
+          LEFT, middle, WIDTH - RIGHT);
     }
     for (InjectedFault fault : report.faults()) {
       int top = LANES_TOP + LANE * Math.max(0, nodes.indexOf(fault.node())) + 4;

@@ -132,8 +132,7 @@ class SeatListImportNotesTest {
   void shouldReadListsFromEastAsia(String charset, String section) {
     byte[] list = ("Section,Row,Seat\n" + section + ",1,1\n").getBytes(Charset.forName(charset));
 
-    assertThat(Lists.imported(list).venue().object(0).label())
-        .isEqualTo(section + "-1-1");
+    assertThat(Lists.imported(list).venue().object(0).label()).isEqualTo(section + "-1-1");
   }
 
   @Test
@@ -200,10 +199,11 @@ class SeatListImportNotesTest {
   @Test
   void shouldNameHiddenRows() throws IOException {
     List<String> seats = List.of("Seat", "A1", "A2", "A3");
-    byte[] book = Lists.oneSheet(sheet -> {
-      seats.forEach(seat -> sheet.value(seats.indexOf(seat), 0, seat));
-      sheet.hideRow(2);
-    });
+    byte[] book =
+        Lists.oneSheet(sheet -> {
+          seats.forEach(seat -> sheet.value(seats.indexOf(seat), 0, seat));
+          sheet.hideRow(2);
+        });
 
     Success imported = Lists.imported(book);
 

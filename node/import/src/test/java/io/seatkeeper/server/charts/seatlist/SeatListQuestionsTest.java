@@ -122,16 +122,17 @@ class SeatListQuestionsTest {
           ,,STAGE/A,1,2,3/B,1,2,3,4/C,1,2,3 ; A-1 A-2 A-3 C-1 C-2 C-3
           """)
   void shouldNotSellTheSeatsOfAHiddenRow(String list, String expected) throws IOException {
-    byte[] book = Lists.oneSheet(sheet -> {
-      String[] lines = list.split("/", -1);
-      for (int line = 0; line < lines.length; line++) {
-        String[] cells = lines[line].split(",", -1);
-        for (int column = 0; column < cells.length; column++) {
-          sheet.value(line, column, cells[column]);
-        }
-      }
-      sheet.hideRow(2);
-    });
+    byte[] book =
+        Lists.oneSheet(sheet -> {
+          String[] lines = list.split("/", -1);
+          for (int line = 0; line < lines.length; line++) {
+            String[] cells = lines[line].split(",", -1);
+            for (int column = 0; column < cells.length; column++) {
+              sheet.value(line, column, cells[column]);
+            }
+          }
+          sheet.hideRow(2);
+        });
 
     ImportResult result = Lists.read(book, Lists.ASKING);
     if (result instanceof Failure asked) {

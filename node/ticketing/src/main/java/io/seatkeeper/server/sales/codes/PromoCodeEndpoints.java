@@ -206,8 +206,7 @@ public final class PromoCodeEndpoints {
     String key = exchange.param("list");
     if (!LIST_KEY.matcher(key).matches()) {
       throw Problems.invalidPathParameter(
-          "list",
-          "A list key must be 1 to 64 letters, digits, hyphens and underscores.");
+          "list", "A list key must be 1 to 64 letters, digits, hyphens and underscores.");
     }
     check.validate(metadata, request.terms(), "/terms");
     String signingKey = SignedPromoCodes.newKey(random);

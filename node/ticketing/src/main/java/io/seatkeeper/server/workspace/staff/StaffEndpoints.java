@@ -186,8 +186,7 @@ record StaffEndpoints(
     String id = exchange.param("account");
     if (id.equals(StaffGrants.accountOf(exchange.credential()))) {
       throw Problems.invalidPathParameter(
-          "account",
-          "This is your own account. Ask another owner, or use a secret key.");
+          "account", "This is your own account. Ask another owner, or use a secret key.");
     }
     return store
         .byId(id)
