@@ -82,9 +82,10 @@ final class DelimitedTextReader {
     String text = new String(bytes, UTF_8);
     long nonAscii = text.chars().filter(letter -> letter > 0x7F).count();
     long invalid = text.chars().filter(letter -> letter == '\uFFFD').count();
+    boolean isMostlyValidUtf8 = 2 * invalid < nonAscii;
     EncodingRanking ranking = new EncodingRanking(bytes);
     // Many Chinese and Korean characters happen to be valid UTF-8 as well.
-    if (2 * invalid < nonAscii && !ranking.favoursEastAsianOverUtf8()) {
+    if (isMostlyValidUtf8 && !ranking.favoursEastAsianOverUtf8()) {
       throw new TableFile.UnreadableException(
           (int) new String(bytes, 0, invalidByte + 1, UTF_8).lines().count(),
           "A letter in this line is in a different encoding from the rest of the list, which seems"

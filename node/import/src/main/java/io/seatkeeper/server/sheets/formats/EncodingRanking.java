@@ -56,21 +56,24 @@ final class EncodingRanking {
    */
   private static final double WESTERN_PRIOR = 20;
 
-  /** The user is asked if a second reading scores within this distance of the best. */
-  private static final double DOUBT_MARGIN = 20;
+  /** The user is asked if a second reading scores within this distance of a usual western one. */
+  private static final double WESTERN_MARGIN = 20;
 
-  /** An accent and the letter after it often make a common Chinese character, as in Bąk. */
-  private static final double EAST_ASIAN_DOUBT_MARGIN = 40;
+  /**
+   * The same for any other best reading. One Czech name can make an Italian list score as Czech,
+   * and an accent with the letter after it often makes a common Chinese character, as in Bąk.
+   */
+  private static final double MARGIN = 40;
 
   /**
    * Names have rarer characters than prose, and the wrong Chinese encoding can gain a little with
-   * each one. That margin therefore also grows with the list, by this share of the best score.
+   * each one. In a longer list, its margin is therefore this share of the best score.
    */
-  private static final double EAST_ASIAN_DOUBT_SHARE = 0.1;
+  private static final double EAST_ASIAN_MARGIN_SHARE = 0.2;
 
   /**
-   * Icelandic letters, which is how Turkish and Croatian ones come out, or a sign between two
-   * capitals, as in BERGSTR…M. A western reading with these must have its lead without the prior.
+   * A western reading is unusual if it has Icelandic letters, which is how Turkish and Croatian
+   * ones come out, or a sign between two capitals, as in BERGSTR…M.
    */
   private static final Pattern RARE_IN_THE_WEST =
       Pattern.compile("[ðþýÐÞÝ]|\\p{Lu}[^\\p{L}\\p{ASCII}’´–\\h]\\p{Lu}");
@@ -130,13 +133,11 @@ final class EncodingRanking {
 
   private double margin() {
     Reading best = readings.getFirst();
-    if (isEastAsian()) {
-      return EAST_ASIAN_DOUBT_MARGIN + EAST_ASIAN_DOUBT_SHARE * Math.abs(best.score());
+    if (best.charset().equals(WESTERN)
+        && best.words().stream().noneMatch(RARE_IN_THE_WEST.asPredicate())) {
+      return WESTERN_MARGIN;
     }
-    boolean isOddWestern =
-        best.charset().equals(WESTERN)
-            && best.words().stream().anyMatch(RARE_IN_THE_WEST.asPredicate());
-    return isOddWestern ? DOUBT_MARGIN + WESTERN_PRIOR : DOUBT_MARGIN;
+    return Math.max(MARGIN, isEastAsian() ? EAST_ASIAN_MARGIN_SHARE * Math.abs(best.score()) : 0);
   }
 
   private Reading read(Charset charset) {

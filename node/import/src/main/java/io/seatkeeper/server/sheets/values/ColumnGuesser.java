@@ -118,25 +118,25 @@ public final class ColumnGuesser {
     if (!(columns.has(Column.FROM) && columns.has(Column.TO))) {
       assign(
           Column.SEAT,
-          freeColumns(ColumnStats::hasSeats)
+          candidates(ColumnStats::hasSeats)
               .sorted(
                   Comparator.comparing((ColumnStats stats) -> !stats.hasRanges())
                       .thenComparing(stats -> stats.isAllDistinct() && freeColumns.size() > 2)
                       .thenComparing(Comparator.comparingInt(ColumnStats::changes).reversed())));
     }
-    assign(Column.PRICE, freeColumns(ColumnStats::isMoney));
+    assign(Column.PRICE, candidates(ColumnStats::isMoney));
     assign(
         Column.ROW,
-        freeColumns(ColumnStats::isShort)
+        candidates(ColumnStats::isShort)
             .filter(stats -> hasRanges || !stats.isAllDistinct() || stats.hasLetters())
             .sorted(Comparator.comparingInt(ColumnStats::changes).reversed()));
     int seat = columns.indexOf(columns.has(Column.SEAT) ? Column.SEAT : Column.FROM);
-    assign(Column.SECTION, freeColumns(stats -> stats.column() < seat && !stats.isAllDistinct()));
-    assign(Column.CATEGORY, freeColumns(stats -> stats.column() > seat && !stats.isAllDistinct()));
+    assign(Column.SECTION, candidates(stats -> stats.column() < seat && !stats.isAllDistinct()));
+    assign(Column.CATEGORY, candidates(stats -> stats.column() > seat && !stats.isAllDistinct()));
     return columns;
   }
 
-  private Stream<ColumnStats> freeColumns(Predicate<ColumnStats> filter) {
+  private Stream<ColumnStats> candidates(Predicate<ColumnStats> filter) {
     return freeColumns.stream().filter(filter);
   }
 

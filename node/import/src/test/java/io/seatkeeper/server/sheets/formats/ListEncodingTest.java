@@ -105,6 +105,9 @@ class ListEncodingTest {
           x-MacRoman; BERGSTRÖM Hanna
           windows-1252; Cantù|Michèle Noël|Novotný
           windows-1252; Macrì|VIP·A
+          windows-1252; Cantù|Michèle Noël|Novotný Tomáš
+          windows-1252; Macrì|Forlì|Šimek
+          IBM850; Mosè Papaleo|Cherubino Franzè
           Big5; 盧曉博|於靖琪|程楷瑞|鄒健雄|崔嘉懿
           """)
   void shouldOfferTheRightReadingOfNamesThatAlsoFitAnotherEncoding(String encoding, String names)
@@ -155,6 +158,13 @@ class ListEncodingTest {
     assertThatExceptionOfType(TableFile.UnreadableException.class)
         .isThrownBy(() -> lastName(list.toByteArray(), ""))
         .satisfies(error -> assertThat(error.location()).isEqualTo("line 2"));
+  }
+
+  @Test
+  void shouldSayHowToSaveAShortListThatLooksLikeDamagedUtf8() {
+    assertThatExceptionOfType(TableFile.UnreadableException.class)
+        .isThrownBy(() -> guesses("孔立軒", "Big5"))
+        .withMessageContaining("save the list as \"CSV UTF-8\"");
   }
 
   private static Map<Charset, String> guesses(String names, String encoding) throws IOException {
