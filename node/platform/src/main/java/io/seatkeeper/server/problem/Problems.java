@@ -101,6 +101,7 @@ public final class Problems {
     return Problem.of(ProblemCode.QUERY_INVALID, detail).withField(parameter).toException();
   }
 
+  /** For a part of the path that is malformed, or names something that the request cannot use. */
   public static ProblemException invalidPathParameter(String parameter, String detail) {
     return Problem.of(ProblemCode.VALUE_INVALID, detail).withField(parameter).toException();
   }

@@ -207,9 +207,11 @@ public final class WebhookStore {
    */
   void updateProgress(Versioned<Hook> hook, UnaryOperator<WebhookProgress> change)
       throws InterruptedException {
-    while (!CommandDispatcher.tryRun(
-        () -> progress.replace(hook.workspace(), hook.name(), change), Rejection.PAPER_CHANGED)) {
-      // The change is applied again, to the progress that somebody else has stored meanwhile.
+    boolean isDone = false;
+    while (!isDone) {
+      isDone =
+          CommandDispatcher.tryRun(
+              () -> progress.replace(hook.workspace(), hook.name(), change), Rejection.PAPER_CHANGED);
     }
   }
 }

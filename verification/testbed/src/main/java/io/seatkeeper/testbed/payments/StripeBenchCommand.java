@@ -120,7 +120,7 @@ public final class StripeBenchCommand implements Callable<Integer> {
     LocalCluster cluster =
         launcher.prepareCluster(
             nodes, 1, ClusterProcessFactory.processes(NodeProcess.Surroundings.NONE), _ -> {});
-    // The start keeps a configuration that is already there.
+    // Written here to add the settings; cluster.start() writes only configurations that are missing.
     for (LocalNode node : cluster.nodes()) {
       node.configure(cluster.nodes(), settings);
     }

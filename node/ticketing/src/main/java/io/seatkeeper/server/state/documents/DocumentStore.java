@@ -260,7 +260,7 @@ public final class DocumentStore<T> {
   /**
    * Modifies a document, if it exists and the change alters it.
    *
-   * @return the modified record
+   * @return the change's result, whether or not it had to be stored
    * @throws ProblemException if it was changed meanwhile
    */
   public T replace(String workspace, String name, UnaryOperator<T> change)
