@@ -19,15 +19,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Format, in base64url: the signed bytes, then the signature. The signed bytes are version 2, a
  * fingerprint of the secret key (32 bytes), wall-clock expiry in milliseconds (8), nonce (16). The
- * HMAC key is derived from the workspace's signing key and has no other use. Version 1, from
- * earlier builds, has the key's own hash instead of the fingerprint; that hash also signs buyers,
- * so it must not reach a browser.
+ * HMAC key is derived from the workspace's signing key and has no other use. The fingerprint
+ * stands in for the key's own hash, which also signs buyers and so must not reach a browser.
  */
 final class SessionSigner {
   static final int MAX_CHARACTERS = 160;
 
   private static final byte VERSION = 2;
-  private static final byte LEGACY_VERSION = 1;
   private static final int FINGERPRINT_BYTES = 32;
   private static final int NONCE_BYTES = 16;
   private static final int CONTENT_BYTES = 1 + FINGERPRINT_BYTES + 8 + NONCE_BYTES;
@@ -55,11 +53,10 @@ final class SessionSigner {
     return HexFormat.of().formatHex(Hmac.sign(fingerprintKey, keyHash.getBytes(US_ASCII)));
   }
 
-  /** Returns the unverified key fingerprint (version 1: hash) in hexadecimal; null if malformed. */
-  static @Nullable String claimedKey(String text) {
+  /** Returns the unverified key fingerprint in hexadecimal; null if malformed. */
+  static @Nullable String claimedFingerprint(String text) {
     byte[] bytes = decode(text);
-    return bytes.length == CONTENT_BYTES + SIGNATURE_BYTES
-            && (bytes[0] == VERSION || bytes[0] == LEGACY_VERSION)
+    return bytes.length == CONTENT_BYTES + SIGNATURE_BYTES && bytes[0] == VERSION
         ? HexFormat.of().formatHex(bytes, 1, 1 + FINGERPRINT_BYTES)
         : null;
   }

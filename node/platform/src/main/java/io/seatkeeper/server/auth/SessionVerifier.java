@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Tells whose session a cookie is. Filled once, and safe for concurrent use afterwards. */
 final class SessionVerifier {
   private final Map<String, Workspace> workspaces = new HashMap<>();
-  private final Map<String, Credential> byClaimedKey = new HashMap<>();
+  private final Map<String, Credential> byFingerprint = new HashMap<>();
   private final Map<String, Credential> byKeptSession = new HashMap<>();
 
   private record Workspace(SessionSigner signer, Predicate<Session> ended) {}
@@ -21,8 +21,7 @@ final class SessionVerifier {
 
   /** Accepts the sessions of a secret key. */
   void addCredential(Credential credential) {
-    byClaimedKey.put(credential.keyHash(), credential);
-    byClaimedKey.put(
+    byFingerprint.put(
         workspaceOf(credential).signer.keyFingerprint(credential.keyHash()), credential);
   }
 
@@ -36,11 +35,12 @@ final class SessionVerifier {
   }
 
   @Nullable Session verify(String text, long wallMillis) {
-    String key = SessionSigner.claimedKey(text);
+    String fingerprint = SessionSigner.claimedFingerprint(text);
     Credential credential =
-        key == null
+        fingerprint == null
             ? null
-            : byClaimedKey.getOrDefault(key, byKeptSession.get(SessionSigner.claimedId(text)));
+            : byFingerprint.getOrDefault(
+                fingerprint, byKeptSession.get(SessionSigner.claimedId(text)));
     if (credential == null) {
       return null;
     }

@@ -71,12 +71,21 @@ class SessionTest {
   @Test
   void shouldStayValidAfterAnUpgrade() {
     String before =
-        "AWVKe8sj8FOV4DfVGQTKz8NTqjhuPvYKmkTHTJKBFauuAAABoxrvfgCNc8T_l44q8757tVIiufj10SdNfMLiWICy8t8Q"
-            + "JYvW2CBxPriIG3COPpjI4Ph_X7o";
+        "AiJDAnNAH-jzZhemp1rl5E9Rka4isQk4voPUpBsXjQHkAAABoxrvfgCNc8T_l44q8757tVIiufj1rptBbYrp8qSk"
+            + "x1GZ09j7FL396q_r2YJOyhXK0mdeH3w";
 
     Session known = Objects.requireNonNull(here.verifySession(before, NOW + 1000));
 
-    assertThat(known.csrf()).isEqualTo("YcWpGgieUYL_HkLSI1gCbhkT3nwIei_n-bc0ch_iB_s");
+    assertThat(known.csrf()).isEqualTo("ThX1QRcSAwENygFHxBK8JwU_Sz8AR5M6VWqgn48Wff4");
+  }
+
+  @Test
+  void shouldRejectAVersionOneSession() {
+    String versionOne =
+        "AWVKe8sj8FOV4DfVGQTKz8NTqjhuPvYKmkTHTJKBFauuAAABoxrvfgCNc8T_l44q8757tVIiufj10SdNfMLiWICy8t8Q"
+            + "JYvW2CBxPriIG3COPpjI4Ph_X7o";
+
+    assertThat(here.verifySession(versionOne, NOW + 1000)).isNull();
   }
 
   @Test
