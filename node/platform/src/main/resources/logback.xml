@@ -8,8 +8,6 @@
     </encoder>
   </appender>
   <logger name="io.seatkeeper" level="${SEATKEEPER_LOG_LEVEL:-INFO}" />
-  <!-- It warns of bytes that were on their way when a node of an older build hung up. -->
-  <logger name="org.apache.ratis.thirdparty.io.netty.channel.local" level="ERROR" />
   <root level="WARN">
     <appender-ref ref="stderr" />
   </root>
