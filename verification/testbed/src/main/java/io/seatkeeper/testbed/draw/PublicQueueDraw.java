@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The public data of a queue whose first draw has closed.
  *
- * @param key checks receipts; empty where a node of an earlier release has answered
+ * @param key checks receipts; empty in a file that was saved before nodes signed them
  * @param draws those that have closed, in their order
  * @param open whether a further one is still to close
  * @param entries who was let in, in that order

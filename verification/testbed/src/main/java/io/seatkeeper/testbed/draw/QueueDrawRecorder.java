@@ -69,10 +69,6 @@ final class QueueDrawRecorder {
   private boolean pollDraw() throws QueueDrawUnavailableException, InterruptedException {
     try {
       JsonObject drawJson = client.get("draw");
-      if (drawJson.getValue("key") == null) {
-        throw new QueueDrawUnavailableException(
-            "This node is of an earlier release: it signs nothing.");
-      }
       // An organiser may change the steps until somebody joins.
       if (batches == 0) {
         Stream.of("key", "puzzle", "chainSteps")
