@@ -43,8 +43,6 @@ public final class PageTexts {
   /** All texts by language and name, and the files that browsers load, by path. */
   private record Translations(
       Map<String, NavigableMap<String, Map<String, String>>> texts, Map<String, PageFile> files) {
-    private static final String FIRST = " ??= { parts: {} }";
-
     /** The built-in texts, read once per process. */
     private static final Translations BUILT_IN = build(Map.of(), TranslationFiles::read);
 
@@ -64,10 +62,9 @@ public final class PageTexts {
         parts
             .keySet()
             .forEach(part ->
-                files.put(path(language, part), buildModule(language, parts, List.of(part), "")));
+                files.put(path(language, part), buildModule(language, parts, List.of(part))));
         for (PageTextBundles page : PageTextBundles.values()) {
-          files.put(
-              path(language, page.fileName()), buildModule(language, parts, page.parts(), FIRST));
+          files.put(path(language, page.fileName()), buildModule(language, parts, page.parts()));
         }
       }
       return new Translations(byLanguage, files);
@@ -95,26 +92,23 @@ public final class PageTexts {
     }
 
     /**
-     * Builds a module that adds parts to the global that text/language.js reads.
-     *
-     * @param first the code that creates the global, for a file that runs before the modules. Other
-     *     files fail without it, so a page of an older release, which has none, pauses before it
-     *     retries
+     * Builds a module that adds parts to the global that text/language.js reads. Whichever of the
+     * two runs first creates the global.
      */
     private static PageFile buildModule(
-        String language, Map<String, String> texts, List<String> parts, String first) {
+        String language, Map<String, String> texts, List<String> parts) {
       String entries =
           parts.stream()
               .map(part -> "%s: %s".formatted(part, texts.get(part)))
               .collect(Collectors.joining(",\n"));
       String module =
           """
-          const page = (globalThis[Symbol.for('seatkeeper.texts')]%s);
+          const page = (globalThis[Symbol.for('seatkeeper.texts')] ??= { parts: {} });
           page.language = '%s';
           Object.assign(page.parts, {
           %s });
           """
-              .formatted(first, language, entries);
+              .formatted(language, entries);
       return PageFile.of(PageFile.typeOf(".js"), module.getBytes(UTF_8), false);
     }
   }
