@@ -37,7 +37,7 @@ record SnapshotRow(int event, Table table, List<@Nullable Object> values) {
     ORDERS(
         "INSERT INTO orders VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, NULL,"
             + " NULL, NULL, NULL, NULL, NULL)"),
-    /** Apart from the order's row, which cells of earlier releases also send. */
+    /** Completes the order inserted last. Cells of 19c300ae send it as a row of its own too. */
     ORDER_SOURCES(
         "UPDATE orders SET (utm_source, utm_medium, utm_campaign, utm_term, utm_content, ref) = (?,"
             + " ?, ?, ?, ?, ?) WHERE id = (SELECT max(id) FROM orders)"),
