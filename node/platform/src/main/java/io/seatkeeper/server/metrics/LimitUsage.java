@@ -11,6 +11,9 @@ import java.util.List;
  * @param archivable whether archiving frees some of it
  */
 public record LimitUsage(String name, long used, long max, boolean archivable) {
+  /** The size of the document store up to which pictures and drawings are accepted. */
+  public static final long PICTURE_QUOTA_BYTES = 256L << 20;
+
   public static List<LimitUsage> of(ShardView view) {
     ShardView.Usage usage = view.indexes().usage();
     int version = view.featureVersion();
@@ -21,8 +24,7 @@ public record LimitUsage(String name, long used, long max, boolean archivable) {
         new LimitUsage("documents", usage.documents(), Limits.maxDocuments(version), true),
         new LimitUsage(
             "document_bytes", usage.documentBytes(), Limits.maxDocumentBytes(version), true),
-        new LimitUsage(
-            "picture_quota_bytes", usage.documentBytes(), Limits.LEGACY_ALL_DOCUMENT_BYTES, true),
+        new LimitUsage("picture_quota_bytes", usage.documentBytes(), PICTURE_QUOTA_BYTES, true),
         new LimitUsage("chart_versions", usage.chartVersions(), Limits.CHART_VERSIONS, false),
         new LimitUsage("chart_objects", usage.chartObjects(), Limits.CHART_OBJECTS, false),
         new LimitUsage("workspaces", usage.workspaces(), Limits.WORKSPACES, false),

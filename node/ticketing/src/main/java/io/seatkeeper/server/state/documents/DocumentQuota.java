@@ -10,6 +10,7 @@ import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.datakinds.DataKinds;
 import io.seatkeeper.server.datakinds.DocumentKind.QuotaClass;
+import io.seatkeeper.server.metrics.LimitUsage;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +39,8 @@ public record DocumentQuota(DataKinds kinds) implements CommandDispatcher.Before
     ShardView.Usage usage = view.indexes().usage();
     StoredDocument before = view.document(store.workspace(), store.name());
     int growth = store.bytes().length() - (before == null ? 0 : before.bytes().length());
-    // Bulky documents stop at the limit that the whole store had before version 18.
     long maxBytes =
-        bulky ? Limits.LEGACY_ALL_DOCUMENT_BYTES : Limits.ALL_DOCUMENT_BYTES - RESERVED_BYTES;
+        bulky ? LimitUsage.PICTURE_QUOTA_BYTES : Limits.ALL_DOCUMENT_BYTES - RESERVED_BYTES;
     return (growth <= 0 || usage.documentBytes() + growth <= maxBytes)
         && (before != null || usage.documents() < Limits.DOCUMENTS - RESERVED_DOCUMENTS);
   }
