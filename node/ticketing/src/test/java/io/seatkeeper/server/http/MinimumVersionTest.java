@@ -96,11 +96,11 @@ class MinimumVersionTest {
       SeatkeeperServer server = start.get();
       Until.holds("the node is ready", server::isReady);
 
-      assertThat(server.router().shards())
+      assertThat(server.node().router().shards())
           .extracting(shard -> shard.<Integer>read(ShardView::featureVersion))
           .containsExactly(MINIMUM_VERSION, MINIMUM_VERSION, MINIMUM_VERSION);
       assertThat(server.freshKeys()).isNull();
-      assertThat(server.shard().read(ShardView::workspaces))
+      assertThat(server.node().shard().read(ShardView::workspaces))
           .extracting(WorkspaceView::publicKeyHash)
           .containsExactly(WorkspaceKeys.hash(keys.publicKey()));
     }
@@ -123,11 +123,11 @@ class MinimumVersionTest {
 
     for (Future<SeatkeeperServer> start : starts) {
       SeatkeeperServer server = start.get();
-      assertThat(versionOf(server.shard())).isEqualTo(MINIMUM_VERSION);
+      assertThat(versionOf(server.node().shard())).isEqualTo(MINIMUM_VERSION);
       Until.holds(
           "the cell knows the current cells and their addresses",
           () ->
-              server.router().cells().all().stream()
+              server.node().router().cells().all().stream()
                   .flatMap(cell -> cell.addresses().stream())
                   .toList()
                   .equals(List.of(addressOf(eu), addressOf(us))));

@@ -69,7 +69,7 @@ class UpgradeBackupTest {
       FullBackup backup = new FullBackup(folder);
       assertThat(backup.contentsAtRestorePoint().catalogue().featureVersion()).isEqualTo(OLD);
       assertThat(backup.personalData()).isNotNull();
-      assertThat(server.shard().read(ShardView::featureVersion))
+      assertThat(server.node().shard().read(ShardView::featureVersion))
           .isEqualTo(SeatEngine.NEWEST_FEATURE_VERSION);
 
       ((AdjustableTime) config.node().time()).advance(Duration.ofDays(1));
@@ -85,7 +85,7 @@ class UpgradeBackupTest {
     var _ = outgrowTheDisk();
 
     try (SeatkeeperServer server = SeatkeeperServer.start(config)) {
-      assertThat(server.shard().read(ShardView::featureVersion))
+      assertThat(server.node().shard().read(ShardView::featureVersion))
           .isEqualTo(NodeBuildInfo.MINIMUM_VERSION);
     }
   }
@@ -105,7 +105,7 @@ class UpgradeBackupTest {
     try (SeatkeeperServer server = SeatkeeperServer.start(config)) {
       FullBackup backup = new FullBackup(data.resolve(UpgradeBackup.FOLDER));
       assertThat(backup.contentsAtRestorePoint().catalogue().featureVersion()).isEqualTo(version);
-      assertThat(server.shard().read(ShardView::featureVersion))
+      assertThat(server.node().shard().read(ShardView::featureVersion))
           .isEqualTo(SeatEngine.NEWEST_FEATURE_VERSION);
     }
   }
@@ -135,7 +135,7 @@ class UpgradeBackupTest {
     try (SeatkeeperServer server = SeatkeeperServer.start(config)) {
       Until.holds(
           "the move has ended",
-          () -> server.shard().read(view -> view.indexes().movingPlacements().isEmpty()));
+          () -> server.node().shard().read(view -> view.indexes().movingPlacements().isEmpty()));
 
       assertThat(ShardRouter.isActiveOn(server.node().shard("s2"), "show")).isTrue();
       assertThat(ShardRouter.isActiveOn(server.node().shard("s1"), "show")).isFalse();
