@@ -1,4 +1,4 @@
-package io.seatkeeper.server.http;
+package io.seatkeeper.server.cluster.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -36,7 +36,9 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.auth.WorkspaceKeys;
-import io.seatkeeper.server.cluster.upgrade.UpgradeBackup;
+import io.seatkeeper.server.http.SeatkeeperServer;
+import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.restore.offline.ClusterRestore;
 import io.seatkeeper.server.workspace.golive.NewWorkspace;

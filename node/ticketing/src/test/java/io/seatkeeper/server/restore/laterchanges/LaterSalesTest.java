@@ -1,4 +1,4 @@
-package io.seatkeeper.server.cluster.status;
+package io.seatkeeper.server.restore.laterchanges;
 
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -14,7 +14,6 @@ import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.server.payment.stripe.StripeStatement.ProviderPayment;
-import io.seatkeeper.server.restore.laterchanges.LaterSalesReport;
 import io.seatkeeper.testsupport.Until;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.http;
+package io.seatkeeper.server.cluster.upgrade;
 
 import static io.seatkeeper.replication.NodeBuildInfo.MINIMUM_VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,7 +31,9 @@ import io.seatkeeper.replication.state.ClusterDocuments;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.server.auth.WorkspaceKeys;
-import io.seatkeeper.server.cluster.upgrade.MinimumVersionGate;
+import io.seatkeeper.server.http.SeatkeeperServer;
+import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.workspace.golive.NewWorkspace;
 import io.seatkeeper.testsupport.Until;
 import java.net.InetSocketAddress;
