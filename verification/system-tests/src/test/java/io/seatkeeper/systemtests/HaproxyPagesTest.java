@@ -48,12 +48,16 @@ class HaproxyPagesTest {
     }
   }
 
-  /** Has none of this release's files. */
+  /** Is healthy, but has none of this release's files. */
   private URI ofAnotherRelease() {
     int port =
         vertx
             .createHttpServer()
-            .requestHandler(request -> request.response().setStatusCode(404).end())
+            .requestHandler(request ->
+                request
+                    .response()
+                    .setStatusCode(request.path().equals("/health/serving") ? 200 : 404)
+                    .end())
             .listen(0, "127.0.0.1")
             .await()
             .actualPort();

@@ -61,7 +61,7 @@ final class HaproxyConfig {
         backend nodes
           balance leastconn
           option httpchk GET /health/serving
-          http-check expect status 200,404
+          http-check expect status 200
           default-server inter 500ms fall 2 rise 1
         """);
     for (LocalNode node : nodes) {
