@@ -71,8 +71,7 @@ public final class OnSaleLoadRun implements AutoCloseable {
     LoadHttpResponse chart = fetch(event + "/chart");
     // Every owner is named only to the secret key: asking for one tells whether the key is right.
     fetch(event + "/owners?limit=1");
-    // The route without an event waits for all cells, but it is the only one that old builds have.
-    this.holdTokensPath = (isInCell(event) ? event : "/v1") + "/hold-tokens/";
+    this.holdTokensPath = event + "/hold-tokens/";
     this.queue = QueuePoller.startIfEnabled(watching, event);
     this.buyerPacer = queue == null ? newPacer() : BuyerPacer.atWaitingRoom(options.fans());
     ClientVenueModel venue = ChartResponseParser.parse(chart.body());
@@ -147,11 +146,6 @@ public final class OnSaleLoadRun implements AutoCloseable {
       throw new IOException("GET " + path + " was answered " + response.status() + ".");
     }
     return response;
-  }
-
-  private boolean isInCell(String eventPath) throws IOException, InterruptedException {
-    LoadHttpResponse response = watching.exchange(LoadHttpRequest.get(eventPath)).response();
-    return response.status() == 200 && new JsonObject(response.body()).containsKey("cell");
   }
 
   private static String formatUrls(OnSaleOptions options) {
