@@ -2,6 +2,7 @@ package io.seatkeeper.testbed.load;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.seatkeeper.testbed.http.LoadHttpRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -32,7 +33,7 @@ public final class SimulatedMapWatchers implements AutoCloseable {
   /** The watchers that have received a snapshot, and those that have reached the target version. */
   public record Count(int shown, int upToDate) {}
 
-  private SimulatedMapWatchers(InetSocketAddress address, byte[] request, int people)
+  private SimulatedMapWatchers(InetSocketAddress address, ByteBuffer request, int people)
       throws IOException {
     this.selector = Selector.open();
     this.thread = Thread.ofPlatform().name("crowd").unstarted(() -> run(address, request, people));
@@ -40,26 +41,21 @@ public final class SimulatedMapWatchers implements AutoCloseable {
 
   /** Connects watchers to {@code http://host:port} as fast as they are accepted. */
   public static SimulatedMapWatchers open(URI url, String event, int people) throws IOException {
-    String request =
-        String.join(
-            "\r\n",
-            "GET /v1/events/" + event + "/changes HTTP/1.1",
-            "Host: " + url.getAuthority(),
-            "Connection: keep-alive",
-            "User-Agent: Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko)"
-                + " Chrome/140.0.0.0 Safari/537.36",
-            "Accept: text/event-stream",
-            "Cache-Control: no-cache",
-            "Referer: " + url + "/e/" + event,
-            "Accept-Encoding: gzip, deflate, br, zstd",
-            "Accept-Language: en-GB,en;q=0.9",
-            "",
-            "");
-    SimulatedMapWatchers watchers =
-        new SimulatedMapWatchers(
-            new InetSocketAddress(url.getHost(), url.getPort()),
-            request.getBytes(US_ASCII),
-            people);
+    InetSocketAddress address = new InetSocketAddress(url.getHost(), url.getPort());
+    ByteBuffer request =
+        LoadHttpRequest.get("/v1/events/" + event + "/changes")
+            .withHeader("Connection", "keep-alive")
+            .withHeader(
+                "User-Agent",
+                "Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko)"
+                    + " Chrome/140.0.0.0 Safari/537.36")
+            .withHeader("Accept", "text/event-stream")
+            .withHeader("Cache-Control", "no-cache")
+            .withHeader("Referer", url + "/e/" + event)
+            .withHeader("Accept-Encoding", "gzip, deflate, br, zstd")
+            .withHeader("Accept-Language", "en-GB,en;q=0.9")
+            .encode(LoadHttpRequest.commonHeaders(address, ""));
+    SimulatedMapWatchers watchers = new SimulatedMapWatchers(address, request, people);
     watchers.thread.start();
     return watchers;
   }
@@ -74,7 +70,7 @@ public final class SimulatedMapWatchers implements AutoCloseable {
     return count;
   }
 
-  private void run(InetSocketAddress address, byte[] request, int people) {
+  private void run(InetSocketAddress address, ByteBuffer request, int people) {
     long countedNanos = System.nanoTime();
     int connectedCount = 0;
     try {
@@ -98,9 +94,9 @@ public final class SimulatedMapWatchers implements AutoCloseable {
     }
   }
 
-  private void connectWatcher(InetSocketAddress address, byte[] request) throws IOException {
+  private void connectWatcher(InetSocketAddress address, ByteBuffer request) throws IOException {
     SocketChannel channel = SocketChannel.open(address);
-    channel.write(ByteBuffer.wrap(request));
+    channel.write(request.duplicate());
     channel.configureBlocking(false);
     channel.register(selector, SelectionKey.OP_READ, new FeedState());
   }
