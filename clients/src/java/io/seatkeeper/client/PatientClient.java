@@ -49,9 +49,9 @@ final class PatientClient extends HttpClient {
     if (!request.method().equals("GET") && request.headers().firstValue(KEY).isEmpty()) {
       again.header(KEY, UUID.randomUUID().toString());
     }
-    URI asked = request.uri();
+    URI requestUri = request.uri();
     String target =
-        asked.getRawPath() + (asked.getRawQuery() == null ? "" : "?" + asked.getRawQuery());
+        requestUri.getRawPath() + (requestUri.getRawQuery() == null ? "" : "?" + requestUri.getRawQuery());
     long endNanos = System.nanoTime() + timeout.toNanos();
     int node = current;
     for (long pauseMillis = FIRST_PAUSE_MILLIS;

@@ -67,10 +67,10 @@ public final class StateGrowthBenchmark {
   }
 
   private void print(String what, int number, long before) {
-    long each = (BenchmarkEngine.usedBytes() - before) / number;
+    long bytesPerItem = (BenchmarkEngine.usedBytes() - before) / number;
     System.out.printf(
         "%,9d %-10s %,6d B %,15d ns %,8d us%n",
-        number, what, each, medianHoldReleaseNanos(), benchmarkEngine.minSnapshotNanos() / 1000);
+        number, what, bytesPerItem, medianHoldReleaseNanos(), benchmarkEngine.minSnapshotNanos() / 1000);
   }
 
   private TokenLease hold(int number, long deadline) {

@@ -80,17 +80,17 @@ final class JavaSignatures {
           type.getName() + "." + field.getName() + ": " + field.getGenericType().getTypeName());
     }
     publicMembers(type)
-        .filter(each -> !GENERATED.contains(each.getName()))
-        .forEach(each -> lines.add(signature(each)));
+        .filter(member -> !GENERATED.contains(member.getName()))
+        .forEach(member -> lines.add(signature(member)));
     Stream.of(type.getClasses())
-        .filter(each -> type.equals(each.getDeclaringClass()))
-        .forEach(each -> describe(each, lines));
+        .filter(nestedType -> type.equals(nestedType.getDeclaringClass()))
+        .forEach(nestedType -> describe(nestedType, lines));
   }
 
   private static Stream<Executable> publicMembers(Class<?> type) {
     return Stream.<Executable>concat(
             Stream.of(type.getConstructors()), Stream.of(type.getDeclaredMethods()))
-        .filter(each -> Modifier.isPublic(each.getModifiers()) && !each.isSynthetic());
+        .filter(member -> Modifier.isPublic(member.getModifiers()) && !member.isSynthetic());
   }
 
   /** Marks what has a default: an implementation that leaves it out must go on compiling. */

@@ -80,8 +80,8 @@ class PublicNamesTest {
         List<String> parameters =
             operation.getJsonArray("parameters", new JsonArray()).stream()
                 .map(JsonObject.class::cast)
-                .map(each ->
-                    each.getString("name", each.getString("$ref", "").replaceFirst(".*/", "")))
+                .map(parameter ->
+                    parameter.getString("name", parameter.getString("$ref", "").replaceFirst(".*/", "")))
                 .toList();
         names.add(name + "(" + String.join(", ", parameters) + ")");
       }
@@ -124,7 +124,7 @@ class PublicNamesTest {
         .filter(option -> !option.usageHelp() && !option.versionHelp())
         .flatMap(option -> Stream.of(option.names()))
         .forEach(flag -> names.add(spec.qualifiedName() + " " + flag));
-    command.getSubcommands().values().forEach(each -> addCommand(each, names));
+    command.getSubcommands().values().forEach(subcommand -> addCommand(subcommand, names));
   }
 
   /** ConfigurationTest holds the manual's example to what nodes read. */
@@ -197,7 +197,7 @@ class PublicNamesTest {
     return Pattern.compile(regex)
         .matcher(Files.readString(file))
         .results()
-        .map(each -> each.group(1))
+        .map(match -> match.group(1))
         .toList();
   }
 

@@ -107,17 +107,17 @@ class TimeRulesTest {
   }
 
   private static Set<String> classesWith(Pattern pattern) throws IOException {
-    Set<String> found = new TreeSet<>();
+    Set<String> classNames = new TreeSet<>();
     for (String module : MODULES) {
       try (Stream<Path> files = Repository.mainSources(module).stream()) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           if (!file.toString().contains(TIME_PACKAGE)
               && pattern.matcher(Files.readString(file)).find()) {
-            found.add(String.valueOf(file.getFileName()).replace(".java", ""));
+            classNames.add(String.valueOf(file.getFileName()).replace(".java", ""));
           }
         }
       }
     }
-    return found;
+    return classNames;
   }
 }

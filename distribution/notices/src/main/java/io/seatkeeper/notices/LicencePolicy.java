@@ -22,7 +22,7 @@ final class LicencePolicy {
   }
 
   Optional<Licence> chosenLicence(Library library) {
-    return library.licences().stream().filter(each -> allowed.contains(each.id())).findFirst();
+    return library.licences().stream().filter(licence -> allowed.contains(licence.id())).findFirst();
   }
 
   Optional<String> copyright(Library library) {

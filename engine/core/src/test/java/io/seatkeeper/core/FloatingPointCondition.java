@@ -51,20 +51,20 @@ final class FloatingPointCondition extends ArchCondition<JavaClass> {
       report(checked, field.fieldName().stringValue(), isFloating(field.fieldTypeSymbol()), events);
     }
     for (MethodModel method : model.methods()) {
-      boolean found =
+      boolean usesFloatingPoint =
           isFloating(method.methodTypeSymbol().returnType())
               || method.methodTypeSymbol().parameterList().stream()
                   .anyMatch(FloatingPointCondition::isFloating)
               || method.code().map(FloatingPointCondition::computes).orElse(false);
-      report(checked, method.methodName().stringValue() + "()", found, events);
+      report(checked, method.methodName().stringValue() + "()", usesFloatingPoint, events);
     }
   }
 
   private static void report(
-      JavaClass checked, String member, boolean found, ConditionEvents events) {
+      JavaClass checked, String member, boolean usesFloatingPoint, ConditionEvents events) {
     events.add(
         new SimpleConditionEvent(
-            checked, found, checked.getName() + "." + member + " uses floating point"));
+            checked, usesFloatingPoint, checked.getName() + "." + member + " uses floating point"));
   }
 
   private static boolean computes(CodeModel code) {

@@ -166,10 +166,10 @@ final class Offences {
   }
 
   static final class StaticCounter {
-    private static int made;
+    private static int count;
 
     static int next() {
-      return ++made;
+      return ++count;
     }
   }
 

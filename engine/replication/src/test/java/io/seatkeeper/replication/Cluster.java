@@ -356,18 +356,18 @@ public final class Cluster implements AutoCloseable {
 
   /** The number of the node that leads a shard. */
   public int leader(String shard) {
-    int[] found = {-1};
+    int[] nodeNumber = {-1};
     Nodes.await(
         "a leader of " + shard,
         () -> {
           running.forEach((number, node) -> {
             if (node.shard(shard).status().leader() && node.shard(shard).status().ready()) {
-              found[0] = number;
+              nodeNumber[0] = number;
             }
           });
-          return found[0] >= 0;
+          return nodeNumber[0] >= 0;
         });
-    return found[0];
+    return nodeNumber[0];
   }
 
   /** The number of a node that votes in a shard and does not lead it. */

@@ -67,7 +67,7 @@ final class KilledNode {
       Semaphore room = new Semaphore(IN_FLIGHT);
       for (int number = 0; number < Integer.MAX_VALUE; number++) {
         room.acquire();
-        int asked = number;
+        int requestNumber = number;
         var _ =
             node.shard()
                 .submit(sale.request(round, number))
@@ -75,7 +75,7 @@ final class KilledNode {
                   room.release();
                   if (reply != null) {
                     String what = reply.outcome() instanceof Done ? DONE : "refused";
-                    say(ACKNOWLEDGED + " " + asked + " " + what);
+                    say(ACKNOWLEDGED + " " + requestNumber + " " + what);
                   }
                 });
       }

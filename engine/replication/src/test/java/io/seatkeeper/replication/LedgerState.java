@@ -102,18 +102,18 @@ public final class LedgerState implements ReplicatedState {
     logMillis = Math.max(logMillis, entryLogMillis);
     wallMillis = entryWallMillis;
     position++;
-    List<Change> made = new ArrayList<>();
+    List<Change> newChanges = new ArrayList<>();
     while (!deadlines.isEmpty() && deadlines.firstKey() <= logMillis) {
-      made.add(change(Reason.EXPIRED, deadlines.firstKey(), ""));
+      newChanges.add(change(Reason.EXPIRED, deadlines.firstKey(), ""));
       deadlines.pollFirstEntry();
     }
-    Outcome outcome = carryOut(command, made);
+    Outcome outcome = carryOut(command, newChanges);
     pastHashes.put(position, hash);
-    return new ApplyResult(outcome, false, made);
+    return new ApplyResult(outcome, false, newChanges);
   }
 
   @SuppressWarnings("RefactorSwitch")
-  private Outcome carryOut(Command command, List<Change> made) {
+  private Outcome carryOut(Command command, List<Change> newChanges) {
     switch (command) {
       case BookObjects book -> {
         if (book.order().equals("wait")) {
@@ -122,12 +122,12 @@ public final class LedgerState implements ReplicatedState {
         if (book.order().equals("explode")) {
           throw new IllegalStateException("exploded on purpose");
         }
-        boolean fresh = orders.putIfAbsent(book.order(), index) == null;
-        if (fresh) {
+        boolean isNewOrder = orders.putIfAbsent(book.order(), index) == null;
+        if (isNewOrder) {
           hash = hash * 31 + book.order().hashCode();
-          made.add(change(Reason.BOOKED, 0, book.order()));
+          newChanges.add(change(Reason.BOOKED, 0, book.order()));
         }
-        return new Outcome.ObjectsBooked(book.order(), fresh ? 1 : 0);
+        return new Outcome.ObjectsBooked(book.order(), isNewOrder ? 1 : 0);
       }
       case HoldObjects hold -> {
         deadlines.put(hold.lease().deadlineLogMillis(), hold.lease().token());

@@ -96,11 +96,11 @@ final class SaleCheck {
       before.add(remembered(round, number));
       replies.add(node.shard().submit(sale.request(round, number)));
     }
-    for (int asked = 0; asked < replies.size(); asked++) {
-      Reply reply = Nodes.get(replies.get(asked));
-      Outcome known = before.get(asked);
+    for (int requestIndex = 0; requestIndex < replies.size(); requestIndex++) {
+      Reply reply = Nodes.get(replies.get(requestIndex));
+      Outcome known = before.get(requestIndex);
       assertThat(reply.repeated())
-          .as("request %d of round %d was known", from + asked, round)
+          .as("request %d of round %d was known", from + requestIndex, round)
           .isEqualTo(known != null);
       if (known != null) {
         assertThat(reply.outcome()).isInstanceOf(Done.class).isEqualTo(known);

@@ -195,8 +195,8 @@ class SeatNodeTest {
   private static int status(Node node, int event, int seat) {
     return node.shard()
         .<Integer>read(view -> {
-          EventView found = view.event(event);
-          return found == null ? -1 : found.statusCode(seat);
+          EventView eventView = view.event(event);
+          return eventView == null ? -1 : eventView.statusCode(seat);
         });
   }
 }

@@ -21,13 +21,13 @@ public final class NodeFiles {
 
   /** The files under a directory whose names match a regular expression, in order. */
   public static List<Path> named(Path directory, String name) {
-    List<Path> found = new ArrayList<>();
+    List<Path> matches = new ArrayList<>();
     SimpleFileVisitor<Path> visitor =
         new SimpleFileVisitor<>() {
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
             if (String.valueOf(file.getFileName()).matches(name)) {
-              found.add(file);
+              matches.add(file);
             }
             return FileVisitResult.CONTINUE;
           }
@@ -46,7 +46,7 @@ public final class NodeFiles {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return found.stream().sorted().toList();
+    return matches.stream().sorted().toList();
   }
 
   /** The files under a directory that have the bytes of a text. */

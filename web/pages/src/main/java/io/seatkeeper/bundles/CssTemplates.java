@@ -25,7 +25,7 @@ final class CssTemplates {
   private static String minifyRules(String css) {
     return SPACE
         .matcher(COMMENT.matcher(css).replaceAll(""))
-        .replaceAll(found -> found.group(1) != null ? "$1" : found.group(2) != null ? "" : " ")
+        .replaceAll(match -> match.group(1) != null ? "$1" : match.group(2) != null ? "" : " ")
         .strip();
   }
 }

@@ -112,10 +112,10 @@ final class PageModules {
     String named =
         IMPORT
             .matcher(code)
-            .replaceAll(found -> {
-              String other = resolve(name, found.group(3));
+            .replaceAll(match -> {
+              String other = resolve(name, match.group(3));
               imports.add(other);
-              return Matcher.quoteReplacement(found.group(1) + "'/" + other + "'");
+              return Matcher.quoteReplacement(match.group(1) + "'/" + other + "'");
             });
     Module module = new Module(named, imports);
     read.put(name, module);

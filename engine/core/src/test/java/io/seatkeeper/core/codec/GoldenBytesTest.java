@@ -137,8 +137,8 @@ class GoldenBytesTest {
   }
 
   private static <S, T> List<T> each(
-      Map<Class<?>, Function<Random, S>> samples, Random random, Function<S, T> made) {
-    return samples.values().stream().map(sample -> made.apply(sample.apply(random))).toList();
+      Map<Class<?>, Function<Random, S>> samples, Random random, Function<S, T> mapper) {
+    return samples.values().stream().map(sample -> mapper.apply(sample.apply(random))).toList();
   }
 
   private static Set<Object> union(Set<?> kinds, List<?> values) {

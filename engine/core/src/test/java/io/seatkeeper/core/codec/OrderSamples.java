@@ -212,7 +212,7 @@ final class OrderSamples {
         text(random),
         number(random),
         list(random, OrderSamples::item),
-        list(random, each -> new OrderCommand.NewPlace(item(each), each.nextLong())),
+        list(random, source -> new OrderCommand.NewPlace(item(source), source.nextLong())),
         random.nextLong(),
         random.nextLong());
   }
@@ -222,8 +222,8 @@ final class OrderSamples {
         text(random),
         random.nextLong(),
         random.nextLong(),
-        list(random, each -> new Prices.TicketType(text(each), text(each))),
-        list(random, each -> new Prices.Price(text(each), text(each), each.nextLong())));
+        list(random, source -> new Prices.TicketType(text(source), text(source))),
+        list(random, source -> new Prices.Price(text(source), text(source), source.nextLong())));
   }
 
   private static SaleSchedule schedule(Random random) {
@@ -232,9 +232,9 @@ final class OrderSamples {
         text(random),
         list(
             random,
-            each ->
+            source ->
                 new SaleSchedule.PresaleWindow(
-                    text(each), text(each), each.nextLong(), each.nextLong())));
+                    text(source), text(source), source.nextLong(), source.nextLong())));
   }
 
   private static <C> C sample(Random random, Class<C> kind) {

@@ -436,7 +436,7 @@ final class Samples {
         textOrNull(random),
         textOrNull(random),
         random.nextBoolean()
-            ? list(random, each -> new ChannelCapacity(text(each), number(each)))
+            ? list(random, source -> new ChannelCapacity(text(source), number(source)))
             : null,
         textOrNull(random));
   }

@@ -87,7 +87,7 @@ final class ArchiveDocumentsTest {
 
     assertThat(all)
         .allSatisfy(
-            each -> assertThat(archives.view().document(WORKSPACE, each.name())).isEqualTo(each));
+            document -> assertThat(archives.view().document(WORKSPACE, document.name())).isEqualTo(document));
     assertThat(archives.view().document(WORKSPACE, "scan/gala.P3")).isNull();
     assertThat(archives.view().document("other", "scan/gala")).isNull();
   }

@@ -70,11 +70,11 @@ final class ArchiveViewTest {
   void shouldFindAnEventByKeyWithoutReadingItsFile() {
     archives.archiveGroup("season");
 
-    EventView found = requireNonNull(archives.view().eventByKey("season.second"));
+    EventView eventView = requireNonNull(archives.view().eventByKey("season.second"));
 
-    assertThat(found.event()).isEqualTo(second);
-    assertThat(found.archived()).isTrue();
-    assertThat(found.venue().objectCount()).isEqualTo(EngineFixture.venue().objectCount());
+    assertThat(eventView.event()).isEqualTo(second);
+    assertThat(eventView.archived()).isTrue();
+    assertThat(eventView.venue().objectCount()).isEqualTo(EngineFixture.venue().objectCount());
     assertThat(archives.view().eventByKey("season.third")).isNull();
     assertThat(archives.loaded).isEmpty();
   }

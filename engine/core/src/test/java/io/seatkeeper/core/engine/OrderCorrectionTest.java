@@ -68,8 +68,8 @@ final class OrderCorrectionTest {
 
   private Command correct(int[] seats, List<NewPlace> taken, long kept, long allowance) {
     List<OrderItem> returned = new ArrayList<>();
-    for (int each : seats) {
-      returned.add(seat(event, each, ""));
+    for (int seatIndex : seats) {
+      returned.add(seat(event, seatIndex, ""));
     }
     int corrections = order().corrections().count();
     return new CorrectOrder(event, "o1", corrections, returned, taken, kept, allowance);

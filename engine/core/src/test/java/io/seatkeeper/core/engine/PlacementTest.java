@@ -39,9 +39,9 @@ class PlacementTest {
   void shouldMoveInTwoSteps() {
     main.done(new PlaceGroup("season", "s1"));
 
-    MoveBegun begun = new MoveBegun("season", "s1", "s2", 2);
-    assertThat(main.done(new BeginMove("season", "s2"))).isEqualTo(begun);
-    assertThat(main.done(new BeginMove("season", "s2"))).isEqualTo(begun);
+    MoveBegun expectedOutcome = new MoveBegun("season", "s1", "s2", 2);
+    assertThat(main.done(new BeginMove("season", "s2"))).isEqualTo(expectedOutcome);
+    assertThat(main.done(new BeginMove("season", "s2"))).isEqualTo(expectedOutcome);
     assertThat(main.engine.view().placement("season"))
         .isEqualTo(new ShardPlacementView("season", "s1", 1, "s2", 2, 2));
     main.rejected(new BeginMove("season", "s3"), Rejection.MOVE_UNDER_WAY);

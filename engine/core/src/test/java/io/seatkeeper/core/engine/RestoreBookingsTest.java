@@ -55,8 +55,8 @@ final class RestoreBookingsTest {
 
     restored.shard.done(restore(sold, 0));
 
-    OrderView found = restored.order(event, "later");
-    assertThat(found.withDeadline(0)).isEqualTo(sold.withDeadline(0));
+    OrderView restoredOrder = restored.order(event, "later");
+    assertThat(restoredOrder.withDeadline(0)).isEqualTo(sold.withDeadline(0));
     assertThat(
             requireNonNull(restored.shard.engine.view().event(event))
                 .order(sold.lines().getFirst().object()))

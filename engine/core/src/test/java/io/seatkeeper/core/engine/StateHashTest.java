@@ -192,9 +192,9 @@ class StateHashTest {
     one.advance(EngineFixture.HOLD_MILLIS);
     EngineFixture restored = one.restored();
 
-    for (EngineFixture each : List.of(one, restored)) {
-      each.done(each.hold(2, event, 0));
-      each.done(bookFree("order-2", "cleo", Selection.of(event, 2)));
+    for (EngineFixture fixture : List.of(one, restored)) {
+      fixture.done(fixture.hold(2, event, 0));
+      fixture.done(bookFree("order-2", "cleo", Selection.of(event, 2)));
     }
 
     assertThat(restored.engine.view().stateHash()).isEqualTo(one.engine.view().stateHash());

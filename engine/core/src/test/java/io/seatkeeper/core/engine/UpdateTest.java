@@ -180,11 +180,11 @@ class UpdateTest {
   @Test
   void shouldAllowAThousandChannelsPerEvent() {
     for (int round = 0; round < 100; round++) {
-      ChannelCapacity[] fresh = new ChannelCapacity[10];
-      for (int at = 0; at < fresh.length; at++) {
-        fresh[at] = capacity("channel-" + (10 * round + at), 1);
+      ChannelCapacity[] newChannels = new ChannelCapacity[10];
+      for (int at = 0; at < newChannels.length; at++) {
+        newChannels[at] = capacity("channel-" + (10 * round + at), 1);
       }
-      shard.done(update(event, allotments(AREA, fresh)));
+      shard.done(update(event, allotments(AREA, newChannels)));
     }
 
     assertThat(shard.rejected(update(event, channel(0, "one-more")), Rejection.EVENT_NAMES_USED_UP))

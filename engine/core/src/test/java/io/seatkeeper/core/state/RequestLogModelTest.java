@@ -133,12 +133,12 @@ class RequestLogModelTest {
         others.add(cachedOutcome);
       }
     }
-    IdempotencyCacheSnapshot told = other.exportGroup("east", otherNow);
-    assertThat(told.size()).isEqualTo(others.size());
-    assertThat(cache.countNewPinned(told)).isEqualTo(firm);
+    IdempotencyCacheSnapshot exportedCache = other.exportGroup("east", otherNow);
+    assertThat(exportedCache.size()).isEqualTo(others.size());
+    assertThat(cache.countNewPinned(exportedCache)).isEqualTo(firm);
 
     boolean keepOwn = random.nextBoolean();
-    cache.merge(told, now, keepOwn);
+    cache.merge(exportedCache, now, keepOwn);
 
     mergeModel(others, now - otherNow, keepOwn);
   }
@@ -146,21 +146,21 @@ class RequestLogModelTest {
   private void mergeModel(List<CachedOutcome> others, long laterMillis, boolean keepOwn) {
     List<CachedOutcome> merged = new ArrayList<>();
     for (CachedOutcome cachedOutcome : others) {
-      CachedOutcome told =
+      CachedOutcome incomingOutcome =
           new CachedOutcome(
               cachedOutcome.key(),
               cachedOutcome.logMillis() + laterMillis,
               cachedOutcome.group(),
               cachedOutcome.evictable(),
               later(cachedOutcome.outcome(), laterMillis));
-      boolean yields = keepOwn && told.group().isEmpty();
+      boolean yields = keepOwn && incomingOutcome.group().isEmpty();
       boolean outdated =
           model.stream()
-              .filter(own -> own.key().equals(told.key()))
-              .anyMatch(own -> yields || own.logMillis() >= told.logMillis());
+              .filter(own -> own.key().equals(incomingOutcome.key()))
+              .anyMatch(own -> yields || own.logMillis() >= incomingOutcome.logMillis());
       if (!outdated) {
-        model.removeIf(own -> own.key().equals(told.key()));
-        merged.add(told);
+        model.removeIf(own -> own.key().equals(incomingOutcome.key()));
+        merged.add(incomingOutcome);
       }
     }
     merged.addAll(model);

@@ -16,7 +16,7 @@ public final class ShardTime {
   private final CommandBatcher batcher;
   private final TimeSource time;
   private volatile @Nullable LeaderReport lastReport;
-  private volatile PeerLivenessWindow fresh = PeerLivenessWindow.EXPIRED;
+  private volatile PeerLivenessWindow livenessWindow = PeerLivenessWindow.EXPIRED;
   private volatile @Nullable LeaderReport ownLastTime;
 
   /** A leader's report, with the request and response times on this process's monotonic clock. */
@@ -77,7 +77,7 @@ public final class ShardTime {
   public void onLeaderReport(
       long logMillis, long appliedIndex, long askedNanos, PeerLivenessWindow window) {
     lastReport = new LeaderReport(logMillis, appliedIndex, askedNanos, time.nanos());
-    fresh = window;
+    livenessWindow = window;
     ownLastTime = null;
   }
 
@@ -100,7 +100,7 @@ public final class ShardTime {
    * The applied index that the leader recently reported; -1 if this node leads or has no report.
    */
   public long leaderAppliedIndex() {
-    boolean recent = fresh.isValid();
+    boolean recent = livenessWindow.isValid();
     LeaderReport last = lastReport;
     return batcher.isLeading() || last == null || !recent ? -1 : last.appliedIndex();
   }

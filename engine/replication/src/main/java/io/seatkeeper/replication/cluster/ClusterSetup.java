@@ -108,13 +108,13 @@ public final class ClusterSetup implements AutoCloseable {
    * @throws StorageException when the directory is not empty or cannot be written
    */
   public NodeIdentity join() {
-    NodeDiscovery found = discover(cluster.locality().cell());
+    NodeDiscovery discovery = discover(cluster.locality().cell());
     NodeIdentity identity;
     try {
-      identity = found.needsRegistration() ? registerCell() : identityAmong(found.requireNodes());
+      identity = discovery.needsRegistration() ? registerCell() : identityAmong(discovery.requireNodes());
     } catch (PeerUnreachableException e) {
       // If any node responds, 'admin enter' must not found another cluster.
-      throw found.hasResponses() ? new PeerRejectedException(String.valueOf(e.getMessage())) : e;
+      throw discovery.hasResponses() ? new PeerRejectedException(String.valueOf(e.getMessage())) : e;
     }
     DataDirectory.initialise(config.dataDirectory(), identity);
     return identity;

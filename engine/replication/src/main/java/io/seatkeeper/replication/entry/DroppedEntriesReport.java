@@ -24,17 +24,17 @@ public final class DroppedEntriesReport {
 
   /** The files of a data directory that have such entries, the oldest first. */
   public static List<Path> files(Path dataDirectory) throws IOException {
-    List<Path> found = new ArrayList<>();
+    List<Path> reportFiles = new ArrayList<>();
     List<Path> groups = new ArrayList<>(List.of(dataDirectory));
     if (Files.isDirectory(dataDirectory.resolve("shards"))) {
       groups.addAll(list(dataDirectory.resolve("shards")));
     }
     for (Path group : groups) {
       if (Files.isDirectory(group.resolve("dropped"))) {
-        found.addAll(list(group.resolve("dropped")));
+        reportFiles.addAll(list(group.resolve("dropped")));
       }
     }
-    return found;
+    return reportFiles;
   }
 
   private static List<Path> list(Path directory) throws IOException {

@@ -54,7 +54,7 @@ final class LogReplicator extends LogAppenderBase {
   /** Guards the progress. Only the replicator's thread blocks on it. */
   private final ReentrantLock progressLock = new ReentrantLock();
 
-  private volatile boolean begun;
+  private volatile boolean hasStarted;
   private volatile long commitToSend = RaftLog.INVALID_LOG_INDEX;
   private long commitSent = RaftLog.INVALID_LOG_INDEX;
 
@@ -84,7 +84,7 @@ final class LogReplicator extends LogAppenderBase {
     steps.beforeSendingTerm(
         getServer().getGroup().getGroupId(), getServer().getInfo().getCurrentTerm());
     running.add(this);
-    begun = true;
+    hasStarted = true;
     try {
       while (isRunning()) {
         long napMillis = runOnce();
@@ -127,7 +127,7 @@ final class LogReplicator extends LogAppenderBase {
   /** Does the non-blocking work inline, and wakes the replicator's thread for the rest. */
   private void sendInlineOrWake(boolean withAnswers) {
     boolean done = false;
-    if (begun && isRunning() && progressLock.tryLock()) {
+    if (hasStarted && isRunning() && progressLock.tryLock()) {
       try {
         if (withAnswers) {
           handleResponses();

@@ -137,14 +137,14 @@ public final class RaftNode implements AutoCloseable {
   /** Begins a log that is not there yet, with its first members as far as they are known. */
   public void createLog(String name, List<RaftPeer> members) throws IOException {
     RaftGroupId log = groupId(identity, name);
-    boolean told = members.isEmpty();
-    if (!told) {
+    boolean isJoining = members.isEmpty();
+    if (!isJoining) {
       InitialRaftConfiguration.write(logs, log, members);
     }
     RaftClientReply reply =
         server.groupManagement(
             GroupManagementRequest.newAdd(
-                clientId, server.getId(), nextCallId(), RaftGroup.valueOf(log, members), told));
+                clientId, server.getId(), nextCallId(), RaftGroup.valueOf(log, members), isJoining));
     if (!reply.isSuccess()) {
       throw new IOException("The log " + name + " cannot be started", reply.getException());
     }

@@ -55,16 +55,16 @@ final class BackupSegmentReaderTest {
 
   /** The indexes that are read, with an exclamation mark for damage. */
   private String read(byte[] bytes) throws IOException {
-    StringBuilder found = new StringBuilder();
+    StringBuilder summary = new StringBuilder();
     try (BackupSegmentReader reader = new BackupSegmentReader(Files.write(file, bytes), 7)) {
       BackupSegment.Entry entry;
       do {
         entry = reader.nextEntry();
-        found
+        summary
             .append(reader.skippedDamage() ? "!" : "")
             .append(entry == null ? "" : entry.position().index());
       } while (entry != null);
     }
-    return found.toString();
+    return summary.toString();
   }
 }

@@ -306,7 +306,7 @@ final class BackupSignatureTest {
         .catalogue()
         .workspaces()
         .stream()
-        .map(each -> each.workspace())
+        .map(workspace -> workspace.workspace())
         .toList();
   }
 }

@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 
 /** Who shares an answer, and with whom. */
 final class CoalescedCallTest {
-  private final List<CompletableFuture<String>> asked = new ArrayList<>();
+  private final List<CompletableFuture<String>> calls = new ArrayList<>();
   private final CoalescedCall<String> call =
       new CoalescedCall<>(() -> {
-        asked.add(new CompletableFuture<>());
-        return asked.getLast();
+        calls.add(new CompletableFuture<>());
+        return calls.getLast();
       });
 
   @Test
@@ -21,16 +21,16 @@ final class CoalescedCallTest {
     CompletableFuture<String> first = call.call();
     List<CompletableFuture<String>> meanwhile = List.of(call.call(), call.call());
 
-    asked.getFirst().complete("old");
+    calls.getFirst().complete("old");
 
     assertThat(first).isCompletedWithValue("old");
     assertThat(meanwhile).noneMatch(CompletableFuture::isDone);
-    assertThat(asked).hasSize(2);
+    assertThat(calls).hasSize(2);
 
-    asked.getLast().complete("new");
+    calls.getLast().complete("new");
 
     assertThat(meanwhile).allSatisfy(answer -> assertThat(answer).isCompletedWithValue("new"));
-    assertThat(asked).hasSize(2);
+    assertThat(calls).hasSize(2);
   }
 
   @Test
@@ -38,12 +38,12 @@ final class CoalescedCallTest {
     CompletableFuture<String> failed = call.call();
     CompletableFuture<String> meanwhile = call.call();
 
-    asked.getFirst().completeExceptionally(new IllegalStateException("nobody leads"));
-    asked.getLast().complete("new");
+    calls.getFirst().completeExceptionally(new IllegalStateException("nobody leads"));
+    calls.getLast().complete("new");
 
     assertThat(failed).isCompletedExceptionally();
     assertThat(meanwhile).isCompletedWithValue("new");
     assertThat(call.call()).isNotDone();
-    assertThat(asked).hasSize(3);
+    assertThat(calls).hasSize(3);
   }
 }

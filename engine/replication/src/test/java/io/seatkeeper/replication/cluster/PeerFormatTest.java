@@ -76,9 +76,9 @@ class PeerFormatTest {
 
   @Test
   void shouldWriteAHelloThatAnEarlierBuildReads() throws IOException {
-    byte[] said = hello(new NodeBuildInfo("0.2.0", 4), 3).toBytes();
+    byte[] helloBytes = hello(new NodeBuildInfo("0.2.0", 4), 3).toBytes();
 
-    assertThat(Arrays.copyOf(said, kept("hello").length)).isEqualTo(kept("hello"));
+    assertThat(Arrays.copyOf(helloBytes, kept("hello").length)).isEqualTo(kept("hello"));
   }
 
   @Test

@@ -66,11 +66,11 @@ public final class Certificates {
 
   /** Replaces a file by renaming. */
   static void replace(Path file, String text) {
-    Path fresh = file.resolveSibling(file.getFileName() + ".new");
+    Path newFile = file.resolveSibling(file.getFileName() + ".new");
     try {
-      Files.createDirectories(fresh.toAbsolutePath().getParent());
-      Files.writeString(fresh, text);
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      Files.createDirectories(newFile.toAbsolutePath().getParent());
+      Files.writeString(newFile, text);
+      Files.move(newFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
       throw new AssertionError(e);
     }

@@ -39,7 +39,7 @@ public final class BodySchemas {
 
   private static void collectRecords(Type type, Set<Class<? extends Record>> records) {
     if (type instanceof ParameterizedType container) {
-      Stream.of(container.getActualTypeArguments()).forEach(each -> collectRecords(each, records));
+      Stream.of(container.getActualTypeArguments()).forEach(typeArgument -> collectRecords(typeArgument, records));
     } else if (type instanceof Class<?> rawType
         && rawType.isRecord()
         && records.add(rawType.asSubclass(Record.class))) {

@@ -291,14 +291,14 @@ final class GatewayRequestHandler implements RequestListener, Upstream {
             request,
             body,
             new ForwardedRequest.CompletionListener() {
-              private boolean begun;
+              private boolean consumedAdmission;
               private boolean turnedAway;
 
               @Override
               public void onResponse(int status) {
                 long nanos = EventLoopMailbox.nanos() - beganNanos;
                 metricRegistry.recordResponse("forwarded", methodLabel(request), status, nanos);
-                begun = consumesAdmission(status);
+                consumedAdmission = consumesAdmission(status);
                 turnedAway = status == UNAVAILABLE;
               }
 
@@ -306,7 +306,7 @@ final class GatewayRequestHandler implements RequestListener, Upstream {
               public void onEnded() {
                 openFeeds.remove(request);
                 release.run();
-                if (begins && !begun) {
+                if (begins && !consumedAdmission) {
                   admission.returnPermit();
                 }
                 if (begins && adaptiveAdmission != null) {
@@ -316,7 +316,7 @@ final class GatewayRequestHandler implements RequestListener, Upstream {
                       waitedNanos,
                       turnedAway
                           ? Completion.REJECTED
-                          : begun ? Completion.SERVED : Completion.WITHOUT_WORK);
+                          : consumedAdmission ? Completion.SERVED : Completion.WITHOUT_WORK);
                 }
               }
             })

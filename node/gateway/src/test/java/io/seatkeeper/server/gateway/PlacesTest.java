@@ -100,14 +100,14 @@ class PlacesTest {
             new Class<?>[] {HttpClient.class},
             (_, method, arguments) -> {
               assertThat(method.getName()).isEqualTo("request");
-              Promise<HttpClientRequest> asked = Promise.promise();
+              Promise<HttpClientRequest> requestPromise = Promise.promise();
               Context context = vertx.getOrCreateContext();
               RequestOptions options = (RequestOptions) arguments[0];
               connected
                   .future()
                   .onSuccess(
-                      _ -> context.runOnContext(_ -> client.request(options).onComplete(asked)));
-              return asked.future();
+                      _ -> context.runOnContext(_ -> client.request(options).onComplete(requestPromise)));
+              return requestPromise.future();
             });
   }
 

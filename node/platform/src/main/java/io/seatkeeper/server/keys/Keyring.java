@@ -89,16 +89,16 @@ public final class Keyring {
 
   private void apply(Stored latest) {
     Set<String> missingHashes = new HashSet<>();
-    for (OfWorkspace each : latest.workspaces) {
+    for (OfWorkspace workspaceKeys : latest.workspaces) {
       List<String> buyers = new ArrayList<>();
-      each.buyerSecrets.forEach((hash, secret) -> {
+      workspaceKeys.buyerSecrets.forEach((hash, secret) -> {
         String plainSecret = secret.isEmpty() ? null : sealing.open(secret);
         var _ = plainSecret == null ? missingHashes.add(hash) : buyers.add(plainSecret);
       });
       workspaces
           .computeIfAbsent(
-              each.view.workspace(), _ -> new SigningKeys(each.view.tokenSecret(), time::millis))
-          .update(each.versions, sealing, List.copyOf(buyers));
+              workspaceKeys.view.workspace(), _ -> new SigningKeys(workspaceKeys.view.tokenSecret(), time::millis))
+          .update(workspaceKeys.versions, sealing, List.copyOf(buyers));
     }
     missingBuyerSecrets = Set.copyOf(missingHashes);
     stored = latest;

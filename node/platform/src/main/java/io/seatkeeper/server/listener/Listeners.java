@@ -134,7 +134,7 @@ public final class Listeners implements AutoCloseable {
    */
   public OpenPort openTls(TlsPort other) throws IOException {
     SocketAddress address = SocketAddress.inetSocketAddress(other.port(), other.host());
-    List<HttpServer> its = new CopyOnWriteArrayList<>();
+    List<HttpServer> portServers = new CopyOnWriteArrayList<>();
     int loops = Runtime.getRuntime().availableProcessors();
     String deployment =
         listen(
@@ -143,11 +143,11 @@ public final class Listeners implements AutoCloseable {
             other.configureTls(serverOptions(limits)),
             requestListener,
             limits,
-            its,
+            portServers,
             loops);
-    servers.addAll(its);
+    servers.addAll(portServers);
     return () -> {
-      servers.removeAll(its);
+      servers.removeAll(portServers);
       var _ = vertx.undeploy(deployment);
     };
   }
@@ -177,17 +177,17 @@ public final class Listeners implements AutoCloseable {
   public int openLoopback() throws IOException {
     SocketAddress address =
         SocketAddress.sharedRandomPort(2, InetAddress.getLoopbackAddress().getHostAddress());
-    List<HttpServer> its = new CopyOnWriteArrayList<>();
+    List<HttpServer> portServers = new CopyOnWriteArrayList<>();
     listen(
         vertx,
         address,
         serverOptions(limits),
         requestListener,
         limits,
-        its,
+        portServers,
         Runtime.getRuntime().availableProcessors());
-    servers.addAll(its);
-    return its.getFirst().actualPort();
+    servers.addAll(portServers);
+    return portServers.getFirst().actualPort();
   }
 
   public Vertx vertx() {

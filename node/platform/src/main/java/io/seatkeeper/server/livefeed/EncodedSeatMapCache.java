@@ -136,7 +136,7 @@ public final class EncodedSeatMapCache {
     /** One refresh, shared by all callers that wait for it. */
     private static final class Flight {
       private final CompletableFuture<CachedMap> reading = new CompletableFuture<>();
-      private boolean begun;
+      private boolean hasStarted;
     }
 
     Entry(String key, Shard shard) {
@@ -166,7 +166,7 @@ public final class EncodedSeatMapCache {
       if (activeFlight == null) {
         return startRefresh().reading;
       }
-      if (!activeFlight.begun) {
+      if (!activeFlight.hasStarted) {
         return activeFlight.reading;
       }
       Flight nextFlight = next;
@@ -225,7 +225,7 @@ public final class EncodedSeatMapCache {
         }
       }
       synchronized (this) {
-        refresh.begun = true;
+        refresh.hasStarted = true;
         return current;
       }
     }

@@ -32,16 +32,16 @@ public final class PeriodicTask {
   /** Starts a periodic task that has a first run of its own, as soon as a condition holds. */
   public static ScheduledTask onceReadyThenEvery(
       Scheduler scheduler, long millis, String name, BooleanSupplier ready, Work first, Work work) {
-    AtomicBoolean begun = new AtomicBoolean();
+    AtomicBoolean firstRunDone = new AtomicBoolean();
     ScheduledTask task =
         scheduler.newTask(
-            () -> begun.get() ? Duration.ofMillis(millis) : READY_POLL,
+            () -> firstRunDone.get() ? Duration.ofMillis(millis) : READY_POLL,
             name,
             () -> {
-              if (begun.get()) {
+              if (firstRunDone.get()) {
                 runLoggingFailure(name, work);
               } else if (ready.getAsBoolean()) {
-                begun.set(true);
+                firstRunDone.set(true);
                 runLoggingFailure(name, first);
               }
             });

@@ -54,13 +54,13 @@ class SessionTest {
 
   @Test
   void shouldBeValidOnEveryNodeOfTheCluster() {
-    Session begun = begin(TEST_KEY);
+    Session session = begin(TEST_KEY);
 
-    Session known = Objects.requireNonNull(there.verifySession(begun.text(), NOW + 1000));
+    Session known = Objects.requireNonNull(there.verifySession(session.text(), NOW + 1000));
 
     assertThat(known.credential().workspace()).isEqualTo("test");
     assertThat(known.credential().secret()).isTrue();
-    assertThat(known.csrf()).isEqualTo(begun.csrf());
+    assertThat(known.csrf()).isEqualTo(session.csrf());
   }
 
   @Test
@@ -97,11 +97,11 @@ class SessionTest {
 
   @Test
   void shouldEndAfterTwelveHours() {
-    Session begun = begin(TEST_KEY);
+    Session session = begin(TEST_KEY);
     long end = NOW + ApiKeyCache.SESSION_LIFETIME.toMillis();
 
-    assertThat(here.verifySession(begun.text(), end - 1)).isNotNull();
-    assertThat(here.verifySession(begun.text(), end)).isNull();
+    assertThat(here.verifySession(session.text(), end - 1)).isNotNull();
+    assertThat(here.verifySession(session.text(), end)).isNull();
   }
 
   @Test
@@ -129,9 +129,9 @@ class SessionTest {
 
   @Test
   void shouldRejectMalformedSessions() {
-    Session begun = begin(TEST_KEY);
+    Session session = begin(TEST_KEY);
 
-    assertThat(List.of("", "x", "ä", "=", "A".repeat(119), begun.csrf(), begun.text() + "AAAA"))
+    assertThat(List.of("", "x", "ä", "=", "A".repeat(119), session.csrf(), session.text() + "AAAA"))
         .allSatisfy(text -> assertThat(here.verifySession(text, NOW)).isNull());
   }
 

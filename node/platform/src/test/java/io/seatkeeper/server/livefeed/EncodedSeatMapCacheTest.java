@@ -139,13 +139,13 @@ class EncodedSeatMapCacheTest {
     EncodedSeatMapCache timed =
         new EncodedSeatMapCache(shard.router(), executor, TimeSource.SYSTEM);
     int reads = shard.reads();
-    List<CompletableFuture<CachedMap>> asked = new ArrayList<>();
+    List<CompletableFuture<CachedMap>> readings = new ArrayList<>();
     long began = System.nanoTime();
     for (int caller = 0; caller < 500; caller++) {
       shard.apply(() -> List.of(gala.move(1, "held")));
-      asked.add(timed.read("gala", shard.status().token()));
+      readings.add(timed.read("gala", shard.status().token()));
     }
-    for (CompletableFuture<CachedMap> reading : asked) {
+    for (CompletableFuture<CachedMap> reading : readings) {
       assertThat(reading.get(60, SECONDS).map().event()).isEqualTo(3);
     }
     long pauses = (System.nanoTime() - began) / (EncodedSeatMapCache.PAUSE_MILLIS * MILLI);

@@ -159,19 +159,19 @@ final class FakeShard implements Shard, AuditReader {
 
   @Override
   public synchronized AuditPage read(AuditQuery query) {
-    List<AuditRecord> found = new ArrayList<>();
+    List<AuditRecord> matches = new ArrayList<>();
     int max = Math.min(query.limit(), pageSize);
-    for (AuditRecord each : auditLog) {
-      if (each.change().event() == query.event()
-          && each.index() > query.afterIndex()
-          && each.change().eventVersion() > query.from()) {
-        if (found.size() == max) {
-          return new AuditPage(found, found.getLast().change().eventVersion());
+    for (AuditRecord auditRecord : auditLog) {
+      if (auditRecord.change().event() == query.event()
+          && auditRecord.index() > query.afterIndex()
+          && auditRecord.change().eventVersion() > query.from()) {
+        if (matches.size() == max) {
+          return new AuditPage(matches, matches.getLast().change().eventVersion());
         }
-        found.add(each);
+        matches.add(auditRecord);
       }
     }
-    return new AuditPage(found, 0);
+    return new AuditPage(matches, 0);
   }
 
   @Override

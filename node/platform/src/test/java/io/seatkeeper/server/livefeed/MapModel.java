@@ -39,8 +39,8 @@ final class MapModel {
       statuses = strings(changes.getJsonArray("statuses"));
     }
     fenced |= changes.getBoolean("fenced", false);
-    for (Object each : changes.getJsonArray("changes")) {
-      JsonArray change = (JsonArray) each;
+    for (Object element : changes.getJsonArray("changes")) {
+      JsonArray change = (JsonArray) element;
       int object = change.getInteger(0);
       objects[object] = change.getInteger(1).byteValue();
       assertThat(objects[object] & 0x3F).as("a known status").isLessThan(statuses.size());

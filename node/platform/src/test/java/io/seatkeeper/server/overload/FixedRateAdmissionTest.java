@@ -16,7 +16,7 @@ class FixedRateAdmissionTest {
   /** When each of so many is sent back, at one moment; 0 for who is let in. */
   private static List<Integer> come(FixedRateAdmission admission, int count, long nowNanos) {
     List<Integer> seconds = new ArrayList<>();
-    for (int each = 0; each < count; each++) {
+    for (int i = 0; i < count; i++) {
       try {
         admission.admit(nowNanos);
         seconds.add(0);

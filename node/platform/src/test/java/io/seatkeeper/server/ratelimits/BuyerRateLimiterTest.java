@@ -82,12 +82,12 @@ class BuyerRateLimiterTest {
   @Test
   void shouldCountTheHoldTokensThatAnAddressGets() {
     BuyerRateLimiter few = new BuyerRateLimiter(Rate.UNLIMITED, Rate.UNLIMITED, new Rate(10, 40));
-    int made = 0;
-    while (few.tryAcquire(from(GATEWAY, made + 1), true, 0) == null) {
-      made++;
+    int grantCount = 0;
+    while (few.tryAcquire(from(GATEWAY, grantCount + 1), true, 0) == null) {
+      grantCount++;
     }
 
-    assertThat(made).isEqualTo(40);
+    assertThat(grantCount).isEqualTo(40);
     assertThat(few.tryAcquireToken(from(GATEWAY, 1), 0)).isNotNull();
     assertThat(few.tryAcquire(from(GATEWAY, 1), false, 0)).isNull();
     assertThat(few.tryAcquire(from(ELSEWHERE, 1), true, 0)).isNull();

@@ -20,7 +20,7 @@ class RetryPolicyTest {
     List<Long> delays =
         Stream.generate(() -> POLICY.delay(failures).toMillis()).limit(100).toList();
 
-    assertThat(delays).allSatisfy(each -> assertThat(each).isBetween(millis / 2, millis));
+    assertThat(delays).allSatisfy(delay -> assertThat(delay).isBetween(millis / 2, millis));
     assertThat(delays.stream().distinct()).hasSizeGreaterThan(50);
   }
 

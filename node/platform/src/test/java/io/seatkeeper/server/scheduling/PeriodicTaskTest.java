@@ -13,10 +13,10 @@ final class PeriodicTaskTest {
 
   @Test
   void shouldStopATaskWithoutAPauseOnClose() throws Exception {
-    CountDownLatch begun = new CountDownLatch(1);
+    CountDownLatch firstRun = new CountDownLatch(1);
     ScheduledTask maintenance =
-        PeriodicTask.every(new Scheduler(TimeSource.SYSTEM), 0, NAME, begun::countDown);
-    begun.await();
+        PeriodicTask.every(new Scheduler(TimeSource.SYSTEM), 0, NAME, firstRun::countDown);
+    firstRun.await();
 
     maintenance.close();
 

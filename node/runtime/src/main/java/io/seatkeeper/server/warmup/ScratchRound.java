@@ -41,7 +41,7 @@ public final class ScratchRound implements Round {
   private final List<ScratchClient> clients = new ArrayList<>();
   private final CompletableFuture<Boolean> started = new CompletableFuture<>();
   private final List<String> errors = new ArrayList<>();
-  private int begun;
+  private int visitCount;
   private int ended;
   private int concurrency;
   private boolean paused;
@@ -193,17 +193,17 @@ public final class ScratchRound implements Round {
   }
 
   private synchronized String currentEvent() {
-    return ScratchEvents.keyFor(Math.min(begun, visits - 1));
+    return ScratchEvents.keyFor(Math.min(visitCount, visits - 1));
   }
 
   private synchronized int awaitTurn(int rank) throws InterruptedException {
-    while (stopped || paused || rank >= concurrency || begun == visits) {
+    while (stopped || paused || rank >= concurrency || visitCount == visits) {
       wait();
     }
-    if (begun % ScratchEvents.BUYERS_PER_EVENT == 0) {
+    if (visitCount % ScratchEvents.BUYERS_PER_EVENT == 0) {
       nextSeat.set(0);
     }
-    return begun++;
+    return visitCount++;
   }
 
   private synchronized void endVisit() {

@@ -45,22 +45,22 @@ class LoggedInBuyerTest {
 
   private static String anotherWorkspace() {
     WorkspaceKeys keys = WorkspaceKeys.random("another", Mode.TEST, new SecureRandom());
-    CreateWorkspace found =
+    CreateWorkspace createWorkspace =
         new CreateWorkspace(
             "another",
             Mode.TEST,
             WorkspaceKeys.hash(keys.secretKey()),
             WorkspaceKeys.hash(keys.publicKey()),
             Bytes.copyOf("a secret of the other".getBytes(UTF_8)));
-    server.shard().submit(Request.unkeyed(found)).join();
+    server.shard().submit(Request.unkeyed(createWorkspace)).join();
     return keys.secretKey();
   }
 
   /** What a browser sends with each request once somebody has logged in. */
   private static Map<String, String> loggedIn(String key) {
     String body = "{\"secretKey\":\"" + key + "\"}";
-    Response begun = succeeded(server.send("POST", "/admin/session", null, body, Map.of()));
-    String cookie = begun.header("set-cookie");
+    Response loginResponse = succeeded(server.send("POST", "/admin/session", null, body, Map.of()));
+    String cookie = loginResponse.header("set-cookie");
     return Map.of("Cookie", cookie.substring(0, cookie.indexOf(';')));
   }
 

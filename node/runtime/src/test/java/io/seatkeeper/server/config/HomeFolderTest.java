@@ -25,13 +25,13 @@ class HomeFolderTest {
 
   @Test
   void shouldFindDataOfAnEarlierBuildInALiteralTildeFolder(@TempDir Path home) throws IOException {
-    Path made = Path.of("~");
-    Path data = Files.createDirectories(made.resolve("data-of-an-earlier-build"));
+    Path tildeFolder = Path.of("~");
+    Path data = Files.createDirectories(tildeFolder.resolve("data-of-an-earlier-build"));
     try {
       assertThat(HomeFolder.expand(data.toString(), home.toString())).isEqualTo(data);
     } finally {
       Files.delete(data);
-      Files.delete(made);
+      Files.delete(tildeFolder);
     }
   }
 

@@ -45,33 +45,33 @@ final class JazzerRun {
   Result fuzz(long inputs, long seconds, long seed) throws IOException, InterruptedException {
     Path corpus = Files.createDirectories(folder.resolve("corpus"));
     Path seeds = Files.createDirectories(folder.resolve("seeds"));
-    Path found = Files.createDirectories(folder.resolve("found"));
-    forget(found);
+    Path findingsFolder = Files.createDirectories(folder.resolve("found"));
+    forget(findingsFolder);
     for (int number = 0; number < target.seeds().size(); number++) {
       Files.write(seeds.resolve(Integer.toString(number)), target.seeds().get(number));
     }
     Path log = folder.resolve("jazzer.log");
     Process process =
-        new ProcessBuilder(command(inputs, seconds, seed, corpus, seeds, found))
+        new ProcessBuilder(command(inputs, seconds, seed, corpus, seeds, findingsFolder))
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
     try {
       boolean ended = process.waitFor(seconds + START_SECONDS, TimeUnit.SECONDS);
-      String said = Files.readString(log, ISO_8859_1);
-      Matcher sound = SOUND.matcher(said);
-      Matcher all = ALL.matcher(said);
+      String output = Files.readString(log, ISO_8859_1);
+      Matcher sound = SOUND.matcher(output);
+      Matcher all = ALL.matcher(output);
       if (ended && process.exitValue() == 0 && sound.find() && all.find()) {
         return new Result(Long.parseLong(all.group(1)) - Long.parseLong(sound.group(1)), "");
       }
-      return new Result(0, finding(said, found, ended));
+      return new Result(0, finding(output, findingsFolder, ended));
     } finally {
       process.destroyForcibly();
     }
   }
 
   private List<String> command(
-      long inputs, long seconds, long seed, Path corpus, Path seeds, Path found) {
+      long inputs, long seconds, long seed, Path corpus, Path seeds, Path findingsFolder) {
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xmx" + MEMORY_MEGABYTES + "m",
@@ -87,7 +87,7 @@ final class JazzerRun {
         "--instrumentation_includes=io.seatkeeper.**",
         "--instrumentation_excludes=io.seatkeeper.core.codec.wire.**",
         "--custom_hook_includes=none.**",
-        "--reproducer_path=" + found,
+        "--reproducer_path=" + findingsFolder,
         "-runs=" + Math.min(inputs, Integer.MAX_VALUE),
         "-max_total_time=" + seconds,
         "-seed=" + seed,
@@ -95,20 +95,20 @@ final class JazzerRun {
         "-timeout=" + SECONDS_AN_INPUT,
         "-rss_limit_mb=0",
         "-print_final_stats=1",
-        "-artifact_prefix=" + found + "/",
+        "-artifact_prefix=" + findingsFolder + "/",
         corpus.toString(),
         seeds.toString());
   }
 
-  private String finding(String said, Path found, boolean ended) throws IOException {
+  private String finding(String output, Path findingsFolder, boolean ended) throws IOException {
     StringBuilder text = new StringBuilder(target.name());
     text.append(ended ? " found something" : " did not end");
     text.append("; what Jazzer said is in ").append(folder.resolve("jazzer.log")).append(":\n");
-    said.lines()
+    output.lines()
         .dropWhile(line -> !line.startsWith("== "))
         .limit(40)
         .forEach(line -> text.append(line).append('\n'));
-    try (Stream<Path> files = Files.list(found)) {
+    try (Stream<Path> files = Files.list(findingsFolder)) {
       for (Path file : files.filter(path -> !path.toString().endsWith(".java")).toList()) {
         String input = Base64.getEncoder().encodeToString(Files.readAllBytes(file));
         text.append("The input is ").append(file).append(", in base64 ").append(input);

@@ -63,7 +63,7 @@ final class Audience {
         Fault.require(
             "a message is sent",
             objects(run.read(owner, sent.path()), "items").stream()
-                .allMatch(each -> each.getString("state").equals("sent")),
+                .allMatch(item -> item.getString("state").equals("sent")),
             subject));
     for (Order order : run.ledger.orders) {
       boolean attends =
@@ -114,7 +114,7 @@ final class Audience {
   }
 
   static void checkTiers(Run run) {
-    for (Event event : run.ledger.events.stream().filter(each -> each.hasAdultTier).toList()) {
+    for (Event event : run.ledger.events.stream().filter(candidate -> candidate.hasAdultTier).toList()) {
       JsonObject prices = run.read(event.workspace.owner(), "/v1/events/" + event.key + "/prices");
       List<Ticket> adults =
           run.ledger

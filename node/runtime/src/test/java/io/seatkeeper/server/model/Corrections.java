@@ -68,7 +68,7 @@ final class Corrections {
         .filter(last ->
             alike.size() == 1
                 || alike.stream()
-                    .allMatch(each -> each.isUntouched() && each.amount() == last.amount()));
+                    .allMatch(ticket -> ticket.isUntouched() && ticket.amount() == last.amount()));
   }
 
   private static boolean correct(Run run, Order order, Ticket ticket, Event to, JsonObject body) {

@@ -79,7 +79,7 @@ final class Disturbances {
     return Stream.concat(
             run.ledger.validTickets().filter(ticket -> ticket.offered).map(Ticket::event),
             run.ledger.fans.stream().map(fan -> fan.event))
-        .anyMatch(each -> each.key.startsWith(group));
+        .anyMatch(affectedEvent -> affectedEvent.key.startsWith(group));
   }
 
   /** Another workspace and the roles that may not sell try an earlier change, and read an order. */
@@ -88,7 +88,7 @@ final class Disturbances {
     Workspace stranger =
         run.trial != null
             ? run.trial.workspace()
-            : run.pick(run.node.workspaces, each -> !each.equals(event.workspace)).orElseThrow();
+            : run.pick(run.node.workspaces, workspace -> !workspace.equals(event.workspace)).orElseThrow();
     run.pick(run.history, sent -> sent.isAbout(event) && event.workspace.has(sent.key()))
         .ifPresent(sent -> {
           for (String key :

@@ -43,8 +43,8 @@ final class GoingLive {
         webhooks);
     Organiser.subscribe(run, live);
     run.ledger.events.stream()
-        .filter(each -> each.workspace.equals(live))
-        .forEach(each -> Organiser.openSale(run, each));
+        .filter(liveEvent -> liveEvent.workspace.equals(live))
+        .forEach(liveEvent -> Organiser.openSale(run, liveEvent));
   }
 
   /** Neither test mode's scanner code nor its webhook learns of a live order. */

@@ -42,13 +42,13 @@ record HeldTicket(Run run, Order order, Ticket ticket) {
     }
     List<JsonObject> alike =
         listed(run, order).stream()
-            .filter(each ->
-                each.getString("event").equals(ticket.event().key)
-                    && each.getString("label").equals(ticket.label())
-                    && List.of("", ticket.type).contains(each.getString("ticketType")))
+            .filter(item ->
+                item.getString("event").equals(ticket.event().key)
+                    && item.getString("label").equals(ticket.label())
+                    && List.of("", ticket.type).contains(item.getString("ticketType")))
             .toList();
     List<Ticket> own =
-        order.seats.stream().filter(each -> each.holder == null && each.isLike(ticket)).toList();
+        order.seats.stream().filter(seat -> seat.holder == null && seat.isLike(ticket)).toList();
     Fault.require(
         "a buyer has the tickets that were neither transferred nor resold",
         alike.size() == own.size(),

@@ -121,10 +121,10 @@ final class KeyRotations {
   }
 
   private static List<String> codes(Run run, Order order) {
-    return HeldTicket.listed(run, order).stream().map(each -> each.getString("code")).toList();
+    return HeldTicket.listed(run, order).stream().map(ticket -> ticket.getString("code")).toList();
   }
 
   private static List<String> credentials(List<JsonObject> tickets) {
-    return tickets.stream().map(each -> each.getString("code") + each.getString("link")).toList();
+    return tickets.stream().map(ticket -> ticket.getString("code") + ticket.getString("link")).toList();
   }
 }

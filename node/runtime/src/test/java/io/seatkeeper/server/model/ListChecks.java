@@ -68,9 +68,9 @@ final class ListChecks {
 
   static boolean finds(Run run, String text, Order order) {
     String body = JsonObject.of("text", text).encode();
-    String found =
+    String searchResult =
         run.send("POST", "/v1/people/search", order.event.workspace.owner(), body, Map.of()).body();
-    return Run.objects(new JsonObject(found), "items").stream()
+    return Run.objects(new JsonObject(searchResult), "items").stream()
         .anyMatch(buyer -> buyer.getString("order").equals(order.reference));
   }
 

@@ -97,7 +97,7 @@ final class MailChecks {
   private static long sum(List<Mail> mails, Pattern amount) {
     return mails.stream()
         .flatMap(mail -> amount.matcher(mail.text()).results())
-        .mapToLong(found -> Long.parseLong(found.group(1).replaceAll("[,.]", "")))
+        .mapToLong(match -> Long.parseLong(match.group(1).replaceAll("[,.]", "")))
         .sum();
   }
 }

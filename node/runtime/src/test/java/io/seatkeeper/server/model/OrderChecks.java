@@ -125,8 +125,8 @@ final class OrderChecks {
               Organiser.webhookPath(run, workspace), new ArrayDeque<>());
       List<JsonObject> changes =
           delivered.stream()
-              .filter(each ->
-                  each.getJsonObject("data").getString("event").matches(run.name + "[a-z].*"))
+              .filter(change ->
+                  change.getJsonObject("data").getString("event").matches(run.name + "[a-z].*"))
               .toList();
       for (JsonObject change : changes) {
         JsonObject data = change.getJsonObject("data");
@@ -151,7 +151,7 @@ final class OrderChecks {
       latest.merge(
           data.getString("order"),
           data,
-          BinaryOperator.maxBy(Comparator.comparing((JsonObject each) -> each.getLong("version"))));
+          BinaryOperator.maxBy(Comparator.comparing((JsonObject delivery) -> delivery.getLong("version"))));
     }
     List<Order> orders = run.ledger.orders.stream().filter(wanted).toList();
     Fault.requireEqual(

@@ -83,7 +83,7 @@ final class Organiser {
   }
 
   static void tearDown(Run run) {
-    run.node.workspaces.forEach(each -> run.change(each.owner(), "DELETE" + WEBHOOK, null, "shop"));
+    run.node.workspaces.forEach(workspace -> run.change(workspace.owner(), "DELETE" + WEBHOOK, null, "shop"));
   }
 
   static void put(Run run, Event event, String rest, JsonObject body) {
@@ -107,7 +107,7 @@ final class Organiser {
 
   /** Changes one of the things that a receipt names. */
   static void rename(Run run) {
-    Event event = run.pick(run.ledger.events, each -> each.price > 0).orElseThrow();
+    Event event = run.pick(run.ledger.events, candidate -> candidate.price > 0).orElseThrow();
     String owner = event.workspace.owner();
     JsonObject name = JsonObject.of("name", run.unique("Name"));
     switch (run.random.nextInt(5)) {
@@ -150,7 +150,7 @@ final class Organiser {
     String delete = "DELETE " + EVENT + "?over=true";
     Payments.closeTills(run);
     if (run.ledger.orders.stream()
-        .anyMatch(each -> each.events.contains(event) && isUnsettled(each))) {
+        .anyMatch(order -> order.events.contains(event) && isUnsettled(order))) {
       run.rejected(owner, delete, null, event.key);
       return;
     }
@@ -159,7 +159,7 @@ final class Organiser {
             && event.starts.plus(Duration.ofHours(3)).isAfter(run.now());
     boolean paid =
         run.ledger
-            .tickets(each -> each.is(Stage.BOOKED) && !each.free)
+            .tickets(ticket -> ticket.is(Stage.BOOKED) && !ticket.free)
             .anyMatch(ticket -> ticket.event() == event);
     if (ahead && paid) {
       run.rejected(owner, delete, null, event.key);

@@ -49,7 +49,7 @@ final class Reissues {
       ticket.invited = ticket.holder == null ? null : ticket.invited;
       String page = ticket.offeredLink.split("#", 2)[0] + "#";
       tickets.stream()
-          .map(each -> each.getString("link"))
+          .map(item -> item.getString("link"))
           .filter(link -> link.startsWith(page))
           .forEach(link -> ticket.offeredLink = link);
     }
@@ -114,13 +114,13 @@ final class Reissues {
         long from =
             objects(Door.list(run, ticket.event()), "parts").stream()
                 .flatMap(part -> objects(part, "reissued").stream())
-                .filter(each -> each.getLong("order") == TicketCode.orderNumber(order.reference))
-                .mapToLong(each -> each.getLong("seconds"))
+                .filter(reissue -> reissue.getLong("order") == TicketCode.orderNumber(order.reference))
+                .mapToLong(reissue -> reissue.getLong("seconds"))
                 .findFirst()
                 .orElse(0);
         Fault.require(
             "the door rejects withdrawn codes",
-            old.tickets.stream().allMatch(each -> secondsOf(each) < from),
+            old.tickets.stream().allMatch(oldTicket -> secondsOf(oldTicket) < from),
             order.reference);
         Fault.require(
             "the door admits reissued codes",

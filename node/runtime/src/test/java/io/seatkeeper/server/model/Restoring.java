@@ -70,7 +70,7 @@ final class Restoring {
       // Replays go to the last cell, and these routes answer for one.
       run.history.removeIf(sent -> sent.route().contains("/v1/restore/"));
       run.node.workspaces.forEach(
-          each -> undecided.removeAll(discardEventChanges(run, each, raised.keySet())));
+          workspace -> undecided.removeAll(discardEventChanges(run, workspace, raised.keySet())));
       if (early) {
         promote(run);
         run.node.workspaces.forEach(workspace -> checkPendingTickets(run, workspace));
@@ -137,7 +137,7 @@ final class Restoring {
           "an event with a pending change sells nothing", sale.getBoolean("stopped"), sale);
       List<String> changes = List.of(item.getString("change"));
       if (!changes.contains("capacity")
-          || raised.stream().noneMatch(each -> each.key.equals(event))) {
+          || raised.stream().noneMatch(raisedEvent -> raisedEvent.key.equals(event))) {
         run.changeOnce(
             workspace.owner(),
             RECONCILE,

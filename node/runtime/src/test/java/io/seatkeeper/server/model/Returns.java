@@ -145,7 +145,7 @@ final class Returns {
 
   private static boolean isGone(HeldTicket held) {
     return HeldTicket.listed(held.run(), held.order()).stream()
-        .noneMatch(each -> each.getString("link").equals(held.ticket().offeredLink));
+        .noneMatch(item -> item.getString("link").equals(held.ticket().offeredLink));
   }
 
   /** The seller keeps the ticket. A reservation of its place ends only if the seller is inside. */

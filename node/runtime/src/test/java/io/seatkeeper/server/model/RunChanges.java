@@ -79,7 +79,7 @@ final class RunChanges {
         Run.objects(
                 run.read(source.workspace.owner(), "/v1/events/" + source.key + "/run"), "dates")
             .stream()
-            .filter(each -> each.getString("key").equals(target.key))
+            .filter(runDate -> runDate.getString("key").equals(target.key))
             .findFirst()
             .orElseThrow();
     Fault.requireEqual(

@@ -58,7 +58,7 @@ final class ScarceSales {
           Fault.require(
               "a purchase has the requested number and category of places",
               tickets.size() == count
-                  && tickets.stream().allMatch(each -> Fixture.SCARCE.contains(each.label())),
+                  && tickets.stream().allMatch(ticket -> Fixture.SCARCE.contains(ticket.label())),
               shown);
           Sales.opened(run, shown, started.getString("holdToken"), tickets);
         });
@@ -198,14 +198,14 @@ final class ScarceSales {
     }
     return tickets.stream()
         .distinct()
-        .map(each ->
+        .map(ticket ->
             JsonObject.of(
                 "label",
-                each.getFirst(),
+                ticket.getFirst(),
                 "ticketType",
-                each.getLast(),
+                ticket.getLast(),
                 "quantity",
-                Collections.frequency(tickets, each)))
+                Collections.frequency(tickets, ticket)))
         .toList();
   }
 

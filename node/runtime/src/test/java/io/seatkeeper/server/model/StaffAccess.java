@@ -198,8 +198,8 @@ final class StaffAccess {
     Fault.requireEqual(
         "an account has the role, password and second factor of the ledger",
         Run.objects(run.read(owner(), "/v1/staff"), "items").stream()
-            .filter(each -> each.getString("mail").equals(mail))
-            .map(each -> Stream.of("role", "active", "totp").map(each::getValue).toList())
+            .filter(account -> account.getString("mail").equals(mail))
+            .map(account -> Stream.of("role", "active", "totp").map(account::getValue).toList())
             .toList(),
         id.isEmpty() ? List.of() : List.of(List.<Object>of(ROLES.get(role), active, totp)));
     if (!sessionValid) {

@@ -29,9 +29,9 @@ final class Transfers {
           Friend friend =
               run.pick(
                       run.ledger.friends,
-                      each ->
-                          !each.equals(ticket.holder)
-                              && !each.equals(ticket.invited)
+                      candidate ->
+                          !candidate.equals(ticket.holder)
+                              && !candidate.equals(ticket.invited)
                               && run.random.nextBoolean())
                   .orElseGet(() -> newFriend(run));
           held.put("/transfer", JsonObject.of("mail", friend.mail()));

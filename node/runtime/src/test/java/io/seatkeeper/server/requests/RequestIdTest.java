@@ -47,14 +47,14 @@ class RequestIdTest {
 
   @Test
   void shouldGenerateAnIdForEachRequestWithoutOne() {
-    Set<String> made = new HashSet<>();
+    Set<String> ids = new HashSet<>();
     for (int request = 0; request < 10; request++) {
       String id = server.get("/v1/events/show").header("X-Request-Id");
       assertThat(id).matches(MADE);
-      made.add(id);
+      ids.add(id);
     }
 
-    assertThat(made).hasSize(10);
+    assertThat(ids).hasSize(10);
   }
 
   @Test

@@ -22,7 +22,7 @@ import java.util.zip.GZIPInputStream;
 /** A collector that takes OTLP over HTTP and keeps what it was told. */
 public final class Collector implements AutoCloseable {
   private final HttpServer server;
-  private final List<Told> told = new CopyOnWriteArrayList<>();
+  private final List<Told> reportedSpans = new CopyOnWriteArrayList<>();
 
   /** A span with its node. */
   public record Told(Map<String, String> resource, Span span) {
@@ -68,7 +68,7 @@ public final class Collector implements AutoCloseable {
     for (ResourceSpans resource : request.getResourceSpansList()) {
       Map<String, String> attributes = plain(resource.getResource().getAttributesList());
       for (ScopeSpans scope : resource.getScopeSpansList()) {
-        scope.getSpansList().forEach(span -> told.add(new Told(attributes, span)));
+        scope.getSpansList().forEach(span -> reportedSpans.add(new Told(attributes, span)));
       }
     }
     byte[] answer = ExportTraceServiceResponse.getDefaultInstance().toByteArray();
@@ -96,12 +96,12 @@ public final class Collector implements AutoCloseable {
 
   /** Everything it was told. */
   public List<Told> told() {
-    return List.copyOf(told);
+    return List.copyOf(reportedSpans);
   }
 
   /** The spans of a trace. */
   public List<Told> trace(String id) {
-    return told.stream().filter(span -> span.trace().equals(id)).toList();
+    return reportedSpans.stream().filter(span -> span.trace().equals(id)).toList();
   }
 
   @Override

@@ -75,13 +75,13 @@ class LogSecrecyTest {
     }
     String signature = new BuyerSignatures(WorkspaceKeys.hash(server.secretKey())).sign(BUYER);
     secrets.add(signature);
-    Response made =
+    Response tokenResponse =
         TestShop.succeeded(
             server.post(
                 "/v1/hold-tokens",
                 "{\"buyer\":\"" + BUYER + "\",\"buyerSignature\":\"" + signature + "\"}",
                 server.publicKey()));
-    String token = String.valueOf(made.json("holdToken"));
+    String token = String.valueOf(tokenResponse.json("holdToken"));
     secrets.add(token);
     String hold =
         "{\"holdToken\":\"%s\",\"objects\":[\"Stalls-A-1\"],\"presaleCode\":\"%s\"}"

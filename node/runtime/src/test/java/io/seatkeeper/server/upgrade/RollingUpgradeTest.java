@@ -12,24 +12,24 @@ class RollingUpgradeTest {
   private static final Options OPTIONS = new Options("new", 60_000, 10_000);
 
   private final FakeUpgradeStage stage = new FakeUpgradeStage();
-  private final List<String> said = new ArrayList<>();
+  private final List<String> progressLines = new ArrayList<>();
 
   private UpgradeReport upgrade() throws InterruptedException {
-    return RollingUpgrade.run(stage, OPTIONS, said::add);
+    return RollingUpgrade.run(stage, OPTIONS, progressLines::add);
   }
 
   @Test
   void shouldReplaceFollowersFirstAndEachOnceItLeadsNothing() throws Exception {
     UpgradeReport report = upgrade();
 
-    assertThat(report.result()).as("%s", said).isEqualTo(Result.UPGRADED);
+    assertThat(report.result()).as("%s", progressLines).isEqualTo(Result.UPGRADED);
     assertThat(stage.done)
         .containsExactly("drain n2", "n2 new", "drain n3", "n3 new", "drain n1", "n1 new");
     assertThat(report.nodes())
         .extracting(UpgradeReport.Node::node)
         .containsExactly("n2", "n3", "n1");
     assertThat(report.json().getBoolean("ok")).isTrue();
-    assertThat(said).anyMatch(line -> line.startsWith("n3: ready again after "));
+    assertThat(progressLines).anyMatch(line -> line.startsWith("n3: ready again after "));
   }
 
   @Test
@@ -38,7 +38,7 @@ class RollingUpgradeTest {
 
     UpgradeReport report = upgrade();
 
-    assertThat(report.result()).as("%s", said).isEqualTo(Result.ROLLED_BACK);
+    assertThat(report.result()).as("%s", progressLines).isEqualTo(Result.ROLLED_BACK);
     assertThat(report.reason()).contains("n2 was not ready within 60 s", "words of n2");
     assertThat(stage.done).containsExactly("drain n2", "n2 new", "n2 old");
     assertThat(stage.builds()).containsOnly("old");
@@ -51,7 +51,7 @@ class RollingUpgradeTest {
 
     UpgradeReport report = upgrade();
 
-    assertThat(report.result()).as("%s", said).isEqualTo(Result.ROLLED_BACK);
+    assertThat(report.result()).as("%s", progressLines).isEqualTo(Result.ROLLED_BACK);
     assertThat(report.reason()).contains("n2: failed on", "that is too many");
     assertThat(stage.done).containsExactly("drain n2", "n2 new", "drain n2", "n2 old");
   }
@@ -60,7 +60,7 @@ class RollingUpgradeTest {
   void shouldNotBlameTheBuildForEarlierFailures() throws Exception {
     stage.failing = "n2 old";
 
-    assertThat(upgrade().result()).as("%s", said).isEqualTo(Result.UPGRADED);
+    assertThat(upgrade().result()).as("%s", progressLines).isEqualTo(Result.UPGRADED);
   }
 
   @Test
@@ -69,7 +69,7 @@ class RollingUpgradeTest {
 
     UpgradeReport report = upgrade();
 
-    assertThat(report.result()).as("%s", said).isEqualTo(Result.ROLLED_BACK);
+    assertThat(report.result()).as("%s", progressLines).isEqualTo(Result.ROLLED_BACK);
     assertThat(stage.done)
         .containsExactly(
             "drain n2", "n2 new", "drain n3", "n3 new", "n3 old", "drain n2", "n2 old");
@@ -81,8 +81,8 @@ class RollingUpgradeTest {
 
     UpgradeReport report = upgrade();
 
-    assertThat(report.result()).as("%s", said).isEqualTo(Result.STUCK);
-    assertThat(said).anyMatch(line -> line.contains("Check its log"));
+    assertThat(report.result()).as("%s", progressLines).isEqualTo(Result.STUCK);
+    assertThat(progressLines).anyMatch(line -> line.contains("Check its log"));
   }
 
   @Test
@@ -113,7 +113,7 @@ class RollingUpgradeTest {
 
     UpgradeReport report = upgrade();
 
-    assertThat(report.result()).as("%s", said).isEqualTo(Result.ROLLED_BACK);
+    assertThat(report.result()).as("%s", progressLines).isEqualTo(Result.ROLLED_BACK);
     assertThat(report.reason()).contains("n3 still led a log");
     assertThat(stage.done).contains("undrain n3").doesNotContain("n3 new");
     assertThat(stage.builds()).containsOnly("old");
@@ -125,9 +125,9 @@ class RollingUpgradeTest {
 
     UpgradeReport report = upgrade();
 
-    assertThat(report.result()).as("%s", said).isEqualTo(Result.STUCK);
+    assertThat(report.result()).as("%s", progressLines).isEqualTo(Result.STUCK);
     assertThat(stage.done).containsExactly("drain n2", "n2 new", "drain n3", "n3 new", "n3 old");
-    assertThat(said)
+    assertThat(progressLines)
         .contains("n2: stays on new because it cannot be stopped safely: n3 is not ready");
   }
 
@@ -137,7 +137,7 @@ class RollingUpgradeTest {
 
     UpgradeReport report = upgrade();
 
-    assertThat(report.result()).as("%s", said).isEqualTo(Result.ROLLED_BACK);
+    assertThat(report.result()).as("%s", progressLines).isEqualTo(Result.ROLLED_BACK);
     assertThat(report.reason()).contains("n2 is not heard");
     assertThat(stage.builds()).containsOnly("old");
   }
@@ -148,7 +148,7 @@ class RollingUpgradeTest {
 
     UpgradeReport report = upgrade();
 
-    assertThat(report.result()).as("%s", said).isEqualTo(Result.REFUSED);
+    assertThat(report.result()).as("%s", progressLines).isEqualTo(Result.REFUSED);
     assertThat(report.reason())
         .contains("the command ended with 1", "It was not stopped and is still running");
     assertThat(stage.done).containsExactly("drain n2", "undrain n2");
@@ -161,7 +161,7 @@ class RollingUpgradeTest {
 
     UpgradeReport report = upgrade();
 
-    assertThat(report.result()).as("%s", said).isEqualTo(Result.STUCK);
+    assertThat(report.result()).as("%s", progressLines).isEqualTo(Result.STUCK);
     assertThat(stage.done).containsExactly("drain n2", "n2 new", "drain n2", "undrain n2");
   }
 }

@@ -96,7 +96,7 @@ class AnsweredSecretsTest {
   /** Which secrets a key with a role finds in all that it can read. */
   private static Set<String> readBy(String role) {
     String key = keyFor(role);
-    Set<String> found = new TreeSet<>();
+    Set<String> matches = new TreeSet<>();
     server.routes().stream()
         .filter(route -> route.method().name().equals("GET") && route.access() != RouteAccess.OPEN)
         // Workbooks have the same rows as the tables beside them.
@@ -112,11 +112,11 @@ class AnsweredSecretsTest {
           String answer = server.send("GET", path, key, null, Map.of()).body();
           secrets.forEach((what, text) -> {
             if (answer.contains(text)) {
-              found.add(what);
+              matches.add(what);
             }
           });
         });
-    return found;
+    return matches;
   }
 
   @Test

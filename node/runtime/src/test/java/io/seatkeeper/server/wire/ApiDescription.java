@@ -34,14 +34,14 @@ final class ApiDescription {
   }
 
   List<Operation> operations() {
-    List<Operation> found = new ArrayList<>();
+    List<Operation> operations = new ArrayList<>();
     map(document, "paths")
         .forEach((path, methods) ->
             object(methods)
                 .forEach((method, described) ->
-                    found.add(
+                    operations.add(
                         new Operation(method.toUpperCase(Locale.ROOT), path, object(described)))));
-    return found;
+    return operations;
   }
 
   Operation operation(String method, String path) {

@@ -34,11 +34,11 @@ final class Callers {
 
   /** For whom an operation is, of which these are sound requests; the strongest carry it out. */
   List<String> of(List<SampleRequest> requests) {
-    Set<String> found = new HashSet<>();
-    requests.forEach(sound -> found.addAll(of(sound)));
+    Set<String> allowedCallers = new HashSet<>();
+    requests.forEach(sound -> allowedCallers.addAll(of(sound)));
     List<String> callers = new ArrayList<>();
-    BUYERS.stream().filter(found::contains).findFirst().ifPresent(callers::add);
-    ROLES.stream().filter(found::contains).forEach(callers::add);
+    BUYERS.stream().filter(allowedCallers::contains).findFirst().ifPresent(callers::add);
+    ROLES.stream().filter(allowedCallers::contains).forEach(callers::add);
     return callers;
   }
 

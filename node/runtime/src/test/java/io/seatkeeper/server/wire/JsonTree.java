@@ -57,54 +57,54 @@ final class JsonTree {
 
   /** The same with the fields that the body leaves out. */
   List<Spot> places(JsonShape.Fields shape) {
-    List<Spot> found = new ArrayList<>();
-    collect(root, shape, "", found);
-    return found;
+    List<Spot> spots = new ArrayList<>();
+    collect(root, shape, "", spots);
+    return spots;
   }
 
   /** Every object in the body, as the map it was read into. */
   @SuppressWarnings("unchecked")
   List<Map<String, Object>> objects() {
-    List<Map<String, Object>> found = new ArrayList<>();
+    List<Map<String, Object>> objects = new ArrayList<>();
     List<Object> open = new ArrayList<>(List.of(root));
     while (!open.isEmpty()) {
       Object here = open.removeLast();
       if (here instanceof Map<?, ?> map) {
-        found.add((Map<String, Object>) map);
+        objects.add((Map<String, Object>) map);
         open.addAll(map.values());
       } else if (here instanceof List<?> list) {
         open.addAll(list);
       }
     }
-    return found;
+    return objects;
   }
 
-  private static void collect(Object value, JsonShape shape, String field, List<Spot> found) {
+  private static void collect(Object value, JsonShape shape, String field, List<Spot> spots) {
     switch (shape) {
-      case JsonShape.Fields fields -> collectFields(value, fields, found);
+      case JsonShape.Fields fields -> collectFields(value, fields, spots);
       case JsonShape.TextOrFields either -> {
         if (value instanceof Map<?, ?>) {
-          collectFields(value, either.fields(), found);
+          collectFields(value, either.fields(), spots);
         }
       }
       case JsonShape.Items items -> {
         List<?> list = (List<?>) value;
         for (int index = 0; index < list.size(); index++) {
-          found.add(new Spot(list, index, field, items.item(), true));
-          collect(list.get(index), items.item(), field, found);
+          spots.add(new Spot(list, index, field, items.item(), true));
+          collect(list.get(index), items.item(), field, spots);
         }
       }
       default -> {}
     }
   }
 
-  private static void collectFields(Object value, JsonShape.Fields shape, List<Spot> found) {
+  private static void collectFields(Object value, JsonShape.Fields shape, List<Spot> spots) {
     Map<?, ?> map = (Map<?, ?>) value;
     for (JsonShape.Field field : shape.fields()) {
       Object inner = map.get(field.name());
-      found.add(new Spot(map, field.name(), field.name(), field.shape(), field.required()));
+      spots.add(new Spot(map, field.name(), field.name(), field.shape(), field.required()));
       if (inner != null) {
-        collect(inner, field.shape(), field.name(), found);
+        collect(inner, field.shape(), field.name(), spots);
       }
     }
   }

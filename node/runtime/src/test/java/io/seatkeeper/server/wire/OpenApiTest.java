@@ -128,7 +128,7 @@ class OpenApiTest {
     }
 
     assertThat(faults).hasSizeGreaterThan(10);
-    assertThat(faults.values()).allSatisfy(found -> assertThat(found).isEmpty());
+    assertThat(faults.values()).allSatisfy(faultList -> assertThat(faultList).isEmpty());
   }
 
   @Test
@@ -208,14 +208,14 @@ class OpenApiTest {
     assertThat(script.body()).contains("x-problems", "operationId");
   }
 
-  private static void collectReferences(@Nullable Object node, Set<String> found) {
+  private static void collectReferences(@Nullable Object node, Set<String> references) {
     if (node instanceof Map<?, ?> map) {
       if (map.get("$ref") instanceof String reference) {
-        found.add(reference);
+        references.add(reference);
       }
-      map.values().forEach(inner -> collectReferences(inner, found));
+      map.values().forEach(inner -> collectReferences(inner, references));
     } else if (node instanceof List<?> list) {
-      list.forEach(inner -> collectReferences(inner, found));
+      list.forEach(inner -> collectReferences(inner, references));
     }
   }
 }

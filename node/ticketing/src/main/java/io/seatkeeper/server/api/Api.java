@@ -110,7 +110,7 @@ public final class Api implements AutoCloseable {
     return events()
         .findAsync(WorkspaceScope.any(), event)
         .thenCompose(
-            found -> found.map(this::pageKey).orElse(CompletableFuture.completedStage("")));
+            metadata -> metadata.map(this::pageKey).orElse(CompletableFuture.completedStage("")));
   }
 
   private CompletionStage<String> pageKey(EventMetadata event) {

@@ -60,7 +60,7 @@ public final class TicketAccess {
       OrderView order = event.shard().read(view -> view.order(event.number(), reference));
       String subject = keySubject(order, event.key(), place);
       Predicate<OrderKeys.Subject> isKeyOf =
-          each -> orders.keysOf(event).isTicketKey(each, subject, key);
+          candidate -> orders.keysOf(event).isTicketKey(candidate, subject, key);
       if (transferOf(order, place) == null
           ? orderAccess.opens(event, reference, isKeyOf)
           : isKeyOf.test(OrderKeys.Subject.of(event.group(), reference, order).inGeneration(0))) {

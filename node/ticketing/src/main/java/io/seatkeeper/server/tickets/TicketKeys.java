@@ -68,6 +68,6 @@ public final class TicketKeys {
   }
 
   private SigningKey keyPair(SigningKeys.Version version) {
-    return keyPairs.computeIfAbsent(version, each -> SigningKey.ofTickets(each.secretBytes()));
+    return keyPairs.computeIfAbsent(version, keyVersion -> SigningKey.ofTickets(keyVersion.secretBytes()));
   }
 }

@@ -143,14 +143,14 @@ final class TicketReplay {
    * who got one last. A transfer's recipient is skipped if an earlier holder can be taken instead.
    */
   private @Nullable Holder lastHolderOf(TicketPlace place) {
-    Holder found = null;
+    Holder lastHolder = null;
     for (Holder holder : holders) {
       boolean same = holder.place.ticketType().equals(place.ticketType());
-      boolean spared = found != null && isRecipient(holder);
+      boolean spared = lastHolder != null && isRecipient(holder);
       boolean replaces = holdsSameObject(holder, place) && same && !spared;
-      found = replaces ? holder : found;
+      lastHolder = replaces ? holder : lastHolder;
     }
-    return found;
+    return lastHolder;
   }
 
   private static boolean holdsSameObject(Holder holder, TicketPlace place) {

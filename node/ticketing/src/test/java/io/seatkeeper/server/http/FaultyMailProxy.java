@@ -99,13 +99,13 @@ public final class FaultyMailProxy implements AutoCloseable {
     boolean quit = false;
     try (caller;
         Socket server = new Socket(InetAddress.getLoopbackAddress(), smtp.port())) {
-      BufferedReader asked = reader(caller);
+      BufferedReader callerReader = reader(caller);
       BufferedReader answered = reader(server);
       pass(answered, caller);
       boolean inLetter = false;
       boolean rejects = false;
       boolean isIn = login.isEmpty();
-      for (String line = asked.readLine(); line != null; line = asked.readLine()) {
+      for (String line = callerReader.readLine(); line != null; line = callerReader.readLine()) {
         if (line.startsWith("EHLO")) {
           greeting = line;
         }
@@ -141,7 +141,7 @@ public final class FaultyMailProxy implements AutoCloseable {
         if (ends && mute.get()) {
           answered.readLine();
           // Whoever waits for an answer goes on to wait.
-          asked.readLine();
+          callerReader.readLine();
           return;
         }
         if (!inLetter || ends) {

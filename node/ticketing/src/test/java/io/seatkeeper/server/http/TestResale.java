@@ -140,11 +140,11 @@ public record TestResale(TestShop shop) {
   }
 
   private static Matcher found(String pattern, String text) {
-    Matcher found = Pattern.compile(pattern).matcher(text);
-    if (!found.find()) {
+    Matcher matcher = Pattern.compile(pattern).matcher(text);
+    if (!matcher.find()) {
       throw new AssertionError("there is no link in: " + text);
     }
-    return found;
+    return matcher;
   }
 
   public JsonObject entry(Link entry) {

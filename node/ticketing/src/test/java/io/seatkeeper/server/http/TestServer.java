@@ -462,11 +462,11 @@ public final class TestServer implements AutoCloseable {
   /** Asks again where nobody leads for a moment, as it is in a cluster on a busy machine. */
   private Response make(String what, String path, String body, String key) {
     Map<String, String> once = freshKey();
-    Response made = client.whileUnavailable("", () -> send("POST", path, key, body, once));
-    if (made.status() != 201) {
-      throw new AssertionError("no " + what + ": " + made);
+    Response response = client.whileUnavailable("", () -> send("POST", path, key, body, once));
+    if (response.status() != 201) {
+      throw new AssertionError("no " + what + ": " + response);
     }
-    return made;
+    return response;
   }
 
   @Override

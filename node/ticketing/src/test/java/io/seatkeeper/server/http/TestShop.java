@@ -55,8 +55,8 @@ public record TestShop(TestServer server, String event, long holdMillis) {
   /** A token that holds seats. */
   public String holdToken(String... seats) {
     String lease = "{\"holdMillis\":" + holdMillis + "}";
-    Response made = succeeded(server.post("/v1/hold-tokens", lease, server.publicKey()));
-    String token = String.valueOf(made.json("holdToken"));
+    Response tokenResponse = succeeded(server.post("/v1/hold-tokens", lease, server.publicKey()));
+    String token = String.valueOf(tokenResponse.json("holdToken"));
     succeeded(hold(token, seats));
     return token;
   }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class WatchedProvider implements PaymentProvider {
   private final TestProvider provider;
   private final Map<Call, Integer> calls = new ConcurrentHashMap<>();
-  private final Map<OrderName, Integer> told = new ConcurrentHashMap<>();
+  private final Map<OrderName, Integer> notificationCounts = new ConcurrentHashMap<>();
   private volatile @Nullable Call silentBefore;
   private volatile @Nullable Call silentAfter;
   private volatile boolean silent;
@@ -102,7 +102,7 @@ public final class WatchedProvider implements PaymentProvider {
 
   /** How often it has spoken of an order by itself. */
   public int told(OrderName order) {
-    return told.getOrDefault(order, 0);
+    return notificationCounts.getOrDefault(order, 0);
   }
 
   private <T extends @Nullable Object> T during(Call call, Supplier<T> work) {
@@ -169,7 +169,7 @@ public final class WatchedProvider implements PaymentProvider {
   @Override
   public Listening listen(Consumer<OrderName> listener) {
     return provider.listen(name -> {
-      told.merge(name, 1, Integer::sum);
+      notificationCounts.merge(name, 1, Integer::sum);
       listener.accept(name);
     });
   }

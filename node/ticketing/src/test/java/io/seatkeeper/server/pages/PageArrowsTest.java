@@ -34,7 +34,7 @@ class PageArrowsTest {
       IMPORT
           .matcher(Files.readString(module))
           .results()
-          .map(found -> modules.get(found.group(1)))
+          .map(match -> modules.get(match.group(1)))
           .filter(imported -> imported != null && height(imported) > height(module))
           .forEach(imported -> upwards.add(module + " imports " + imported));
     }

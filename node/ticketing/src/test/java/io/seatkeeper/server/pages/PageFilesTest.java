@@ -58,9 +58,9 @@ class PageFilesTest {
       for (Pattern pattern : new Pattern[] {IMPORT, WORKER}) {
         Matcher matcher = pattern.matcher(text(module));
         while (matcher.find()) {
-          String found = resolve(path, matcher.group(1), mappings);
-          if (seen.add(found)) {
-            open.add(found);
+          String importedPath = resolve(path, matcher.group(1), mappings);
+          if (seen.add(importedPath)) {
+            open.add(importedPath);
           }
         }
       }
@@ -105,7 +105,7 @@ class PageFilesTest {
   }
 
   private static List<String> loadedBy(String document) {
-    return LOADED.matcher(text(PAGE.get(document))).results().map(found -> found.group(1)).toList();
+    return LOADED.matcher(text(PAGE.get(document))).results().map(match -> match.group(1)).toList();
   }
 
   @Test

@@ -42,7 +42,7 @@ class WebhookProgressTest {
             .mapToObj(WebhookProgressTest::parcel)
             .toList();
     for (int round = 0; round < 12; round++) {
-      tried = tried.stream().map(each -> each.afterAttempt(receipt, START)).toList();
+      tried = tried.stream().map(parcel -> parcel.afterAttempt(receipt, START)).toList();
     }
     return WebhookProgress.NONE.afterRound(tried, "c", Map.of());
   }

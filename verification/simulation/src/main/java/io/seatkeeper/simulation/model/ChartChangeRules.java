@@ -90,8 +90,8 @@ final class ChartChangeRules {
                         && other.kind() == old.kind()
                         && other.label().equals(old.label()));
     boolean moved = now.x() != old.x() || now.y() != old.y();
-    boolean found = now.label().equals(old.label()) || (!old.isRemoved() && !moved);
-    return now.kind() == old.kind() && !elsewhere && (now.isRemoved() || found);
+    boolean isSamePlace = now.label().equals(old.label()) || (!old.isRemoved() && !moved);
+    return now.kind() == old.kind() && !elsewhere && (now.isRemoved() || isSamePlace);
   }
 
   private static boolean fitsCapacity(NaiveObject object, int capacity) {

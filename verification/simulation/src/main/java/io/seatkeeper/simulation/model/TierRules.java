@@ -205,8 +205,8 @@ final class TierRules {
             && types(item.event()).stream()
                 .anyMatch(other -> other.key().equals(type) && hasEnded(other.tier()))
             && types(item.event()).stream()
-                .anyMatch(each ->
-                    !hasEnded(each.tier()) && event.prices.price(category, each.key()) != null),
+                .anyMatch(ticketType ->
+                    !hasEnded(ticketType.tier()) && event.prices.price(category, ticketType.key()) != null),
         Rejection.TICKET_TYPE_NOT_ON_SALE,
         type);
     return new NewPlace(new OrderItem(item.event(), item.object(), 1, type), place.price());

@@ -60,16 +60,16 @@ final class MovingView {
   /** What tokens did that hold nothing stays behind, so that who follows them counts afresh. */
   private int choosing(int event) {
     ShardView view = owner.engine.view();
-    EventView found = view.event(event);
-    WaitingRoomView room = found == null ? null : found.room();
+    EventView eventView = view.event(event);
+    WaitingRoomView room = eventView == null ? null : eventView.room();
     int choosing = 0;
     for (int number = 0;
-        found != null && room != null && number < room.admissionCount();
+        eventView != null && room != null && number < room.admissionCount();
         number++) {
       AdmittedVisitor visitor = room.admission(number);
       TokenView token = token(visitor.token(), view.token(visitor.token()));
       boolean lives = visitor.deadlineLogMillis() - owner.ahead > subject.worldMillis();
-      choosing += (token == null ? lives : isChoosing(token, found)) ? 1 : 0;
+      choosing += (token == null ? lives : isChoosing(token, eventView)) ? 1 : 0;
     }
     return choosing;
   }

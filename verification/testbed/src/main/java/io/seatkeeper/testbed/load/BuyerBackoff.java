@@ -28,28 +28,28 @@ final class BuyerBackoff implements RetryingCaller.Pause {
   @Override
   public boolean awaitRetry(int sends, long askedMillis, boolean uncertain, double random)
       throws InterruptedException {
-    boolean told = askedMillis > 0;
+    boolean hasRetryAfter = askedMillis > 0;
     long ownMillis = retries.pauseMillis(sends, 0, random);
-    long millis = told ? retries.retryAfterPauseMillis(sends, askedMillis, random) : ownMillis;
+    long millis = hasRetryAfter ? retries.retryAfterPauseMillis(sends, askedMillis, random) : ownMillis;
     if (uncertain) {
       // Only an answer says whether something was bought, also when the sale is over meanwhile.
-      if (!wait(told, millis)) {
+      if (!wait(hasRetryAfter, millis)) {
         Thread.sleep(ownMillis);
       }
       return true;
     }
     long nextNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-    boolean tooLate = hasToken ? nextNanos - tokenEndNanos >= 0 : told;
+    boolean tooLate = hasToken ? nextNanos - tokenEndNanos >= 0 : hasRetryAfter;
     if (tooLate) {
       away = true;
       backNanos = nextNanos;
       return false;
     }
-    return wait(told, millis);
+    return wait(hasRetryAfter, millis);
   }
 
-  private boolean wait(boolean told, long millis) throws InterruptedException {
-    return told ? buyerPacer.sleepWithoutSlot(millis) : buyerPacer.sleepUnlessClosed(millis);
+  private boolean wait(boolean hasRetryAfter, long millis) throws InterruptedException {
+    return hasRetryAfter ? buyerPacer.sleepWithoutSlot(millis) : buyerPacer.sleepUnlessClosed(millis);
   }
 
   /** Whether the buyer has abandoned this visit. */

@@ -173,11 +173,11 @@ final class LoadEventSupply implements AutoCloseable {
   void deleteUsedEvents() throws OnSaleException, InterruptedException {
     givenBack.clear();
     loadEvent = null;
-    for (String each : old) {
-      String event = "/v1/events/" + each;
+    for (String eventKey : old) {
+      String event = "/v1/events/" + eventKey;
       setup.send(LoadHttpRequest.put(event + "/sale/state", "{\"state\":\"paused\"}"));
       setup.send(LoadHttpRequest.delete(event + "?over=true"));
-      setup.send(LoadHttpRequest.delete("/v1/deleted-events/" + each));
+      setup.send(LoadHttpRequest.delete("/v1/deleted-events/" + eventKey));
     }
     old.clear();
   }

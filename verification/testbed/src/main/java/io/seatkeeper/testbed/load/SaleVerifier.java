@@ -173,13 +173,13 @@ final class SaleVerifier {
       addFault("the order " + order + " was refused and is booked");
       return;
     }
-    Map<String, Integer> asked = new HashMap<>();
-    entry.places().forEach(place -> asked.merge(place.label(), place.quantity(), Integer::sum));
+    Map<String, Integer> requestedPlaces = new HashMap<>();
+    entry.places().forEach(place -> requestedPlaces.merge(place.label(), place.quantity(), Integer::sum));
     // Pages read while the order was carried out may show a part of it.
     BookingLedger.Entry earlierEntry = before.entries().get(order);
     boolean settled = ownership.stable() || (earlierEntry != null && earlierEntry.acknowledged());
-    if (settled && !asked.equals(bookings)) {
-      addFault("the order " + order + " asked for " + asked + " and has " + bookings);
+    if (settled && !requestedPlaces.equals(bookings)) {
+      addFault("the order " + order + " asked for " + requestedPlaces + " and has " + bookings);
     }
   }
 

@@ -172,7 +172,7 @@ final class ShoppingLoop implements Runnable {
   }
 
   private List<ObjectQuantity> hold(
-      String operation, String token, List<ObjectQuantity> asked, SeatChoice seats)
+      String operation, String token, List<ObjectQuantity> requestedPlaces, SeatChoice seats)
       throws InterruptedException {
     LoadHttpRequest request = buyer.hold(seats);
     FinalReply reply = callEvent(request);
@@ -182,8 +182,8 @@ final class ShoppingLoop implements Runnable {
         reply.ok()
             ? ObjectQuantity.parse(parseBody(reply).getJsonArray("objects", new JsonArray()))
             : List.of();
-    recordWrite(operation, request, token, "", asked, held, reply);
-    readProbe.maybeReadObject(held.isEmpty() ? asked : held, token, "");
+    recordWrite(operation, request, token, "", requestedPlaces, held, reply);
+    readProbe.maybeReadObject(held.isEmpty() ? requestedPlaces : held, token, "");
     return held;
   }
 
@@ -290,13 +290,13 @@ final class ShoppingLoop implements Runnable {
       LoadHttpRequest request,
       String subject,
       String holdToken,
-      List<ObjectQuantity> asked,
+      List<ObjectQuantity> requestedPlaces,
       List<ObjectQuantity> saw,
       FinalReply reply)
       throws InterruptedException {
     var entry =
         new HistoryRecorder.WriteRequest(
-            number, operation, request.idempotencyKey(), subject, holdToken, asked);
+            number, operation, request.idempotencyKey(), subject, holdToken, requestedPlaces);
     sale.history().endRequest(entry, saw, reply);
   }
 

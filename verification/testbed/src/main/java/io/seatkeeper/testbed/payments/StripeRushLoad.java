@@ -46,7 +46,7 @@ final class StripeRushLoad {
   private final StripeBench.Method method;
   private final List<String> events;
   private final Map<String, Long> totals = new ConcurrentHashMap<>();
-  private final AtomicInteger begun = new AtomicInteger();
+  private final AtomicInteger paymentCount = new AtomicInteger();
   private final AtomicInteger paid = new AtomicInteger();
   private final AtomicInteger redirected = new AtomicInteger();
   private final LongAccumulator longestNanos = new LongAccumulator(Math::max, 0);
@@ -77,8 +77,8 @@ final class StripeRushLoad {
 
   /** The number of buyers who are paying at any moment. */
   static int count(StripeBench.Options options) {
-    Duration each = StripeBench.LATENCY.multipliedBy(CALLS_PER_PAYMENT).plus(QUEUE);
-    return (int) (options.limit() * each.toMillis() / 1_000);
+    Duration timePerPayment = StripeBench.LATENCY.multipliedBy(CALLS_PER_PAYMENT).plus(QUEUE);
+    return (int) (options.limit() * timePerPayment.toMillis() / 1_000);
   }
 
   void start() throws InterruptedException {
@@ -121,7 +121,7 @@ final class StripeRushLoad {
   }
 
   private void buy(EventSetup node) throws OnSaleException, InterruptedException {
-    String event = events.get(begun.getAndIncrement() % events.size());
+    String event = events.get(paymentCount.getAndIncrement() % events.size());
     SimulatedBuyer buyer = SimulatedBuyer.withSecretKey(event, UUID.randomUUID().toString());
     JsonObject order = purchase(node, buyer);
     if (order == null) {

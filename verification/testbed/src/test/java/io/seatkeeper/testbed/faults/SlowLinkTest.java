@@ -105,14 +105,14 @@ class SlowLinkTest {
       link.cut();
       old.send(2);
       assertThatExceptionOfType(SocketTimeoutException.class).isThrownBy(() -> old.quickly());
-      try (Caller fresh = new Caller()) {
-        fresh.send(3);
-        assertThatExceptionOfType(SocketTimeoutException.class).isThrownBy(() -> fresh.quickly());
+      try (Caller newCaller = new Caller()) {
+        newCaller.send(3);
+        assertThatExceptionOfType(SocketTimeoutException.class).isThrownBy(() -> newCaller.quickly());
 
         link.heal();
 
         assertThat(old.receive()).isEqualTo(2);
-        assertThat(fresh.receive()).isEqualTo(3);
+        assertThat(newCaller.receive()).isEqualTo(3);
       }
     }
   }

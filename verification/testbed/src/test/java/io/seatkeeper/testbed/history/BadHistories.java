@@ -12,7 +12,7 @@ final class BadHistories {
 
   /** No order of events explains them. */
   static Stream<Case> notLinearizable() {
-    return Stream.of(owners(), deadlines(), reads(), tokens(), areas()).flatMap(each -> each);
+    return Stream.of(owners(), deadlines(), reads(), tokens(), areas()).flatMap(cases -> cases);
   }
 
   /** Somebody has what somebody else has. */
@@ -178,11 +178,11 @@ final class BadHistories {
 
   /** Fans hold and release something else all the time, which shows that time went on. */
   private static HistoryBuilder lapsed() {
-    HistoryBuilder told = new HistoryBuilder().heldFor(1, "t1", 0, 10, 1_000, "A-1");
+    HistoryBuilder history = new HistoryBuilder().heldFor(1, "t1", 0, 10, 1_000, "A-1");
     for (long at = 100; at < 9_000; at += 100) {
-      told.held(2, "t2", at, at + 5, "B-1").released(2, "t2", at + 50, at + 55, "B-1");
+      history.held(2, "t2", at, at + 5, "B-1").released(2, "t2", at + 50, at + 55, "B-1");
     }
-    return told.booked(1, "t1", "o1", 8_000, 8_010, "A-1");
+    return history.booked(1, "t1", "o1", 8_000, 8_010, "A-1");
   }
 
   /** Changes are well, reads by causal token are not. */

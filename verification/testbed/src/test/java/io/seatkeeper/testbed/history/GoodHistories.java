@@ -11,7 +11,7 @@ final class GoodHistories {
   private GoodHistories() {}
 
   static Stream<Case> all() {
-    return Stream.of(unknown(), rejectionsAndReads(), others()).flatMap(each -> each);
+    return Stream.of(unknown(), rejectionsAndReads(), others()).flatMap(cases -> cases);
   }
 
   /** Times that overlap, answers that never came. */

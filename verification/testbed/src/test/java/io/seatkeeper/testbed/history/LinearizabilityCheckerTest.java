@@ -17,7 +17,7 @@ class LinearizabilityCheckerTest {
   @ParameterizedTest
   @MethodSource("io.seatkeeper.testbed.history.BadHistories#notLinearizable")
   void shouldRejectANonLinearizableHistory(Case bad) throws Exception {
-    LinearizabilityResult verdict = check(bad.told());
+    LinearizabilityResult verdict = check(bad.history());
 
     assertThat(verdict.linearizable()).isFalse();
     assertThat(verdict.undecided()).isZero();
@@ -27,7 +27,7 @@ class LinearizabilityCheckerTest {
   @ParameterizedTest
   @MethodSource("io.seatkeeper.testbed.history.BadHistories#brokenSessions")
   void shouldRejectAHistoryThatBreaksSessionGuarantees(Case bad) throws Exception {
-    LinearizabilityResult verdict = check(bad.told());
+    LinearizabilityResult verdict = check(bad.history());
 
     assertThat(verdict.linearizable()).isTrue();
     assertThat(verdict.sessionsHold()).isFalse();
@@ -37,7 +37,7 @@ class LinearizabilityCheckerTest {
   @ParameterizedTest
   @MethodSource("io.seatkeeper.testbed.history.GoodHistories#all")
   void shouldAcceptAValidHistory(Case good) throws Exception {
-    LinearizabilityResult verdict = check(good.told());
+    LinearizabilityResult verdict = check(good.history());
 
     assertThat(verdict.clashes()).isEmpty();
     assertThat(verdict.ok()).isTrue();
@@ -45,12 +45,12 @@ class LinearizabilityCheckerTest {
 
   @Test
   void shouldReportUndecidedHistories() throws Exception {
-    HistoryBuilder told =
+    HistoryBuilder history =
         new HistoryBuilder().held(1, "t1", 10, 20, "A-1").held(2, "t2", 30, 40, "A-1");
 
     LinearizabilityResult verdict =
         LinearizabilityChecker.check(
-            List.of(told.writeTo(folder.resolve("history"))), new LinearizationSearch.Bounds(0, 0));
+            List.of(history.writeTo(folder.resolve("history"))), new LinearizationSearch.Bounds(0, 0));
 
     assertThat(verdict.ok()).isFalse();
     assertThat(verdict.undecided()).isEqualTo(1);
@@ -115,7 +115,7 @@ class LinearizabilityCheckerTest {
         .withMessageContaining("'maybe'");
   }
 
-  private LinearizabilityResult check(HistoryBuilder told) throws Exception {
-    return LinearizabilityChecker.check(List.of(told.writeTo(folder.resolve("history"))));
+  private LinearizabilityResult check(HistoryBuilder history) throws Exception {
+    return LinearizabilityChecker.check(List.of(history.writeTo(folder.resolve("history"))));
   }
 }

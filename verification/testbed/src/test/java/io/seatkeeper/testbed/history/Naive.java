@@ -88,9 +88,9 @@ final class Naive {
       Owners after = owners.copy();
       if (happens(act, after)) {
         left.remove(act);
-        boolean found = search(left, after);
+        boolean isLinearizable = search(left, after);
         left.add(act);
-        if (found) {
+        if (isLinearizable) {
           return true;
         }
       }

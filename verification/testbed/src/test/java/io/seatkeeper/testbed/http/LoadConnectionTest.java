@@ -101,7 +101,7 @@ class LoadConnectionTest {
   private static LoadConnection connectionThatReads(List<String> texts, int piece)
       throws IOException {
     ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-    CompletableFuture<Void> said =
+    CompletableFuture<Void> serverTask =
         CompletableFuture.runAsync(
             () -> {
               try (server;
@@ -122,7 +122,7 @@ class LoadConnectionTest {
               }
             },
             command -> Thread.ofVirtual().start(command));
-    assertThat(said).isNotNull();
+    assertThat(serverTask).isNotNull();
     return LoadConnection.open(
         new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getLocalPort()), 1_000);
   }

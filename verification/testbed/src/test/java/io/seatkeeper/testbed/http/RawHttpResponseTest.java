@@ -35,10 +35,10 @@ class RawHttpResponseTest {
   void shouldReadAFragmentedResponse() throws IOException {
     for (int first = 0; first < TOKEN.length(); first++) {
       assertThat(read(TOKEN.substring(0, first))).isFalse();
-      byte[] begun = answer.receivedBytes();
+      byte[] firstBytes = answer.receivedBytes();
       assertThat(read(BUSY)).isTrue();
 
-      answer.resume(begun);
+      answer.resume(firstBytes);
       answer.buffer().put(TOKEN.substring(first).getBytes(ISO_8859_1));
 
       assertThat(answer.isComplete()).isTrue();

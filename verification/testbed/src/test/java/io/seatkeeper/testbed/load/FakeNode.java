@@ -120,8 +120,8 @@ public final class FakeNode implements AutoCloseable {
         } else if (key != null && requests.containsKey(key)) {
           given = requests.get(key);
         } else {
-          Given fresh = answer(exchange.getRequestMethod(), path(exchange), body);
-          given = new Given(fresh.status(), fresh.body(), version);
+          Given response = answer(exchange.getRequestMethod(), path(exchange), body);
+          given = new Given(response.status(), response.body(), version);
           if (key != null && given.status() < 300) {
             requests.put(key, given);
           }
@@ -334,8 +334,8 @@ public final class FakeNode implements AutoCloseable {
 
   private static JsonArray objects(JsonObject body) {
     JsonArray objects = new JsonArray();
-    for (Object each : body.getJsonArray("objects")) {
-      objects.add(each instanceof String label ? new JsonObject().put("label", label) : each);
+    for (Object object : body.getJsonArray("objects")) {
+      objects.add(object instanceof String label ? new JsonObject().put("label", label) : object);
     }
     return objects;
   }

@@ -37,11 +37,11 @@ class FinalSeatOwnershipTest {
   }
 
   private static void hold(RetryingCaller caller, String label) throws InterruptedException {
-    String made =
+    String tokenResponse =
         call(caller, LoadHttpRequest.post("/v1/hold-tokens", "key-1", "{\"holdMillis\":60000}"));
     JsonObject body =
         new JsonObject()
-            .put("holdToken", new JsonObject(made).getString("holdToken"))
+            .put("holdToken", new JsonObject(tokenResponse).getString("holdToken"))
             .put("objects", ObjectQuantity.json(List.of(new ObjectQuantity(label, 1))));
     call(caller, LoadHttpRequest.post(EVENT + "/holds", "key-2", body.encode()));
   }

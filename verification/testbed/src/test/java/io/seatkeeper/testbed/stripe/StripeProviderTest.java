@@ -91,17 +91,17 @@ class StripeProviderTest {
   void shouldFindAStaleAuthorisationInAnAccountWithoutSearch() throws InterruptedException {
     reserved();
     fakeStripeServer.disableSearch();
-    List<OrderName> found = new CopyOnWriteArrayList<>();
+    List<OrderName> notifiedOrders = new CopyOnWriteArrayList<>();
     StripeProvider other =
         new StripeProvider(
             settings().withRateLimit(100_000, Duration.ofMillis(5)),
             new Scheduler(TimeSource.SYSTEM));
 
-    try (var _ = other.listen((OrderName name) -> found.add(name))) {
-      Until.holds("it is found", () -> !found.isEmpty());
+    try (var _ = other.listen((OrderName name) -> notifiedOrders.add(name))) {
+      Until.holds("it is found", () -> !notifiedOrders.isEmpty());
     }
 
-    assertThat(found).containsExactly(new OrderName("gala", ORDER));
+    assertThat(notifiedOrders).containsExactly(new OrderName("gala", ORDER));
   }
 
   @Test
@@ -126,22 +126,22 @@ class StripeProviderTest {
   @Test
   void shouldContinueWhenTheBuyerHasApproved() throws InterruptedException {
     Card card = new Card(fakeStripeServer.token(FakeStripeCard.APPROVED));
-    Standing asked = provider.authorise(charge(""), card);
-    assertThat(asked).isInstanceOf(AwaitsBuyer.class);
-    assertThat(asked.toString()).doesNotContain("secret");
+    Standing standing = provider.authorise(charge(""), card);
+    assertThat(standing).isInstanceOf(AwaitsBuyer.class);
+    assertThat(standing.toString()).doesNotContain("secret");
 
-    assertThat(fakeStripeServer.approve(((AwaitsBuyer) asked).secret(), true)).isTrue();
+    assertThat(fakeStripeServer.approve(((AwaitsBuyer) standing).secret(), true)).isTrue();
 
     assertThat(provider.authorise(charge(""), card)).isInstanceOf(Authorised.class);
   }
 
   @Test
   void shouldEndAnApprovalThatIsTooLate() throws InterruptedException {
-    AwaitsBuyer asked = (AwaitsBuyer) pay(FakeStripeCard.APPROVED);
+    AwaitsBuyer approval = (AwaitsBuyer) pay(FakeStripeCard.APPROVED);
 
     assertThat(provider.giveUp(charge(""))).isInstanceOf(GivenUp.class);
 
-    assertThat(fakeStripeServer.approve(asked.secret(), true)).isFalse();
+    assertThat(fakeStripeServer.approve(approval.secret(), true)).isFalse();
   }
 
   @ParameterizedTest

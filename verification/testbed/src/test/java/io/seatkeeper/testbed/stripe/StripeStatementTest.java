@@ -44,8 +44,8 @@ class StripeStatementTest {
           StripeStatement.paymentsSince(settings, Instant.now(), TimeSource.SYSTEM);
 
       assertThat(payments)
-          .map(each ->
-              List.of(each.order().reference(), each.currency(), each.amount(), each.refunded()))
+          .map(payment ->
+              List.of(payment.order().reference(), payment.currency(), payment.amount(), payment.refunded()))
           .containsExactly(
               List.of("LAST", "EUR", 4500L, 0L), List.of("FIRST", "EUR", 4500L, 1500L));
     }

@@ -55,7 +55,7 @@ public record SeatLabelParts(String name, String shown, String label, String lab
   /** The names of a seat in a row, of a chair at a table, or of what stands alone. */
   public static SeatLabelParts of(Section section, Group group, VenueObject object) {
     String name = stripPrefix(object.label(), section.label(), group.name());
-    boolean made =
+    boolean isDerivedLabel =
         !name.isEmpty()
             && !name.equals(NO_NAME)
             && join(section.label(), group.name(), name).equals(object.label());
@@ -75,8 +75,8 @@ public record SeatLabelParts(String name, String shown, String label, String lab
                 groupShown,
                 displayedName.isEmpty() ? ownName : displayedName);
     return shownByParts.equals(displayedLabel)
-        ? new SeatLabelParts(ownName, displayedName, made ? "" : object.label(), "")
-        : new SeatLabelParts(ownName, "", made ? "" : object.label(), displayedLabel);
+        ? new SeatLabelParts(ownName, displayedName, isDerivedLabel ? "" : object.label(), "")
+        : new SeatLabelParts(ownName, "", isDerivedLabel ? "" : object.label(), displayedLabel);
   }
 
   /** Returns the label without its section and row; the whole label if they do not match. */

@@ -28,7 +28,7 @@ final class SeatListColumnCheck {
   private static final SheetRow NO_HEADINGS = new SheetRow(0, List.of());
 
   private final List<SheetRow> lines;
-  private final SeatListHeaderRow found;
+  private final SeatListHeaderRow headerRow;
   private final SeatListImportOptions options;
   private final SheetRow headings;
   private final List<SheetRow> below;
@@ -51,18 +51,18 @@ final class SeatListColumnCheck {
       List<RememberedAnswers> toRemember) {}
 
   SeatListColumnCheck(
-      List<SheetRow> lines, SeatListHeaderRow found, SeatListImportOptions options) {
+      List<SheetRow> lines, SeatListHeaderRow headerRow, SeatListImportOptions options) {
     this.lines = lines;
-    this.found = found;
+    this.headerRow = headerRow;
     this.options = options;
-    this.headings = found.header() < 0 ? NO_HEADINGS : lines.get(found.header());
-    this.below = lines.subList(found.header() + 1, lines.size());
+    this.headings = headerRow.header() < 0 ? NO_HEADINGS : lines.get(headerRow.header());
+    this.below = lines.subList(headerRow.header() + 1, lines.size());
     SeatListBlocks ownBlocks =
-        new SeatListBlocks(headings, found.columns(), below, !found.isChosen());
+        new SeatListBlocks(headings, headerRow.columns(), below, !headerRow.isChosen());
     // An answer for only the first block's columns applies to the other blocks by position.
     boolean isShort =
         !options.columns().isEmpty() && options.columns().size() < ownBlocks.meanings().size();
-    this.blocks = isShort ? new SeatListBlocks(headings, found.columns(), below, false) : ownBlocks;
+    this.blocks = isShort ? new SeatListBlocks(headings, headerRow.columns(), below, false) : ownBlocks;
     this.detected = blocks.meanings();
     this.review =
         new ColumnReview(blocks.headings(), blocks.seatRows(), detected, new SeatListVocabulary());
@@ -77,11 +77,11 @@ final class SeatListColumnCheck {
     boolean isGiven = !options.columns().isEmpty();
     boolean isAmbiguous = !isGiven && !ambiguities.isEmpty();
     boolean isOpen = !review.doubts().isEmpty();
-    if (isOpen && (asks || (found.isGuessed() && !isGiven))) {
+    if (isOpen && (asks || (headerRow.isGuessed() && !isGiven))) {
       SeatListImportQuestion question = question();
       errors.setQuestion(question);
       errors.add(
-          "line " + lines.get(Math.max(0, found.header())).number(),
+          "line " + lines.get(Math.max(0, headerRow.header())).number(),
           "",
           question.code() == Code.NO_HEADERS
               ? ImportError.Code.MISSING_FIELD
@@ -105,9 +105,9 @@ final class SeatListColumnCheck {
       errors.add("", "", ImportError.Code.MISSING_FIELD, "Specify which column has the seats.");
       return null;
     }
-    ListSample sample = SeatListSampler.sample(lines, found.header(), columns);
+    ListSample sample = SeatListSampler.sample(lines, headerRow.header(), columns);
     return new Result(
-        new SeatListHeaderRow(found.header(), columns, found.isChosen(), false),
+        new SeatListHeaderRow(headerRow.header(), columns, headerRow.isChosen(), false),
         blocks,
         answers,
         asks ? review.describe(sample) : sample,
@@ -115,7 +115,7 @@ final class SeatListColumnCheck {
   }
 
   private void findDoubts() {
-    if (found.isGuessed()) {
+    if (headerRow.isGuessed()) {
       review.addDoubt(
           new Doubt(
               Code.NO_HEADERS,
@@ -124,13 +124,13 @@ final class SeatListColumnCheck {
                   .boxed()
                   .toList(),
               SeatListHeaderRow.NO_HEADERS));
-    } else if (!found.isChosen()) {
+    } else if (!headerRow.isChosen()) {
       SeatListAmbiguityDetector detector = new SeatListAmbiguityDetector(headings, below);
-      ambiguities.addAll(detector.findAmbiguities(found.columns()));
+      ambiguities.addAll(detector.findAmbiguities(headerRow.columns()));
       ambiguities.forEach(this::addDoubt);
       Ambiguity first =
           detector.firstSeat(
-              ambiguities.isEmpty() ? found.columns() : ambiguities.getLast().proposal());
+              ambiguities.isEmpty() ? headerRow.columns() : ambiguities.getLast().proposal());
       if (first != null) {
         addDoubt(first);
       }
@@ -173,7 +173,7 @@ final class SeatListColumnCheck {
             && !ambiguities.isEmpty()
             && ambiguities.getFirst().code() == review.doubts().getFirst().code();
     return review.question(
-        SeatListSampler.sample(lines, found.header(), found.columns()),
+        SeatListSampler.sample(lines, headerRow.header(), headerRow.columns()),
         isSingle
             ? ambiguities.getFirst().choices()
             : Stream.concat(SeatListImportOptions.COLUMNS.stream(), Stream.of("")).toList());

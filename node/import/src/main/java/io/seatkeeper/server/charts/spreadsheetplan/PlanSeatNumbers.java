@@ -100,14 +100,14 @@ final class PlanSeatNumbers {
                       && before.distanceTo(part) >= HEADING_DISTANCE
                       && !isSpare
                       && isSameSection(after, parts.get(end + 2))));
-      for (int each = i; each <= end; each++) {
-        Part rows = parts.get(each);
+      for (int partIndex = i; partIndex <= end; partIndex++) {
+        Part rows = parts.get(partIndex);
         boolean takesAfter =
             isShared
                 || (after != null
                     && before != null
                     && isSpare
-                    && each == end
+                    && partIndex == end
                     && after.distanceTo(rows) < before.distanceTo(rows));
         Part choice = takesAfter ? after : before;
         Part other = takesAfter ? before : isSpare ? after : null;

@@ -77,9 +77,9 @@ class DrawingDecoderTest {
           {"a":[1} | A closing bracket has no opening bracket
           {"a":[1 | It ends too early: a part of the file is missing
           """)
-  void shouldExplainPlainlyThatAFileIsNotJson(String text, String told) {
+  void shouldExplainPlainlyThatAFileIsNotJson(String text, String explanation) {
     assertThat(Drawings.faults(text.getBytes(UTF_8)).getFirst().message())
         .matches("The drawing is not valid JSON at line 1, column \\d+: .*")
-        .endsWith(": " + told + ". Export it again, or correct it there.");
+        .endsWith(": " + explanation + ". Export it again, or correct it there.");
   }
 }

@@ -174,10 +174,10 @@ class SeatListImportNotesTest {
     "<?xml version=\"1.0\"?> <svg/>, (SVG)",
     "<html><table><tr><td>Row</td></tr></table></html>, (HTML)"
   })
-  void shouldNameFilesOfOtherKinds(String file, String told) {
-    assertThat(fault(file.getBytes(UTF_8))).contains(told);
+  void shouldNameFilesOfOtherKinds(String file, String expectedMessage) {
+    assertThat(fault(file.getBytes(UTF_8))).contains(expectedMessage);
     assertThat(((Failure) DrawingImporter.read(file.getBytes(UTF_8))).faults().getFirst().message())
-        .contains(told);
+        .contains(expectedMessage);
   }
 
   @Test

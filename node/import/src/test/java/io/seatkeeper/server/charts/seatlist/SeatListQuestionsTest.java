@@ -135,8 +135,8 @@ class SeatListQuestionsTest {
         });
 
     ImportResult result = Lists.read(book, Lists.ASKING);
-    if (result instanceof Failure asked) {
-      result = read(book, Objects.requireNonNull(asked.question()).proposal());
+    if (result instanceof Failure failure) {
+      result = read(book, Objects.requireNonNull(failure.question()).proposal());
     }
 
     assertThat(seats(result)).containsExactlyInAnyOrder(expected.split(" ", -1));
@@ -196,22 +196,22 @@ class SeatListQuestionsTest {
             .forEach(
                 seat -> expected.add(section + "-" + row + "-" + seat + (isMarked ? "*" : "")));
       }
-      String told = "-Dseatkeeper.seed=%d: %s".formatted(seed, list);
+      String description = "-Dseatkeeper.seed=%d: %s".formatted(seed, list);
 
       ImportResult result = read(list.toString(), "");
-      if (result instanceof Failure asked) {
-        SeatListImportQuestion question = Objects.requireNonNull(asked.question(), told);
-        assertThat(question.option()).as(told).isEqualTo("columns");
+      if (result instanceof Failure failure) {
+        SeatListImportQuestion question = Objects.requireNonNull(failure.question(), description);
+        assertThat(question.option()).as(description).isEqualTo("columns");
         ImportResult proposed = read(list.toString(), question.proposal());
         SeatListImportQuestion next = proposed instanceof Failure again ? again.question() : null;
-        assertThat(next == null ? "" : next.option()).as(told).isIn("", "order");
+        assertThat(next == null ? "" : next.option()).as(description).isIn("", "order");
         result =
             read(
                 list.toString(),
                 "section,row,from,count,accessible:%s=yes|%s=no".formatted(yes, no));
       }
 
-      assertThat(seats(result)).as(told).containsExactlyInAnyOrderElementsOf(expected);
+      assertThat(seats(result)).as(description).containsExactlyInAnyOrderElementsOf(expected);
     }
   }
 }

@@ -127,7 +127,7 @@ class PlanLabelsTest {
     Success imported = imported(plan);
 
     assertThat(Lists.neighbours(imported)).isEqualTo("A 1 2 3 4 | B 1 2 3 4 5");
-    assertThat(imported.notes()).anyMatch(each -> each.contains(note));
+    assertThat(imported.notes()).anyMatch(importNote -> importNote.contains(note));
   }
 
   @ParameterizedTest

@@ -18,11 +18,11 @@ class HoldTokenSignerTest {
 
   @Test
   void shouldVerifyItsOwnTokens() {
-    HoldToken made = signer.issue(random, 5000, 900_000, "buyer-7");
+    HoldToken issuedToken = signer.issue(random, 5000, 900_000, "buyer-7");
 
-    HoldToken verified = signer.verify(made.text());
+    HoldToken verified = signer.verify(issuedToken.text());
 
-    assertThat(verified).isEqualTo(made);
+    assertThat(verified).isEqualTo(issuedToken);
     assertThat(verified.lease().deadlineLogMillis()).isEqualTo(905_000);
     assertThat(verified.lease().buyer()).isEqualTo("buyer-7");
     assertThat(verified.lease().workspace()).isEqualTo("main");
@@ -54,15 +54,15 @@ class HoldTokenSignerTest {
 
   @Test
   void shouldRejectATokenOfAnotherNodeOrWorkspace() {
-    HoldToken made = signer.issue(random, 5000, 900_000, "");
+    HoldToken issuedToken = signer.issue(random, 5000, 900_000, "");
 
-    assertThat(rejection(new HoldTokenSigner("main", SigningKeys.of(new byte[] {1})), made.text()))
+    assertThat(rejection(new HoldTokenSigner("main", SigningKeys.of(new byte[] {1})), issuedToken.text()))
         .isEqualTo("HOLD_TOKEN_INVALID");
     assertThat(
             rejection(
                 new HoldTokenSigner(
                     "other", SigningKeys.of("a secret of the node".getBytes(UTF_8))),
-                made.text()))
+                issuedToken.text()))
         .isEqualTo("TOKEN_OF_ANOTHER_WORKSPACE");
   }
 

@@ -63,10 +63,10 @@ class BodyCompressorTest {
   @Test
   void shouldRoundTripABody() throws IOException {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
-    for (byte[] each :
+    for (byte[] part :
         new byte[][] {new byte[3_000_000], picture(), new byte[PICTURE_BYTES], picture()}) {
-      pack(each);
-      all.writeBytes(each);
+      pack(part);
+      all.writeBytes(part);
     }
     packed.writeBytes(bodyCompressor.finish());
 

@@ -197,7 +197,7 @@ public final class OrderChargeReplay {
   }
 
   /** Charges with equal items share a line on the receipt. */
-  private record Item(Kind kind, @Nullable OrderLine line, TaxRate rate, long each) {}
+  private record Item(Kind kind, @Nullable OrderLine line, TaxRate rate, long unitAmount) {}
 
   private static List<TaxedPriceComponent> mergeEqualCharges(List<TaxedPriceComponent> charges) {
     Map<Item, Integer> items = new LinkedHashMap<>();
@@ -208,7 +208,7 @@ public final class OrderChargeReplay {
     List<TaxedPriceComponent> result = new ArrayList<>();
     items.forEach((item, quantity) -> {
       if (quantity != 0) {
-        result.add(new TaxedPriceComponent(item.kind, item.line, item.rate, item.each, quantity));
+        result.add(new TaxedPriceComponent(item.kind, item.line, item.rate, item.unitAmount, quantity));
       }
     });
     result.sort(Comparator.comparing(TaxedPriceComponent::kind));

@@ -84,10 +84,10 @@ public record PaidOrderHistory(
     }
     Map<String, List<OrderRevision>> revisions = new HashMap<>();
     for (OrderView order : orders) {
-      List<AuditRecord> its = records.get(order.reference());
+      List<AuditRecord> orderRecords = records.get(order.reference());
       revisions.put(
           order.reference(),
-          its == null ? List.of(initialRevision(order)) : buildRevisions(order, its));
+          orderRecords == null ? List.of(initialRevision(order)) : buildRevisions(order, orderRecords));
     }
     return revisions;
   }
@@ -146,15 +146,15 @@ public record PaidOrderHistory(
       } else if (record.change() instanceof OrderChanged orderChange) {
         // A reservation that lost all that cost something counts from when it became free.
         boolean unpaid = orderChange.state() == OrderState.CONFIRMED && orderChange.total() > 0;
-        boolean has = bookedStates.contains(orderChange.state()) && !unpaid;
+        boolean isBooked = bookedStates.contains(orderChange.state()) && !unpaid;
         if (orderChange.action() == TicketAction.RESELL) {
           // Its place was released when the ticket was offered.
           revisions.add(
-              new OrderRevision(record.wallMillis(), has, orderChange.total(), 1, List.of()));
-        } else if (orderChange.action() == TicketAction.NONE && (has || !revisions.isEmpty())) {
+              new OrderRevision(record.wallMillis(), isBooked, orderChange.total(), 1, List.of()));
+        } else if (orderChange.action() == TicketAction.NONE && (isBooked || !revisions.isEmpty())) {
           revisions.add(
               new OrderRevision(
-                  record.wallMillis(), has, orderChange.total(), returnCount, addedTickets));
+                  record.wallMillis(), isBooked, orderChange.total(), returnCount, addedTickets));
         }
         returnCount = 0;
         addedTickets.clear();

@@ -119,7 +119,7 @@ final class ClusterState {
         clusterNodes,
         table.shards(),
         new ClusterHealthChecks(clusterNodes, table.shards(), nodes).runAll(tolerance),
-        node.placement().map(each -> placement(tolerance, each.preferredRegions())).orElse(null),
+        node.placement().map(nodePlacement -> placement(tolerance, nodePlacement.preferredRegions())).orElse(null),
         null);
   }
 

@@ -67,7 +67,7 @@ final class GuestImportRun {
         });
     runConcurrently(
         difference.missing,
-        each -> count(each, each.party(), booker.book(event, each, options), bookedOrders));
+        partyOrder -> count(partyOrder, partyOrder.party(), booker.book(event, partyOrder, options), bookedOrders));
   }
 
   private void count(

@@ -41,8 +41,8 @@ public record EventNotifications(
     List<StoredBuyer> batch = new ArrayList<>();
     for (StoredBuyer record : buyersOf(metadata)) {
       Buyer buyer = record.buyer();
-      boolean asked = !buyer.mail().isEmpty() && filter.test(buyer);
-      LoadedOrder order = asked ? findBookedOrder(metadata, buyer, kind) : null;
+      boolean isRecipient = !buyer.mail().isEmpty() && filter.test(buyer);
+      LoadedOrder order = isRecipient ? findBookedOrder(metadata, buyer, kind) : null;
       if (order == null || OrderNotificationRule.awaitsConfirmation(order.order(), buyer)) {
         continue;
       }
@@ -62,11 +62,11 @@ public record EventNotifications(
   }
 
   /** Returns the number of holders who are not among some buyers, including earlier recipients. */
-  private int queueForOtherHolders(EventMetadata event, String kind, long number, List<Buyer> told)
+  private int queueForOtherHolders(EventMetadata event, String kind, long number, List<Buyer> notifiedBuyers)
       throws InterruptedException {
     // A background task may change a holder's record at the same time, so a conflict reads again.
     while (true) {
-      List<ContactMails.Holder> holders = contacts.nonBuyerHolders(event, kind, told.stream());
+      List<ContactMails.Holder> holders = contacts.nonBuyerHolders(event, kind, notifiedBuyers.stream());
       List<ContactMails.Holder> due =
           holders.stream()
               .filter(holder -> holder.last() == null || holder.last().number() != number)

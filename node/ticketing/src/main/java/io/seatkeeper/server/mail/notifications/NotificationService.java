@@ -106,10 +106,10 @@ public final class NotificationService {
       return;
     }
     Map<List<String>, LoadedOrder> distinctOrders = new LinkedHashMap<>();
-    for (LoadedOrder found : orders) {
-      OrderView order = found.order();
+    for (LoadedOrder loadedOrder : orders) {
+      OrderView order = loadedOrder.order();
       if (holds.tryReleaseHold(order)) {
-        distinctOrders.put(List.of(order.workspace(), order.group(), order.reference()), found);
+        distinctOrders.put(List.of(order.workspace(), order.group(), order.reference()), loadedOrder);
       }
     }
     boolean done = false;
@@ -118,21 +118,21 @@ public final class NotificationService {
     }
   }
 
-  private Stream<Addition> dueMail(LoadedOrder found) {
-    if (found.order().state() == OrderState.OPEN) {
+  private Stream<Addition> dueMail(LoadedOrder loadedOrder) {
+    if (loadedOrder.order().state() == OrderState.OPEN) {
       return Stream.empty();
     }
-    StoredBuyer record = buyerOf(found);
+    StoredBuyer record = buyerOf(loadedOrder);
     OrderNotificationRule.DueMail dueMail =
-        record == null ? null : OrderNotificationRule.dueMail(found.order(), record.buyer());
+        record == null ? null : OrderNotificationRule.dueMail(loadedOrder.order(), record.buyer());
     boolean tooOld =
         dueMail != null
             && OrderNotificationRule.isNotice(dueMail.kind())
             && dueMail.number()
-                < found.event().shard().read(ShardView::wallMillis) - MAX_NOTICE_AGE.toMillis();
+                < loadedOrder.event().shard().read(ShardView::wallMillis) - MAX_NOTICE_AGE.toMillis();
     return record == null || dueMail == null || tooOld
         ? Stream.empty()
-        : Stream.of(outboxAddition(found, record, dueMail.kind(), dueMail.number()));
+        : Stream.of(outboxAddition(loadedOrder, record, dueMail.kind(), dueMail.number()));
   }
 
   /** Notifies the buyer of a later order or payment that will not be restored, once. */
@@ -197,9 +197,9 @@ public final class NotificationService {
     }
   }
 
-  private @Nullable StoredBuyer buyerOf(LoadedOrder found) {
-    EventMetadata metadata = found.event();
-    return personalData.buyer(metadata.workspace(), metadata.group(), found.order().reference());
+  private @Nullable StoredBuyer buyerOf(LoadedOrder loadedOrder) {
+    EventMetadata metadata = loadedOrder.event();
+    return personalData.buyer(metadata.workspace(), metadata.group(), loadedOrder.order().reference());
   }
 
   /**
@@ -262,16 +262,16 @@ public final class NotificationService {
   }
 
   /** The recipient of an email has bought, and gets the full retention period. */
-  private Addition outboxAddition(LoadedOrder found, StoredBuyer record, String kind, long number) {
-    String workspace = found.event().workspace();
+  private Addition outboxAddition(LoadedOrder loadedOrder, StoredBuyer record, String kind, long number) {
+    String workspace = loadedOrder.event().workspace();
     StoredBuyer retainedBuyer =
         record.buyer().bought()
             ? record
             : new StoredBuyer(
                 record.group(),
                 record.revision(),
-                found.order().reference().equals(record.buyer().order())
-                    ? retention.endWallMillis(found, true)
+                loadedOrder.order().reference().equals(record.buyer().order())
+                    ? retention.endWallMillis(loadedOrder, true)
                     : retention.endWallMillis(workspace, record.buyer().event(), true),
                 record.buyer().asPaid());
     return new Addition(workspace, retainedBuyer, kind, number);

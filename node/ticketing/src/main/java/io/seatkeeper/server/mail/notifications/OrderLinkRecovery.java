@@ -115,11 +115,11 @@ public final class OrderLinkRecovery {
   private boolean tryQueueMail(String workspace, List<StoredBuyer> buyers)
       throws InterruptedException {
     Instant cutoff = time.instant().minus(MIN_INTERVAL);
-    boolean told =
+    boolean wasSentRecently =
         buyers.stream()
             .map(record -> record.buyer().latestMail(MailKinds.ORDERS))
             .anyMatch(last -> last != null && Instant.parse(last.at()).isAfter(cutoff));
-    List<RecoveredOrder> recoveredOrders = told ? List.of() : ordersOfBuyers(workspace, buyers);
+    List<RecoveredOrder> recoveredOrders = wasSentRecently ? List.of() : ordersOfBuyers(workspace, buyers);
     if (recoveredOrders.isEmpty()) {
       return true;
     }

@@ -114,7 +114,7 @@ record TicketEmails(
         .filter(details -> details.show().startsAt() != null)
         .collect(
             Collectors.toMap(
-                EventDescription::event, each -> Objects.requireNonNull(each.show().startsAt())));
+                EventDescription::event, description -> Objects.requireNonNull(description.show().startsAt())));
   }
 
   /** Names each start time that differs from the one in the buyer's last email. */
@@ -182,7 +182,7 @@ record TicketEmails(
   }
 
   private final class DraftBuilder {
-    private final OrderService.LoadedOrder found;
+    private final OrderService.LoadedOrder loadedOrder;
     private final Buyer buyer;
     private final String buyerName;
     private final EmailTexts words;
@@ -192,13 +192,13 @@ record TicketEmails(
     private final EmailBody body = new EmailBody();
 
     DraftBuilder(
-        OrderService.LoadedOrder found,
+        OrderService.LoadedOrder loadedOrder,
         Buyer buyer,
         EmailTexts words,
         Tickets orderTickets,
         String page,
         List<EventDescription> shows) {
-      this.found = found;
+      this.loadedOrder = loadedOrder;
       this.buyer = buyer;
       this.buyerName = GreetingName.sanitise(buyer.name());
       this.words = words;
@@ -211,12 +211,12 @@ record TicketEmails(
 
     EmailDraft draftTickets() {
       body.paragraph(words.ticketsIntro(orderTickets.order()));
-      body.paragraph(found.order().link().generation() == 0 ? "" : words.reissuedNotice());
+      body.paragraph(loadedOrder.order().link().generation() == 0 ? "" : words.reissuedNotice());
       Buffer pdf = renderPdf();
       body.paragraph(pdf == null ? "" : words.pdfAttachedNote());
       shows.forEach(
           show -> body.panel(formatEvent(show, words.ticketTexts()) + "\n" + formatPlaces(show)));
-      OrderView order = found.order();
+      OrderView order = loadedOrder.order();
       body.paragraph(
           order.isFree()
               ? ""
@@ -226,7 +226,7 @@ record TicketEmails(
       // It says nothing of refunds, which are therefore still news.
       NotifiedState notifiedState =
           new NotifiedState(
-              OrderNotificationRule.notifiedStateOf(found.order()).places(),
+              OrderNotificationRule.notifiedStateOf(loadedOrder.order()).places(),
               buyer.notifiedRefund(),
               startTimes(shows));
       return new EmailDraft(
@@ -235,7 +235,7 @@ record TicketEmails(
 
     /** Lists the order's current tickets, and the refund since the last email. */
     EmailDraft draftOrderUpdate() {
-      OrderView order = found.order();
+      OrderView order = loadedOrder.order();
       NotifiedState now = OrderNotificationRule.notifiedStateOf(order);
       String currency = order.currency();
       int digits = Currencies.decimals(currency);
@@ -248,7 +248,7 @@ record TicketEmails(
             .button(words.openLinkLabel(), page);
         return new EmailDraft(words.refundedSubject(orderTickets.eventName()), body, null, now);
       }
-      addCancelledDates(body, orderEventDetails, found, words);
+      addCancelledDates(body, orderEventDetails, loadedOrder, words);
       boolean resold = OrderService.wasResoldLast(order);
       ResaleTexts resale = new ResaleTexts(words, orderTickets.eventName());
       body.paragraph(
@@ -307,7 +307,7 @@ record TicketEmails(
 
     @Nullable EmailDraft draftNotice(String kind) {
       List<OrderLine> lines = new ArrayList<>();
-      OrderNotificationRule.changesForNotice(found.order(), kind)
+      OrderNotificationRule.changesForNotice(loadedOrder.order(), kind)
           .forEach(change ->
               new OrderLine(change.event(), change.object(), 1, change.ticketType(), 0, 0)
                   .appendTo(lines));
@@ -315,7 +315,7 @@ record TicketEmails(
       boolean transferred = kind.equals(MailKinds.TRANSFERRED);
       body.paragraph(transferred ? resale.transferAccepted() : resale.notResold())
           .panel(
-              found.mapper().mapLines(lines).stream()
+              loadedOrder.mapper().mapLines(lines).stream()
                   .map(line -> ContactMails.formatPlace(line, words))
                   .collect(Collectors.joining("\n")))
           .button(words.confirmLinkLabel(), page);
@@ -339,7 +339,7 @@ record TicketEmails(
       return orderTickets.tickets().isEmpty() || orderTickets.tickets().size() > MAX_ATTACHED
           ? null
           : Buffer.buffer(
-              new TicketPdf(words.ticketTexts(), tickets.letterhead(found.event()), tickets::poster)
+              new TicketPdf(words.ticketTexts(), tickets.letterhead(loadedOrder.event()), tickets::poster)
                   .print(orderTickets.tickets(), buyerName));
     }
 
@@ -348,7 +348,7 @@ record TicketEmails(
       if (orderTickets.tickets().size() <= MAX_INLINE_CODES) {
         orderTickets.tickets().forEach(ticket -> addQrCode(body, ticket, shows.size() > 1, words));
       }
-      if (!found.order().isFree()) {
+      if (!loadedOrder.order().isFree()) {
         body.footerLink(words.receiptLinkLabel(), ReceiptService.pageLink(page));
       }
       if (shows.size() == 1 && shows.getFirst().show().startsAt() != null) {

@@ -42,12 +42,12 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
   private static final int BATCH = 500;
 
   private final Cells cells;
-  private final Set<UUID> asked = ConcurrentHashMap.newKeySet();
+  private final Set<UUID> queriedCells = ConcurrentHashMap.newKeySet();
   private final MoveLog log;
   private final CellCall<Homes, Homes> tell;
   private final CellCall<Empty, Homes> ask;
   private final CellCall<CellNumber, Homes> askExpected;
-  private final Map<UUID, Set<Home>> told = new ConcurrentHashMap<>();
+  private final Map<UUID, Set<Home>> reportedHomes = new ConcurrentHashMap<>();
 
   /** By cell: the catalogue's position at which it knew every home. */
   private final Map<UUID, Long> completeAt = new ConcurrentHashMap<>();
@@ -116,7 +116,7 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
             .toList();
     for (Cell cell : laggingCells) {
       Set<Home> knownHomes =
-          told.computeIfAbsent(cell.cluster(), _ -> ConcurrentHashMap.newKeySet());
+          reportedHomes.computeIfAbsent(cell.cluster(), _ -> ConcurrentHashMap.newKeySet());
       List<Home> news =
           homes.stream().filter(home -> !knownHomes.contains(home)).limit(BATCH).toList();
       if (news.isEmpty()) {
@@ -149,18 +149,18 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
     for (Map.Entry<Cell, Homes> response :
         ask.onReachable(
                 cells.directory().others().stream()
-                    .filter(cell -> !asked.contains(cell.cluster()))
+                    .filter(cell -> !queriedCells.contains(cell.cluster()))
                     .toList(),
                 new Empty())
             .entrySet()) {
       var _ = learn(new Homes(response.getValue().all.stream().filter(filter).toList()));
-      asked.add(response.getKey().cluster());
+      queriedCells.add(response.getKey().cluster());
     }
   }
 
   @Override
   public void learnFrom(Cell other) throws InterruptedException {
-    asked.remove(other.cluster());
+    queriedCells.remove(other.cluster());
     askOthers(_ -> true);
   }
 

@@ -102,8 +102,8 @@ public final class CheckoutGuard {
     String terms = Objects.requireNonNullElse(sellers.sellerOf(event.workspace()).terms(), "");
     Requirements requirements =
         new Requirements(
-            limitedEvents.stream().anyMatch(each -> requiresAddress(event.workspace(), each.key())),
-            eventSettings.stream().anyMatch(each -> Boolean.TRUE.equals(each.requiresTerms()))
+            limitedEvents.stream().anyMatch(limitedEvent -> requiresAddress(event.workspace(), limitedEvent.key())),
+            eventSettings.stream().anyMatch(settings -> Boolean.TRUE.equals(settings.requiresTerms()))
                 && !terms.isEmpty(),
             eventSettings.stream()
                 .flatMap(checkout -> checkout.questionsAsked().stream())

@@ -185,7 +185,7 @@ public final class MarketingConsents {
     List<List<PersonalDataChange>> changes =
         personalData.scan(workspace, KIND, PENDING).stream()
             .map(this::confirmationChanges)
-            .filter(each -> !each.isEmpty())
+            .filter(confirmation -> !confirmation.isEmpty())
             .toList();
     for (List<List<PersonalDataChange>> batch :
         changes.stream().gather(Gatherers.windowFixed(100)).toList()) {

@@ -246,7 +246,7 @@ public final class OrderLists {
                           metadata.key(),
                           ApiTimes.timeZoneOf(metadata.sale().schedule()),
                           orders.get()));
-          String told =
+          String timeZone =
               eventDetails.get(exchange.credential().workspace(), source.key).record().timeZone();
           boolean named = Secret.BUYER.isVisible();
           return new OrderRows(
@@ -254,9 +254,9 @@ public final class OrderLists {
                   order -> named ? buyerOf(order) : null,
                   format.apply(
                       ZoneId.of(
-                          told == null || told.isEmpty() || home == null
+                          timeZone == null || timeZone.isEmpty() || home == null
                               ? source.zoneOfSale
-                              : told)))
+                              : timeZone)))
               .streamRows(source.orders.iterator());
         });
   }

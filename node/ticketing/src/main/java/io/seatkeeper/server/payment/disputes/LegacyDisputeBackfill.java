@@ -41,7 +41,7 @@ public final class LegacyDisputeBackfill {
     } else if (!done) {
       boolean decided =
           catalogue.read(ShardView::workspaces).stream()
-              .noneMatch(each -> decisions.hasPendingOrders(each.workspace()));
+              .noneMatch(workspace -> decisions.hasPendingOrders(workspace.workspace()));
       for (LostDispute lost : store.listLost()) {
         news.dispute(lost.order(), lost.dispute());
       }

@@ -45,7 +45,7 @@ public final class PaymentReconciler implements AutoCloseable {
   private @Nullable ScheduledTask task;
 
   /** The number of orders started; only the reconciler's thread counts them. */
-  private long begun;
+  private long startedCount;
 
   /**
    * Creates a reconciler for the shards that hold events.
@@ -103,14 +103,14 @@ public final class PaymentReconciler implements AutoCloseable {
   /** Starts the most urgent order that is due; false if there is none. */
   private boolean startNextDue() {
     List<Urgency> order =
-        begun % LOW_PRIORITY_EVERY == LOW_PRIORITY_EVERY - 1 ? URGENT_LAST : URGENT_FIRST;
+        startedCount % LOW_PRIORITY_EVERY == LOW_PRIORITY_EVERY - 1 ? URGENT_LAST : URGENT_FIRST;
     for (Urgency urgency : order) {
       for (int shard = 0; shard < schedules.all().size(); shard++) {
         ReconciliationSchedule schedule =
-            schedules.all().get((int) ((begun + shard) % schedules.all().size()));
+            schedules.all().get((int) ((startedCount + shard) % schedules.all().size()));
         ReconciliationSchedule.DueCheck check = schedule.pollDue(urgency);
         if (check != null) {
-          begun++;
+          startedCount++;
           Thread.ofVirtual().name("payment-settling").start(() -> reconcile(schedule, check));
           return true;
         }

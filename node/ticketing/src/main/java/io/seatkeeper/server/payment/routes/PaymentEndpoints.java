@@ -150,34 +150,34 @@ public final class PaymentEndpoints {
     EventMetadata event = orderService.findEvent(exchange, reference);
     orderAccess.authorise(event, reference, exchange.credential(), body.key());
     CommandDispatcher.noteShard(exchange, event.shard());
-    LoadedOrder found = orderService.find(event, reference);
+    LoadedOrder loadedOrder = orderService.find(event, reference);
     RequestKey key = paymentKey(exchange, body);
-    PaymentRequest request = classify(found, body, key);
+    PaymentRequest request = classify(loadedOrder, body, key);
     if (!(request instanceof NothingToPay)) {
-      admitBuyer(exchange, found, body, key);
+      admitBuyer(exchange, loadedOrder, body, key);
     }
     return switch (request) {
-      case NothingToPay _ -> completedPayment(found);
+      case NothingToPay _ -> completedPayment(loadedOrder);
       case PayLater(Way way) -> {
-        payLater.book(found, way, key);
-        yield completedPayment(found);
+        payLater.book(loadedOrder, way, key);
+        yield completedPayment(loadedOrder);
       }
-      case ResumeAttempt _ -> startOrJoin(found, body, null, key, false);
+      case ResumeAttempt _ -> startOrJoin(loadedOrder, body, null, key, false);
       case PayOrder(Card card) ->
-          startOrJoin(found, body, acceptedCard(exchange, found, card), key, false);
+          startOrJoin(loadedOrder, body, acceptedCard(exchange, loadedOrder, card), key, false);
       case PayBalance(Card card) ->
-          startOrJoin(found, body, acceptedCard(exchange, found, card), key, true);
+          startOrJoin(loadedOrder, body, acceptedCard(exchange, loadedOrder, card), key, true);
     };
   }
 
-  private static PaymentRequest classify(LoadedOrder found, NewPayment body, RequestKey key) {
-    OrderView order = found.order();
+  private static PaymentRequest classify(LoadedOrder loadedOrder, NewPayment body, RequestKey key) {
+    OrderView order = loadedOrder.order();
     if (order.state() == OrderState.CONFIRMED && order.isFree()) {
       return new NothingToPay();
     }
     Card card = body.card() == null ? null : new Card(body.card().number());
     // A retry of the request that paid the order must not pay for a later correction as well.
-    if (card != null && order.owed() > 0 && !OrderOperations.wasApplied(found, key)) {
+    if (card != null && order.owed() > 0 && !OrderOperations.wasApplied(loadedOrder, key)) {
       return new PayBalance(card);
     }
     if (order.state() != OrderState.OPEN && order.state() != OrderState.CONFIRMED) {
@@ -191,48 +191,48 @@ public final class PaymentEndpoints {
   }
 
   /** Stores the buyer of an open order, and applies the checks that only public keys must pass. */
-  private void admitBuyer(Exchange exchange, LoadedOrder found, NewPayment body, RequestKey key)
+  private void admitBuyer(Exchange exchange, LoadedOrder loadedOrder, NewPayment body, RequestKey key)
       throws InterruptedException {
     boolean publicKey = !exchange.credential().secret();
-    if (publicKey && !isPaidHere(found.event(), found.order())) {
+    if (publicKey && !isPaidHere(loadedOrder.event(), loadedOrder.order())) {
       PublicKeyRestrictions.requireTestMode(exchange.credential());
     }
-    if (found.order().state() != OrderState.OPEN) {
+    if (loadedOrder.order().state() != OrderState.OPEN) {
       return;
     }
     if (body.buyer() != null) {
-      checkout.saveBuyer(exchange, key, found, body.buyer());
+      checkout.saveBuyer(exchange, key, loadedOrder, body.buyer());
     }
     if (publicKey) {
-      checkout.admitToPayment(found);
+      checkout.admitToPayment(loadedOrder);
     }
   }
 
   private PendingPayment startOrJoin(
-      LoadedOrder found,
+      LoadedOrder loadedOrder,
       NewPayment body,
       @Nullable Card card,
       RequestKey key,
       boolean paysDifference) {
-    OrderName name = new OrderName(found.event().key(), found.order().reference());
-    if (found.order().state() == OrderState.CONFIRMED && payments.isQueued(name)) {
+    OrderName name = new OrderName(loadedOrder.event().key(), loadedOrder.order().reference());
+    if (loadedOrder.order().state() == OrderState.CONFIRMED && payments.isQueued(name)) {
       // The places are booked already, so the buyer need not wait for the queued capture.
-      return completedPayment(found);
+      return completedPayment(loadedOrder);
     }
     String approval = Objects.requireNonNullElse(body.approval(), "");
     CompletableFuture<Standing> result =
-        payments.pay(name, card, offeredMethods(found, body), approval, key);
+        payments.pay(name, card, offeredMethods(loadedOrder, body), approval, key);
     return new PendingPayment(
-        found.event().key(),
-        found.order().reference(),
+        loadedOrder.event().key(),
+        loadedOrder.order().reference(),
         paysDifference,
         result,
         timeoutMillis(name));
   }
 
   /** A payment that has started continues, even if its method has been disabled since. */
-  private List<PaymentMethod> offeredMethods(LoadedOrder found, NewPayment body) {
-    OrderView order = found.order();
+  private List<PaymentMethod> offeredMethods(LoadedOrder loadedOrder, NewPayment body) {
+    OrderView order = loadedOrder.order();
     List<String> names = body.card() == null ? null : body.card().methods();
     boolean starts =
         order.state() == OrderState.OPEN
@@ -240,7 +240,7 @@ public final class PaymentEndpoints {
             && order.annotations().attempt().isNone();
     return names == null || !starts
         ? List.of()
-        : methods.requireOffered(found.event(), order, names);
+        : methods.requireOffered(loadedOrder.event(), order, names);
   }
 
   /** The sales log is never erased, so it gets no unsalted digest of a buyer's details. */
@@ -255,10 +255,10 @@ public final class PaymentEndpoints {
     return position == null || position.waitMillis() < TIMEOUT_MILLIS ? TIMEOUT_MILLIS : 1;
   }
 
-  private static PendingPayment completedPayment(LoadedOrder found) {
+  private static PendingPayment completedPayment(LoadedOrder loadedOrder) {
     return new PendingPayment(
-        found.event().key(),
-        found.order().reference(),
+        loadedOrder.event().key(),
+        loadedOrder.order().reference(),
         false,
         CompletableFuture.completedFuture(new Standing.Unknown()),
         TIMEOUT_MILLIS);
@@ -274,11 +274,11 @@ public final class PaymentEndpoints {
   }
 
   /** Returns the card if it can pay for the order. A free order needs none, so any will do. */
-  private @Nullable Card acceptedCard(Exchange exchange, LoadedOrder found, @Nullable Card card) {
-    if (found.order().isFree()) {
+  private @Nullable Card acceptedCard(Exchange exchange, LoadedOrder loadedOrder, @Nullable Card card) {
+    if (loadedOrder.order().isFree()) {
       return card;
     }
-    PaymentProvider provider = providers.of(found.event().mode());
+    PaymentProvider provider = providers.of(loadedOrder.event().mode());
     if (provider == null) {
       throw Providers.noProviderProblem().toException();
     }
@@ -289,7 +289,7 @@ public final class PaymentEndpoints {
     if (fault != null) {
       throw Problems.invalidValue("/card/number", fault);
     }
-    if (!exchange.credential().secret() && !methods.settingsOf(found.event()).hasCard()) {
+    if (!exchange.credential().secret() && !methods.settingsOf(loadedOrder.event()).hasCard()) {
       throw Problems.invalidValue(
           "/card",
           "This event does not accept cards. Read its payment-ways for the available methods.");
@@ -342,20 +342,20 @@ public final class PaymentEndpoints {
 
   private ApiResponse paymentResponse(
       Exchange exchange, PendingPayment payment, @Nullable String approval) {
-    LoadedOrder found =
+    LoadedOrder loadedOrder =
         orderService.find(WorkspaceScope.of(exchange), payment.event, payment.reference);
     boolean open =
-        found.order().state() == OrderState.OPEN
-            || (payment.paysDifference && found.order().owed() > 0);
+        loadedOrder.order().state() == OrderState.OPEN
+            || (payment.paysDifference && loadedOrder.order().owed() > 0);
     PaymentLine position = open ? queueStatus.positionOf(payment.event, payment.reference) : null;
     Order order =
-        found
+        loadedOrder
             .toBody(exchange, exchange.credential().secret())
             .withApproval(approval)
             .withQueuePosition(position);
     ApiResponse response = ApiResponse.json(open ? 202 : 200, order);
     ApiResponse stampedResponse =
-        CommandDispatcher.withCausalToken(response, found.event().shard().status().token());
+        CommandDispatcher.withCausalToken(response, loadedOrder.event().shard().status().token());
     return open
         ? stampedResponse.withHeader(
             "retry-after", String.valueOf(PaymentQueueStatus.retryAfterSeconds(position)))
@@ -373,9 +373,9 @@ public final class PaymentEndpoints {
     EventMetadata event = orderService.findEvent(exchange, reference);
     orderAccess.authorise(event, reference, exchange.credential(), body.key());
     action.run(new OrderName(event.key(), reference));
-    LoadedOrder found = orderService.find(event, reference);
+    LoadedOrder loadedOrder = orderService.find(event, reference);
     return CommandDispatcher.withCausalToken(
-        ApiResponse.json(200, found.toBody(exchange, exchange.credential().secret())),
-        found.event().shard().status().token());
+        ApiResponse.json(200, loadedOrder.toBody(exchange, exchange.credential().secret())),
+        loadedOrder.event().shard().status().token());
   }
 }

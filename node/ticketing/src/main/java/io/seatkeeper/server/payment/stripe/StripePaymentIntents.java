@@ -51,12 +51,12 @@ record StripePaymentIntents(
       throws StripeException, InterruptedException {
     PaymentIntent intent = payment.isEmpty() ? create(charge) : client.fetchPayment(payment);
     cache.invalidate(charge.name(), intent.getId());
-    boolean fresh = intent.getStatus().equals(UNPAID) && intent.getLastPaymentError() == null;
+    boolean isUnattempted = intent.getStatus().equals(UNPAID) && intent.getLastPaymentError() == null;
     boolean mayEnd = charge.name().difference().isEmpty();
-    if (fresh && mayEnd && charge.remainingMillis() < MIN_REMAINING_MILLIS) {
+    if (isUnattempted && mayEnd && charge.remainingMillis() < MIN_REMAINING_MILLIS) {
       throw NotDoneException.tooLate();
     }
-    if (fresh) {
+    if (isUnattempted) {
       return confirm(charge, intent.getId(), card, methods);
     }
     return resolve(charge, intent);

@@ -156,12 +156,12 @@ public final class TillStore {
                 .map(Versioned::name)
                 .toList());
     return records.stream()
-        .map(each ->
+        .map(record ->
             toBody(
-                each.name(),
-                each.record(),
+                record.name(),
+                record.record(),
                 Objects.requireNonNullElse(
-                    each.record().sums(), runningSums.getOrDefault(each.name(), TillSums.NONE))))
+                    record.record().sums(), runningSums.getOrDefault(record.name(), TillSums.NONE))))
         .toList();
   }
 

@@ -229,7 +229,7 @@ public record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
 
   private static Map<List<String>, List<EventView>> runsOf(BackupEvents events) {
     return events.all().stream()
-        .filter(found -> !found.log().isEmpty() && !found.event().deleted())
+        .filter(locatedEvent -> !locatedEvent.log().isEmpty() && !locatedEvent.event().deleted())
         .map(LocatedEvent::event)
         .collect(Collectors.groupingBy(LaterAnnouncements::runOf));
   }

@@ -112,7 +112,7 @@ public final class LaterSalesReport {
       to.write(table.drainBytes());
     }
     Map<String, List<LocatedEvent>> events =
-        later.all().stream().collect(Collectors.groupingBy(each -> each.event().key()));
+        later.all().stream().collect(Collectors.groupingBy(locatedEvent -> locatedEvent.event().key()));
     for (ProviderPayment payment : payments) {
       addRow(table, payment, events.getOrDefault(payment.order().event(), List.of()));
       to.write(table.drainBytes());
@@ -164,7 +164,7 @@ public final class LaterSalesReport {
     String reference = payment.order().reference();
     LocatedEvent home =
         events.stream()
-            .filter(each -> each.shard().order(each.event().event(), reference) != null)
+            .filter(locatedEvent -> locatedEvent.shard().order(locatedEvent.event().event(), reference) != null)
             .findFirst()
             .orElse(null);
     OrderView order = home == null ? null : home.shard().order(home.event().event(), reference);

@@ -21,11 +21,11 @@ public record LegacyCodeHolderBackfill(
   @Override
   public void prepareMove(MovingGroup group) throws InterruptedException {
     for (DeletedEvents.Name event : group.events()) {
-      for (EventPromoCodes its :
+      for (EventPromoCodes promoCodes :
           List.of(
               codes.get(event.workspace(), event.key()).record(),
               codes.getDeleted(event.workspace(), event.number()))) {
-        for (EventPromoCodes.KeptList list : its.lists()) {
+        for (EventPromoCodes.KeptList list : promoCodes.lists()) {
           assignGroup(event.workspace(), group.name(), list.key());
         }
       }

@@ -258,8 +258,8 @@ public final class PriceBodies {
     public static CurrencyList all() {
       return new CurrencyList(
           Currency.getAvailableCurrencies().stream()
-              .map(each ->
-                  new CurrencyDigits(each.getCurrencyCode(), each.getDefaultFractionDigits()))
+              .map(currency ->
+                  new CurrencyDigits(currency.getCurrencyCode(), currency.getDefaultFractionDigits()))
               .filter(entry -> entry.currencyDigits() >= 0)
               .sorted(Comparator.comparing(CurrencyDigits::currency))
               .toList());

@@ -75,7 +75,7 @@ public final class SeatsioConfigStore {
   SeatsioEventConfig edit(EventMetadata event, Edit edit) throws InterruptedException {
     ReentrantLock lock = locks.get(event.number() % locks.size());
     lock.lockInterruptibly();
-    boolean begun = false;
+    boolean hasStartedWriting = false;
     try {
       DocumentStore.Versioned<SeatsioEventConfig> document =
           documents.get(event.workspace(), event.key());
@@ -86,7 +86,7 @@ public final class SeatsioConfigStore {
               .gather(Gatherers.windowFixed(Limits.OBJECTS_PER_COMMAND))
               .toList()) {
         dispatcher.submit(event, Request.unkeyed(new UpdateObjects(event.number(), batch)));
-        begun = true;
+        hasStartedWriting = true;
       }
       if (!next.equals(document.record())) {
         documents.store(event.workspace(), event.key(), document.revision(), next);
@@ -94,7 +94,7 @@ public final class SeatsioConfigStore {
       return next;
     } catch (ProblemException e) {
       // Their clients retry after an overload, and would add an area's places twice.
-      throw begun ? appliedInPart() : e;
+      throw hasStartedWriting ? appliedInPart() : e;
     } finally {
       lock.unlock();
     }

@@ -62,14 +62,14 @@ public record HoldTokenState(
         holds.add(new EventHold(event.key(), event.venue(), event.settings(), selection));
       }
     }
-    boolean asked = key != null && view.outcomeOf(key) != null;
+    boolean hasOutcome = key != null && view.outcomeOf(key) != null;
     long payBy =
         view.openOrders(number).stream()
             .mapToLong(OrderView::payByLogMillis)
             .min()
             .orElse(Long.MAX_VALUE);
     return new HoldTokenState(
-        shard, token.deadlineLogMillis(), token.ended(), token.lifecycle(), holds, asked, payBy);
+        shard, token.deadlineLogMillis(), token.ended(), token.lifecycle(), holds, hasOutcome, payBy);
   }
 
   /** Returns the states that determine the token's limits: those with holds, or else all. */

@@ -251,8 +251,8 @@ public final class CheckInEndpoints {
 
   private List<OtherScans> scansOfOtherScanners(EventMetadata metadata, SendScans body) {
     Map<String, Integer> knownCounts = new HashMap<>();
-    for (Heard each : body.heard()) {
-      knownCounts.put(each.phone(), each.count());
+    for (Heard phoneCount : body.heard()) {
+      knownCounts.put(phoneCount.phone(), phoneCount.count());
     }
     knownCounts.put(body.phone(), Integer.MAX_VALUE);
     List<OtherScans> others = new ArrayList<>();

@@ -138,7 +138,7 @@ record MailAndStripeProbe(
     if (standing instanceof Standing.AwaitsBuyer(String secret) && approval == null) {
       return new Tried("approve", "", secret);
     }
-    String payment = standing instanceof Standing.Authorised(String its) ? its : "";
+    String payment = standing instanceof Standing.Authorised(String reference) ? reference : "";
     provider.giveUp(charge.reserved(payment));
     return new Tried(
         switch (standing) {

@@ -21,7 +21,7 @@ import java.util.Locale;
 
 /** Lists the secrets that older backups reveal, and those whose sealing key is missing. */
 public final class KeyAudit {
-  private final List<KeyToReplace> found = new ArrayList<>();
+  private final List<KeyToReplace> keysToReplace = new ArrayList<>();
 
   private enum Kind {
     SIGNING_KEY(
@@ -76,7 +76,7 @@ public final class KeyAudit {
         .forEach((name, secret) -> audit.add(Kind.WEBHOOK, name, keys.conditionOf(secret)));
     StaffStore.storedSecrets(accounts)
         .forEach((name, secret) -> audit.add(Kind.SECOND_FACTOR, name, keys.conditionOf(secret)));
-    return List.copyOf(audit.found);
+    return List.copyOf(audit.keysToReplace);
   }
 
   private void add(Kind kind, String name, Condition condition) {
@@ -85,7 +85,7 @@ public final class KeyAudit {
           condition == Condition.LOST
               ? "Without its sealing key, %s is lost. "
               : "Backups from before the upgrade reveal %s. ";
-      found.add(
+      keysToReplace.add(
           new KeyToReplace(
               ApiNames.of(kind),
               name,

@@ -61,8 +61,8 @@ final class KeyMaintenance {
       return;
     }
     if (catalogue.isLedHere()) {
-      for (Keyring.OfWorkspace each : keyring.stored().workspaces()) {
-        ensureSigningKey(each.view().workspace());
+      for (Keyring.OfWorkspace workspaceKeys : keyring.stored().workspaces()) {
+        ensureSigningKey(workspaceKeys.view().workspace());
       }
       removeRevokedBuyerSecrets();
       warnOnce();

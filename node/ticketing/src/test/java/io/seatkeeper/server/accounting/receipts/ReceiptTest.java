@@ -91,12 +91,12 @@ class ReceiptTest {
   void shouldKeepTheRatesOfItsTime() {
     TestShop shop = shop("later", EUROPE);
     Opened before = shop.buy("Stalls-A-1");
-    Map<String, Object> told = receipt(receipts(shop, before), 0);
+    Map<String, Object> originalReceipt = receipt(receipts(shop, before), 0);
     succeeded(
         server.put(shop.path("/taxes"), "{\"included\":true,\"tickets\":{\"percent\":\"19\"}}"));
     Opened after = shop.buy("Stalls-A-2");
 
-    assertThat(receipt(receipts(shop, before), 0)).isEqualTo(told);
+    assertThat(receipt(receipts(shop, before), 0)).isEqualTo(originalReceipt);
     assertThat(number(receipt(receipts(shop, after), 0), "tax")).isEqualTo(1078);
   }
 
@@ -224,8 +224,8 @@ class ReceiptTest {
   void shouldHideBuyersFromAReader() {
     TestShop shop = shop("reader", EUROPE);
     Opened order = shop.buy("Stalls-A-1");
-    Response made = succeeded(server.post("/v1/keys", "{\"name\":\"reader\",\"role\":\"reader\"}"));
-    String reader = String.valueOf(made.json("key"));
+    Response keyResponse = succeeded(server.post("/v1/keys", "{\"name\":\"reader\",\"role\":\"reader\"}"));
+    String reader = String.valueOf(keyResponse.json("key"));
     String receipt = shop.path("/orders/" + order.order() + "/receipt");
 
     assertThat(server.send("GET", receipt, reader, null, Map.of()).code())

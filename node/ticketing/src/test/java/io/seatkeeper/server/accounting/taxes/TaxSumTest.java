@@ -24,8 +24,8 @@ class TaxSumTest {
   private static final List<String> PERCENTS =
       List.of("0", "5.5", "7", "8.1", "8.875", "14.975", "19");
 
-  private static TaxedPriceComponent charge(String percent, long each, int quantity) {
-    return new TaxedPriceComponent(Kind.TICKET, null, TaxRate.of(percent, ""), each, quantity);
+  private static TaxedPriceComponent charge(String percent, long unitAmount, int quantity) {
+    return new TaxedPriceComponent(Kind.TICKET, null, TaxRate.of(percent, ""), unitAmount, quantity);
   }
 
   private static TaxedPriceComponent charge(TaxRates rates, JsonObject charge) {

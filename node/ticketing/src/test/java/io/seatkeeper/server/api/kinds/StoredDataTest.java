@@ -60,8 +60,8 @@ class StoredDataTest {
       declaration
           .matcher(Files.readString(source))
           .results()
-          .map(each ->
-              each.group(1) != null ? each.group(1) : each.group(2).toLowerCase(Locale.ROOT))
+          .map(match ->
+              match.group(1) != null ? match.group(1) : match.group(2).toLowerCase(Locale.ROOT))
           .forEach(names::add);
     }
     return names;

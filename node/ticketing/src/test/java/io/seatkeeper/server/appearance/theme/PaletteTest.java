@@ -45,7 +45,7 @@ class PaletteTest {
     String css =
         Files.readString(Repository.path("web/pages/src/main/resources/page/base/page.css"));
     List<String> backgrounds =
-        BACKGROUND.matcher(css).results().map(each -> each.group(1)).distinct().toList();
+        BACKGROUND.matcher(css).results().map(match -> match.group(1)).distinct().toList();
     long seed = TestSeed.first();
     IntStream colors =
         IntStream.concat(

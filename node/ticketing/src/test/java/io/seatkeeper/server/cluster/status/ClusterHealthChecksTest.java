@@ -105,11 +105,11 @@ class ClusterHealthChecksTest {
   private void assertFound(String check, Severity severity, String subject, String words) {
     assertThat(checks())
         .singleElement()
-        .satisfies(found -> {
-          assertThat(found.check()).isEqualTo(check);
-          assertThat(found.severity()).isEqualTo(severity);
-          assertThat(found.subject()).isEqualTo(subject);
-          assertThat(found.summary()).contains(words);
+        .satisfies(finding -> {
+          assertThat(finding.check()).isEqualTo(check);
+          assertThat(finding.severity()).isEqualTo(severity);
+          assertThat(finding.subject()).isEqualTo(subject);
+          assertThat(finding.summary()).contains(words);
         });
   }
 

@@ -73,7 +73,7 @@ abstract class ReschedulingFixture {
         .shard()
         .read(view ->
             Stream.ofNullable(view.document(view.workspaces().getFirst().workspace(), name))
-                .anyMatch(each -> new String(each.bytes().toArray(), UTF_8).contains(containing)));
+                .anyMatch(document -> new String(document.bytes().toArray(), UTF_8).contains(containing)));
   }
 
   void awaitFollowUp(TestShop shop) {

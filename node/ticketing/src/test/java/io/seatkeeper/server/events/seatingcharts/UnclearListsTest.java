@@ -94,11 +94,11 @@ class UnclearListsTest {
         headings + "A,1,złota,\nA,2,szara,\n",
         "bands-1");
 
-    Response asked =
+    Response questionResponse =
         send(
             "/v1/charts/bands?ask=true", headings + "A,1,złota,front\nA,2,szara,back\n", "bands-2");
 
-    assertThat(asked.body()).contains("\"proposal\":\"row,seat,category,\"");
+    assertThat(questionResponse.body()).contains("\"proposal\":\"row,seat,category,\"");
   }
 
   @Test

@@ -80,8 +80,8 @@ record Audience(ExportStyle style, List<Ticket> tickets) {
     return String.join(style.separator, headers)
         + "\r\n"
         + tickets.stream()
-            .map(each ->
-                each.fill(String.join(style.separator, cells), each.valid ? valid : cancelled))
+            .map(ticket ->
+                ticket.fill(String.join(style.separator, cells), ticket.valid ? valid : cancelled))
             .collect(Collectors.joining("\r\n"));
   }
 

@@ -114,12 +114,12 @@ class ExportStylesTest {
 
       Response response = upload(shop, "", export);
 
-      String told = describe(seed, export, response);
-      boolean asked = question(response) != null;
-      assertThat(response.status()).as(told).isEqualTo(asked ? 422 : 200);
+      String description = describe(seed, export, response);
+      boolean hasQuestion = question(response) != null;
+      assertThat(response.status()).as(description).isEqualTo(hasQuestion ? 422 : 200);
       assertThat(Audience.attendees(shop))
-          .as(told)
-          .containsExactlyInAnyOrderElementsOf(asked ? List.of() : audience.expected());
+          .as(description)
+          .containsExactlyInAnyOrderElementsOf(hasQuestion ? List.of() : audience.expected());
     }
   }
 

@@ -232,7 +232,7 @@ class OwnCodesTest {
                 .shard()
                 .<List<String>>read(view ->
                     view.workspaces().stream()
-                        .flatMap(each -> view.documents(each.workspace(), "codes/").stream())
+                        .flatMap(workspace -> view.documents(workspace.workspace(), "codes/").stream())
                         .map(document -> new String(document.bytes().toArray(), UTF_8))
                         .toList()))
         .anyMatch(document -> document.contains("M-1001"))

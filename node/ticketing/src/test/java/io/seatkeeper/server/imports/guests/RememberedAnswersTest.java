@@ -117,8 +117,8 @@ class RememberedAnswersTest {
 
     assertThat(question(upload("ask=true&check=true", list))).isNull();
     assertThat(upload("ask=true&check=true", list + "|Three,A3," + unseen))
-        .satisfies(asked -> assertThat(question(asked)).isNotNull())
-        .satisfies(asked -> assertThat(asked.body()).contains(unseen));
+        .satisfies(response -> assertThat(question(response)).isNotNull())
+        .satisfies(response -> assertThat(response.body()).contains(unseen));
   }
 
   @Test
@@ -143,7 +143,7 @@ class RememberedAnswersTest {
             .shard()
             .read(view ->
                 view.workspaces().stream()
-                    .flatMap(each -> view.documents(each.workspace(), "importanswers/").stream())
+                    .flatMap(workspace -> view.documents(workspace.workspace(), "importanswers/").stream())
                     .map(document -> new String(document.bytes().toArray(), UTF_8))
                     .toList());
 

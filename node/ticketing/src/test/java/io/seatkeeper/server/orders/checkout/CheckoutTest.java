@@ -247,7 +247,7 @@ class CheckoutTest {
             .boxed()
             .gather(
                 Gatherers.mapConcurrent(
-                    8, each -> put(path, "{'name':'Ada " + each + "'}").status()))
+                    8, number -> put(path, "{'name':'Ada " + number + "'}").status()))
             .toList();
 
     assertThat(statuses).containsOnly(200);

@@ -22,7 +22,7 @@ final class SeenEverywhere {
 
   private final TestShop shop;
   private final Opened order;
-  private final StringBuilder said = new StringBuilder();
+  private final StringBuilder transcript = new StringBuilder();
 
   private SeenEverywhere(TestShop shop, Opened order) {
     this.shop = shop;
@@ -36,11 +36,11 @@ final class SeenEverywhere {
     seen.door();
     seen.money();
     seen.show();
-    return seen.said.toString();
+    return seen.transcript.toString();
   }
 
   private void say(String place, String text) {
-    said.append((place + ": " + text).strip()).append('\n');
+    transcript.append((place + ": " + text).strip()).append('\n');
   }
 
   private Response get(String path) {

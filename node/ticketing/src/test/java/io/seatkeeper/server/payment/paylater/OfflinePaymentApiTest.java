@@ -52,8 +52,8 @@ class OfflinePaymentApiTest {
   }
 
   private static long expected(String till) {
-    for (Object each : server.get("/v1/tills").list("items")) {
-      if (each instanceof Map<?, ?> one
+    for (Object item : server.get("/v1/tills").list("items")) {
+      if (item instanceof Map<?, ?> one
           && till.endsWith(String.valueOf(one.get("till")))
           && one.get("expected") instanceof Number expected) {
         return expected.longValue();
@@ -186,10 +186,10 @@ class OfflinePaymentApiTest {
     succeeded(chosen(shop, order, "transfer"));
     String typed = order.order().replace("-", "").toLowerCase(Locale.ROOT);
 
-    List<Object> found = server.get("/v1/payments-due?search=" + typed).list("items");
+    List<Object> matches = server.get("/v1/payments-due?search=" + typed).list("items");
 
-    assertThat(found).hasSize(1);
-    assertThat(found.getFirst().toString()).contains(order.order());
+    assertThat(matches).hasSize(1);
+    assertThat(matches.getFirst().toString()).contains(order.order());
     assertThat(server.get("/v1/payments-due?search=0.01").list("items")).isEmpty();
   }
 }

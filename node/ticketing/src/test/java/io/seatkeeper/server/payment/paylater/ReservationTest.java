@@ -162,9 +162,9 @@ class ReservationTest {
     reserve(shop, shop.order("Stalls-A-1"));
     put(shop.path("/show"), "{'startsAt':'2099-03-05T19:30:00Z'}");
 
-    Response told = succeeded(server.post(shop.path("/mails"), "{\"kind\":\"changed\"}"));
+    Response mailResponse = succeeded(server.post(shop.path("/mails"), "{\"kind\":\"changed\"}"));
 
-    assertThat(told.number("buyers")).isEqualTo(1);
+    assertThat(mailResponse.number("buyers")).isEqualTo(1);
     assertThat(mail(shop, 2)).contains("Event update: Show", "5 March 2099", "Amount: €67.50");
   }
 

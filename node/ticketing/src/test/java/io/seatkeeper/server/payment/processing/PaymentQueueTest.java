@@ -45,7 +45,7 @@ class PaymentQueueTest {
 
   /** Takes everybody's money, one payment after another. */
   private static final class SlowProvider implements PaymentProvider {
-    private final Set<OrderName> begun = ConcurrentHashMap.newKeySet();
+    private final Set<OrderName> startedOrders = ConcurrentHashMap.newKeySet();
     private final Duration pace;
 
     private SlowProvider(Duration pace) {
@@ -59,13 +59,13 @@ class PaymentQueueTest {
 
     @Override
     public boolean isBegun(Charge charge) {
-      return begun.contains(charge.name());
+      return startedOrders.contains(charge.name());
     }
 
     @Override
     public void hearOfApproval(Charge charge, String approval) {
       if (approval.equals("yes")) {
-        begun.add(charge.name());
+        startedOrders.add(charge.name());
       }
     }
 

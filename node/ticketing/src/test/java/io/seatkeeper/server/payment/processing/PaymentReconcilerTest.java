@@ -94,7 +94,7 @@ class PaymentReconcilerTest {
       Until.holds(
           "the others are captured",
           () ->
-              others.stream().allMatch(each -> fixture.order(each).state() == OrderState.CAPTURED));
+              others.stream().allMatch(name -> fixture.order(name).state() == OrderState.CAPTURED));
     } finally {
       thinking.complete(UNKNOWN);
     }

@@ -179,8 +179,8 @@ class PaymentWalkTest {
         };
     boolean seated = state.isBooked() ? booked == 1 : booked == 0;
     boolean ended = own || (state != OrderState.OPEN && state != OrderState.CONFIRMED);
-    boolean asked = !(standing instanceof Unknown) || own || !state.isBooked();
-    return right && seated && ended && asked
+    boolean queriedIfNeeded = !(standing instanceof Unknown) || own || !state.isBooked();
+    return right && seated && ended && queriedIfNeeded
         ? ""
         : "%s with %s, %d booked".formatted(state, standing, booked);
   }

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A provider that answers as a test says, whatever it is asked, and keeps what it was asked. */
 final class ScriptedProvider implements PaymentProvider {
-  private final List<Asked> asked = new CopyOnWriteArrayList<>();
+  private final List<Asked> calls = new CopyOnWriteArrayList<>();
   private final List<Consumer<OrderName>> listeners = new CopyOnWriteArrayList<>();
   private volatile Function<Charge, Standing> answer;
-  private volatile List<MadeRefund> made = List.of();
+  private volatile List<MadeRefund> madeRefunds = List.of();
 
   /** One call. */
   record Asked(String call, OrderName order) {}
@@ -32,11 +32,11 @@ final class ScriptedProvider implements PaymentProvider {
 
   /** Has made refunds, of whichever payment. */
   void hasMade(MadeRefund... refunds) {
-    made = List.of(refunds);
+    madeRefunds = List.of(refunds);
   }
 
   List<Asked> asked() {
-    return List.copyOf(asked);
+    return List.copyOf(calls);
   }
 
   /** Speaks of an order by itself. */
@@ -45,7 +45,7 @@ final class ScriptedProvider implements PaymentProvider {
   }
 
   private Standing ask(String call, Charge charge) {
-    asked.add(new Asked(call, charge.name()));
+    calls.add(new Asked(call, charge.name()));
     return answer.apply(charge);
   }
 
@@ -76,7 +76,7 @@ final class ScriptedProvider implements PaymentProvider {
 
   @Override
   public List<MadeRefund> refunds(Charge charge, String payment) {
-    return made;
+    return madeRefunds;
   }
 
   @Override

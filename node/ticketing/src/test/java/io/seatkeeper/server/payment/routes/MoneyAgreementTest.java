@@ -102,8 +102,8 @@ class MoneyAgreementTest {
     List<String> types = new ArrayList<>();
     List<String> items = new ArrayList<>();
     List<String> labels = new ArrayList<>();
-    for (int each = seat; each < seat + 2; each++) {
-      String label = "Stalls-%s-%d".formatted(each < 8 ? "A" : "B", each % 8 + 1);
+    for (int seatIndex = seat; seatIndex < seat + 2; seatIndex++) {
+      String label = "Stalls-%s-%d".formatted(seatIndex < 8 ? "A" : "B", seatIndex % 8 + 1);
       types.add(random.nextBoolean() ? "adult" : "child");
       labels.add(label);
       items.add("{\"label\":\"%s\",\"ticketType\":\"%s\"}".formatted(label, types.getLast()));

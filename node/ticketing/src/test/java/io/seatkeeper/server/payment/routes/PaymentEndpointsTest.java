@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Test;
 class PaymentEndpointsTest {
   @Test
   void shouldNotReportNotExecutedWhenAPaymentStopsHalfWay() {
-    Problem told = PaymentEndpoints.toPaymentProblem(Problems.overloaded(1).toException());
+    Problem problem = PaymentEndpoints.toPaymentProblem(Problems.overloaded(1).toException());
 
-    assertThat(told.status()).isEqualTo(504);
-    assertThat(told.code()).isEqualTo("OUTCOME_UNKNOWN");
-    assertThat(told.detail()).doesNotContain("Nothing was executed");
+    assertThat(problem.status()).isEqualTo(504);
+    assertThat(problem.code()).isEqualTo("OUTCOME_UNKNOWN");
+    assertThat(problem.detail()).doesNotContain("Nothing was executed");
   }
 }

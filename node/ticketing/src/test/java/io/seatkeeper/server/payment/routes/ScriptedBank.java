@@ -71,7 +71,7 @@ public final class ScriptedBank implements PaymentProvider {
   /** Ends an order's refunds without a notification. */
   public synchronized void endRefunds(OrderName order, MadeRefund.State state) {
     refundsOf(paymentOf(order))
-        .replaceAll(made -> new MadeRefund(made.refund(), made.amount(), state));
+        .replaceAll(refund -> new MadeRefund(refund.refund(), refund.amount(), state));
   }
 
   synchronized List<Long> refundAmounts(OrderName order) {
@@ -140,10 +140,10 @@ public final class ScriptedBank implements PaymentProvider {
   private synchronized PartRefund findOrStartRefund(
       String payment, long amount, Set<String> known) {
     List<MadeRefund> all = refundsOf(payment);
-    for (MadeRefund made : all) {
-      if (made.state() != MadeRefund.State.FAILED && !known.contains(made.refund())) {
+    for (MadeRefund refund : all) {
+      if (refund.state() != MadeRefund.State.FAILED && !known.contains(refund.refund())) {
         return new PartRefund(
-            made.refund(), made.amount(), made.state() == MadeRefund.State.RETURNED);
+            refund.refund(), refund.amount(), refund.state() == MadeRefund.State.RETURNED);
       }
     }
     String refund = "re_" + payment + all.size();

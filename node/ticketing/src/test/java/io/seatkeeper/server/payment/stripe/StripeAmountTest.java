@@ -32,8 +32,8 @@ class StripeAmountTest {
     "EUR, 49, below Stripe's minimum",
     "HUF, 17499, below Stripe's minimum"
   })
-  void shouldReportAmountsThatStripeRejects(String currency, long minorUnits, String said) {
-    assertThat(StripeAmount.validate(currency, minorUnits)).contains(said);
+  void shouldReportAmountsThatStripeRejects(String currency, long minorUnits, String expectedMessage) {
+    assertThat(StripeAmount.validate(currency, minorUnits)).contains(expectedMessage);
   }
 
   @ParameterizedTest

@@ -57,10 +57,10 @@ class StripeKeysTest {
         "secret: sk_live_a;publishable: pk_live_b;private: x | Line 3",
         "secret: sk_live_a;publishable: pk_live_b;webhook: we_1 | begin with whsec_",
       })
-  void shouldReportAnInvalidFile(String lines, String said) {
+  void shouldReportAnInvalidFile(String lines, String expectedMessage) {
     assertThatThrownBy(() -> read(lines.replace(";", "\n")))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining(said);
+        .hasMessageContaining(expectedMessage);
   }
 
   @Test

@@ -71,8 +71,8 @@ class StripePacingTest {
           node.sharing.measure();
           node.sharing.divide(
               nodes.stream()
-                  .filter(each -> each != node)
-                  .map(each -> each.sharing.demand())
+                  .filter(otherNode -> otherNode != node)
+                  .map(otherNode -> otherNode.sharing.demand())
                   .toList(),
               1);
         }

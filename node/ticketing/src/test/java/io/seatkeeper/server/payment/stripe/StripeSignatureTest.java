@@ -58,7 +58,7 @@ class StripeSignatureTest {
   @CsvSource(
       delimiter = '|',
       value = {" | missing", "t=1790000000 | missing", "v1=00 | missing", "t=x,v1=00 | missing"})
-  void shouldReportTheMissingPartOfAHeader(@Nullable String header, String said) {
-    assertThat(fault(header, SIGNED, "whsec_a")).contains(said);
+  void shouldReportTheMissingPartOfAHeader(@Nullable String header, String expectedMessage) {
+    assertThat(fault(header, SIGNED, "whsec_a")).contains(expectedMessage);
   }
 }

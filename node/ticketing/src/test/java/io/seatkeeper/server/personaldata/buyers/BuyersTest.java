@@ -34,14 +34,14 @@ class BuyersTest {
     TestShop shop = TestShop.open(server, "said");
     Opened order = shop.order("Stalls-A-1");
 
-    Response said = say(shop, order, " Zoë Müller ", "zoe@example.org");
+    Response buyerResponse = say(shop, order, " Zoë Müller ", "zoe@example.org");
 
-    assertThat(said.status()).isEqualTo(200);
+    assertThat(buyerResponse.status()).isEqualTo(200);
     assertThat(server.get(shop.path(order, "/buyer")).json("name")).isEqualTo("Zoë Müller");
     String own = shop.path(order, "/buyer") + "?key=" + order.key();
     assertThat(server.send("GET", own, null, null, Map.of()).json("mail"))
         .isEqualTo("zoe@example.org");
-    Instant until = Instant.parse(String.valueOf(said.json("keptUntil")));
+    Instant until = Instant.parse(String.valueOf(buyerResponse.json("keptUntil")));
     assertThat(until).as("nothing is paid").isBefore(Instant.now().plus(3, ChronoUnit.DAYS));
   }
 
@@ -146,10 +146,10 @@ class BuyersTest {
     Opened order = shop.buy("Stalls-A-1");
     succeeded(say(shop, order, "Ada", "ada@example.org"));
 
-    Response asked = server.post(shop.path(order, "/mails"), "{\"kind\":\"tickets\"}");
+    Response mailResponse = server.post(shop.path(order, "/mails"), "{\"kind\":\"tickets\"}");
 
-    assertThat(asked.code()).isEqualTo("MAIL_NOT_POSSIBLE");
-    assertThat(asked.body()).contains("'mail' in the configuration");
+    assertThat(mailResponse.code()).isEqualTo("MAIL_NOT_POSSIBLE");
+    assertThat(mailResponse.body()).contains("'mail' in the configuration");
     assertThat(server.get(shop.path(order, "/buyer")).json()).doesNotContainKey("mails");
     assertThat(server.get("/v1/mails/reminder").json("sends")).isEqualTo(false);
   }

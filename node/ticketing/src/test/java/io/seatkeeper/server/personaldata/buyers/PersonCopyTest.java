@@ -116,13 +116,13 @@ class PersonCopyTest {
 
   /** Somebody comes in with the ticket, and somebody else with that of another order. */
   private static void scan(String event, Opened order) {
-    String asked = "{\"events\":[\"%s\"],\"entrance\":\"North\"}".formatted(event);
-    Object pass = succeeded(server.post("/v1/door-passes", asked)).json("pass");
+    String requestBody = "{\"events\":[\"%s\"],\"entrance\":\"North\"}".formatted(event);
+    Object pass = succeeded(server.post("/v1/door-passes", requestBody)).json("pass");
     EventView seen = Objects.requireNonNull(server.shard().read(view -> view.eventByKey(event)));
     int place = seen.venue().indexOf("Stalls-A-1");
     JsonArray scans = new JsonArray();
-    for (String each : new String[] {order.order(), "another"}) {
-      long number = TicketCode.orderNumber(each);
+    for (String reference : new String[] {order.order(), "another"}) {
+      long number = TicketCode.orderNumber(reference);
       scans.add(new Scan(place, 0, number, 1_800_000_000L, Step.IN, false, false).toBase64());
     }
     JsonObject body =

@@ -118,13 +118,13 @@ class CodesTest {
     succeeded(put(shop, "/codes/SUMMER", "{\"percent\":15,\"opens\":[\"member\"]}"));
     String token = shop.holdToken("Stalls-A-1");
 
-    Response told = prices(shop, "summer");
+    Response pricesResponse = prices(shop, "summer");
     Response ordered = succeeded(order(shop, token, "summer", "member"));
 
     // 15 per cent off 49.99 are 42.4915.
-    assertThat(told.list("prices"))
+    assertThat(pricesResponse.list("prices"))
         .contains(Map.of("category", "1", "ticketType", "member", "amount", 4249L));
-    assertThat(told.list("fullPrices"))
+    assertThat(pricesResponse.list("fullPrices"))
         .contains(Map.of("category", "1", "ticketType", "member", "amount", 4999L));
     assertThat(ordered.number("total")).isEqualTo(4249 + 150 + 100);
     assertThat(ordered.number("saved")).isEqualTo(750);
@@ -138,10 +138,10 @@ class CodesTest {
 
     List<Response> answers = new ArrayList<>();
     try (ExecutorService buyers = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<Future<Response>> asked =
+      List<Future<Response>> pendingResponses =
           tokens.stream().map(token -> buyers.submit(() -> orderAll(shop, token, "once"))).toList();
-      for (Future<Response> each : asked) {
-        answers.add(each.get());
+      for (Future<Response> pendingResponse : pendingResponses) {
+        answers.add(pendingResponse.get());
       }
     }
 
@@ -266,11 +266,11 @@ class CodesTest {
       assertThat(watching.next("prices").toString()).contains("adult").doesNotContain("member");
 
       succeeded(put(shop, "/prices", MEMBERS.replace("true", "false")));
-      String told = "";
-      while (!told.contains("member")) {
-        told = watching.next("prices").toString();
+      String message = "";
+      while (!message.contains("member")) {
+        message = watching.next("prices").toString();
       }
-      assertThat(told).contains("4999");
+      assertThat(message).contains("4999");
     }
   }
 

@@ -50,7 +50,7 @@ class TierPricesTest {
   private static List<String> statuses(TestShop shop) {
     return new JsonObject(server.get(shop.path("/prices")).body())
         .getJsonArray("availability").stream()
-            .map(each -> ((JsonObject) each).getString("status"))
+            .map(item -> ((JsonObject) item).getString("status"))
             .toList();
   }
 

@@ -33,18 +33,18 @@ class SaleFeedTest {
       for (int watcher = 0; watcher < 20; watcher++) {
         watchers.add(new Watching(server, "paused"));
       }
-      for (Watching each : watchers) {
-        assertThat(each.nextSale()).containsEntry("state", "on-sale");
+      for (Watching watcher : watchers) {
+        assertThat(watcher.nextSale()).containsEntry("state", "on-sale");
       }
 
       put("paused", "state", "{\"state\":\"paused\"}");
 
-      for (Watching each : watchers) {
-        assertThat(each.nextSale()).containsEntry("state", "paused");
+      for (Watching watcher : watchers) {
+        assertThat(watcher.nextSale()).containsEntry("state", "paused");
       }
     } finally {
-      for (Watching each : watchers) {
-        each.close();
+      for (Watching watcher : watchers) {
+        watcher.close();
       }
     }
   }

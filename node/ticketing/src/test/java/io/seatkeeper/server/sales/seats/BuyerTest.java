@@ -186,7 +186,7 @@ class BuyerTest {
 
     List<Response> answers;
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<CompletableFuture<Response>> asked =
+      List<CompletableFuture<Response>> pendingResponses =
           tokens.stream()
               .map(token ->
                   CompletableFuture.supplyAsync(
@@ -198,7 +198,7 @@ class BuyerTest {
                               server.publicKey()),
                       threads))
               .toList();
-      answers = asked.stream().map(CompletableFuture::join).toList();
+      answers = pendingResponses.stream().map(CompletableFuture::join).toList();
     }
 
     assertThat(answers).filteredOn(answer -> answer.status() == 201).hasSize(5);
@@ -255,11 +255,11 @@ class BuyerTest {
   }
 
   private static Response buy(String event, String token, String seat, String code) {
-    String asked = "\"objects\":[\"" + seat + "\"]";
+    String objectsField = "\"objects\":[\"" + seat + "\"]";
     return hold(
         event,
         token,
-        code.isEmpty() ? asked : asked + ",\"presaleCode\":\"" + code + "\"",
+        code.isEmpty() ? objectsField : objectsField + ",\"presaleCode\":\"" + code + "\"",
         server.publicKey());
   }
 

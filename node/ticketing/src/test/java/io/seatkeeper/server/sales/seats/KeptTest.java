@@ -34,12 +34,12 @@ class KeptTest {
     server.createEvent("kept");
     server.patch("/v1/events/kept/objects", SET_ASIDE.formatted(10));
 
-    Response told = server.send("GET", "/v1/events/kept/kept", null, null, Map.of());
+    Response response = server.send("GET", "/v1/events/kept/kept", null, null, Map.of());
 
-    assertThat(labels("kept", told))
+    assertThat(labels("kept", response))
         .containsExactlyInAnyOrder("Stalls-A-2", "Stalls-A-3", "Stalls-B-1", "Floor");
-    assertThat(told.body()).doesNotContain("sponsor", "club");
-    assertThat(told.header("Cache-Control")).isEqualTo("public, max-age=1, stale-if-error=30");
+    assertThat(response.body()).doesNotContain("sponsor", "club");
+    assertThat(response.header("Cache-Control")).isEqualTo("public, max-age=1, stale-if-error=30");
     assertThat(labels("kept", ask("kept", "{\"channels\":[\"club\"]}")))
         .containsExactlyInAnyOrder("Stalls-A-2", "Stalls-A-3");
   }

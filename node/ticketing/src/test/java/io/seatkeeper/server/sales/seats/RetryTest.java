@@ -126,13 +126,13 @@ class RetryTest {
 
     List<Response> answers;
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<CompletableFuture<Response>> asked =
+      List<CompletableFuture<Response>> pendingResponses =
           IntStream.range(0, 20)
               .mapToObj(_ ->
                   CompletableFuture.supplyAsync(
                       () -> book("crowd", server.secretKey(), "crowd-1", body), threads))
               .toList();
-      answers = asked.stream().map(CompletableFuture::join).toList();
+      answers = pendingResponses.stream().map(CompletableFuture::join).toList();
     }
 
     assertThat(answers).extracting(Response::status).containsOnly(201);

@@ -221,8 +221,8 @@ class SaleTest {
         .isEqualTo("CHANNEL_NOT_ALLOWED");
     String named = "\"channels\":[\"sponsor\"],\"objects\":[\"Stalls-A-3\"]";
     assertThat(hold("off", server.token(), named).code()).isEqualTo("SECRET_KEY_NEEDED");
-    String asked = "{\"holdToken\":\"" + server.token() + "\"," + named + "}";
-    assertThat(server.post("/v1/events/off/holds", asked, server.secretKey()).status())
+    String requestBody = "{\"holdToken\":\"" + server.token() + "\"," + named + "}";
+    assertThat(server.post("/v1/events/off/holds", requestBody, server.secretKey()).status())
         .isEqualTo(201);
   }
 

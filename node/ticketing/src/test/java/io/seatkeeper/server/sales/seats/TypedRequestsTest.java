@@ -83,15 +83,15 @@ class TypedRequestsTest {
   void shouldFindAPlaceWhoseWordsWerePasted(String pasted) {
     String body = "{\"lines\":[\"" + pasted + "\"]}";
 
-    Response found =
+    Response response =
         server.send("POST", "/v1/events/copied/labels", server.secretKey(), body, Map.of());
 
-    assertThat(found.list("labels")).containsExactly("Loge, left-1");
+    assertThat(response.list("labels")).containsExactly("Loge, left-1");
   }
 
   @Test
   void shouldFindThePlacesOfAPastedList() {
-    Response found =
+    Response response =
         server.send(
             "POST",
             "/v1/events/copied/labels",
@@ -101,10 +101,10 @@ class TypedRequestsTest {
             """,
             Map.of());
 
-    assertThat(found.status()).isEqualTo(200);
-    assertThat(found.list("labels"))
+    assertThat(response.status()).isEqualTo(200);
+    assertThat(response.list("labels"))
         .containsExactly("Su\u0308d-1", "X-1", "x-1", "Loge, left-1", object("C-1").json("label"));
-    assertThat(found.list("unknown")).containsExactly("nowhere", "row 9");
+    assertThat(response.list("unknown")).containsExactly("nowhere", "row 9");
   }
 
   @ParameterizedTest

@@ -32,9 +32,9 @@ class LineKeyTest {
     server.put("/v1/events/gala/waiting-room", "{\"on\":true}");
     String shop = "http://localhost:" + server.port() + "/shop";
     Response page = server.get("/e/gala?shop=" + shop);
-    Matcher found = KEY.matcher(page.body());
-    assertThat(found.find()).as(page.toString()).isTrue();
-    key = found.group(1);
+    Matcher matcher = KEY.matcher(page.body());
+    assertThat(matcher.find()).as(page.toString()).isTrue();
+    key = matcher.group(1);
   }
 
   private static Response ask(String method, String path, String body) {

@@ -115,13 +115,13 @@ class LineRegistrationTest {
   void shouldAdmitOnlyTheRecipientOfTheEmailedLink() {
     TestLine line = line("{'mail':true}");
 
-    Response asked =
+    Response response =
         succeeded(
             line.ask(
                 REGISTER,
                 "{'mail':' zoe@example.org ','language':'de','shop':'https://shop.example/a b'}"));
 
-    assertThat(asked.body()).isEqualTo("{}");
+    assertThat(response.body()).isEqualTo("{}");
     assertThat(mailed(line).getFirst())
         .contains(
             "einen Platz in der Schlange für Gala", "?shop=https%3A%2F%2Fshop.example%2Fa+b#");

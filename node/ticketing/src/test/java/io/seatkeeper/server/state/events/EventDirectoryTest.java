@@ -37,6 +37,6 @@ class EventDirectoryTest {
   private static CompletionStage<String> pageKey(EventDirectory directory, String event) {
     return directory
         .findAsync(WorkspaceScope.any(), event)
-        .thenApply(found -> found.map(EventMetadata::pageKey).orElse(""));
+        .thenApply(metadata -> metadata.map(EventMetadata::pageKey).orElse(""));
   }
 }

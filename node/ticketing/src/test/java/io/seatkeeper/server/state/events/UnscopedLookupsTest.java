@@ -56,14 +56,14 @@ class UnscopedLookupsTest {
 
   private static List<String> classesWith(String regex) throws IOException {
     Pattern pattern = Pattern.compile(regex);
-    List<String> found = new ArrayList<>();
+    List<String> classNames = new ArrayList<>();
     try (Stream<Path> files = Repository.mainSources("node").stream()) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         if (pattern.matcher(Files.readString(file)).find()) {
-          found.add(file.getFileName().toString().replace(".java", ""));
+          classNames.add(file.getFileName().toString().replace(".java", ""));
         }
       }
     }
-    return found;
+    return classNames;
   }
 }

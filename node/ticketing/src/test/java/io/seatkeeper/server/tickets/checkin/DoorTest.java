@@ -113,15 +113,15 @@ class DoorTest {
             succeeded(server.post("/v1/keys", "{\"name\":\"tonight\",\"role\":\"door\"}"))
                 .json("key");
     String wish = "{\"events\":[\"guarded\"],\"entrance\":\"North\"}";
-    String made =
+    String scannerCode =
         (String)
             succeeded(server.send("POST", "/v1/door-passes", key, wish, Map.of())).json("pass");
     String kept = scannerCode("guarded", "North");
-    assertThat(ask("", made, "").status()).isEqualTo(200);
+    assertThat(ask("", scannerCode, "").status()).isEqualTo(200);
 
     server.delete("/v1/keys/tonight");
 
-    assertThat(ask("", made, "").code()).isEqualTo("DOOR_PASS_OVER");
+    assertThat(ask("", scannerCode, "").code()).isEqualTo("DOOR_PASS_OVER");
     assertThat(ask("", kept, "").status()).isEqualTo(200);
   }
 

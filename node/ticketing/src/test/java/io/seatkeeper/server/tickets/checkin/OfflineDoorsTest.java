@@ -63,8 +63,8 @@ class OfflineDoorsTest {
             phone.tellAll();
             return phone.cuts();
           }));
-      for (Future<Integer> told : threads.invokeAll(tasks)) {
-        told.get();
+      for (Future<Integer> upload : threads.invokeAll(tasks)) {
+        upload.get();
       }
     }
   }

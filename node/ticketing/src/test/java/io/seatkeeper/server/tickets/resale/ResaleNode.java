@@ -46,7 +46,7 @@ public record ResaleNode(TestServer server, TestMailServer post) implements Auto
 
   private Optional<TestMailServer.Received> find(String address, String subject) {
     return post.emailsTo(address).stream()
-        .filter(each -> each.subject().startsWith(subject))
+        .filter(email -> email.subject().startsWith(subject))
         .findFirst();
   }
 
@@ -55,7 +55,7 @@ public record ResaleNode(TestServer server, TestMailServer post) implements Auto
     return new JsonObject(
             succeeded(server.get("/v1/changes?limit=1000&types=" + types + "&event=" + event))
                 .body())
-        .getJsonArray("items").stream().map(each -> ((JsonObject) each).getString("type")).toList();
+        .getJsonArray("items").stream().map(item -> ((JsonObject) item).getString("type")).toList();
   }
 
   /** Checks in the first ticket of an order. */

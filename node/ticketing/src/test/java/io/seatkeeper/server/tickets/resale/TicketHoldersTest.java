@@ -21,7 +21,7 @@ class TicketHoldersTest {
 
   private static List<String> numbers(TestResale resale, Opened order, String field) {
     return list(resale, order, field).stream()
-        .map(each -> each.getString("number").replace(order.order(), ""))
+        .map(ticket -> ticket.getString("number").replace(order.order(), ""))
         .toList();
   }
 
@@ -66,8 +66,8 @@ class TicketHoldersTest {
                 "{\"returned\":[{\"label\":\"A-1\"}],\"taken\":[{\"label\":\"A-3\"}]}"));
 
     assertThat(list(resale, order, "items"))
-        .filteredOn(each -> !each.getJsonArray("scans").isEmpty())
-        .extracting(each -> each.getString("label"))
+        .filteredOn(ticket -> !ticket.getJsonArray("scans").isEmpty())
+        .extracting(ticket -> ticket.getString("label"))
         .containsExactly("A-3");
   }
 }

@@ -76,11 +76,11 @@ class KeyEndpointsTest {
 
   @Test
   void shouldReturnTheSameKeyForARepeatedRequest() {
-    Map<String, String> asked = TestServer.freshKey();
+    Map<String, String> idempotencyHeader = TestServer.freshKey();
     String body = "{\"name\":\"twice\"}";
 
-    Response first = server.send("POST", KEYS, server.secretKey(), body, asked);
-    Response again = server.send("POST", KEYS, server.secretKey(), body, asked);
+    Response first = server.send("POST", KEYS, server.secretKey(), body, idempotencyHeader);
+    Response again = server.send("POST", KEYS, server.secretKey(), body, idempotencyHeader);
 
     assertThat(again.status()).isEqualTo(201);
     assertThat(again.body()).isEqualTo(first.body());
@@ -100,9 +100,9 @@ class KeyEndpointsTest {
   @Test
   void shouldEndTheSessionsOfARevokedKey() {
     String key = add("clerk");
-    Response begun =
+    Response loginResponse =
         server.send("POST", "/admin/session", null, "{\"secretKey\":\"" + key + "\"}", Map.of());
-    String header = begun.header("set-cookie");
+    String header = loginResponse.header("set-cookie");
     Map<String, String> browser = Map.of("Cookie", header.substring(0, header.indexOf(';')));
     assertThat(server.send("GET", KEYS, null, null, browser).status()).isEqualTo(200);
 
@@ -130,13 +130,13 @@ class KeyEndpointsTest {
 
   @Test
   void shouldGiveARetryUnderAnotherKeyTheEffectOfTheFirst() {
-    Map<String, String> asked = TestServer.freshKey();
+    Map<String, String> idempotencyHeader = TestServer.freshKey();
     String path = "/v1/events/show/bookings";
     String body = "{\"objects\":[\"Stalls-A-1\"]}";
-    Response first = server.send("POST", path, server.secretKey(), body, asked);
+    Response first = server.send("POST", path, server.secretKey(), body, idempotencyHeader);
     assertThat(first.status()).as(first.body()).isEqualTo(201);
 
-    Response again = server.send("POST", path, add("replacement"), body, asked);
+    Response again = server.send("POST", path, add("replacement"), body, idempotencyHeader);
 
     assertThat(again.status()).as(again.body()).isEqualTo(201);
     assertThat(again.body()).isEqualTo(first.body());

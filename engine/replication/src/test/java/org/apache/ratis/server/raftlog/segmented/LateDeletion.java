@@ -19,7 +19,7 @@ public final class LateDeletion implements AutoCloseable {
   private static final TimeDuration LOOK = TimeDuration.valueOf(10, TimeUnit.MILLISECONDS);
 
   private final String node;
-  private volatile boolean asked;
+  private volatile boolean hasPendingDeletion;
   private volatile boolean over;
   private volatile boolean forgotten;
 
@@ -44,7 +44,7 @@ public final class LateDeletion implements AutoCloseable {
 
   /** Whether the log has given files up that are still there. */
   public boolean isAsked() {
-    return asked;
+    return hasPendingDeletion;
   }
 
   /** As when the process ends before it comes to that. */
@@ -79,7 +79,7 @@ public final class LateDeletion implements AutoCloseable {
           }
           if (task.getClass().getSimpleName().equals("PurgeLog")) {
             deletions.add(task);
-            asked = true;
+            hasPendingDeletion = true;
           } else {
             carryOut(task);
           }

@@ -20,7 +20,7 @@ public final class TestBeacon implements AutoCloseable {
 
   private final HttpServer server;
   private final DrandBeacon beacon;
-  private final AtomicInteger asked = new AtomicInteger();
+  private final AtomicInteger requestCount = new AtomicInteger();
   private volatile long ahead;
 
   public TestBeacon() throws IOException {
@@ -53,7 +53,7 @@ public final class TestBeacon implements AutoCloseable {
 
   /** How often it was asked. */
   public int asked() {
-    return asked.get();
+    return requestCount.get();
   }
 
   /** What it says in a round. */
@@ -76,7 +76,7 @@ public final class TestBeacon implements AutoCloseable {
               .getBytes(UTF_8);
       exchange.sendResponseHeaders(200, body.length);
       exchange.getResponseBody().write(body);
-      asked.incrementAndGet();
+      requestCount.incrementAndGet();
     }
   }
 
