@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * Lets a newly joined node vote as soon as a candidate needs its vote.
  *
  * <p>The Raft library lets a joining node vote only after the leader's first message following the
- * membership change. If the leader is lost before that message, the log has a voter that refuses to
- * vote. With two nodes it would never elect a leader again.
+ * membership change. If the leader is lost before that message, the log has a voter that rejects
+ * every vote request. With two nodes it would never elect a leader again.
  *
  * <p>A candidate that requests a vote counts this node as a voter, which proves as much as that
  * message. Whether the vote is granted is decided as usual.
@@ -38,7 +38,7 @@ final class JoiningVoterActivator {
     DivisionInfo info = log.getInfo();
     RaftPeerId leader;
     long term;
-    // The library's own lock keeps term and leader still.
+    // The library's own lock keeps the term and the leader from changing.
     synchronized (log) {
       if (info.getLifeCycleState() != LifeCycle.State.STARTING
           || log.getRaftConf().getPeer(candidate) == null) {
@@ -52,8 +52,9 @@ final class JoiningVoterActivator {
     }
     LOGGER.info("{} votes from now on: {} needs its vote", log.getMemberId(), candidate);
     if (leader == null) {
-      // The asker need not have led that term, and who did would not be heard in it again. In the
-      // next term nobody is known to lead. The asker's log is said to be empty: it gets no vote.
+      // The heartbeat named the candidate as this term's leader. If another node is, its appends
+      // would be rejected for the rest of the term. This vote request advances to the next term,
+      // which has no known leader. It claims an empty log, so that no vote is granted.
       server.requestVote(
           request.toBuilder()
               .setPreVote(false)

@@ -295,7 +295,7 @@ final class UpgradeCommand implements Callable<Integer> {
                 + " Then run: seatkeeper admin behaviour --switch",
             e);
       }
-      System.out.println("The behaviour versions cannot be read: " + e.getMessage());
+      System.out.println("The feature versions cannot be read: " + e.getMessage());
     }
   }
 
@@ -306,7 +306,7 @@ final class UpgradeCommand implements Callable<Integer> {
       if (version < commonVersion) {
         System.out.println(
             log.group()
-                + (" is still at behaviour version "
+                + (" is still at feature version "
                     + version
                     + "; all nodes support "
                     + commonVersion)

@@ -30,7 +30,7 @@ public record NodeReporter(
     Node node, Path directory, BooleanSupplier draining, IntSupplier watchers, TimeSource time) {
   private static final int MAX_FENCED_NAMED = 5;
 
-  private record FencedEvents(int behaviour, int count, List<String> first) {}
+  private record FencedEvents(int featureVersion, int count, List<String> first) {}
 
   NodeReport report() {
     File disk = directory.toFile();
@@ -63,7 +63,7 @@ public record NodeReporter(
         replica.leader(),
         replica.voter(),
         status.ready(),
-        fencedEvents.behaviour(),
+        fencedEvents.featureVersion(),
         replica.committedIndex(),
         replica.lastIndex(),
         replica.snapshotIndex(),
