@@ -2,6 +2,7 @@ package io.seatkeeper.server.mail.bulkmessages;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.ApiEnum;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
@@ -50,6 +51,13 @@ public final class MessageBodies {
       @ApiDoc("The email's text part.") String text,
       @ApiDoc("The email's HTML part, with its images as data URLs.") String html) {}
 
+  /** Whether any of a message's emails is still waiting. */
+  @ApiEnum
+  public enum MessageState {
+    SENDING,
+    SENT
+  }
+
   @Json
   @ResponseSchema
   public record SentMessage(
@@ -57,8 +65,7 @@ public final class MessageBodies {
       @ApiDoc("The email's subject.") String subject,
       @ApiDoc("The message's text.") String text,
       @ApiDoc(value = "When it was created.", format = "date-time") String createdAt,
-      @ApiDoc("`sent` once no email is waiting.") @FieldLimits(allowed = {"sending", "sent"})
-          String state,
+      @ApiDoc("`sent` once no email is waiting.") MessageState state,
       @ApiDoc("The number of addresses that it goes to.") int recipients,
       @ApiDoc("The emails that the mail server has accepted.") int sent,
       @ApiDoc("The emails that were rejected or dropped. GET /v1/mails/failures lists them.")

@@ -9,6 +9,7 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.mail.bulkmessages.MessageBodies.MessageDraft;
 import io.seatkeeper.server.mail.bulkmessages.MessageBodies.MessagePreview;
+import io.seatkeeper.server.mail.bulkmessages.MessageBodies.MessageState;
 import io.seatkeeper.server.mail.bulkmessages.MessageBodies.NewMessage;
 import io.seatkeeper.server.mail.bulkmessages.MessageBodies.SentMessage;
 import io.seatkeeper.server.mail.bulkmessages.MessageBodies.SentMessages;
@@ -84,7 +85,7 @@ record MessageEndpoints(
         message.subject(),
         message.text(),
         Instant.ofEpochMilli(message.createdMillis()).toString(),
-        message.result() == null ? "sending" : "sent",
+        message.result() == null ? MessageState.SENDING : MessageState.SENT,
         progress.recipients(),
         progress.sent(),
         progress.failed());

@@ -3,6 +3,7 @@ package io.seatkeeper.server.tickets.resale;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.ApiEnum;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.orders.OrderBodies;
@@ -63,6 +64,19 @@ public final class ResaleBodies {
           @FieldLimits(max = 200)
           @Nullable String name) {}
 
+  /** The engine's statuses of an entry, and one for an entry whose address is not confirmed. */
+  @ApiEnum
+  public enum EntryStatus {
+    UNCONFIRMED,
+    WAITING,
+    ALLOCATED,
+    OFFERED,
+    PURCHASED,
+    EXPIRED,
+    DECLINED,
+    LEFT
+  }
+
   @Json
   @ResponseSchema(schemaName = "WaitingListEntry")
   public record Entry(
@@ -70,18 +84,7 @@ public final class ResaleBodies {
       @ApiDoc(
               "`allocated`: places are held, but the offer's time has not started. `offered`: it"
                   + " has.")
-          @FieldLimits(
-              allowed = {
-                "unconfirmed",
-                "waiting",
-                "allocated",
-                "offered",
-                "purchased",
-                "expired",
-                "declined",
-                "left"
-              })
-          String status,
+          EntryStatus status,
       @ApiDoc("The number of tickets.") int quantity,
       @ApiDoc("The keys of the acceptable categories; empty for any.") List<String> categories,
       @ApiDoc("Whether the party accepts seats that are not adjacent.") boolean split,
@@ -121,13 +124,22 @@ public final class ResaleBodies {
       @ApiDoc("The category's display name.") String categoryName,
       @ApiDoc("The number of tickets.") int quantity) {}
 
+  /** The engine's modes of a waiting list, and one for an event that has none. */
+  @ApiEnum
+  public enum ListState {
+    OFF,
+    OPEN,
+    PAUSED,
+    CLOSED
+  }
+
   /** The public state of a waiting list. */
   @Json
   @ResponseSchema(schemaName = "WaitingList")
   public record ListStatus(
       @ApiDoc("The event's display name.") String eventName,
       @ApiDoc("The time zone in which the event's times are shown.") String timeZone,
-      @ApiDoc(STATE) @FieldLimits(allowed = {"off", "open", "paused", "closed"}) String state,
+      @ApiDoc(STATE) ListState state,
       @ApiDoc("The most tickets that an entry may ask for.") int maxQuantity,
       @ApiDoc("Whether the event has seats, as opposed to only standing areas.") boolean seated,
       @ApiDoc("The event's categories.") List<ListCategory> categories) {}
@@ -141,7 +153,7 @@ public final class ResaleBodies {
   @Json
   @ResponseSchema(schemaName = "WaitingListDemand")
   public record ListDemand(
-      @ApiDoc(STATE) @FieldLimits(allowed = {"off", "open", "paused", "closed"}) String state,
+      @ApiDoc(STATE) ListState state,
       @ApiDoc(
               "Why those who wait get no offer; absent if nobody waits. `no-fit`: the places set"
                   + " aside suit nobody yet.")

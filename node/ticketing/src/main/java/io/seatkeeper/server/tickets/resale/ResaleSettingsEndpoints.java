@@ -89,7 +89,7 @@ record ResaleSettingsEndpoints(
               WaitingListView list = eventView.waitingList();
               List<CategoryDemand> categories = demandByCategory(view, eventView);
               return new ListDemand(
-                  WaitingListEndpoints.stateName(current),
+                  WaitingListEndpoints.listState(current),
                   offerBlockReason(view, eventView, current, categories, payable),
                   list.count(Status.WAITING),
                   list.count(Status.ALLOCATED) + list.count(Status.OFFERED),

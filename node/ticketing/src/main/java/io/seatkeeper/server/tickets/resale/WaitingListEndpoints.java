@@ -31,7 +31,9 @@ import io.seatkeeper.server.tickets.OrderEventDetails.EventDescription;
 import io.seatkeeper.server.tickets.ResalePolicy;
 import io.seatkeeper.server.tickets.resale.ResaleBodies.Entry;
 import io.seatkeeper.server.tickets.resale.ResaleBodies.EntryKey;
+import io.seatkeeper.server.tickets.resale.ResaleBodies.EntryStatus;
 import io.seatkeeper.server.tickets.resale.ResaleBodies.ListCategory;
+import io.seatkeeper.server.tickets.resale.ResaleBodies.ListState;
 import io.seatkeeper.server.tickets.resale.ResaleBodies.ListStatus;
 import io.seatkeeper.server.tickets.resale.ResaleBodies.NewEntry;
 import io.seatkeeper.server.tickets.resale.ResaleBodies.QueuePlace;
@@ -39,7 +41,6 @@ import io.seatkeeper.server.tickets.resale.WaitingContacts.Contact;
 import io.seatkeeper.server.tickets.resale.WaitingContacts.StoredContact;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -96,8 +97,15 @@ record WaitingListEndpoints(
             .handle(this::claimOffer));
   }
 
-  static String stateName(ResalePolicy.EffectiveSettings current) {
-    return current.hasWaitingList() ? current.mode().name().toLowerCase(Locale.ROOT) : "off";
+  static ListState listState(ResalePolicy.EffectiveSettings current) {
+    if (!current.hasWaitingList()) {
+      return ListState.OFF;
+    }
+    return switch (current.mode()) {
+      case OPEN -> ListState.OPEN;
+      case PAUSED -> ListState.PAUSED;
+      case CLOSED -> ListState.CLOSED;
+    };
   }
 
   private ApiResponse readStatus(Exchange exchange) {
@@ -107,7 +115,7 @@ record WaitingListEndpoints(
         new ListStatus(
             details.name(),
             details.show().timeZone(),
-            stateName(policy.currentSettings(event)),
+            listState(policy.currentSettings(event)),
             service.maxQuantity(event),
             event.venue().objectCount() > event.venue().areaCount(),
             event.venue().categories().stream()
@@ -257,7 +265,7 @@ record WaitingListEndpoints(
       response =
           new Entry(
               WaitingContacts.formatId(id),
-              "unconfirmed",
+              EntryStatus.UNCONFIRMED,
               demand.quantity(),
               demand.categories(),
               demand.split(),
@@ -273,7 +281,7 @@ record WaitingListEndpoints(
       response =
           new Entry(
               WaitingContacts.formatId(id),
-              entry.status().name().toLowerCase(Locale.ROOT),
+              entryStatus(entry),
               demand.quantity(),
               demand.categories(),
               demand.split(),
@@ -284,6 +292,18 @@ record WaitingListEndpoints(
       throw unknownEntry();
     }
     return ApiResponse.json(200, response);
+  }
+
+  private static EntryStatus entryStatus(WaitingListEntry entry) {
+    return switch (entry.status()) {
+      case WAITING -> EntryStatus.WAITING;
+      case ALLOCATED -> EntryStatus.ALLOCATED;
+      case OFFERED -> EntryStatus.OFFERED;
+      case PURCHASED -> EntryStatus.PURCHASED;
+      case EXPIRED -> EntryStatus.EXPIRED;
+      case DECLINED -> EntryStatus.DECLINED;
+      case LEFT -> EntryStatus.LEFT;
+    };
   }
 
   private static ProblemException unknownEntry() {

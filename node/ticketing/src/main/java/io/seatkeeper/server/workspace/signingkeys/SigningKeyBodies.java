@@ -2,6 +2,7 @@ package io.seatkeeper.server.workspace.signingkeys;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.ApiEnum;
 import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,15 @@ public final class SigningKeyBodies {
                   + " false.")
           @Nullable Boolean endOld) {}
 
+  /** What a version of the signing key is still used for. */
+  @ApiEnum
+  public enum SigningKeyState {
+    CURRENT,
+    RETIRED,
+    LOST,
+    ENDED
+  }
+
   @Json
   @ResponseSchema
   public record SigningKeyVersion(
@@ -26,9 +36,11 @@ public final class SigningKeyBodies {
       @ApiDoc(value = "When it was created; absent for the original key.", format = "date-time")
           @Nullable String created,
       @ApiDoc(
-              "current if it signs; retired if what it signed is still accepted; lost if its"
-                  + " sealing key is missing, but its tickets and order links work; or ended.")
-          String state) {}
+              value =
+                  "current if it signs; retired if what it signed is still accepted; lost if its"
+                      + " sealing key is missing, but its tickets and order links work; or ended.",
+              openEnum = true)
+          SigningKeyState state) {}
 
   @Json
   @ResponseSchema

@@ -20,6 +20,7 @@ import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.workspace.signingkeys.KeyRotation.Scope;
 import io.seatkeeper.server.workspace.signingkeys.SigningKeyBodies.SigningKeyList;
 import io.seatkeeper.server.workspace.signingkeys.SigningKeyBodies.SigningKeyRotation;
+import io.seatkeeper.server.workspace.signingkeys.SigningKeyBodies.SigningKeyState;
 import io.seatkeeper.server.workspace.signingkeys.SigningKeyBodies.SigningKeyVersion;
 import io.seatkeeper.server.workspace.staff.StaffStore;
 import java.time.Instant;
@@ -82,13 +83,13 @@ record SigningKeyEndpoints(
   }
 
   private static SigningKeyVersion describe(SigningKeys.Version version) {
-    String state;
+    SigningKeyState state;
     if (version.ended()) {
-      state = "ended";
+      state = SigningKeyState.ENDED;
     } else if (!version.isUsable()) {
-      state = "lost";
+      state = SigningKeyState.LOST;
     } else {
-      state = version.untilMillis() == Long.MAX_VALUE ? "current" : "retired";
+      state = version.untilMillis() == Long.MAX_VALUE ? SigningKeyState.CURRENT : SigningKeyState.RETIRED;
     }
     return new SigningKeyVersion(
         version.id(),
