@@ -90,7 +90,7 @@ final class ArchiveViewTest {
   }
 
   @Test
-  void shouldShowEverythingOfAnEvent() {
+  void shouldShowTheSameEventStateAfterArchiving() {
     shard.done(EngineFixture.bookFree("guests", "bea", EngineFixture.area(first, 3)));
     shard.done(EngineFixture.status("reserved", first, 1));
     shard.done(
@@ -171,7 +171,7 @@ final class ArchiveViewTest {
   }
 
   @Test
-  void shouldShowMoney() {
+  void shouldReportTheSameRevenueAfterArchiving() {
     var read = assertUnchanged(view -> view.revenue(first));
 
     assertThat(read).isNotEqualTo(EventRevenueView.NONE);

@@ -245,7 +245,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldBringAFenceAlong() {
+  void shouldKeepAnEventFencedOnTheTargetShard() {
     here.done(here.hold(1, event, 0, 1));
     Corruption.giveTo(Objects.requireNonNull(here.engine.state().event(event)), 0, 77);
     here.engine.apply(1000, here.now, 0, Request.unkeyed(EngineFixture.release(event, 0)));

@@ -39,7 +39,7 @@ class StatusTest {
   }
 
   @Test
-  void shouldFreeObjects() {
+  void shouldFreeHeldSeatsAndSeatsWithACustomStatus() {
     shard.done(status("broken", event, 0));
     shard.done(shard.hold(1, event, 1));
 
@@ -77,7 +77,7 @@ class StatusTest {
   }
 
   @Test
-  void shouldRejectAreas() {
+  void shouldRejectAStatusForAnArea() {
     assertThat(shard.rejected(status("broken", event, AREA), Rejection.AREA_HAS_NO_STATUS))
         .isEqualTo("GA");
   }

@@ -10,7 +10,7 @@ final class SilentVoterTest {
   private static final long REPAIR_AFTER_MILLIS = 60_000;
 
   @Test
-  void shouldReplaceAVoterThatIsSilentOnBothWays() {
+  void shouldReplaceAVoterThatIsSilentInBothDirections() {
     List<SilentVoter> others = List.of(voter("a", 10, 10), voter("b", 60_001, 60_001));
 
     assertThat(SilentVoter.findLost(others, REPAIR_AFTER_MILLIS)).contains(peer("b"));

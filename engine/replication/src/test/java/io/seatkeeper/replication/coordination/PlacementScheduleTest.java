@@ -78,7 +78,7 @@ final class PlacementScheduleTest {
   }
 
   @Test
-  void shouldGiveNothingToANodeThatHasJustOpened() {
+  void shouldPostponePlacementWhileANodeHasJustStarted() {
     assertThat(schedule.isDue(List.of(WARM, node("1", 29_000, PROFILE)), BEFORE)).isFalse();
   }
 

@@ -167,7 +167,7 @@ class InternalCommandsTest {
   }
 
   @Test
-  void shouldLogACheckpointAfterSoManyCommands() {
+  void shouldLogACheckpointAtTheCommandThreshold() {
     state.position = 99;
     assertThat(own.checkpointIfDue(5000)).isNull();
 
@@ -178,7 +178,7 @@ class InternalCommandsTest {
   }
 
   @Test
-  void shouldLogACheckpointAfterSoMuchTimeWhenCommandsCame() {
+  void shouldLogACheckpointAfterTheIntervalIfCommandsWereApplied() {
     state.position = 3;
 
     assertThat(own.checkpointIfDue(64_999)).isNull();
@@ -186,7 +186,7 @@ class InternalCommandsTest {
   }
 
   @Test
-  void shouldLogNoCheckpointWhenNothingButTheLastOneCame() {
+  void shouldLogNoCheckpointIfOnlyThePreviousCheckpointWasApplied() {
     state.position = 100;
     assertThat(own.checkpointIfDue(5000)).isNotNull();
 

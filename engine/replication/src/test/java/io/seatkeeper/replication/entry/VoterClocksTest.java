@@ -24,7 +24,7 @@ class VoterClocksTest {
   }
 
   @Test
-  void shouldNotFollowOneOfTheOthers() {
+  void shouldIgnoreASingleVoterWhoseClockIsAhead() {
     VoterClocks clocks = new VoterClocks(List.of(heard(NOW + HOUR), heard(NOW)), 0);
 
     assertThat(clocks.median(NOW, NANOS)).isEqualTo(NOW);
@@ -45,7 +45,7 @@ class VoterClocksTest {
   }
 
   @Test
-  void shouldFollowTheEarlierOfTwo() {
+  void shouldFollowTheEarlierClockOfTwoVoters() {
     VoterClocks clocks = new VoterClocks(List.of(heard(NOW)), 0);
 
     assertThat(clocks.median(NOW + HOUR, NANOS)).isEqualTo(NOW + 5);

@@ -54,7 +54,7 @@ final class JointConsensusGateTest {
   }
 
   @Test
-  void shouldGiveWayIfTheOthersDoNotCommit() {
+  void shouldStopWithholdingAMoveAfterTheMaxDelay() {
     JointConsensusGate gate = gateOf("d");
     assertThat(gate.withholds(List.of(JOINT))).isTrue();
 

@@ -31,7 +31,7 @@ class DurableMarkerTest {
   }
 
   @Test
-  void shouldNotBeACopyWhereItWasMade() throws IOException {
+  void shouldNotReportTheOriginalFileAsACopy() throws IOException {
     Path file = directory.resolve("marker");
     DurableMarker.create(file, 7).advance(8);
 
@@ -51,7 +51,7 @@ class DurableMarkerTest {
   }
 
   @Test
-  void shouldBeACopyUnderAnotherName() throws IOException {
+  void shouldDetectACopyUnderAnotherFileName() throws IOException {
     Path file = directory.resolve("marker");
     DurableMarker.create(file, 7);
 

@@ -13,7 +13,7 @@ class CoarseTimeoutsTest {
   private final CoarseTimeouts timeouts = new CoarseTimeouts();
 
   @Test
-  void shouldExpireOneAfterAnother() {
+  void shouldExpireSuccessiveTimeoutsNoEarlierThanTheirDeadlines() {
     for (long millis : List.of(1L, 120L, 60L)) {
       long beganNanos = System.nanoTime();
       assertThatThrownBy(timeouts.orTimeout(new CompletableFuture<>(), millis)::get)

@@ -136,7 +136,7 @@ class SessionTest {
   }
 
   @Test
-  void shouldDifferEachTime() {
+  void shouldGiveEachSessionItsOwnTextAndCsrfToken() {
     Session one = begin(TEST_KEY);
     Session other = begin(TEST_KEY);
 

@@ -60,7 +60,7 @@ class DoubleSaleDetectorTest {
   }
 
   @Test
-  void shouldLeaveAreasOut() {
+  void shouldNotCountTwoBookingsOfAnAreaAsADoubleSale() {
     hear(change(EVENT, 0, Reason.BOOKED, "free", "first"));
     hear(change(EVENT, 0, Reason.BOOKED, "free", "second"));
 

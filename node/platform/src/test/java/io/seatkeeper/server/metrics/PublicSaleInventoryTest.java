@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class PublicSaleInventoryTest {
   @Test
-  void shouldHaveMuchLeftWhileAnythingIsFree() {
+  void shouldReportSignificantStockWhileAnyPlaceIsFree() {
     assertThat(new PublicSaleInventory(1, 0).hasSignificantStock(20_000)).isTrue();
   }
 

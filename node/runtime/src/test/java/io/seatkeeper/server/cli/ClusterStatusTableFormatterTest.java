@@ -154,7 +154,7 @@ class ClusterStatusTableFormatterTest {
   }
 
   @Test
-  void shouldNotBlameAClusterOfTwo() {
+  void shouldExplainThatTwoVotersSurviveNoLoss() {
     List<PeerStatus.Peer> two = peers("n1", "n2");
     ObservedCluster cluster =
         seen(

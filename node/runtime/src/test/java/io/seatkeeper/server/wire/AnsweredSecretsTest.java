@@ -125,7 +125,7 @@ class AnsweredSecretsTest {
   }
 
   @Test
-  void shouldKeepAllFromDoors() {
+  void shouldShowNoSecretToTheDoorRole() {
     assertThat(readBy("door")).isEmpty();
   }
 

@@ -40,7 +40,7 @@ class TicketVectorTest {
   }
 
   @Test
-  void shouldPrintItAgain() {
+  void shouldReproduceThePrintedCodeFromItsContentAndKey() {
     assertThat(content().signed(key)).isEqualTo(printed.getString("code"));
   }
 

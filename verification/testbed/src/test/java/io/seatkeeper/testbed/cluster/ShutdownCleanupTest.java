@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ShutdownCleanupTest {
   @Test
-  void shouldEndTheLastFirstAndEachOnce() {
+  void shouldRunEachCleanupOnceInReverseOrder() {
     List<String> ended = new ArrayList<>();
     ShutdownCleanup cleanup = ShutdownCleanup.atExit();
     cleanup.add(() -> ended.add("folder"));
@@ -24,7 +24,7 @@ class ShutdownCleanupTest {
   }
 
   @Test
-  void shouldEndTheOthersWhenOneFails() {
+  void shouldRunTheOtherCleanupsWhenOneFails() {
     List<String> ended = new ArrayList<>();
     ShutdownCleanup cleanup = ShutdownCleanup.atExit();
     cleanup.add(() -> ended.add("database"));

@@ -48,7 +48,7 @@ class SlowLinkTest {
   }
 
   @Test
-  void shouldDelayEachWay() throws IOException {
+  void shouldDelayDataInBothDirections() throws IOException {
     try (Caller caller = new Caller()) {
       for (int turn = 0; turn < 5; turn++) {
         long began = System.nanoTime();

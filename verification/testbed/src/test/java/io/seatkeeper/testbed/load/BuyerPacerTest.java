@@ -53,7 +53,7 @@ class BuyerPacerTest {
   }
 
   @Test
-  void shouldKeepPace() throws InterruptedException {
+  void shouldAdmitAsManyBuyersAsTheElapsedTimeRequires() throws InterruptedException {
     BuyerPacer evenPacer = new BuyerPacer(BuyerPacer.Pace.evenly(10_000), 1_000);
 
     evenPacer.adjustPermits(withBooked(0), 1_000);

@@ -38,7 +38,7 @@ class SaleVerifierTest {
   }
 
   @Test
-  void shouldPassASoundWorld() {
+  void shouldPassASaleWithoutFaults() {
     SaleVerifier.Verdict verdict = verify();
 
     assertThat(verdict.faults()).isEmpty();

@@ -46,7 +46,7 @@ class SeatChooserTest {
   }
 
   @Test
-  void shouldLikeGoodSeatsBetterWhenChoosy() {
+  void shouldPickGoodSeatsMoreOftenForAChoosyBuyer() {
     ClientVenueModel venue = new ClientVenueModel(things);
     SeatMapSnapshot snapshot = MapViews.of(venue, _ -> 0);
 
@@ -73,7 +73,7 @@ class SeatChooserTest {
   }
 
   @Test
-  void shouldTakeATableAlone() {
+  void shouldPickOnlyOneTableForAParty() {
     things.clear();
     things.add(new ClientVenueModel.BookableObject("T1", false, 1, -1, 5));
     things.add(new ClientVenueModel.BookableObject("T2", false, 1, -1, 6));

@@ -19,7 +19,7 @@ class FaultPlanTest {
   }
 
   @Test
-  void shouldBringEveryKindInEachRound() {
+  void shouldPlanEveryKindOfFaultInEachRound() {
     int kinds = FaultKind.nodeFaults().size();
     List<RehearsedFault> faults = faults(3, ALL, 4 * kinds);
 
@@ -31,7 +31,7 @@ class FaultPlanTest {
   }
 
   @Test
-  void shouldBringEveryWayOfAKindBeforeOneComesAgain() {
+  void shouldPlanEveryVariantOfAKindBeforeRepeatingOne() {
     List<RehearsedFault.Variant> disk = FaultKind.DISK.variants();
 
     List<RehearsedFault> faults = faults(5, EnumSet.copyOf(disk), 2 * disk.size());
@@ -53,7 +53,7 @@ class FaultPlanTest {
   }
 
   @Test
-  void shouldKeepToTheLengthsOfEachWay() {
+  void shouldKeepEachFaultsDurationWithinTheBoundsOfItsVariant() {
     assertThat(faults(11, ALL, 200))
         .allSatisfy(fault ->
             assertThat(fault.lastsMillis())

@@ -27,7 +27,7 @@ class ArenaTest {
   }
 
   @Test
-  void shouldDrawTheSameEachTime() {
+  void shouldGenerateTheSameSeatingChartEachTime() {
     assertThat(DemoArena.drawing()).isEqualTo(DemoArena.drawing());
   }
 
@@ -71,7 +71,7 @@ class ArenaTest {
   }
 
   @Test
-  void shouldBreakNoRow() {
+  void shouldKeepEachRowAsOneRunOfAdjacentSeats() {
     assertThat(ARENA.runCount())
         .isEqualTo(
             OBJECTS.stream()

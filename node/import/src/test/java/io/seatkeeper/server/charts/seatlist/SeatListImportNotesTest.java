@@ -64,7 +64,7 @@ class SeatListImportNotesTest {
   }
 
   @Test
-  void shouldKeepMarks() {
+  void shouldImportAndCountWheelchairCompanionAndRestrictedViewSeats() {
     Success imported =
         Lists.imported(
             "Row,Seat,Wheelchair,Companion,Restricted view\nA,1,x,,\nA,2,,x,\nA,3,,,yes\n");

@@ -56,7 +56,7 @@ class ScannerCodeSignerTest {
   }
 
   @Test
-  void shouldExpire() {
+  void shouldRejectAScannerCodeAtItsExpiryTime() {
     assertThatThrownBy(() -> PASSES.verify(scannerCode, scannerCode.until()))
         .hasMessageContaining("is no longer valid");
   }

@@ -44,7 +44,7 @@ class DeferredReceiptTest {
   }
 
   @Test
-  void shouldIssueItInTheNameOfTheFirstSeller() {
+  void shouldIssueADeferredReceiptInTheNameOfTheFirstSeller() {
     Opened order = gala.sell("ada@example.org", "A-1");
     succeeded(server.put("/v1/seller", "{\"terms\":\"https://club.example/terms\"}"));
     assertThat(receipt(order).json("state")).isEqualTo("deferred");

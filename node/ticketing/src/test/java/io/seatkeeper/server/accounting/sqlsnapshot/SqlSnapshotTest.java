@@ -84,7 +84,7 @@ class SqlSnapshotTest {
   }
 
   @Test
-  void shouldHaveScans() throws SQLException {
+  void shouldExportEachScanWithItsActionEntranceAndTime() throws SQLException {
     assertThat(rows("action, entrance, scanned_at", "FROM scans"))
         .containsExactly("in North 2027-01-15T08:00:00Z");
   }

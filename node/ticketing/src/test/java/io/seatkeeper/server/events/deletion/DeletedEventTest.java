@@ -81,7 +81,7 @@ class DeletedEventTest {
   }
 
   @Test
-  void shouldDeleteAnEventWithoutMoneyAsBefore() {
+  void shouldDeleteAnEventWithoutPaidOrdersAtOnce() {
     TestShop shop = TestShop.open(server, "unsold");
 
     succeeded(server.delete(shop.path("")));

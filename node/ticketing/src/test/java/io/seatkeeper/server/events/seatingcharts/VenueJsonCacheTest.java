@@ -20,7 +20,7 @@ class VenueJsonCacheTest {
   }
 
   @Test
-  void shouldKeepTheLastEight() {
+  void shouldCacheAtMostEightVenues() {
     VenueJsonCache cache = new VenueJsonCache(Long.MAX_VALUE);
 
     ask(cache, 10);

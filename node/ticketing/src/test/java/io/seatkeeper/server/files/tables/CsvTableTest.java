@@ -58,7 +58,7 @@ class CsvTableTest {
   @ParameterizedTest
   @ValueSource(chars = {',', ';', '\t'})
   @SuppressWarnings("removal")
-  void shouldYieldNoFormulaWhenSplitAt(char separator) throws IOException {
+  void shouldYieldNoFormulaWhicheverSeparatorSplitsTheRow(char separator) throws IOException {
     long seed = TestSeed.first();
     Random random = new Random(seed);
     for (int round = 0; round < 2_000; round++) {

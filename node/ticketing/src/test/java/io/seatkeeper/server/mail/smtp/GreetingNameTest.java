@@ -83,7 +83,7 @@ class GreetingNameTest {
   }
 
   @Test
-  void shouldGreetNobodyByNoName() {
+  void shouldYieldNoNameForBlankInput() {
     assertThat(GreetingName.sanitise(" ")).isEmpty();
   }
 }

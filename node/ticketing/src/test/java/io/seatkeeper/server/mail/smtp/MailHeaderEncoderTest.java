@@ -24,7 +24,7 @@ class MailHeaderEncoderTest {
         "🎭 Théâtre de la Grande Place de l’Hôtel de Ville 🎟️🎟️🎟️🎟️🎟️🎟️🎟️",
         "=?UTF-8?Q?no?=",
       })
-  void shouldNameOneSenderWithTheNameAsItIs(String name) throws AddressException {
+  void shouldEncodeExactlyOneSenderAndPreserveItsName(String name) throws AddressException {
     String header = MailHeaderEncoder.encodeSender(name, ADDRESS);
 
     InternetAddress[] senders = InternetAddress.parseHeader(header, true);
@@ -41,7 +41,7 @@ class MailHeaderEncoderTest {
         "Your tickets: the long and merry evening of the united choirs of the whole town",
         "Ihre Karten: 👩‍👩‍👧‍👦 Familientag — Бал, 舞踏会, جشن می‌گیریم",
       })
-  void shouldBreakNoLetterOfASubject(String subject) throws UnsupportedEncodingException {
+  void shouldRoundTripASubjectInShortAsciiWords(String subject) throws UnsupportedEncodingException {
     String header = MailHeaderEncoder.encodeSubject(subject);
 
     assertThat(MimeUtility.decodeText(header)).isEqualTo(subject);

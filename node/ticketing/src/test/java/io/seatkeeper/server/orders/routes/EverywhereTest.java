@@ -60,7 +60,7 @@ class EverywhereTest {
   }
 
   @Test
-  void shouldShowASale() {
+  void shouldShowASaleInEveryView() {
     TestShop shop = open("sold");
 
     assertSeen(
@@ -80,7 +80,7 @@ class EverywhereTest {
   }
 
   @Test
-  void shouldShowAnotherSeat() {
+  void shouldShowASeatExchangeInEveryView() {
     TestShop shop = open("seat");
     Opened order = sold(shop);
 
@@ -103,7 +103,7 @@ class EverywhereTest {
   }
 
   @Test
-  void shouldShowAnotherDate() {
+  void shouldShowADateExchangeInEveryView() {
     TestShop shop = open("date");
     String dates = "{\"dates\":[{\"startsAt\":\"2099-04-05T19:30:00Z\"}],\"sameGroup\":true}";
     succeeded(server.post(shop.path("/copies"), dates));
@@ -134,7 +134,7 @@ class EverywhereTest {
   }
 
   @Test
-  void shouldShowAPartialReturn() {
+  void shouldShowAPartialReturnInEveryView() {
     TestShop shop = open("part");
     Opened order = sold(shop);
 
@@ -159,7 +159,7 @@ class EverywhereTest {
   }
 
   @Test
-  void shouldShowARefundedCancellation() {
+  void shouldShowARefundedCancellationInEveryView() {
     TestShop shop = open("whole");
     Opened order = sold(shop);
 
@@ -183,7 +183,7 @@ class EverywhereTest {
   }
 
   @Test
-  void shouldShowACancelledShow() {
+  void shouldShowACancelledEventInEveryView() {
     TestShop shop = open("off");
     Opened order = sold(shop);
 
@@ -206,7 +206,7 @@ class EverywhereTest {
   }
 
   @Test
-  void shouldShowANewTime() {
+  void shouldShowANewStartTimeInEveryView() {
     TestShop shop = open("later");
     Opened order = sold(shop);
 
@@ -229,7 +229,7 @@ class EverywhereTest {
   }
 
   @Test
-  void shouldShowMoneyThatCameTooLate() {
+  void shouldShowALatePaymentInEveryView() {
     TestShop shop = dated(TestShop.open(server, "late", 60_000), "2099-03-05");
     Opened order = shop.order("Stalls-A-1", "Stalls-A-2");
     server.advance(Duration.ofMinutes(1));
@@ -254,7 +254,7 @@ class EverywhereTest {
   }
 
   @Test
-  void shouldShowALostDispute() {
+  void shouldShowALostDisputeInEveryView() {
     TestShop shop = open("disputed");
     Opened order = sold(shop);
 
@@ -278,7 +278,7 @@ class EverywhereTest {
   }
 
   @Test
-  void shouldShowACorrectedName() {
+  void shouldShowACorrectedNameInEveryView() {
     TestShop shop = open("named");
     Opened order = sold(shop);
     String path = shop.path("/orders/" + order.order());

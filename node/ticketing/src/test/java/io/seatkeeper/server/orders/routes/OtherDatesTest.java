@@ -83,7 +83,7 @@ class OtherDatesTest {
   }
 
   @Test
-  void shouldKeepTheBuyerByTheNewDate() {
+  void shouldBaseAMovedBuyersRetentionOnTheNewDate() {
     TestShop shop = TestShop.open(server, "moving");
     TestShop later = TestShop.open(server, "moving.later");
     begin("moving", Instant.now().plus(1, ChronoUnit.DAYS).toString());

@@ -25,13 +25,13 @@ class BundledFilesTest {
   }
 
   @Test
-  void shouldNameNothingWhenAModuleHasChanged() {
+  void shouldListNoBundleWhenAModuleHasChanged() {
     assertThat(BundledFiles.currentNames(CONTENTS, own("export const seats = 2;".getBytes(UTF_8))))
         .isEmpty();
   }
 
   @Test
-  void shouldNameNothingWhenAModuleIsGone() {
+  void shouldListNoBundleWhenAModuleIsGone() {
     assertThat(BundledFiles.currentNames(CONTENTS, Map.of())).isEmpty();
   }
 }

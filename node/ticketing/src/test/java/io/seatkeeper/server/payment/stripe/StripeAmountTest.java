@@ -20,7 +20,7 @@ class StripeAmountTest {
     "LAK, 4500, 4500",
     "UZS, 4500, 4500"
   })
-  void shouldCountAsStripeDoes(String currency, long minorUnits, long amount) {
+  void shouldConvertMinorUnitsToStripesUnitForTheCurrency(String currency, long minorUnits, long amount) {
     assertThat(StripeAmount.fromMinorUnits(currency, minorUnits)).isEqualTo(amount);
   }
 

@@ -38,7 +38,7 @@ class ReadsTest {
   }
 
   @Test
-  void shouldSumTheEventUp() {
+  void shouldReportTotalsByStatusCategoryAndSection() {
     Response report = server.get(EVENT + "/report");
 
     assertThat(report.status()).isEqualTo(200);

@@ -59,7 +59,7 @@ class DoorNamesTest {
   }
 
   @Test
-  void shouldNameTheBuyersOfTheNight() {
+  void shouldListBuyerNamesShortlyBeforeTheShow() {
     show("tonight", SOON, "Jürg Müller");
 
     Response places = places(scannerCode("tonight"), "tonight");
@@ -70,7 +70,7 @@ class DoorNamesTest {
   }
 
   @Test
-  void shouldNameNobodyWhileTheShowIsFar() {
+  void shouldOmitBuyerNamesAWeekBeforeTheShow() {
     show("next-week", Duration.ofDays(7), "Ada");
 
     Response places = places(scannerCode("next-week"), "next-week");
@@ -81,7 +81,7 @@ class DoorNamesTest {
   }
 
   @Test
-  void shouldNameNobodyAfterTheNight() {
+  void shouldOmitBuyerNamesOnceTheShowIsLongOver() {
     TestShop shop = show("over", SOON, "Ada");
     String scannerCode = scannerCode("over");
     assertThat(names(places(scannerCode, "over"))).isNotEmpty();

@@ -60,7 +60,7 @@ class AdmissionRateControllerTest {
   }
 
   @Test
-  void shouldCallMorePeopleWhereSomeStayAway() {
+  void shouldCallMoreVisitorsToMakeUpForNoShows() {
     for (int second = 0; second < 120; second++) {
       inside = 0;
       second(0.5, true, AdmissionPolicy.ADAPTIVE);
