@@ -156,7 +156,7 @@ public final class RestoredStaff {
     if (generation != before.generation()) {
       result = result.withGrant(role.name(), generation + 1, null);
     }
-    if (role != account.keyRole() || !role.name().equals(before.role())) {
+    if (role != account.keyRole() || role != roleOf(before)) {
       addNotice(
           account,
           "changed its role after the restore point, and gets the lesser one: "
@@ -193,7 +193,7 @@ public final class RestoredStaff {
     }
     // Earlier releases recorded no time, and their links could turn the second factor off.
     StaffAccount.Link link = laterLink(account);
-    int roleChanges = account.role().equals(before.role()) ? 0 : 1;
+    int roleChanges = account.keyRole() == roleOf(before) ? 0 : 1;
     return account.generation() > before.generation() + roleChanges
         || (link != null && link.issuer() == null);
   }
@@ -213,11 +213,15 @@ public final class RestoredStaff {
 
   /** The role that both include; null for door and reader, which have none in common. */
   private static @Nullable KeyRole lesserRole(@Nullable KeyRole role, Grant grant) {
-    KeyRole other = KeyRole.valueOf(grant.role());
+    KeyRole other = roleOf(grant);
     if (role == null || roleIncludes(other, role)) {
       return role;
     }
     return roleIncludes(role, other) ? other : null;
+  }
+
+  private static KeyRole roleOf(Grant grant) {
+    return KeyRole.valueOf(grant.role());
   }
 
   private static boolean roleIncludes(KeyRole role, KeyRole other) {
