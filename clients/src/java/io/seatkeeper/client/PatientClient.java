@@ -51,7 +51,8 @@ final class PatientClient extends HttpClient {
     }
     URI requestUri = request.uri();
     String target =
-        requestUri.getRawPath() + (requestUri.getRawQuery() == null ? "" : "?" + requestUri.getRawQuery());
+        requestUri.getRawPath()
+            + (requestUri.getRawQuery() == null ? "" : "?" + requestUri.getRawQuery());
     long endNanos = System.nanoTime() + timeout.toNanos();
     int node = current;
     for (long pauseMillis = FIRST_PAUSE_MILLIS;

@@ -70,7 +70,11 @@ public final class StateGrowthBenchmark {
     long bytesPerItem = (BenchmarkEngine.usedBytes() - before) / number;
     System.out.printf(
         "%,9d %-10s %,6d B %,15d ns %,8d us%n",
-        number, what, bytesPerItem, medianHoldReleaseNanos(), benchmarkEngine.minSnapshotNanos() / 1000);
+        number,
+        what,
+        bytesPerItem,
+        medianHoldReleaseNanos(),
+        benchmarkEngine.minSnapshotNanos() / 1000);
   }
 
   private TokenLease hold(int number, long deadline) {

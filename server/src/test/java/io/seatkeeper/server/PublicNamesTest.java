@@ -81,7 +81,8 @@ class PublicNamesTest {
             operation.getJsonArray("parameters", new JsonArray()).stream()
                 .map(JsonObject.class::cast)
                 .map(parameter ->
-                    parameter.getString("name", parameter.getString("$ref", "").replaceFirst(".*/", "")))
+                    parameter.getString(
+                        "name", parameter.getString("$ref", "").replaceFirst(".*/", "")))
                 .toList();
         names.add(name + "(" + String.join(", ", parameters) + ")");
       }

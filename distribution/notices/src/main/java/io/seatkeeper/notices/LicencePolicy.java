@@ -22,7 +22,9 @@ final class LicencePolicy {
   }
 
   Optional<Licence> chosenLicence(Library library) {
-    return library.licences().stream().filter(licence -> allowed.contains(licence.id())).findFirst();
+    return library.licences().stream()
+        .filter(licence -> allowed.contains(licence.id()))
+        .findFirst();
   }
 
   Optional<String> copyright(Library library) {

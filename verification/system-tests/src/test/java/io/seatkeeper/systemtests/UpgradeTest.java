@@ -99,8 +99,7 @@ class UpgradeTest {
     assertThat(upgrade.getString("result")).isEqualTo("upgraded");
     assertThat(upgrade.getJsonArray("nodes")).hasSize(3);
     assertThat(report.getJsonArray("reasons")).isEqualTo(new JsonArray());
-    assertThat(output)
-        .contains("main is at behaviour version " + SeatEngine.NEWEST_FEATURE_VERSION);
+    assertThat(output).contains("main is at feature version " + SeatEngine.NEWEST_FEATURE_VERSION);
   }
 
   @Test

@@ -138,7 +138,7 @@ public final class SnapshotReader {
   private SnapshotHeadMessage checkHead(SnapshotHeadMessage message) {
     if (message.getBehaviourVersion() > newestFeatureVersion) {
       throw new UnknownFormatException(
-          "the snapshot has behaviour version "
+          "the snapshot has feature version "
               + message.getBehaviourVersion()
               + ", but this build knows none above "
               + newestFeatureVersion);

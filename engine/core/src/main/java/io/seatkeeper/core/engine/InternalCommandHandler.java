@@ -92,7 +92,7 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
   private @Nullable Outcome checkFeatureVersionSwitch(int version) {
     if (version > SeatEngine.NEWEST_FEATURE_VERSION) {
       throw new UpgradeNeededException(
-          "the log asks for behaviour version %d, but this build knows none above %d: upgrade it"
+          "the log asks for feature version %d, but this build knows none above %d: upgrade it"
               .formatted(version, SeatEngine.NEWEST_FEATURE_VERSION));
     }
     if (version < state.featureVersion()) {

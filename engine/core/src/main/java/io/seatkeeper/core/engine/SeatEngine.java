@@ -204,7 +204,7 @@ public final class SeatEngine {
     if (image.featureVersion() < OLDEST_FEATURE_VERSION
         || image.featureVersion() > NEWEST_FEATURE_VERSION) {
       throw new UpgradeNeededException(
-          "the state has behaviour version %d, but this build knows %d to %d: upgrade it"
+          "the state has feature version %d, but this build knows %d to %d: upgrade it"
               .formatted(image.featureVersion(), OLDEST_FEATURE_VERSION, NEWEST_FEATURE_VERSION));
     }
     ShardState state = image.restore();

@@ -217,7 +217,7 @@ class SnapshotCodecTest {
 
     assertThatExceptionOfType(UnknownFormatException.class)
         .isThrownBy(() -> restore(frames))
-        .withMessageContaining("behaviour version " + newer);
+        .withMessageContaining("feature version " + newer);
   }
 
   @Test

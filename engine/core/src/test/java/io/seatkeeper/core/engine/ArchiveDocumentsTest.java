@@ -86,8 +86,8 @@ final class ArchiveDocumentsTest {
     archives.archiveDocuments("gala");
 
     assertThat(all)
-        .allSatisfy(
-            document -> assertThat(archives.view().document(WORKSPACE, document.name())).isEqualTo(document));
+        .allSatisfy(document ->
+            assertThat(archives.view().document(WORKSPACE, document.name())).isEqualTo(document));
     assertThat(archives.view().document(WORKSPACE, "scan/gala.P3")).isNull();
     assertThat(archives.view().document("other", "scan/gala")).isNull();
   }

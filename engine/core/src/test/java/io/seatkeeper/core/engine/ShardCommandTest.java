@@ -101,7 +101,7 @@ class ShardCommandTest {
     for (ShardStateSnapshot unknown : List.of(newer, older)) {
       assertThatExceptionOfType(StateDivergedException.class)
           .isThrownBy(() -> SeatEngine.fromSnapshot(unknown))
-          .withMessageContaining("behaviour version " + unknown.featureVersion());
+          .withMessageContaining("feature version " + unknown.featureVersion());
     }
   }
 

@@ -111,10 +111,13 @@ public final class ClusterSetup implements AutoCloseable {
     NodeDiscovery discovery = discover(cluster.locality().cell());
     NodeIdentity identity;
     try {
-      identity = discovery.needsRegistration() ? registerCell() : identityAmong(discovery.requireNodes());
+      identity =
+          discovery.needsRegistration() ? registerCell() : identityAmong(discovery.requireNodes());
     } catch (PeerUnreachableException e) {
       // If any node responds, 'admin enter' must not found another cluster.
-      throw discovery.hasResponses() ? new PeerRejectedException(String.valueOf(e.getMessage())) : e;
+      throw discovery.hasResponses()
+          ? new PeerRejectedException(String.valueOf(e.getMessage()))
+          : e;
     }
     DataDirectory.initialise(config.dataDirectory(), identity);
     return identity;

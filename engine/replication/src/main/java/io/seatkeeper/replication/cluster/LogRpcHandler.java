@@ -37,7 +37,7 @@ record LogRpcHandler(
     service.registerBlocking(
         PeerMethod.PLACE, request -> executePlacementStep(new PeerReader(request)));
     service.registerBlocking(
-        PeerMethod.BEHAVIOUR, request -> switchFeatureVersion(new PeerReader(request)));
+        PeerMethod.FEATURE_VERSION, request -> switchFeatureVersion(new PeerReader(request)));
     service.registerBlocking(PeerMethod.GROUPS, _ -> listPlacements());
     service.register(PeerMethod.FORWARD, this::executeForwarded);
     service.register(PeerMethod.READ_INDEX, this::readIndex);

@@ -52,7 +52,8 @@ record OperatorCommandRouter(Transport transport, TimeSource time) {
     PeerStatus leader = requireLeader(nodes, shard);
     FeatureVersionSwitch.requireSupport(leader, version);
     byte[] request = new PeerWriter().text(shard).number(version).toBytes();
-    awaitResponse(transport.call(leader, PeerMethod.BEHAVIOUR, request, FEATURE_VERSION_MILLIS));
+    awaitResponse(
+        transport.call(leader, PeerMethod.FEATURE_VERSION, request, FEATURE_VERSION_MILLIS));
   }
 
   /** Asks the leader of a log to execute a step of the planner. */

@@ -26,7 +26,7 @@ public enum PeerMethod {
   /** Takes a snapshot on the leader. */
   SNAPSHOT(9, Lane.OTHER),
   /** Switches a shard to a feature version. Sent to its leader. */
-  BEHAVIOUR(10, Lane.OTHER),
+  FEATURE_VERSION(10, Lane.OTHER),
   /** Lists the files of the newest snapshot. */
   LIST_SNAPSHOT(11, Lane.OTHER),
   /** Returns a chunk of a snapshot or audit file. */

@@ -144,7 +144,11 @@ public final class RaftNode implements AutoCloseable {
     RaftClientReply reply =
         server.groupManagement(
             GroupManagementRequest.newAdd(
-                clientId, server.getId(), nextCallId(), RaftGroup.valueOf(log, members), isJoining));
+                clientId,
+                server.getId(),
+                nextCallId(),
+                RaftGroup.valueOf(log, members),
+                isJoining));
     if (!reply.isSuccess()) {
       throw new IOException("The log " + name + " cannot be started", reply.getException());
     }

@@ -70,7 +70,8 @@ public final class Certificates {
     try {
       Files.createDirectories(newFile.toAbsolutePath().getParent());
       Files.writeString(newFile, text);
-      Files.move(newFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(
+          newFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
       throw new AssertionError(e);
     }

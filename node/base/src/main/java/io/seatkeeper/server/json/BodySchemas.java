@@ -39,7 +39,8 @@ public final class BodySchemas {
 
   private static void collectRecords(Type type, Set<Class<? extends Record>> records) {
     if (type instanceof ParameterizedType container) {
-      Stream.of(container.getActualTypeArguments()).forEach(typeArgument -> collectRecords(typeArgument, records));
+      Stream.of(container.getActualTypeArguments())
+          .forEach(typeArgument -> collectRecords(typeArgument, records));
     } else if (type instanceof Class<?> rawType
         && rawType.isRecord()
         && records.add(rawType.asSubclass(Record.class))) {

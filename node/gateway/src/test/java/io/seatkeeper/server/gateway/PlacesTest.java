@@ -105,8 +105,9 @@ class PlacesTest {
               RequestOptions options = (RequestOptions) arguments[0];
               connected
                   .future()
-                  .onSuccess(
-                      _ -> context.runOnContext(_ -> client.request(options).onComplete(requestPromise)));
+                  .onSuccess(_ ->
+                      context.runOnContext(
+                          _ -> client.request(options).onComplete(requestPromise)));
               return requestPromise.future();
             });
   }

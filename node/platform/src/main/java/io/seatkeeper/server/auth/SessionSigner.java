@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Format, in base64url: the signed bytes, then the signature. The signed bytes are version 2, a
  * fingerprint of the secret key (32 bytes), wall-clock expiry in milliseconds (8), nonce (16). The
- * HMAC key is derived from the workspace's signing key and has no other use. The fingerprint
- * stands in for the key's own hash, which also signs buyers and so must not reach a browser.
+ * HMAC key is derived from the workspace's signing key and has no other use. The fingerprint stands
+ * in for the key's own hash, which also signs buyers and so must not reach a browser.
  */
 final class SessionSigner {
   static final int MAX_CHARACTERS = 160;

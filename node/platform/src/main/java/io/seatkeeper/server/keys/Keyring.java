@@ -97,7 +97,8 @@ public final class Keyring {
       });
       workspaces
           .computeIfAbsent(
-              workspaceKeys.view.workspace(), _ -> new SigningKeys(workspaceKeys.view.tokenSecret(), time::millis))
+              workspaceKeys.view.workspace(),
+              _ -> new SigningKeys(workspaceKeys.view.tokenSecret(), time::millis))
           .update(workspaceKeys.versions, sealing, List.copyOf(buyers));
     }
     missingBuyerSecrets = Set.copyOf(missingHashes);

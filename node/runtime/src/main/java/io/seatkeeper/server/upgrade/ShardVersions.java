@@ -32,11 +32,11 @@ public final class ShardVersions {
       String shard = log.group();
       int before = of(nodes, shard);
       if (before >= version) {
-        progress.accept(shard + " is at behaviour version " + before + " already.");
+        progress.accept(shard + " is at feature version " + before + " already.");
       } else {
         cells.requireSupportFor(version);
         setup.switchFeatureVersion(shard, version);
-        progress.accept(shard + " is at behaviour version " + version + " now. This is permanent.");
+        progress.accept(shard + " is at feature version " + version + " now. This is permanent.");
       }
     }
     cells.describe(nodes.getFirst().build(), version).forEach(progress);

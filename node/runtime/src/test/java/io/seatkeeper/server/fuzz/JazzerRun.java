@@ -104,7 +104,8 @@ final class JazzerRun {
     StringBuilder text = new StringBuilder(target.name());
     text.append(ended ? " found something" : " did not end");
     text.append("; what Jazzer said is in ").append(folder.resolve("jazzer.log")).append(":\n");
-    output.lines()
+    output
+        .lines()
         .dropWhile(line -> !line.startsWith("== "))
         .limit(40)
         .forEach(line -> text.append(line).append('\n'));

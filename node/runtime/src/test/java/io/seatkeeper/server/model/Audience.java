@@ -114,7 +114,8 @@ final class Audience {
   }
 
   static void checkTiers(Run run) {
-    for (Event event : run.ledger.events.stream().filter(candidate -> candidate.hasAdultTier).toList()) {
+    for (Event event :
+        run.ledger.events.stream().filter(candidate -> candidate.hasAdultTier).toList()) {
       JsonObject prices = run.read(event.workspace.owner(), "/v1/events/" + event.key + "/prices");
       List<Ticket> adults =
           run.ledger

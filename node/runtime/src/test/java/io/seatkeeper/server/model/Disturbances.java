@@ -88,7 +88,8 @@ final class Disturbances {
     Workspace stranger =
         run.trial != null
             ? run.trial.workspace()
-            : run.pick(run.node.workspaces, workspace -> !workspace.equals(event.workspace)).orElseThrow();
+            : run.pick(run.node.workspaces, workspace -> !workspace.equals(event.workspace))
+                .orElseThrow();
     run.pick(run.history, sent -> sent.isAbout(event) && event.workspace.has(sent.key()))
         .ifPresent(sent -> {
           for (String key :

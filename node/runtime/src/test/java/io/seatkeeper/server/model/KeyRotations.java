@@ -125,6 +125,8 @@ final class KeyRotations {
   }
 
   private static List<String> credentials(List<JsonObject> tickets) {
-    return tickets.stream().map(ticket -> ticket.getString("code") + ticket.getString("link")).toList();
+    return tickets.stream()
+        .map(ticket -> ticket.getString("code") + ticket.getString("link"))
+        .toList();
   }
 }

@@ -151,7 +151,8 @@ final class OrderChecks {
       latest.merge(
           data.getString("order"),
           data,
-          BinaryOperator.maxBy(Comparator.comparing((JsonObject delivery) -> delivery.getLong("version"))));
+          BinaryOperator.maxBy(
+              Comparator.comparing((JsonObject delivery) -> delivery.getLong("version"))));
     }
     List<Order> orders = run.ledger.orders.stream().filter(wanted).toList();
     Fault.requireEqual(

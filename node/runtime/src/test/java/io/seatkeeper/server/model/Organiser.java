@@ -83,7 +83,8 @@ final class Organiser {
   }
 
   static void tearDown(Run run) {
-    run.node.workspaces.forEach(workspace -> run.change(workspace.owner(), "DELETE" + WEBHOOK, null, "shop"));
+    run.node.workspaces.forEach(
+        workspace -> run.change(workspace.owner(), "DELETE" + WEBHOOK, null, "shop"));
   }
 
   static void put(Run run, Event event, String rest, JsonObject body) {

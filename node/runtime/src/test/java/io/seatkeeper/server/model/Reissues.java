@@ -114,7 +114,8 @@ final class Reissues {
         long from =
             objects(Door.list(run, ticket.event()), "parts").stream()
                 .flatMap(part -> objects(part, "reissued").stream())
-                .filter(reissue -> reissue.getLong("order") == TicketCode.orderNumber(order.reference))
+                .filter(
+                    reissue -> reissue.getLong("order") == TicketCode.orderNumber(order.reference))
                 .mapToLong(reissue -> reissue.getLong("seconds"))
                 .findFirst()
                 .orElse(0);

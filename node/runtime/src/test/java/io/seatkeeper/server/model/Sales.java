@@ -84,7 +84,8 @@ final class Sales {
     List<Order> orders = new ArrayList<>();
     for (JsonObject order : objects(basket, "orders")) {
       String group = order.getString("event").split("\\.", 2)[0];
-      List<Ticket> groupSeats = seats.stream().filter(seat -> seat.event().group().equals(group)).toList();
+      List<Ticket> groupSeats =
+          seats.stream().filter(seat -> seat.event().group().equals(group)).toList();
       orders.add(opened(run, order, token, groupSeats));
     }
     run.ledger.baskets.add(new Basket(basket.getString("basket"), orders));

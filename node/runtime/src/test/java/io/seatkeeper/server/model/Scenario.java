@@ -168,7 +168,10 @@ record Scenario(Fixture fixture, List<Step> steps) {
   }
 
   private static Operation named(String name) {
-    return Operations.ALL.stream().filter(operation -> operation.name.equals(name)).findFirst().orElseThrow();
+    return Operations.ALL.stream()
+        .filter(operation -> operation.name.equals(name))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static List<Step> weighted(List<Operation> used, SplittableRandom random) {

@@ -81,7 +81,8 @@ final class SampleRequests {
 
   /** A route that needs no fixture but an event gets its request from its OpenAPI example. */
   private void examplesOfOtherRoutes() {
-    Set<String> covered = all.stream().map(sample -> sample.route().name()).collect(Collectors.toSet());
+    Set<String> covered =
+        all.stream().map(sample -> sample.route().name()).collect(Collectors.toSet());
     for (ApiDescription.Operation operation : ApiDescription.of(server).operations()) {
       if (!covered.contains(operation.toString())) {
         Object example =

@@ -34,7 +34,8 @@ final class SchemaCheck {
     Object type = schema.get("type");
     List<?> types = type instanceof List<?> several ? several : List.of(String.valueOf(type));
     String actualType = typeOf(value);
-    if (!types.contains(actualType) && !(actualType.equals("integer") && types.contains("number"))) {
+    if (!types.contains(actualType)
+        && !(actualType.equals("integer") && types.contains("number"))) {
       faults.add(place + " is " + actualType + ", not " + type);
     } else if (schema.get("enum") instanceof List<?> words && !words.contains(value)) {
       faults.add(place + " is " + value + ", none of " + words);

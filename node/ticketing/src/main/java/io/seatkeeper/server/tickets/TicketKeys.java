@@ -68,6 +68,7 @@ public final class TicketKeys {
   }
 
   private SigningKey keyPair(SigningKeys.Version version) {
-    return keyPairs.computeIfAbsent(version, keyVersion -> SigningKey.ofTickets(keyVersion.secretBytes()));
+    return keyPairs.computeIfAbsent(
+        version, keyVersion -> SigningKey.ofTickets(keyVersion.secretBytes()));
   }
 }

@@ -207,7 +207,9 @@ record WebhookProgress(
     Map<String, String> lanes = new HashMap<>(deferred);
     lanes.keySet().retainAll(wantedTypes);
     List<Parcel> newParcels =
-        parcels.stream().map(parcel -> filter.matches(parcel.change) ? parcel : parcel.abandon()).toList();
+        parcels.stream()
+            .map(parcel -> filter.matches(parcel.change) ? parcel : parcel.abandon())
+            .toList();
     WebhookProgress left = new WebhookProgress(cursor, fromMillis, failures, newParcels, lanes);
     if (left.freeRetryCapacity(left.undeferredTypes(wantedTypes)) > 0) {
       return left;
@@ -225,7 +227,10 @@ record WebhookProgress(
   List<Parcel> dueRetries(long nowMillis) {
     List<Parcel> parcels = pendingDeliveries();
     List<Parcel> dueParcels =
-        parcels.stream().filter(parcel -> parcel.nextMillis <= nowMillis).limit(batchSize()).toList();
+        parcels.stream()
+            .filter(parcel -> parcel.nextMillis <= nowMillis)
+            .limit(batchSize())
+            .toList();
     boolean stuck =
         parcels.size() >= MAX_WAITING
             && parcels.stream().allMatch(parcel -> nowMillis - parcel.triedMillis >= PROBE_MILLIS);

@@ -211,7 +211,8 @@ public final class WebhookStore {
     while (!isDone) {
       isDone =
           CommandDispatcher.tryRun(
-              () -> progress.replace(hook.workspace(), hook.name(), change), Rejection.PAPER_CHANGED);
+              () -> progress.replace(hook.workspace(), hook.name(), change),
+              Rejection.PAPER_CHANGED);
     }
   }
 }

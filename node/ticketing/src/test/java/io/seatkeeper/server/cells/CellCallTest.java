@@ -20,10 +20,14 @@ class CellCallTest {
     Cells cells = new Cells(server.router(), null, server.time());
     AtomicInteger runs = new AtomicInteger();
     CellCall<Empty, Empty> call =
-        cells.define("count", Empty.class, Empty.class, request -> {
-          runs.incrementAndGet();
-          return request;
-        });
+        cells.define(
+            "count",
+            Empty.class,
+            Empty.class,
+            request -> {
+              runs.incrementAndGet();
+              return request;
+            });
 
     call.on(cells.here(), new Empty());
 

@@ -206,7 +206,8 @@ final class TierRules {
                 .anyMatch(other -> other.key().equals(type) && hasEnded(other.tier()))
             && types(item.event()).stream()
                 .anyMatch(ticketType ->
-                    !hasEnded(ticketType.tier()) && event.prices.price(category, ticketType.key()) != null),
+                    !hasEnded(ticketType.tier())
+                        && event.prices.price(category, ticketType.key()) != null),
         Rejection.TICKET_TYPE_NOT_ON_SALE,
         type);
     return new NewPlace(new OrderItem(item.event(), item.object(), 1, type), place.price());

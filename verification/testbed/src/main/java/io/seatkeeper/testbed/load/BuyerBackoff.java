@@ -30,7 +30,8 @@ final class BuyerBackoff implements RetryingCaller.Pause {
       throws InterruptedException {
     boolean hasRetryAfter = askedMillis > 0;
     long ownMillis = retries.pauseMillis(sends, 0, random);
-    long millis = hasRetryAfter ? retries.retryAfterPauseMillis(sends, askedMillis, random) : ownMillis;
+    long millis =
+        hasRetryAfter ? retries.retryAfterPauseMillis(sends, askedMillis, random) : ownMillis;
     if (uncertain) {
       // Only an answer says whether something was bought, also when the sale is over meanwhile.
       if (!wait(hasRetryAfter, millis)) {
@@ -49,7 +50,9 @@ final class BuyerBackoff implements RetryingCaller.Pause {
   }
 
   private boolean wait(boolean hasRetryAfter, long millis) throws InterruptedException {
-    return hasRetryAfter ? buyerPacer.sleepWithoutSlot(millis) : buyerPacer.sleepUnlessClosed(millis);
+    return hasRetryAfter
+        ? buyerPacer.sleepWithoutSlot(millis)
+        : buyerPacer.sleepUnlessClosed(millis);
   }
 
   /** Whether the buyer has abandoned this visit. */

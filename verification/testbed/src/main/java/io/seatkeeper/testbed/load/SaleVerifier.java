@@ -174,7 +174,9 @@ final class SaleVerifier {
       return;
     }
     Map<String, Integer> requestedPlaces = new HashMap<>();
-    entry.places().forEach(place -> requestedPlaces.merge(place.label(), place.quantity(), Integer::sum));
+    entry
+        .places()
+        .forEach(place -> requestedPlaces.merge(place.label(), place.quantity(), Integer::sum));
     // Pages read while the order was carried out may show a part of it.
     BookingLedger.Entry earlierEntry = before.entries().get(order);
     boolean settled = ownership.stable() || (earlierEntry != null && earlierEntry.acknowledged());

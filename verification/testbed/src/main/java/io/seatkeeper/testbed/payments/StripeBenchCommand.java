@@ -120,7 +120,8 @@ public final class StripeBenchCommand implements Callable<Integer> {
     LocalCluster cluster =
         launcher.prepareCluster(
             nodes, 1, ClusterProcessFactory.processes(NodeProcess.Surroundings.NONE), _ -> {});
-    // Written here to add the settings; cluster.start() writes only configurations that are missing.
+    // Written here to add the settings; cluster.start() writes only configurations that are
+    // missing.
     for (LocalNode node : cluster.nodes()) {
       node.configure(cluster.nodes(), settings);
     }

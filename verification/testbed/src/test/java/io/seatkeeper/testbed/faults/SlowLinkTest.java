@@ -107,7 +107,8 @@ class SlowLinkTest {
       assertThatExceptionOfType(SocketTimeoutException.class).isThrownBy(() -> old.quickly());
       try (Caller newCaller = new Caller()) {
         newCaller.send(3);
-        assertThatExceptionOfType(SocketTimeoutException.class).isThrownBy(() -> newCaller.quickly());
+        assertThatExceptionOfType(SocketTimeoutException.class)
+            .isThrownBy(() -> newCaller.quickly());
 
         link.heal();
 

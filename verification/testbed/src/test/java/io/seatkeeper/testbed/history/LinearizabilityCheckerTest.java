@@ -50,7 +50,8 @@ class LinearizabilityCheckerTest {
 
     LinearizabilityResult verdict =
         LinearizabilityChecker.check(
-            List.of(history.writeTo(folder.resolve("history"))), new LinearizationSearch.Bounds(0, 0));
+            List.of(history.writeTo(folder.resolve("history"))),
+            new LinearizationSearch.Bounds(0, 0));
 
     assertThat(verdict.ok()).isFalse();
     assertThat(verdict.undecided()).isEqualTo(1);

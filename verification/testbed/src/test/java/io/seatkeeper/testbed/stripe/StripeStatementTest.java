@@ -45,7 +45,11 @@ class StripeStatementTest {
 
       assertThat(payments)
           .map(payment ->
-              List.of(payment.order().reference(), payment.currency(), payment.amount(), payment.refunded()))
+              List.of(
+                  payment.order().reference(),
+                  payment.currency(),
+                  payment.amount(),
+                  payment.refunded()))
           .containsExactly(
               List.of("LAST", "EUR", 4500L, 0L), List.of("FIRST", "EUR", 4500L, 1500L));
     }

@@ -62,7 +62,8 @@ final class SeatListColumnCheck {
     // An answer for only the first block's columns applies to the other blocks by position.
     boolean isShort =
         !options.columns().isEmpty() && options.columns().size() < ownBlocks.meanings().size();
-    this.blocks = isShort ? new SeatListBlocks(headings, headerRow.columns(), below, false) : ownBlocks;
+    this.blocks =
+        isShort ? new SeatListBlocks(headings, headerRow.columns(), below, false) : ownBlocks;
     this.detected = blocks.meanings();
     this.review =
         new ColumnReview(blocks.headings(), blocks.seatRows(), detected, new SeatListVocabulary());

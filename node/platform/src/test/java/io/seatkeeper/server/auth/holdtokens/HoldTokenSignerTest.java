@@ -56,7 +56,9 @@ class HoldTokenSignerTest {
   void shouldRejectATokenOfAnotherNodeOrWorkspace() {
     HoldToken issuedToken = signer.issue(random, 5000, 900_000, "");
 
-    assertThat(rejection(new HoldTokenSigner("main", SigningKeys.of(new byte[] {1})), issuedToken.text()))
+    assertThat(
+            rejection(
+                new HoldTokenSigner("main", SigningKeys.of(new byte[] {1})), issuedToken.text()))
         .isEqualTo("HOLD_TOKEN_INVALID");
     assertThat(
             rejection(

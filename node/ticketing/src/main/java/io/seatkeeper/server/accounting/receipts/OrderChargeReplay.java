@@ -208,7 +208,8 @@ public final class OrderChargeReplay {
     List<TaxedPriceComponent> result = new ArrayList<>();
     items.forEach((item, quantity) -> {
       if (quantity != 0) {
-        result.add(new TaxedPriceComponent(item.kind, item.line, item.rate, item.unitAmount, quantity));
+        result.add(
+            new TaxedPriceComponent(item.kind, item.line, item.rate, item.unitAmount, quantity));
       }
     });
     result.sort(Comparator.comparing(TaxedPriceComponent::kind));

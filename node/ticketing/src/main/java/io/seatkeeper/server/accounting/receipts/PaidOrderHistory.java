@@ -87,7 +87,9 @@ public record PaidOrderHistory(
       List<AuditRecord> orderRecords = records.get(order.reference());
       revisions.put(
           order.reference(),
-          orderRecords == null ? List.of(initialRevision(order)) : buildRevisions(order, orderRecords));
+          orderRecords == null
+              ? List.of(initialRevision(order))
+              : buildRevisions(order, orderRecords));
     }
     return revisions;
   }
@@ -151,7 +153,8 @@ public record PaidOrderHistory(
           // Its place was released when the ticket was offered.
           revisions.add(
               new OrderRevision(record.wallMillis(), isBooked, orderChange.total(), 1, List.of()));
-        } else if (orderChange.action() == TicketAction.NONE && (isBooked || !revisions.isEmpty())) {
+        } else if (orderChange.action() == TicketAction.NONE
+            && (isBooked || !revisions.isEmpty())) {
           revisions.add(
               new OrderRevision(
                   record.wallMillis(), isBooked, orderChange.total(), returnCount, addedTickets));

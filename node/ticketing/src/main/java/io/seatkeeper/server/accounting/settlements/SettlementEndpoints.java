@@ -76,7 +76,8 @@ final class SettlementEndpoints {
             .allowing(READER, BOX_OFFICE)
             .query(LANGUAGE)
             .returning(200, Content.XLSX)
-            .handle(exchange -> workbookResponse(exchange, eventSettlement(exchange), "", exchange.param("event"))),
+            .handle(exchange ->
+                workbookResponse(exchange, eventSettlement(exchange), "", exchange.param("event"))),
         Route.read(OF_DAYS, WORKSPACE, SECRET)
             .routedTo(CellRouting.merging(Books.class, SettlementEndpoints::merge))
             .allowing(READER, BOX_OFFICE)

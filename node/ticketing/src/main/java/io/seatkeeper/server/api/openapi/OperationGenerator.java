@@ -108,7 +108,10 @@ final class OperationGenerator {
     if (route.has(RouteTrait.KEYED)) {
       byName.put("Idempotency-Key", reference("parameters/IdempotencyKey"));
     }
-    route.parameters().forEach(routeParameter -> byName.put(routeParameter.name(), parameter(routeParameter, ownTexts)));
+    route
+        .parameters()
+        .forEach(routeParameter ->
+            byName.put(routeParameter.name(), parameter(routeParameter, ownTexts)));
     if (route.has(RouteTrait.CAUSAL)) {
       byName.put("Seatkeeper-Token", reference("parameters/CausalToken"));
       byName.put(Route.CONSISTENCY, reference("parameters/Consistency"));

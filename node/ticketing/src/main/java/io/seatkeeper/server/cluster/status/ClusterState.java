@@ -119,7 +119,9 @@ final class ClusterState {
         clusterNodes,
         table.shards(),
         new ClusterHealthChecks(clusterNodes, table.shards(), nodes).runAll(tolerance),
-        node.placement().map(nodePlacement -> placement(tolerance, nodePlacement.preferredRegions())).orElse(null),
+        node.placement()
+            .map(nodePlacement -> placement(tolerance, nodePlacement.preferredRegions()))
+            .orElse(null),
         null);
   }
 

@@ -47,7 +47,8 @@ public final class PdfPageFlow {
 
   /** A text with its own line breaks; nothing for an empty one. */
   public void writeText(String text, Style style, int maxLines) {
-    for (String line : text.lines().filter(textLine -> !textLine.isBlank()).limit(maxLines).toList()) {
+    for (String line :
+        text.lines().filter(textLine -> !textLine.isBlank()).limit(maxLines).toList()) {
       ensureSpace(2 * style.size() * 1.4f);
       y = writer.wrap(line, LEFT, y, style, width(), 2) - style.size() * 0.15f;
     }

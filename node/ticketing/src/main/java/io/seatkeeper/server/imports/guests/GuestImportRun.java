@@ -67,7 +67,12 @@ final class GuestImportRun {
         });
     runConcurrently(
         difference.missing,
-        partyOrder -> count(partyOrder, partyOrder.party(), booker.book(event, partyOrder, options), bookedOrders));
+        partyOrder ->
+            count(
+                partyOrder,
+                partyOrder.party(),
+                booker.book(event, partyOrder, options),
+                bookedOrders));
   }
 
   private void count(

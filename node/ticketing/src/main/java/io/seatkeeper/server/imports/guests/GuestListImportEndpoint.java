@@ -200,7 +200,9 @@ final class GuestListImportEndpoint {
       run.noteFailures(report);
       List<PartyOrder> orders = run.booked();
       long mailCount =
-          orders.stream().filter(order -> options.mails() && !order.party().mail().isEmpty()).count();
+          orders.stream()
+              .filter(order -> options.mails() && !order.party().mail().isEmpty())
+              .count();
       return ApiResponse.json(
           200,
           new BroughtGuests(

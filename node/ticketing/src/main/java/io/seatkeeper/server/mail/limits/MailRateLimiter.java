@@ -59,7 +59,8 @@ public final class MailRateLimiter {
       if (before.stream().anyMatch(entry -> entry.mail.equals(mail))) {
         return true;
       }
-      if (before.stream().filter(entry -> !entry.isExpired(nowWallMillis)).count() >= MAX_PER_HOUR) {
+      if (before.stream().filter(entry -> !entry.isExpired(nowWallMillis)).count()
+          >= MAX_PER_HOUR) {
         return false;
       }
     }

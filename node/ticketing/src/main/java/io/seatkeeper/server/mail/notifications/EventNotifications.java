@@ -62,11 +62,13 @@ public record EventNotifications(
   }
 
   /** Returns the number of holders who are not among some buyers, including earlier recipients. */
-  private int queueForOtherHolders(EventMetadata event, String kind, long number, List<Buyer> notifiedBuyers)
+  private int queueForOtherHolders(
+      EventMetadata event, String kind, long number, List<Buyer> notifiedBuyers)
       throws InterruptedException {
     // A background task may change a holder's record at the same time, so a conflict reads again.
     while (true) {
-      List<ContactMails.Holder> holders = contacts.nonBuyerHolders(event, kind, notifiedBuyers.stream());
+      List<ContactMails.Holder> holders =
+          contacts.nonBuyerHolders(event, kind, notifiedBuyers.stream());
       List<ContactMails.Holder> due =
           holders.stream()
               .filter(holder -> holder.last() == null || holder.last().number() != number)

@@ -109,7 +109,8 @@ public final class NotificationService {
     for (LoadedOrder loadedOrder : orders) {
       OrderView order = loadedOrder.order();
       if (holds.tryReleaseHold(order)) {
-        distinctOrders.put(List.of(order.workspace(), order.group(), order.reference()), loadedOrder);
+        distinctOrders.put(
+            List.of(order.workspace(), order.group(), order.reference()), loadedOrder);
       }
     }
     boolean done = false;
@@ -129,7 +130,8 @@ public final class NotificationService {
         dueMail != null
             && OrderNotificationRule.isNotice(dueMail.kind())
             && dueMail.number()
-                < loadedOrder.event().shard().read(ShardView::wallMillis) - MAX_NOTICE_AGE.toMillis();
+                < loadedOrder.event().shard().read(ShardView::wallMillis)
+                    - MAX_NOTICE_AGE.toMillis();
     return record == null || dueMail == null || tooOld
         ? Stream.empty()
         : Stream.of(outboxAddition(loadedOrder, record, dueMail.kind(), dueMail.number()));
@@ -199,7 +201,8 @@ public final class NotificationService {
 
   private @Nullable StoredBuyer buyerOf(LoadedOrder loadedOrder) {
     EventMetadata metadata = loadedOrder.event();
-    return personalData.buyer(metadata.workspace(), metadata.group(), loadedOrder.order().reference());
+    return personalData.buyer(
+        metadata.workspace(), metadata.group(), loadedOrder.order().reference());
   }
 
   /**
@@ -262,7 +265,8 @@ public final class NotificationService {
   }
 
   /** The recipient of an email has bought, and gets the full retention period. */
-  private Addition outboxAddition(LoadedOrder loadedOrder, StoredBuyer record, String kind, long number) {
+  private Addition outboxAddition(
+      LoadedOrder loadedOrder, StoredBuyer record, String kind, long number) {
     String workspace = loadedOrder.event().workspace();
     StoredBuyer retainedBuyer =
         record.buyer().bought()

@@ -119,7 +119,8 @@ public final class OrderLinkRecovery {
         buyers.stream()
             .map(record -> record.buyer().latestMail(MailKinds.ORDERS))
             .anyMatch(last -> last != null && Instant.parse(last.at()).isAfter(cutoff));
-    List<RecoveredOrder> recoveredOrders = wasSentRecently ? List.of() : ordersOfBuyers(workspace, buyers);
+    List<RecoveredOrder> recoveredOrders =
+        wasSentRecently ? List.of() : ordersOfBuyers(workspace, buyers);
     if (recoveredOrders.isEmpty()) {
       return true;
     }

@@ -114,7 +114,8 @@ record TicketEmails(
         .filter(details -> details.show().startsAt() != null)
         .collect(
             Collectors.toMap(
-                EventDescription::event, description -> Objects.requireNonNull(description.show().startsAt())));
+                EventDescription::event,
+                description -> Objects.requireNonNull(description.show().startsAt())));
   }
 
   /** Names each start time that differs from the one in the buyer's last email. */
@@ -339,7 +340,8 @@ record TicketEmails(
       return orderTickets.tickets().isEmpty() || orderTickets.tickets().size() > MAX_ATTACHED
           ? null
           : Buffer.buffer(
-              new TicketPdf(words.ticketTexts(), tickets.letterhead(loadedOrder.event()), tickets::poster)
+              new TicketPdf(
+                      words.ticketTexts(), tickets.letterhead(loadedOrder.event()), tickets::poster)
                   .print(orderTickets.tickets(), buyerName));
     }
 

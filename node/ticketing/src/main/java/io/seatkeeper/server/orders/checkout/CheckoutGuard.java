@@ -102,8 +102,10 @@ public final class CheckoutGuard {
     String terms = Objects.requireNonNullElse(sellers.sellerOf(event.workspace()).terms(), "");
     Requirements requirements =
         new Requirements(
-            limitedEvents.stream().anyMatch(limitedEvent -> requiresAddress(event.workspace(), limitedEvent.key())),
-            eventSettings.stream().anyMatch(settings -> Boolean.TRUE.equals(settings.requiresTerms()))
+            limitedEvents.stream()
+                .anyMatch(limitedEvent -> requiresAddress(event.workspace(), limitedEvent.key())),
+            eventSettings.stream()
+                    .anyMatch(settings -> Boolean.TRUE.equals(settings.requiresTerms()))
                 && !terms.isEmpty(),
             eventSettings.stream()
                 .flatMap(checkout -> checkout.questionsAsked().stream())

@@ -291,7 +291,8 @@ final class Refunds {
     return switch (standing) {
       case Returned(String payment, String refund) when payment.equals(duePayment) -> refund;
       case Taken(String payment) when payment.equals(duePayment) -> throw refundPendingProblem();
-      case Authorised(String payment) when payment.equals(duePayment) -> throw refundPendingProblem();
+      case Authorised(String payment) when payment.equals(duePayment) ->
+          throw refundPendingProblem();
       case Pending _ -> throw refundPendingProblem();
       case Returned _, Taken _, Authorised _, GivenUp _, Declined _, AwaitsBuyer _, Unknown _ ->
           throw RefundObstacle.PAID_ELSEWHERE.toException();

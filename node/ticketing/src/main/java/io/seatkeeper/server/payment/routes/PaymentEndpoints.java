@@ -191,7 +191,8 @@ public final class PaymentEndpoints {
   }
 
   /** Stores the buyer of an open order, and applies the checks that only public keys must pass. */
-  private void admitBuyer(Exchange exchange, LoadedOrder loadedOrder, NewPayment body, RequestKey key)
+  private void admitBuyer(
+      Exchange exchange, LoadedOrder loadedOrder, NewPayment body, RequestKey key)
       throws InterruptedException {
     boolean publicKey = !exchange.credential().secret();
     if (publicKey && !isPaidHere(loadedOrder.event(), loadedOrder.order())) {
@@ -274,7 +275,8 @@ public final class PaymentEndpoints {
   }
 
   /** Returns the card if it can pay for the order. A free order needs none, so any will do. */
-  private @Nullable Card acceptedCard(Exchange exchange, LoadedOrder loadedOrder, @Nullable Card card) {
+  private @Nullable Card acceptedCard(
+      Exchange exchange, LoadedOrder loadedOrder, @Nullable Card card) {
     if (loadedOrder.order().isFree()) {
       return card;
     }

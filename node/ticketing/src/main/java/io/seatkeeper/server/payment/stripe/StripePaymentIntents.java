@@ -51,7 +51,8 @@ record StripePaymentIntents(
       throws StripeException, InterruptedException {
     PaymentIntent intent = payment.isEmpty() ? create(charge) : client.fetchPayment(payment);
     cache.invalidate(charge.name(), intent.getId());
-    boolean isUnattempted = intent.getStatus().equals(UNPAID) && intent.getLastPaymentError() == null;
+    boolean isUnattempted =
+        intent.getStatus().equals(UNPAID) && intent.getLastPaymentError() == null;
     boolean mayEnd = charge.name().difference().isEmpty();
     if (isUnattempted && mayEnd && charge.remainingMillis() < MIN_REMAINING_MILLIS) {
       throw NotDoneException.tooLate();

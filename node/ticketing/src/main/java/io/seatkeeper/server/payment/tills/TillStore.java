@@ -161,7 +161,8 @@ public final class TillStore {
                 record.name(),
                 record.record(),
                 Objects.requireNonNullElse(
-                    record.record().sums(), runningSums.getOrDefault(record.name(), TillSums.NONE))))
+                    record.record().sums(),
+                    runningSums.getOrDefault(record.name(), TillSums.NONE))))
         .toList();
   }
 

@@ -112,7 +112,8 @@ public final class LaterSalesReport {
       to.write(table.drainBytes());
     }
     Map<String, List<LocatedEvent>> events =
-        later.all().stream().collect(Collectors.groupingBy(locatedEvent -> locatedEvent.event().key()));
+        later.all().stream()
+            .collect(Collectors.groupingBy(locatedEvent -> locatedEvent.event().key()));
     for (ProviderPayment payment : payments) {
       addRow(table, payment, events.getOrDefault(payment.order().event(), List.of()));
       to.write(table.drainBytes());
@@ -164,7 +165,8 @@ public final class LaterSalesReport {
     String reference = payment.order().reference();
     LocatedEvent home =
         events.stream()
-            .filter(locatedEvent -> locatedEvent.shard().order(locatedEvent.event().event(), reference) != null)
+            .filter(locatedEvent ->
+                locatedEvent.shard().order(locatedEvent.event().event(), reference) != null)
             .findFirst()
             .orElse(null);
     OrderView order = home == null ? null : home.shard().order(home.event().event(), reference);

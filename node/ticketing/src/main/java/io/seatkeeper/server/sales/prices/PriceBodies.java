@@ -259,7 +259,8 @@ public final class PriceBodies {
       return new CurrencyList(
           Currency.getAvailableCurrencies().stream()
               .map(currency ->
-                  new CurrencyDigits(currency.getCurrencyCode(), currency.getDefaultFractionDigits()))
+                  new CurrencyDigits(
+                      currency.getCurrencyCode(), currency.getDefaultFractionDigits()))
               .filter(entry -> entry.currencyDigits() >= 0)
               .sorted(Comparator.comparing(CurrencyDigits::currency))
               .toList());

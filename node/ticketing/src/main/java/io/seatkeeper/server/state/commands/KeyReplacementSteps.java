@@ -20,7 +20,8 @@ public final class KeyReplacementSteps {
   public static @Nullable Command nextStep(WorkspaceView workspace, List<WorkspaceKey> wanted) {
     List<WorkspaceKey> stale =
         workspace.keys().stream()
-            .filter(key -> wanted.stream().noneMatch(wantedKey -> wantedKey.hash().equals(key.hash())))
+            .filter(
+                key -> wanted.stream().noneMatch(wantedKey -> wantedKey.hash().equals(key.hash())))
             .toList();
     long owners = workspace.keys().stream().filter(WorkspaceKey::isOwnerKey).count();
     for (WorkspaceKey key : stale) {
@@ -29,8 +30,11 @@ public final class KeyReplacementSteps {
       }
     }
     for (WorkspaceKey key :
-        wanted.stream().sorted(Comparator.comparing(wantedKey -> !wantedKey.isOwnerKey())).toList()) {
-      if (workspace.keys().stream().noneMatch(existingKey -> existingKey.name().equals(key.name()))) {
+        wanted.stream()
+            .sorted(Comparator.comparing(wantedKey -> !wantedKey.isOwnerKey()))
+            .toList()) {
+      if (workspace.keys().stream()
+          .noneMatch(existingKey -> existingKey.name().equals(key.name()))) {
         return new Command.AddKey(
             workspace.workspace(), key.name(), key.secret(), key.hash(), key.role());
       }

@@ -69,7 +69,13 @@ public record HoldTokenState(
             .min()
             .orElse(Long.MAX_VALUE);
     return new HoldTokenState(
-        shard, token.deadlineLogMillis(), token.ended(), token.lifecycle(), holds, hasOutcome, payBy);
+        shard,
+        token.deadlineLogMillis(),
+        token.ended(),
+        token.lifecycle(),
+        holds,
+        hasOutcome,
+        payBy);
   }
 
   /** Returns the states that determine the token's limits: those with holds, or else all. */

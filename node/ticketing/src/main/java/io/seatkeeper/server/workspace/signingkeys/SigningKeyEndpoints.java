@@ -89,7 +89,10 @@ record SigningKeyEndpoints(
     } else if (!version.isUsable()) {
       state = SigningKeyState.LOST;
     } else {
-      state = version.untilMillis() == Long.MAX_VALUE ? SigningKeyState.CURRENT : SigningKeyState.RETIRED;
+      state =
+          version.untilMillis() == Long.MAX_VALUE
+              ? SigningKeyState.CURRENT
+              : SigningKeyState.RETIRED;
     }
     return new SigningKeyVersion(
         version.id(),

@@ -224,7 +224,8 @@ class ReceiptTest {
   void shouldHideBuyersFromAReader() {
     TestShop shop = shop("reader", EUROPE);
     Opened order = shop.buy("Stalls-A-1");
-    Response keyResponse = succeeded(server.post("/v1/keys", "{\"name\":\"reader\",\"role\":\"reader\"}"));
+    Response keyResponse =
+        succeeded(server.post("/v1/keys", "{\"name\":\"reader\",\"role\":\"reader\"}"));
     String reader = String.valueOf(keyResponse.json("key"));
     String receipt = shop.path("/orders/" + order.order() + "/receipt");
 

@@ -25,7 +25,8 @@ class TaxSumTest {
       List.of("0", "5.5", "7", "8.1", "8.875", "14.975", "19");
 
   private static TaxedPriceComponent charge(String percent, long unitAmount, int quantity) {
-    return new TaxedPriceComponent(Kind.TICKET, null, TaxRate.of(percent, ""), unitAmount, quantity);
+    return new TaxedPriceComponent(
+        Kind.TICKET, null, TaxRate.of(percent, ""), unitAmount, quantity);
   }
 
   private static TaxedPriceComponent charge(TaxRates rates, JsonObject charge) {

@@ -66,7 +66,8 @@ class RushThrottleTest {
           new JsonObject(succeeded(server.post("/v1/events/gala/holds", best.encode())).body())
               .getJsonArray("objects");
       seats.put(
-          "objects", held.stream().map(object -> ((JsonObject) object).getString("label")).toList());
+          "objects",
+          held.stream().map(object -> ((JsonObject) object).getString("label")).toList());
 
       Until.holds(
           "the node throttles",

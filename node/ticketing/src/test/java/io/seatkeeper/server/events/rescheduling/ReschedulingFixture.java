@@ -73,7 +73,8 @@ abstract class ReschedulingFixture {
         .shard()
         .read(view ->
             Stream.ofNullable(view.document(view.workspaces().getFirst().workspace(), name))
-                .anyMatch(document -> new String(document.bytes().toArray(), UTF_8).contains(containing)));
+                .anyMatch(document ->
+                    new String(document.bytes().toArray(), UTF_8).contains(containing)));
   }
 
   void awaitFollowUp(TestShop shop) {

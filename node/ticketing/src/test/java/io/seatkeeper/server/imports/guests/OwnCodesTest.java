@@ -232,7 +232,8 @@ class OwnCodesTest {
                 .shard()
                 .<List<String>>read(view ->
                     view.workspaces().stream()
-                        .flatMap(workspace -> view.documents(workspace.workspace(), "codes/").stream())
+                        .flatMap(
+                            workspace -> view.documents(workspace.workspace(), "codes/").stream())
                         .map(document -> new String(document.bytes().toArray(), UTF_8))
                         .toList()))
         .anyMatch(document -> document.contains("M-1001"))

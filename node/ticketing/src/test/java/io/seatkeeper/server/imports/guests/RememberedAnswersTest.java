@@ -143,7 +143,8 @@ class RememberedAnswersTest {
             .shard()
             .read(view ->
                 view.workspaces().stream()
-                    .flatMap(workspace -> view.documents(workspace.workspace(), "importanswers/").stream())
+                    .flatMap(workspace ->
+                        view.documents(workspace.workspace(), "importanswers/").stream())
                     .map(document -> new String(document.bytes().toArray(), UTF_8))
                     .toList());
 

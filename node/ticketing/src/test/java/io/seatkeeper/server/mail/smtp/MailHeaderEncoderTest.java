@@ -41,7 +41,8 @@ class MailHeaderEncoderTest {
         "Your tickets: the long and merry evening of the united choirs of the whole town",
         "Ihre Karten: 👩‍👩‍👧‍👦 Familientag — Бал, 舞踏会, جشن می‌گیریم",
       })
-  void shouldRoundTripASubjectInShortAsciiWords(String subject) throws UnsupportedEncodingException {
+  void shouldRoundTripASubjectInShortAsciiWords(String subject)
+      throws UnsupportedEncodingException {
     String header = MailHeaderEncoder.encodeSubject(subject);
 
     assertThat(MimeUtility.decodeText(header)).isEqualTo(subject);

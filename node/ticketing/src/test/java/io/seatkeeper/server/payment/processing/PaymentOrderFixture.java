@@ -167,7 +167,8 @@ final class PaymentOrderFixture implements PaymentOrderAccess {
     TokenLease lease = new TokenLease(number, WORKSPACE, now + payMillis, "buyer-" + number);
     List<Selection> places =
         Arrays.stream(events)
-            .mapToObj(eventNumber -> Selection.withQuantities(eventNumber, new int[] {0}, new int[] {1}))
+            .mapToObj(
+                eventNumber -> Selection.withQuantities(eventNumber, new int[] {0}, new int[] {1}))
             .toList();
     done(new HoldObjects(lease, places, ChannelAccess.GENERAL));
     done(

@@ -20,7 +20,8 @@ class StripeAmountTest {
     "LAK, 4500, 4500",
     "UZS, 4500, 4500"
   })
-  void shouldConvertMinorUnitsToStripesUnitForTheCurrency(String currency, long minorUnits, long amount) {
+  void shouldConvertMinorUnitsToStripesUnitForTheCurrency(
+      String currency, long minorUnits, long amount) {
     assertThat(StripeAmount.fromMinorUnits(currency, minorUnits)).isEqualTo(amount);
   }
 
@@ -32,7 +33,8 @@ class StripeAmountTest {
     "EUR, 49, below Stripe's minimum",
     "HUF, 17499, below Stripe's minimum"
   })
-  void shouldReportAmountsThatStripeRejects(String currency, long minorUnits, String expectedMessage) {
+  void shouldReportAmountsThatStripeRejects(
+      String currency, long minorUnits, String expectedMessage) {
     assertThat(StripeAmount.validate(currency, minorUnits)).contains(expectedMessage);
   }
 
