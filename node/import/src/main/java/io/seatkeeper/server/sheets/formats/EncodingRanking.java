@@ -59,11 +59,11 @@ final class EncodingRanking {
   /** The user is asked if a second reading scores within this distance of a usual western one. */
   private static final double WESTERN_MARGIN = 20;
 
-  /**
-   * The same for any other best reading. One Czech name can make an Italian list score as Czech,
-   * and an accent with the letter after it often makes a common Chinese character, as in Bąk.
-   */
-  private static final double MARGIN = 40;
+  /** The same for other readings. One Czech name can make an Italian list score as Czech. */
+  private static final double MARGIN = 32;
+
+  /** An accent and the letter after it often make a common Chinese character, as in Bąk. */
+  private static final double EAST_ASIAN_MARGIN = 40;
 
   /**
    * Names have rarer characters than prose, and the wrong Chinese encoding can gain a little with
@@ -133,11 +133,13 @@ final class EncodingRanking {
 
   private double margin() {
     Reading best = readings.getFirst();
-    if (best.charset().equals(WESTERN)
-        && best.words().stream().noneMatch(RARE_IN_THE_WEST.asPredicate())) {
-      return WESTERN_MARGIN;
+    if (isEastAsian()) {
+      return Math.max(EAST_ASIAN_MARGIN, EAST_ASIAN_MARGIN_SHARE * Math.abs(best.score()));
     }
-    return Math.max(MARGIN, isEastAsian() ? EAST_ASIAN_MARGIN_SHARE * Math.abs(best.score()) : 0);
+    boolean isUsualWestern =
+        best.charset().equals(WESTERN)
+            && best.words().stream().noneMatch(RARE_IN_THE_WEST.asPredicate());
+    return isUsualWestern ? WESTERN_MARGIN : MARGIN;
   }
 
   private Reading read(Charset charset) {
