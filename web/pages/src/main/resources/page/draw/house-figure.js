@@ -1,7 +1,6 @@
 // @ts-check
 
 /** Where the parts of a thing are: worked out once for each list of seats or corners, however often the thing moves. */
-import { convexHull } from './map-chart.js';
 
 /** @typedef {import('./house-model.js').Thing} Thing */
 /** @typedef {import('./house-model.js').Seat} Seat */
@@ -48,9 +47,9 @@ function made(thing) {
   const seats = thing.rows ? thing.rows.flatMap((row) => row.seats) : thing.seats ?? [];
   const radius = radiusOf(thing.rows ? thing.rows.map((row) => row.seats) : [seats]);
   const body = bodyOf(thing);
-  const outermost = convexHull(seats.map(({ x, y }) => /** @type {Point} */ ([x, y])));
+  const outermost = hullOf(seats.map(({ x, y }) => [x, y]));
   const round = outermost.flatMap(([x, y]) => around(x, y, radius + (thing.rows ? SEAT_MARGIN : 4)));
-  const edge = seats.length === 0 ? body : convexHull([...round, ...body]);
+  const edge = seats.length === 0 ? body : hullOf([...round, ...body]);
   const whole = edge.length > 0 ? edge : around(0, 0, 50);
   return {
     seats,
@@ -124,6 +123,34 @@ const ellipse = (width, height) => Array.from({ length: ROUND_CORNERS }, (_, at)
   const angle = (at / ROUND_CORNERS) * 2 * Math.PI;
   return [width * Math.cos(angle), height * Math.sin(angle)];
 });
+
+/**
+ * The corners of the smallest outline without a dent around some points, clockwise.
+ * @param {Point[]} points
+ * @returns {Point[]}
+ */
+function hullOf(points) {
+  if (points.length < 3) {
+    return points;
+  }
+  const sorted = [...points].sort(([x1, y1], [x2, y2]) => x1 - x2 || y1 - y2);
+  const half = (/** @type {Point[]} */ list) => {
+    /** @type {Point[]} */
+    const line = [];
+    for (const point of list) {
+      while (line.length > 1 && side(line[line.length - 2], line[line.length - 1], point) <= 0) {
+        line.pop();
+      }
+      line.push(point);
+    }
+    line.pop();
+    return line;
+  };
+  return [...half(sorted), ...half(sorted.reverse())];
+}
+
+/** @type {(from: Point, to: Point, point: Point) => number} */
+const side = ([x1, y1], [x2, y2], [x, y]) => (x2 - x1) * (y - y1) - (y2 - y1) * (x - x1);
 
 /**
  * A point of a thing, as it is on the floor.

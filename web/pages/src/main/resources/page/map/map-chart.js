@@ -258,16 +258,10 @@ function blocksOf(chart) {
   return blocks;
 }
 
-/**
- * The corners of the smallest outline without a dent around some points, clockwise.
- * @template {number[]} P
- * @param {P[]} points
- * @returns {P[]}
- */
-export function convexHull(points) {
+/** @param {number[][]} points */
+function convexHull(points) {
   const sorted = [...points].sort((one, other) => one[0] - other[0] || one[1] - other[1]);
-  const half = (/** @type {P[]} */ ordered) => {
-    /** @type {P[]} */
+  const half = (/** @type {number[][]} */ ordered) => {
     const chain = [];
     for (const point of ordered) {
       while (chain.length > 1 && cross(chain[chain.length - 2], chain[chain.length - 1], point) <= 0) {
