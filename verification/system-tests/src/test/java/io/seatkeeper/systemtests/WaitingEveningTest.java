@@ -39,7 +39,7 @@ class WaitingEveningTest {
   private static final int NEWCOMERS = 8;
   private static final int FIRST_IN = 5;
   private static final int INSIDE_SECONDS = 60;
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   @TempDir private Path folder;
 
@@ -94,7 +94,7 @@ class WaitingEveningTest {
   private List<PageVisitor> come(int fans) {
     return Stream.generate(() -> new PageVisitor(browser, Look.PHONE))
         .limit(fans)
-        .peek(fan -> fan.page().setDefaultTimeout((double) TIMEOUT.toMillis()))
+        .peek(fan -> fan.page().setDefaultTimeout((double) PATIENCE.toMillis()))
         .peek(fan -> fan.page().navigate("http://127.0.0.1:" + haproxy.port() + "/e/gala"))
         .toList();
   }
@@ -112,7 +112,7 @@ class WaitingEveningTest {
   }
 
   @Test
-  void shouldKeepEveryPlaceAndShowEveryVisitorTheCurrentState() throws Exception {
+  void shouldLoseNobodysPlaceAndTellEverybodyWhatIsSo() throws Exception {
     room(4);
     organiser.put(EVENT + "/waiting-room/door", "{'paused':true}");
     opensIn(3000);
@@ -153,7 +153,7 @@ class WaitingEveningTest {
     organiser.put(EVENT + "/waiting-room/door", "{'paused':true}");
     organiser.post(
         EVENT + "/waiting-room/calls", "{'people':" + Math.max(last, first.size()) + "}");
-    Until.holds("the first are inside", TIMEOUT, () -> figure("came") == first.size());
+    Until.holds("the first are inside", PATIENCE, () -> figure("came") == first.size());
     turn("paused");
     allRead(first, "timer stopped while sales are paused");
     outlastTheTimeInside(first.getFirst());
