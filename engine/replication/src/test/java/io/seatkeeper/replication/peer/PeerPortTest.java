@@ -198,9 +198,9 @@ final class PeerPortTest {
     assertThat(Stream.of(PeerMethod.values()).map(method -> method.number() + method.name()))
         .startsWith(
             ("1HELLO 2ADMIT 3FORWARD 4READ_INDEX 5TRANSFER 6DRAIN 7MOVE 8GROUPS 9SNAPSHOT"
-                 + " 10FEATURE_VERSION 11LIST_SNAPSHOT 12FETCH 13BACKED_UP 14REPORT 15REMOVE"
-                 + " 16LEAVE 17REPLACES 18ALIVE 19LEADER_GONE 20ENTRIES 21HEARTBEAT"
-                 + " 22SNAPSHOT_OFFER 23VOTE 24STAND 25EMPTY")
+                    + " 10FEATURE_VERSION 11LIST_SNAPSHOT 12FETCH 13BACKED_UP 14REPORT 15REMOVE"
+                    + " 16LEAVE 17REPLACES 18ALIVE 19LEADER_GONE 20ENTRIES 21HEARTBEAT"
+                    + " 22SNAPSHOT_OFFER 23VOTE 24STAND 25EMPTY")
                 .split(" ", -1));
   }
 
