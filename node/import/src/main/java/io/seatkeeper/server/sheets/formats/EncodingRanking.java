@@ -73,10 +73,11 @@ final class EncodingRanking {
 
   /**
    * A western reading is unusual if it has Icelandic letters, which is how Turkish and Croatian
-   * ones come out, or a sign between two capitals, as in BERGSTR…M.
+   * ones come out, an õ unlike that of Portuguese, which is how the Hungarian ő does, or a sign
+   * between two capitals, as in BERGSTR…M.
    */
   private static final Pattern RARE_IN_THE_WEST =
-      Pattern.compile("[ðþýÐÞÝ]|\\p{Lu}[^\\p{L}\\p{ASCII}’´–\\h]\\p{Lu}");
+      Pattern.compile("[ðþýÐÞÝ]|[õÕ](?![eE])|\\p{Lu}[^\\p{L}\\p{ASCII}’´–\\h]\\p{Lu}");
 
   /**
    * Tika has learned from prose, and takes GÉRARD or O’Brien for Chinese, so these capitals are
@@ -84,6 +85,12 @@ final class EncodingRanking {
    */
   private static final Pattern NAME_CAPITALS =
       Pattern.compile("(?U)\\b\\p{Lu}{2,}\\b|\\p{Lu}’\\p{Lu}");
+
+  /**
+   * Text that is pasted from web pages has non-breaking spaces, and price lists have currency
+   * signs. Tika has seen too few of them to score a list that has nothing else.
+   */
+  private static final Pattern ONLY_SIGNS = Pattern.compile("[\\p{ASCII}\\h€£´]*");
 
   private static final Pattern CELL = Pattern.compile("[^;,\t\r\n]{1,200}");
   private static final int SAMPLE_CELLS = 500;
@@ -127,8 +134,15 @@ final class EncodingRanking {
    */
   Map<Charset, String> findLikely() {
     boolean isClear =
-        readings.size() == 1 || readings.getFirst().score() - readings.get(1).score() > margin();
+        readings.size() == 1
+            || (readings.getFirst().score() - readings.get(1).score() > margin()
+                && readings.stream().skip(1).noneMatch(EncodingRanking::hasOnlySigns));
     return withExamples(isClear ? readings.subList(0, 1) : readings);
+  }
+
+  private static boolean hasOnlySigns(Reading reading) {
+    return reading.charset().equals(WESTERN)
+        && reading.words().stream().allMatch(ONLY_SIGNS.asMatchPredicate());
   }
 
   private double margin() {
