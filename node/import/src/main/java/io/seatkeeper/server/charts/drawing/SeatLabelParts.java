@@ -2,7 +2,6 @@ package io.seatkeeper.server.charts.drawing;
 
 import io.seatkeeper.core.chart.Section;
 import io.seatkeeper.core.chart.VenueObject;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -89,12 +88,15 @@ public record SeatLabelParts(String name, String shown, String label, String lab
 
   /** Returns how many characters all labels begin with. There must be at least one label. */
   static int commonPrefixLength(List<String> labels) {
-    char[] first = labels.getFirst().toCharArray();
-    return labels.stream()
-        .mapToInt(label -> Arrays.mismatch(first, label.toCharArray()))
-        .filter(mismatch -> mismatch >= 0)
-        .min()
-        .orElse(first.length);
+    // Every purchase runs this for its seats' rows, so it copies no label.
+    String first = labels.getFirst();
+    int length = first.length();
+    for (String label : labels) {
+      while (!label.regionMatches(0, first, 0, length)) {
+        length--;
+      }
+    }
+    return length;
   }
 
   private static boolean isPrefixOf(String before, String label) {

@@ -4,13 +4,13 @@ import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Section;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,10 +83,10 @@ public final class SeatLabelRowSplitter {
 
   /** Neighbours have the same label up to there. */
   private int rowEndFromNeighbours(int run) {
-    List<String> labels =
-        IntStream.range(venue.runStart(run), venue.runEnd(run))
-            .mapToObj(spot -> displayedLabel(venue.objectAtSpot(spot)))
-            .toList();
+    List<String> labels = new ArrayList<>(venue.runEnd(run) - venue.runStart(run));
+    for (int spot = venue.runStart(run); spot < venue.runEnd(run); spot++) {
+      labels.add(displayedLabel(venue.objectAtSpot(spot)));
+    }
     return labels.getFirst().lastIndexOf('-', SeatLabelParts.commonPrefixLength(labels) - 1);
   }
 
