@@ -58,6 +58,14 @@ public record ProgramClasspath(String classPath) {
             + " with its lib folder next to it, or the folder that contains both.");
   }
 
+  /**
+   * The running build, to be compared with this one. Another build cannot use the running one's
+   * class cache, which changes a node's speed for minutes, so then neither gets it.
+   */
+  public ProgramClasspath counterpart() {
+    return equals(STARTERS) ? STARTERS : current();
+  }
+
   public String displayName() {
     return classPath.isEmpty()
         ? "the build of what keeps it running"

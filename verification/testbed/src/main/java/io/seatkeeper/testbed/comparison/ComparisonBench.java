@@ -122,9 +122,9 @@ public final class ComparisonBench {
       case POSTGRES3 -> PostgresBenchProtocol.startServer(kind, 2, cleanup);
       case REDIS -> RedisServer.start(FreePort.any(), cleanup);
       case SEATKEEPER1 ->
-          SeatkeeperBenchProtocol.startNodes(kind, 1, ProgramClasspath.STARTERS, cleanup);
+          SeatkeeperBenchProtocol.startNodes(kind, 1, options.earlier().counterpart(), cleanup);
       case SEATKEEPER3 ->
-          SeatkeeperBenchProtocol.startNodes(kind, 3, ProgramClasspath.STARTERS, cleanup);
+          SeatkeeperBenchProtocol.startNodes(kind, 3, options.earlier().counterpart(), cleanup);
       case EARLIER -> SeatkeeperBenchProtocol.startNodes(kind, 1, options.earlier(), cleanup);
       case EARLIER3 -> SeatkeeperBenchProtocol.startNodes(kind, 3, options.earlier(), cleanup);
     };

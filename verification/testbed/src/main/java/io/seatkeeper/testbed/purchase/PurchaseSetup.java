@@ -28,6 +28,8 @@ public record PurchaseSetup(@Nullable Path earlier, Consumer<String> progress) {
   List<PurchaseTarget> start(Set<PurchaseSystem> systems, ShutdownCleanup cleanup)
       throws IOException, OnSaleException, InterruptedException {
     progress.accept("Starting " + systems + " ...");
+    ProgramClasspath other =
+        earlier == null ? ProgramClasspath.STARTERS : ProgramClasspath.at(earlier);
     SeatkeeperDeployment threeNodes =
         systems.contains(PurchaseSystem.HAPROXY3) || systems.contains(PurchaseSystem.GATEWAY3)
             ? SeatkeeperDeployment.start(3, ProgramClasspath.STARTERS, cleanup)
@@ -40,9 +42,8 @@ public record PurchaseSetup(@Nullable Path earlier, Consumer<String> progress) {
             case POSTGRES3 -> PostgresDeployment.start(system, 2, cleanup);
             case SERVICE1 -> PostgresDeployment.startService(system, 0, cleanup);
             case SERVICE3 -> PostgresDeployment.startService(system, 2, cleanup);
-            case SEATKEEPER1 -> oneNode(system, ProgramClasspath.STARTERS, cleanup);
-            case EARLIER ->
-                oneNode(system, ProgramClasspath.at(Objects.requireNonNull(earlier)), cleanup);
+            case SEATKEEPER1 -> oneNode(system, other.counterpart(), cleanup);
+            case EARLIER -> oneNode(system, other, cleanup);
             case HAPROXY3 -> ProxyProcesses.haproxy(Objects.requireNonNull(threeNodes), cleanup);
             case GATEWAY3 -> ProxyProcesses.gateway(Objects.requireNonNull(threeNodes), cleanup);
           });
