@@ -51,6 +51,8 @@ public final class Golden {
           ", note=ShopNote[reference=, metadata=, basket=, source=]",
           ", attempt=PaymentAttempt[payment=, method=]",
           ", link=OrderLink[generation=0, keyHash=, codesFromSeconds=0, recipientErased=false]",
+          ", issued=null",
+          ", tickets=[]",
           ", allocations=[]",
           ", evenSecond=false",
           ", taken=0",

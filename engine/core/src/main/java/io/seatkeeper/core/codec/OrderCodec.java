@@ -5,6 +5,7 @@ import static io.seatkeeper.core.codec.ProtobufEnvelope.validText;
 
 import io.seatkeeper.core.codec.format.UnknownFormatException;
 import io.seatkeeper.core.codec.format.UnreadableException;
+import io.seatkeeper.core.codec.wire.IssuedFactsMessage;
 import io.seatkeeper.core.codec.wire.OrderMessage;
 import io.seatkeeper.core.codec.wire.RestoreBookingsMessage;
 import io.seatkeeper.core.codec.wire.RestoredAllocationMessage;
@@ -15,11 +16,12 @@ import io.seatkeeper.core.command.Command.RestoreBookings;
 import io.seatkeeper.core.command.Command.RestoredAllocation;
 import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Command.RestoredOrder;
+import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.state.OrderView;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Encodes single orders, and the command that carries them. */
+/** Encodes single orders and their issued facts, for the commands that carry them. */
 public final class OrderCodec {
   private static final int FORMAT = 1;
 
@@ -41,6 +43,24 @@ public final class OrderCodec {
     OrderMessage message =
         ProtobufEnvelope.read("an order", FORMAT, OrderMessage.parser(), bytes, 0, bytes.length);
     return OrderWire.read(List.of(message)).getFirst();
+  }
+
+  /** A format byte, then an {@code IssuedFactsMessage}. */
+  public static Bytes encodeFacts(IssuedFacts facts) {
+    return Bytes.copyOf(ProtobufEnvelope.write(FORMAT, CorrectionWire.write(facts)));
+  }
+
+  /**
+   * The facts that {@link #encodeFacts} wrote.
+   *
+   * @throws UnknownFormatException when a newer build wrote them
+   * @throws UnreadableException when the bytes are no facts
+   */
+  public static IssuedFacts decodeFacts(Bytes encoding) {
+    byte[] bytes = encoding.toArray();
+    return CorrectionWire.read(
+        ProtobufEnvelope.read(
+            "issued facts", FORMAT, IssuedFactsMessage.parser(), bytes, 0, bytes.length));
   }
 
   static RestoreBookingsMessage write(RestoreBookings command) {

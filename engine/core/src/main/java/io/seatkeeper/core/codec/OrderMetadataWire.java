@@ -137,6 +137,9 @@ final class OrderMetadataWire {
     if (!marks.note().isNone()) {
       message.setNote(write(marks.note()));
     }
+    if (marks.issued() != null) {
+      message.setIssued(CorrectionWire.write(marks.issued()));
+    }
     return message
         .setCode(marks.code())
         .setCodeEvent(marks.codeEvent())
@@ -174,7 +177,8 @@ final class OrderMetadataWire {
         message.getAttemptPayment().isEmpty()
             ? PaymentAttempt.NONE
             : new PaymentAttempt(message.getAttemptPayment(), message.getAttemptMethod()),
-        readLink(message));
+        readLink(message),
+        message.hasIssued() ? CorrectionWire.read(message.getIssued()) : null);
   }
 
   /** Nearly all orders share one instance. */

@@ -54,6 +54,8 @@ final class OrderWire {
                   .setTaken(payment.taken()));
       case OrderCommand.CorrectOrder correct ->
           request.setCorrectOrder(CorrectionWire.write(correct));
+      case OrderCommand.ConvertOrder convert ->
+          request.setConvertOrder(CorrectionWire.write(convert));
       case OrderCommand.ProlongOrder prolong ->
           request.setProlongOrder(OrderMetadataWire.write(prolong));
       case OrderCommand.ChangeTicket ticket -> request.setChangeTicket(ResaleWire.write(ticket));
@@ -132,6 +134,7 @@ final class OrderWire {
       case FAIL_ORDER -> convertStep(request.getFailOrder(), OrderCommand.FailOrder::new);
       case CANCEL_ORDER -> convertStep(request.getCancelOrder(), OrderCommand.CancelOrder::new);
       case CORRECT_ORDER -> CorrectionWire.read(requireKnown(request.getCorrectOrder()));
+      case CONVERT_ORDER -> CorrectionWire.read(request.getConvertOrder());
       case PROLONG_ORDER -> OrderMetadataWire.read(request.getProlongOrder());
       case EXTEND_RESERVATION -> OrderMetadataWire.read(request.getExtendReservation());
       case RECORD_REFUND_FAILURE -> {

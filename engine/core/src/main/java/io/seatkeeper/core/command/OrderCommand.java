@@ -192,6 +192,7 @@ public sealed interface OrderCommand extends Command {
    * @param taken places to add, which must be free or among the returned ones
    * @param kept the retained part of the returned places' price, in minor units
    * @param allowance an additional reduction, in minor units
+   * @param tickets the numbers of tickets that must be among the returned places
    */
   record CorrectOrder(
       int event,
@@ -200,13 +201,40 @@ public sealed interface OrderCommand extends Command {
       List<OrderItem> returned,
       List<NewPlace> taken,
       long kept,
-      long allowance)
+      long allowance,
+      List<Integer> tickets)
       implements OrderCommand {
     public CorrectOrder {
       returned = List.copyOf(returned);
       taken = List.copyOf(taken);
+      tickets = List.copyOf(tickets);
+    }
+
+    /** Leaves it to the engine which of equal tickets are returned. */
+    public CorrectOrder(
+        int event,
+        String order,
+        int corrections,
+        List<OrderItem> returned,
+        List<NewPlace> taken,
+        long kept,
+        long allowance) {
+      this(event, order, corrections, returned, taken, kept, allowance, List.of());
     }
   }
+
+  /**
+   * Stores what an order issued before feature version 33. Nothing changes for its buyer, so no
+   * change is published. It is rejected if the order has changed since the facts were worked out.
+   *
+   * @param changedWallMillis the expected time of the order's last change
+   * @param corrections the expected number of its corrections
+   * @param transfers the expected number of its transfers
+   * @param facts as {@code OrderCodec} encodes them
+   */
+  record ConvertOrder(
+      int event, String order, long changedWallMillis, int corrections, int transfers, Bytes facts)
+      implements OrderCommand {}
 
   /**
    * A place that an order gets.

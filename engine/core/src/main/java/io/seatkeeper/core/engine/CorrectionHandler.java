@@ -4,7 +4,14 @@ import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.issuing.OrderIssuer;
+import io.seatkeeper.core.issuing.ReturnSelection;
+import io.seatkeeper.core.issuing.TicketExchange;
+import io.seatkeeper.core.order.IssuedFacts;
+import io.seatkeeper.core.order.IssuedTicket;
+import io.seatkeeper.core.order.IssuedTicket.State;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
@@ -19,6 +26,7 @@ import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +65,9 @@ final class CorrectionHandler {
     if (places > Limits.OBJECTS_PER_COMMAND) {
       return tooManyObjects();
     }
+    if (command.tickets().size() > Limits.ISSUED_PLACES) {
+      return new Rejected(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.ISSUED_PLACES));
+    }
     for (OrderItem item : command.returned()) {
       if (item.quantity() < 1) {
         return new Rejected(Rejection.QUANTITY_INVALID, Integer.toString(item.object()));
@@ -93,7 +104,7 @@ final class CorrectionHandler {
     if (rejection != null) {
       throw new IllegalStateException("the correction was checked");
     }
-    OrderView correctedOrder = correction.correctedOrder(state.wallMillis());
+    OrderView correctedOrder = correction.withTickets(State.CANCELLED);
     transitions.correct(order, correction.returnedLines(), correction.addedLines(), correctedOrder);
     return new OrderCorrected(
         order.reference(),
@@ -108,23 +119,42 @@ final class CorrectionHandler {
    * The order after one of its offered tickets was resold. Its refund is what the order still has.
    */
   OrderView withoutResoldTicket(TicketChange ticket, OrderView order) {
-    List<OrderItem> item =
-        List.of(new OrderItem(ticket.event(), ticket.object(), 1, ticket.ticketType()));
-    OrderView correctedOrder = withItemsReturned(item, 0, order);
+    OrderView correctedOrder = withoutResoldTicket(ticket, 0, order);
     long overdrawn = -correctedOrder.amountIn(ticket.event());
-    return overdrawn > 0 ? withItemsReturned(item, overdrawn, order) : correctedOrder;
+    return overdrawn > 0 ? withoutResoldTicket(ticket, overdrawn, order) : correctedOrder;
   }
 
-  private OrderView withItemsReturned(List<OrderItem> items, long keptAmount, OrderView order) {
+  private OrderView withoutResoldTicket(TicketChange offer, long keptAmount, OrderView order) {
+    OrderItem item = new OrderItem(offer.event(), offer.object(), 1, offer.ticketType());
+    IssuedFacts facts = ticketsToKeep(order);
+    List<Integer> numbers =
+        facts == null
+            ? List.of()
+            : facts.tickets().stream()
+                .filter(ticket -> ticket.place().equals(offer.place()))
+                .map(IssuedTicket::number)
+                .toList();
     Correction correction =
         new Correction(
             new CorrectOrder(
-                items.getFirst().event(), order.reference(), 0, items, List.of(), keptAmount, 0),
+                offer.event(),
+                order.reference(),
+                0,
+                List.of(item),
+                List.of(),
+                keptAmount,
+                0,
+                numbers),
             order);
-    if (!correction.returnItem(items.getFirst())) {
+    if (!correction.returnItem(item)) {
       throw new InvariantBrokenException("offered tickets are in their orders");
     }
-    return correction.correctedOrder(state.wallMillis());
+    return correction.withTickets(State.RESOLD);
+  }
+
+  /** Null if the order has issued no tickets yet, or leaves them to its conversion. */
+  private @Nullable IssuedFacts ticketsToKeep(OrderView order) {
+    return order.hasTickets() ? OrderIssuer.factsToKeep(order, state.featureVersion()) : null;
   }
 
   private static boolean touchesOfferedTickets(CorrectOrder command, OrderView order) {
@@ -142,7 +172,8 @@ final class CorrectionHandler {
     if (!orderState.isBooked()) {
       return new Rejected(Rejection.ORDER_ENDED, orderState.name());
     }
-    if (order.awaitsPayment() && !isAllowedUnpaid(command, order)) {
+    if ((order.awaitsPayment() && !isAllowedUnpaid(command, order))
+        || (!command.tickets().isEmpty() && ticketsToKeep(order) == null)) {
       return new Rejected(Rejection.ORDER_STEP_NOT_POSSIBLE, orderState.name());
     }
     if (command.corrections() != order.corrections().count()) {
@@ -212,13 +243,17 @@ final class CorrectionHandler {
   private final class Correction {
     private final CorrectOrder command;
     private final OrderView order;
-    private final List<OrderLine> left;
+    private final @Nullable IssuedFacts facts;
+    private final @Nullable ReturnSelection selection;
+    private List<OrderLine> left;
     private final List<OrderLine> returned = new ArrayList<>();
     private final List<OrderLine> taken = new ArrayList<>();
 
     Correction(CorrectOrder command, OrderView order) {
       this.command = command;
       this.order = order;
+      this.facts = ticketsToKeep(order);
+      this.selection = facts == null ? null : new ReturnSelection(order, facts, command.tickets());
       this.left = new ArrayList<>(order.lines());
     }
 
@@ -237,6 +272,11 @@ final class CorrectionHandler {
           return new Rejected(Rejection.NOT_BOOKED_BY_ORDER, label);
         }
       }
+      OptionalInt missed = selection == null ? OptionalInt.empty() : selection.missedNumber();
+      if (missed.isPresent()) {
+        return new Rejected(
+            Rejection.NOT_BOOKED_BY_ORDER, order.reference() + "-" + missed.getAsInt());
+      }
       AddedSeatPricer pricer = new AddedSeatPricer(state, selectionCheck, order, returned);
       Rejected rejection = pricer.price(command.taken());
       if (rejection != null) {
@@ -246,19 +286,36 @@ final class CorrectionHandler {
       if (left.size() + taken.size() > Limits.OBJECTS_PER_COMMAND) {
         return tooManyObjects();
       }
+      if (facts != null && !taken.isEmpty() && placesEverAdded(facts) > Limits.ISSUED_PLACES) {
+        return new Rejected(Rejection.TOO_MUCH_STATE, "tickets of an order");
+      }
       rejection = pricer.checkTiers();
       return rejection == null ? checkAmounts() : rejection;
     }
 
+    private long placesEverAdded(IssuedFacts before) {
+      return Stream.concat(
+              before.statements().stream().flatMap(statement -> statement.added().stream()),
+              taken.stream())
+          .mapToLong(OrderLine::quantity)
+          .sum();
+    }
+
     private boolean returnItem(OrderItem item) {
+      if (selection == null) {
+        return returnFromFirstLines(item);
+      }
+      List<OrderLine> lines = selection.take(item);
+      returned.addAll(lines);
+      left = selection.remainingLines();
+      return !lines.isEmpty();
+    }
+
+    private boolean returnFromFirstLines(OrderItem item) {
       int shortfall = item.quantity();
       for (int i = 0; i < left.size() && shortfall > 0; i++) {
         OrderLine line = left.get(i);
-        boolean named =
-            line.event() == item.event()
-                && line.object() == item.object()
-                && (item.ticketType().isEmpty() || item.ticketType().equals(line.ticketType()));
-        if (named) {
+        if (line.matches(item)) {
           int quantity = Math.min(shortfall, line.quantity());
           returned.add(line.withQuantity(quantity));
           shortfall -= quantity;
@@ -292,7 +349,33 @@ final class CorrectionHandler {
       return left.isEmpty() && taken.isEmpty();
     }
 
-    OrderView correctedOrder(long wallMillis) {
+    /**
+     * The corrected order with its tickets and receipts.
+     *
+     * @param ending the state of the returned tickets that get no other place
+     */
+    OrderView withTickets(State ending) {
+      OrderView after = correctedOrder(state.wallMillis());
+      if (facts == null || selection == null) {
+        return after;
+      }
+      List<IssuedTicket> tickets = selection.returnedTickets();
+      if (leavesNoTickets()) {
+        // The order's end cancels its tickets, and a resale returns only one.
+        return after.withIssued(
+            facts.withTicket(tickets.getFirst().place(), ticket -> ticket.withState(ending)));
+      }
+      Statement statement =
+          Statement.of(state.wallMillis(), returned, taken, after.total() - order.total());
+      TicketExchange exchange =
+          new TicketExchange(
+              facts,
+              order.annotations().tickets(),
+              line -> selectionCheck.checkedEvent(line.event()).objects().isArea(line.object()));
+      return after.withIssued(exchange.apply(statement, tickets, ending));
+    }
+
+    private OrderView correctedOrder(long wallMillis) {
       if (leavesNoTickets()) {
         return order.withAllReturned(command.kept(), wallMillis);
       }
@@ -306,7 +389,9 @@ final class CorrectionHandler {
                   .withCorrection(atPaidPrices(returned), command.kept())
                   .withCorrection(command.event(), -command.allowance()),
               wallMillis);
-      if (VersionedFeature.TICKET_HOLDERS.isEnabledAt(state.featureVersion())) {
+      // Only the conversion needs the earlier lines, to number the tickets.
+      if (VersionedFeature.TICKET_HOLDERS.isEnabledAt(state.featureVersion())
+          && OrderIssuer.factsToKeep(order, state.featureVersion()) == null) {
         correctedOrder =
             correctedOrder.withAnnotations(
                 order

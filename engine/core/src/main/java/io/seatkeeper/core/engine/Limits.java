@@ -204,6 +204,9 @@ public final class Limits {
   /** Tickets that one waiting list entry may ask for. */
   public static final int PARTY_SIZE = 20;
 
+  /** Places that an order's sale and all its corrections add, from feature version 33. */
+  public static final int ISSUED_PLACES = 20_000;
+
   /** Transfers of the tickets of one order. */
   public static final int TRANSFERS = 200;
 }

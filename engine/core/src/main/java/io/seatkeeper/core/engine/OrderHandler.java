@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
 import io.seatkeeper.core.command.OrderCommand.ConfirmExpiredOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
+import io.seatkeeper.core.command.OrderCommand.ConvertOrder;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.FailOrder;
@@ -18,6 +19,7 @@ import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
+import io.seatkeeper.core.issuing.OrderConversion;
 import io.seatkeeper.core.order.OrderLedger.Refund;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
@@ -96,6 +98,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       case RecordPayment payment -> checkPayment(payment, order);
       case RecordRefund refund -> checkRefund(refund, order);
       case CorrectOrder correct -> corrections.check(correct, order);
+      case ConvertOrder convert -> OrderConversion.check(convert, order);
       case ChangeTicket ticket -> tickets.check(ticket, order);
       case ProlongOrder prolong -> prolonging.check(prolong, order);
       case RecordPaymentAttempt attempt -> attempts.check(attempt, order);
@@ -120,7 +123,9 @@ final class OrderHandler implements Handler<OrderCommand> {
       case RecordRefundFailure failure -> VersionedFeature.ORDER_ANNOTATIONS;
       case RecordPaymentAttempt _, ConfirmExpiredOrder _ -> VersionedFeature.PAYMENT_ATTEMPTS;
       case AdvanceOrderLink _ -> VersionedFeature.ORDER_REISSUES;
-      case CorrectOrder correct -> VersionedFeature.CORRECTING;
+      case CorrectOrder correct ->
+          correct.tickets().isEmpty() ? VersionedFeature.CORRECTING : VersionedFeature.ISSUED_FACTS;
+      case ConvertOrder _ -> VersionedFeature.ISSUED_FACTS;
       case RecordPayment payment when payment.taken() != 0 -> VersionedFeature.CORRECTING;
       case RecordPayment payment when payment.evenSecond() -> VersionedFeature.ORDER_LEDGERS;
       case RecordRefund refund when refund.isPartial() -> VersionedFeature.ORDER_LEDGERS;
@@ -146,6 +151,10 @@ final class OrderHandler implements Handler<OrderCommand> {
       case VoidOrder voiding ->
           new OrderVoided(reference, transitions.releasePlaces(order, OrderState.VOIDED));
       case CorrectOrder correct -> corrections.apply(correct, order);
+      case ConvertOrder convert -> {
+        state.orders().put(OrderConversion.convert(convert, order));
+        yield new OrderConfirmed(reference, 0);
+      }
       case ChangeTicket ticket -> tickets.apply(ticket, order);
       case ProlongOrder prolong -> prolonging.apply(prolong, order);
       case RecordPaymentAttempt attempt -> attempts.apply(attempt, order);
@@ -269,7 +278,7 @@ final class OrderHandler implements Handler<OrderCommand> {
             ? new Rejected(Rejection.MALFORMED_COMMAND, "amount")
             : rejected;
       }
-      case OpenOrder _, StartPurchase _ -> null;
+      case OpenOrder _, StartPurchase _, ConvertOrder _ -> null;
       case RecordPaymentAttempt attempt -> {
         Rejected rejection = checkReference(attempt.payment(), false, "payment");
         yield rejection == null ? checkReference(attempt.method(), false, "method") : rejection;

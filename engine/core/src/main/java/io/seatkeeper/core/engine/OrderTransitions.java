@@ -1,6 +1,7 @@
 package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.issuing.OrderIssuer;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.OrderState;
@@ -131,6 +132,17 @@ final class OrderTransitions {
   }
 
   void storeAndPublish(OrderView order, TicketAction action) {
+    OrderView before =
+        Objects.requireNonNull(state.orders().find(order.group(), order.reference()));
+    put(OrderIssuer.afterChange(before, order, state.featureVersion()), action);
+  }
+
+  /** Stores an order as it was before a restore, with the tickets that it had then. */
+  void restoreAndPublish(OrderView order) {
+    put(order, TicketAction.NONE);
+  }
+
+  private void put(OrderView order, TicketAction action) {
     state.orders().put(order);
     for (int number : order.events()) {
       EventState event = state.event(number);

@@ -168,7 +168,7 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
 
   private @Nullable Rejected planOrder(Plan plan, OrderView order, long replacesWallMillis) {
     OrderView before = state.orders().find(order.group(), order.reference());
-    if (before != null && before.withDeadline(order.payByLogMillis()).equals(order)) {
+    if (before != null && before.hasSameStateAs(order)) {
       return null;
     }
     boolean expected =
@@ -318,7 +318,7 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     for (Claim claim : plan.quantities.keySet()) {
       changeCount += book(plan, claim, quantityDelta(plan, claim), PurchaseScope.EVERY);
     }
-    plan.orders.forEach(orders::storeAndPublish);
+    plan.orders.forEach(orders::restoreAndPublish);
     return new StatusChanged(changeCount);
   }
 

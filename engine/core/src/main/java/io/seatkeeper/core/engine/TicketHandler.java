@@ -5,8 +5,12 @@ import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
 import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
 import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.issuing.OrderIssuer;
+import io.seatkeeper.core.order.IssuedFacts;
+import io.seatkeeper.core.order.IssuedTicket;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
+import io.seatkeeper.core.order.TicketPlace;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
@@ -125,10 +129,19 @@ final class TicketHandler {
                 line.event() == command.event()
                     && line.object() == command.object()
                     && line.ticketType().equals(command.ticketType()));
-    return booked
+    IssuedFacts facts = OrderIssuer.factsToKeep(order, state.featureVersion());
+    boolean issued =
+        facts == null
+            || facts.tickets().stream().map(IssuedTicket::place).anyMatch(placeOf(command)::equals);
+    return booked && issued
         ? null
         : new Rejected(
             Rejection.NOT_BOOKED_BY_ORDER, selectionCheck.label(command.event(), command.object()));
+  }
+
+  private static TicketPlace placeOf(ChangeTicket command) {
+    return new TicketPlace(
+        command.event(), command.object(), command.ordinal(), command.ticketType());
   }
 
   private static @Nullable Rejected checkLimits(
@@ -234,8 +247,15 @@ final class TicketHandler {
                   command.transfer(),
                   ""));
     }
-    orders.storeAndPublish(
-        order.withAnnotations(order.annotations().withTickets(history)), command.action());
+    OrderView after = order.withAnnotations(order.annotations().withTickets(history));
+    IssuedFacts facts = OrderIssuer.factsToKeep(order, state.featureVersion());
+    if (facts != null && command.action() == TicketAction.TRANSFER) {
+      int ordinal = history.ordinalAfter(command.transfer());
+      after =
+          after.withIssued(
+              facts.withTicket(placeOf(command), ticket -> ticket.movedTo(ticket.line(), ordinal)));
+    }
+    orders.storeAndPublish(after, command.action());
     return new Outcome.OrderConfirmed(order.reference(), objects);
   }
 

@@ -5,9 +5,10 @@ import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An order's metadata other than its tickets and payments.
+ * An order's data other than its lines and payments.
  *
  * @param code its promo code; empty for none
  * @param codeEvent the event of that code; 0 for none
@@ -18,6 +19,8 @@ import java.util.function.Consumer;
  * @param failedRefunds the providers' references of failed refunds
  * @param extendedUntilWallMillis a reservation's payment deadline if it was moved; otherwise 0
  * @param tickets its returned and transferred tickets
+ * @param issued null while the order's other fields imply what it has issued, and until an order
+ *     that changed before feature version 33 is converted
  */
 public record OrderAnnotations(
     String code,
@@ -31,7 +34,8 @@ public record OrderAnnotations(
     long extendedUntilWallMillis,
     TicketHistory tickets,
     PaymentAttempt attempt,
-    OrderLink link) {
+    OrderLink link,
+    @Nullable IssuedFacts issued) {
   public static final OrderAnnotations NONE =
       new OrderAnnotations(
           "",
@@ -45,7 +49,8 @@ public record OrderAnnotations(
           0,
           TicketHistory.NONE,
           PaymentAttempt.NONE,
-          OrderLink.ORIGINAL);
+          OrderLink.ORIGINAL,
+          null);
 
   public OrderAnnotations {
     failedRefunds = List.copyOf(failedRefunds);
@@ -104,6 +109,10 @@ public record OrderAnnotations(
     return copyWith(copy -> copy.link = newLink);
   }
 
+  public OrderAnnotations withIssued(@Nullable IssuedFacts facts) {
+    return copyWith(copy -> copy.issued = facts);
+  }
+
   private OrderAnnotations copyWith(Consumer<Builder> change) {
     Builder copy = new Builder();
     change.accept(copy);
@@ -119,7 +128,8 @@ public record OrderAnnotations(
         copy.extendedUntilWallMillis,
         copy.tickets,
         copy.attempt,
-        copy.link);
+        copy.link,
+        copy.issued);
   }
 
   private final class Builder {
@@ -135,5 +145,6 @@ public record OrderAnnotations(
     TicketHistory tickets = tickets();
     PaymentAttempt attempt = attempt();
     OrderLink link = link();
+    @Nullable IssuedFacts issued = issued();
   }
 }

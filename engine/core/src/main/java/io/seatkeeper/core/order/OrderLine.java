@@ -1,5 +1,6 @@
 package io.seatkeeper.core.order;
 
+import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.TicketType;
 import java.util.List;
@@ -23,6 +24,26 @@ public record OrderLine(
 
   public OrderLine withQuantity(int tickets) {
     return new OrderLine(event, object, tickets, ticketType, price, fee, typeName);
+  }
+
+  public OrderLine withEvent(int otherEvent) {
+    return new OrderLine(otherEvent, object, quantity, ticketType, price, fee, typeName);
+  }
+
+  /** Whether an item names these tickets. One without a ticket type names any. */
+  public boolean matches(OrderItem item) {
+    return event == item.event()
+        && object == item.object()
+        && (item.ticketType().isEmpty() || item.ticketType().equals(ticketType));
+  }
+
+  /** Equal for the lines of one object in one event. */
+  public long objectKey() {
+    return ((long) event << Integer.SIZE) | object;
+  }
+
+  public static long sum(List<OrderLine> lines) {
+    return lines.stream().mapToLong(OrderLine::amount).sum();
   }
 
   /** Adds the tickets to some lines, as part of the last one if that has equal tickets. */

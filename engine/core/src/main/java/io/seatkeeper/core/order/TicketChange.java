@@ -26,6 +26,11 @@ public record TicketChange(
     return event == otherEvent && object == otherObject && ordinal == otherOrdinal;
   }
 
+  /** The ticket's place before the change. */
+  public TicketPlace place() {
+    return new TicketPlace(event, object, ordinal, ticketType);
+  }
+
   /** An offered ticket whose place another order has booked; none if the reference is empty. */
   public TicketChange withBuyerOrder(String order) {
     return new TicketChange(

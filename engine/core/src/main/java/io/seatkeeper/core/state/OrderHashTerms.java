@@ -4,10 +4,14 @@ import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.hash.OutcomeHash;
 import io.seatkeeper.core.hash.StateHash;
+import io.seatkeeper.core.order.IssuedFacts;
+import io.seatkeeper.core.order.IssuedTicket;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.Statement;
+import io.seatkeeper.core.order.TicketPlace;
 import java.util.List;
 
 /** The term that an order adds to the {@link StateHash}. */
@@ -15,6 +19,7 @@ final class OrderHashTerms {
   private static final long ORDER = 0x6A;
   private static final long ORDER_MARKS = 0x71;
   private static final long SHOP_NOTE = 0x73;
+  private static final long ISSUED_FACTS = 0x86;
 
   private OrderHashTerms() {}
 
@@ -71,7 +76,35 @@ final class OrderHashTerms {
       term = StateHash.fold(term, StateHash.of(link.keyHash()));
       term = StateHash.fold(term, link.codesFromSeconds());
     }
-    return marks.tickets().foldIntoHash(term);
+    term = marks.tickets().foldIntoHash(term);
+    return marks.issued() == null ? term : foldIssued(term, marks.issued());
+  }
+
+  private static long foldIssued(long before, IssuedFacts facts) {
+    long term = StateHash.fold(before ^ ISSUED_FACTS, facts.endedWallMillis());
+    term = foldTickets(foldTickets(term, facts.tickets()), facts.removedTickets());
+    for (Statement statement : facts.statements()) {
+      term = StateHash.fold(StateHash.fold(term, statement.wallMillis()), statement.adjustment());
+      term = foldLines(StateHash.fold(term, statement.returned().size()), statement.returned());
+      term = foldLines(term, statement.added());
+    }
+    return term;
+  }
+
+  private static long foldTickets(long before, List<IssuedTicket> tickets) {
+    long term = StateHash.fold(before, tickets.size());
+    for (IssuedTicket ticket : tickets) {
+      term = StateHash.fold(StateHash.fold(term, ticket.number()), ticket.ordinal());
+      term = StateHash.fold(term, StateHash.of(ticket.state().name()));
+      term = foldLines(term, List.of(ticket.line()));
+      for (IssuedTicket.FormerPlace former : ticket.formerPlaces()) {
+        TicketPlace place = former.place();
+        term = StateHash.fold(StateHash.fold(~term, place.event()), place.object());
+        term = StateHash.fold(StateHash.fold(term, place.ordinal()), former.reusedWallMillis());
+        term = StateHash.fold(term, StateHash.of(place.ticketType()));
+      }
+    }
+    return term;
   }
 
   private static long foldLedger(long before, OrderLedger ledger) {

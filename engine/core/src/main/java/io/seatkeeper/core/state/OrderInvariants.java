@@ -1,8 +1,14 @@
 package io.seatkeeper.core.state;
 
+import static io.seatkeeper.core.order.IssuedTicket.State.VALID;
+
 import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.order.IssuedFacts;
+import io.seatkeeper.core.order.IssuedTicket;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.outcome.OrderState;
+import java.util.List;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
@@ -102,6 +108,43 @@ public final class OrderInvariants {
     require(
         order.isCorrected() || (order.state() == OrderState.REFUNDED) != order.refund().isEmpty(),
         "orders know their refund");
+    IssuedFacts facts = order.annotations().issued();
+    if (facts != null) {
+      checkIssued(order, facts);
+    }
+  }
+
+  private static void checkIssued(OrderView order, IssuedFacts facts) {
+    if (facts.isNothing()) {
+      require(facts.equals(IssuedFacts.NOTHING) && !order.hasTickets(), "sales issue tickets");
+      return;
+    }
+    List<IssuedTicket> tickets = facts.tickets();
+    require(
+        tickets.stream()
+            .map(IssuedTicket::line)
+            .toList()
+            .equals(IssuedTicket.of(order.lines()).stream().map(IssuedTicket::line).toList()),
+        "each place has a ticket at its price");
+    require(
+        tickets.stream().map(ticket -> ticket.place().withTicketType("")).distinct().count()
+            == tickets.size(),
+        "tickets have codes of their own");
+    List<Integer> numbers =
+        facts.allTickets().map(IssuedTicket::number).filter(number -> number != 0).toList();
+    require(
+        numbers.stream().distinct().count() == numbers.size()
+            && tickets.stream().allMatch(ticket -> ticket.number() > 0),
+        "tickets have numbers of their own");
+    require(
+        tickets.stream().allMatch(ticket -> (ticket.state() == VALID) == order.hasTickets())
+            && facts.removedTickets().stream().noneMatch(ticket -> ticket.state() == VALID)
+            && (facts.endedWallMillis() == 0 || !order.hasTickets()),
+        "tickets end with their order");
+    require(
+        !facts.statements().isEmpty()
+            && facts.statements().stream().mapToLong(Statement::amount).sum() == order.total(),
+        "receipts add up to the total");
   }
 
   private void checkPlaces(OrderView order, EventState event, int object) {

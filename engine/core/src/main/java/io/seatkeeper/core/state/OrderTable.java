@@ -44,6 +44,7 @@ public final class OrderTable {
   private final TreeSet<OrderView> deadlines =
       new TreeSet<>(Comparator.comparingLong(OrderView::payByLogMillis).thenComparing(byReference));
   private final TreeSet<OrderView> refundsDue = new TreeSet<>(byReference);
+  private final TreeSet<OrderView> unconverted = new TreeSet<>(byReference);
   private final Int2ObjectHashMap<EventRevenueView> money = new Int2ObjectHashMap<>();
   private final PromoCodeUsageTable codes = new PromoCodeUsageTable();
   private final TicketCounts tickets = new TicketCounts();
@@ -152,6 +153,11 @@ public final class OrderTable {
   /** The orders with a refund due, by group and reference. */
   List<OrderView> refundsDue() {
     return List.copyOf(refundsDue);
+  }
+
+  /** The orders that await their conversion, by group and reference. */
+  List<OrderView> unconverted() {
+    return List.copyOf(unconverted);
   }
 
   public int codeUses(int event, String code) {
@@ -340,6 +346,9 @@ public final class OrderTable {
     if (order.refundDue() > 0) {
       refundsDue.add(order);
     }
+    if (order.awaitsConversion()) {
+      unconverted.add(order);
+    }
     if (order.state() == OrderState.OPEN
         && groups.group(order.group()).state() != GroupState.FROZEN) {
       trackOpen(order);
@@ -365,6 +374,9 @@ public final class OrderTable {
       returns.remove(order.reference(), order.buyer(), order.annotations().tickets());
     }
     refundsDue.remove(order);
+    if (order.awaitsConversion()) {
+      unconverted.remove(order);
+    }
     untrackOpen(order);
   }
 

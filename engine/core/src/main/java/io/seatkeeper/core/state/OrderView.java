@@ -1,6 +1,7 @@
 package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.OrderCommand.OrderLink;
+import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderLedger;
@@ -8,6 +9,7 @@ import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The current state of an order; immutable, and replaced on every change.
@@ -275,6 +277,49 @@ public record OrderView(
   /** Whether it is booked and captured. */
   public boolean isPaid() {
     return state == OrderState.CAPTURED;
+  }
+
+  /** Whether it has tickets that let people in: it is booked, and paid or free. */
+  public boolean hasTickets() {
+    return isPaid() || (state == OrderState.CONFIRMED && isFree());
+  }
+
+  /** Whether it was corrected, or one of its tickets transferred. */
+  public boolean hasChangedTickets() {
+    return corrections().count() > 0 || !annotations.tickets().transfers().isEmpty();
+  }
+
+  /** Its tickets and what its receipts said; null if it {@link #awaitsConversion}. */
+  public @Nullable IssuedFacts issued() {
+    if (annotations.issued() != null || !impliesIssuedFacts()) {
+      return annotations.issued();
+    }
+    return hasTickets() ? IssuedFacts.ofSale(lines, total, changedWallMillis) : IssuedFacts.NOTHING;
+  }
+
+  /** Whether it changed before feature version 33, so only its audit log says what it issued. */
+  public boolean awaitsConversion() {
+    return annotations.issued() == null && !impliesIssuedFacts();
+  }
+
+  /** Whether it is unchanged since it issued its tickets, or its state shows that it had none. */
+  public boolean impliesIssuedFacts() {
+    if (hasTickets()) {
+      return ledger.isEmpty() && annotations.tickets().transfers().isEmpty();
+    }
+    return !wasCaptured() && !(state == OrderState.CANCELLED && isFree());
+  }
+
+  /**
+   * Whether it is in the same state as another copy of the order. A move shifts the deadline, and
+   * the conversion adds facts, without changing anything for the buyer.
+   */
+  public boolean hasSameStateAs(OrderView other) {
+    return withDeadline(0).withIssued(null).equals(other.withDeadline(0).withIssued(null));
+  }
+
+  public OrderView withIssued(@Nullable IssuedFacts facts) {
+    return withAnnotations(annotations.withIssued(facts));
   }
 
   public OrderView withState(OrderState newState, long wallMillis) {

@@ -51,6 +51,11 @@ record ShardIndexes(ShardState state, ArchiveLookup archived) implements ShardVi
   }
 
   @Override
+  public List<OrderView> unconvertedOrders() {
+    return state.orders().unconverted();
+  }
+
+  @Override
   public List<String> groupsWithOrders() {
     Stream<ArchivedGroup> archives =
         state.archives().groups().stream().filter(group -> group.orders() > 0);

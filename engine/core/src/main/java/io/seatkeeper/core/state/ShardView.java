@@ -177,6 +177,9 @@ public interface ShardView extends StateMachineProgressView {
     /** A basket's orders, by group. */
     List<OrderView> ordersOfBasket(String basket);
 
+    /** The orders in memory that await their conversion, by group and reference. */
+    List<OrderView> unconvertedOrders();
+
     /** The placement groups that have orders. */
     List<String> groupsWithOrders();
 

@@ -7,6 +7,7 @@ import static io.seatkeeper.core.version.VersionedFeature.CORRECTING;
 import static io.seatkeeper.core.version.VersionedFeature.DOCUMENTS;
 import static io.seatkeeper.core.version.VersionedFeature.DOCUMENT_RESERVE;
 import static io.seatkeeper.core.version.VersionedFeature.FAIR_WAITING;
+import static io.seatkeeper.core.version.VersionedFeature.ISSUED_FACTS;
 import static io.seatkeeper.core.version.VersionedFeature.KEYS;
 import static io.seatkeeper.core.version.VersionedFeature.LONE_SEATS;
 import static io.seatkeeper.core.version.VersionedFeature.ORDER_ANNOTATIONS;
@@ -247,7 +248,9 @@ public final class RequiredFeatureVersion {
           amount != 0
               ? CORRECTING.sinceVersion()
               : evenSecond ? ORDER_LEDGERS.sinceVersion() : SELLING.sinceVersion();
-      case CorrectOrder(_, _, _, _, _, _, _) -> CORRECTING.sinceVersion();
+      case CorrectOrder(_, _, _, _, _, _, _, List<Integer> tickets) ->
+          tickets.isEmpty() ? CORRECTING.sinceVersion() : ISSUED_FACTS.sinceVersion();
+      case OrderCommand.ConvertOrder(_, _, _, _, _, _) -> ISSUED_FACTS.sinceVersion();
       case RecordRefund(_, _, _, String payment, long amount) ->
           payment.isEmpty() && amount == 0 ? SELLING.sinceVersion() : ORDER_LEDGERS.sinceVersion();
     };

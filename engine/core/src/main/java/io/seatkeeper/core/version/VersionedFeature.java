@@ -181,7 +181,10 @@ public enum VersionedFeature {
   RETENTION_REVIEW(31),
 
   /** A sale that its end time has closed can reopen, and a payment deadline can move forward. */
-  SAFE_CHANGES(32);
+  SAFE_CHANGES(32),
+
+  /** Changed orders store their tickets and receipts, and a correction can name its tickets. */
+  ISSUED_FACTS(33);
 
   private final int since;
 

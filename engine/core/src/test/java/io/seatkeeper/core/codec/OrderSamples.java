@@ -105,6 +105,16 @@ final class OrderSamples {
                 random.nextBoolean() ? 0 : random.nextLong()));
     kinds.put(OrderCommand.CorrectOrder.class, OrderSamples::correct);
     kinds.put(
+        OrderCommand.ConvertOrder.class,
+        random ->
+            new OrderCommand.ConvertOrder(
+                number(random),
+                text(random),
+                random.nextLong(),
+                number(random),
+                number(random),
+                Samples.bytes(random)));
+    kinds.put(
         OrderCommand.ChangeTicket.class,
         random ->
             new OrderCommand.ChangeTicket(
@@ -214,7 +224,8 @@ final class OrderSamples {
         list(random, OrderSamples::item),
         list(random, source -> new OrderCommand.NewPlace(item(source), source.nextLong())),
         random.nextLong(),
-        random.nextLong());
+        random.nextLong(),
+        list(random, Samples::number));
   }
 
   private static Prices prices(Random random) {

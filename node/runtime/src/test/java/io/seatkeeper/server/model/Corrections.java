@@ -6,6 +6,8 @@ import io.seatkeeper.server.model.Ledger.Event;
 import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.vertx.core.json.JsonObject;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,9 +19,10 @@ final class Corrections {
   static void returnSeat(Run run) {
     run.order(order -> order.is(Stage.BOOKED, Stage.RESERVED))
         .ifPresent(order ->
-            ticketOf(run, order)
-                .ifPresent(ticket -> {
-                  if (correct(run, order, ticket, ticket.event(), new JsonObject())) {
+            choose(run, order)
+                .ifPresent(choice -> {
+                  Ticket ticket = choice.ticket();
+                  if (correct(run, order, ticket, ticket.event(), choice.body())) {
                     order.remove(List.of(ticket));
                   }
                 }));
@@ -32,8 +35,9 @@ final class Corrections {
   static void exchangeSeat(Run run) {
     run.order(order -> order.is(Stage.BOOKED, Stage.RESERVED) && !order.free && order.due() == 0)
         .ifPresent(order ->
-            ticketOf(run, order)
-                .ifPresent(ticket -> {
+            choose(run, order)
+                .ifPresent(choice -> {
+                  Ticket ticket = choice.ticket();
                   Event event =
                       run.eventOnSale()
                           .filter(other ->
@@ -43,7 +47,11 @@ final class Corrections {
                           .orElse(ticket.event());
                   for (Ticket free : run.ledger.free(event, 1)) {
                     if (correct(
-                        run, order, ticket, event, JsonObject.of("taken", List.of(named(free))))) {
+                        run,
+                        order,
+                        ticket,
+                        event,
+                        choice.body().put("taken", List.of(named(free))))) {
                       if (order.is(Stage.BOOKED)) {
                         order.movedFrom.add(ticket.event());
                       }
@@ -61,23 +69,32 @@ final class Corrections {
                 }));
   }
 
-  /** A ticket that a request can name: the last of equal ones. */
-  private static Optional<Ticket> ticketOf(Run run, Order order) {
-    List<Ticket> alike = order.seats.stream().filter(run.pick(order.seats)::isLike).toList();
-    return Optional.of(alike.getLast())
-        .filter(last ->
-            alike.size() == 1
-                || alike.stream()
-                    .allMatch(ticket -> ticket.isUntouched() && ticket.amount() == last.amount()));
+  /** The ticket that a request's body must take back. */
+  private record Choice(Ticket ticket, JsonObject body) {}
+
+  /**
+   * Names any ticket by its number, or names a place and expects the least harmful of its tickets.
+   */
+  private static Optional<Choice> choose(Run run, Order order) {
+    Ticket any = run.pick(order.seats);
+    if (order.is(Stage.BOOKED) && run.random.nextBoolean()) {
+      Transfers.checkNumbers(run, order);
+      return Optional.of(new Choice(any, JsonObject.of("tickets", List.of(any.number))));
+    }
+    List<Ticket> alike = order.seats.stream().filter(any::isLike).toList();
+    Ticket expected = Collections.min(alike.reversed(), Comparator.comparingInt(Corrections::harm));
+    JsonObject place =
+        any.label().equals(Fixture.FLOOR) ? named(any).put("ticketType", any.type) : named(any);
+    // Among several prices, the product takes from the first line, which the model does not know.
+    return Optional.of(new Choice(expected, JsonObject.of("returned", List.of(place))))
+        .filter(_ -> alike.stream().allMatch(ticket -> ticket.amount() == any.amount()));
+  }
+
+  private static int harm(Ticket ticket) {
+    return ticket.scanned ? 3 : ticket.holder != null ? 2 : ticket.invited != null ? 1 : 0;
   }
 
   private static boolean correct(Run run, Order order, Ticket ticket, Event to, JsonObject body) {
-    body.put(
-        "returned",
-        List.of(
-            ticket.label().equals(Fixture.FLOOR)
-                ? named(ticket).put("ticketType", ticket.type)
-                : named(ticket)));
     if (order.hasOffer(ticket.event()) || order.hasOffer(to)) {
       run.rejected(
           run.seller(to), "POST " + ORDER + "/corrections", body, order.event.key, order.reference);

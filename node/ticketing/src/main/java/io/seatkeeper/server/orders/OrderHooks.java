@@ -1,5 +1,9 @@
 package io.seatkeeper.server.orders;
 
+import io.seatkeeper.core.order.IssuedFacts;
+import io.seatkeeper.core.order.IssuedTicket;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.state.events.EventMetadata;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -12,6 +16,14 @@ public final class OrderHooks {
   private final List<Hook> exchanges = new CopyOnWriteArrayList<>();
 
   private volatile BiPredicate<EventMetadata, String> lateBookingRule = (_, _) -> false;
+
+  private volatile TicketRanking returnRanking = (_, _, facts) -> facts.tickets();
+
+  /** Sorts an order's tickets as they are to be taken back. Not called on event loops. */
+  @FunctionalInterface
+  public interface TicketRanking {
+    List<IssuedTicket> rank(Shard home, OrderView order, IssuedFacts facts);
+  }
 
   /** Not called on event loops. */
   @FunctionalInterface
@@ -44,6 +56,14 @@ public final class OrderHooks {
   /** Sets the rule for whether an order that is paid after its expiry may be booked. */
   public void setLateBookingRule(BiPredicate<EventMetadata, String> rule) {
     lateBookingRule = rule;
+  }
+
+  public void setReturnRanking(TicketRanking ranking) {
+    returnRanking = ranking;
+  }
+
+  public List<IssuedTicket> rankForReturn(Shard home, OrderView order, IssuedFacts facts) {
+    return returnRanking.rank(home, order, facts);
   }
 
   public boolean allowsLateBooking(EventMetadata event, String reference) {

@@ -9,6 +9,8 @@ import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.order.IssuedFacts;
+import io.seatkeeper.core.order.IssuedTicket.State;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
@@ -291,6 +293,10 @@ public final class OrderService {
    * Whether an order's latest correction is the resale of a ticket, and ended it if it has ended.
    */
   public static boolean wasResoldLast(OrderView order) {
+    IssuedFacts facts = order.annotations().issued();
+    if (facts != null && !order.state().isBooked()) {
+      return facts.tickets().stream().anyMatch(ticket -> ticket.state() == State.RESOLD);
+    }
     TicketHistory history = order.annotations().tickets();
     // Before feature version 24, only the time shows that a resale has ended an order.
     return !history.changesOf(TicketAction.END_BY_RESALE).isEmpty()

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.tickets;
 
+import io.seatkeeper.core.order.TicketPlace;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
@@ -8,7 +9,6 @@ import io.seatkeeper.replication.AuditReader.AuditPage;
 import io.seatkeeper.replication.AuditReader.AuditQuery;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.AuditReader.Direction;
-import io.seatkeeper.server.orders.TicketPlace;
 import io.seatkeeper.server.state.auditlog.EventAuditLog;
 import io.seatkeeper.server.state.events.EventMetadata;
 import java.util.ArrayList;

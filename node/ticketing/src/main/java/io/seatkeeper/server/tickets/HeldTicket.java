@@ -1,7 +1,7 @@
 package io.seatkeeper.server.tickets;
 
 import io.seatkeeper.core.order.OrderLine;
-import io.seatkeeper.server.orders.TicketPlace;
+import io.seatkeeper.core.order.TicketPlace;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;
 import io.seatkeeper.server.personaldata.store.TicketRecipientStore.StoredRecipient;
 import io.seatkeeper.server.tickets.TicketBodies.ResaleStatus;
@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * A ticket of an order, with its holder.
  *
  * @param number counts the order's tickets from 1, and never changes
+ * @param line its type and price, with a quantity of 1
+ * @param scannedPlaces the places whose scans count for it: its own, and earlier ones
  * @param transferred whether somebody other than the buyer holds it
  * @param recipient that person; null for the buyer, and once erased
  * @param invitations the people who may accept it; usually one at most
@@ -21,6 +23,7 @@ public record HeldTicket(
     TicketPlace place,
     int number,
     OrderLine line,
+    List<TicketPlace> scannedPlaces,
     boolean offered,
     boolean transferred,
     @Nullable StoredRecipient recipient,

@@ -1,8 +1,10 @@
 package io.seatkeeper.server.tickets;
 
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
+import io.seatkeeper.core.order.TicketPlace;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.Secret;
@@ -10,7 +12,6 @@ import io.seatkeeper.server.orders.ExternallyPaidOrders;
 import io.seatkeeper.server.orders.OrderAccess;
 import io.seatkeeper.server.orders.OrderMapper;
 import io.seatkeeper.server.orders.OrderService;
-import io.seatkeeper.server.orders.TicketPlace;
 import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.route.KeyedLinks;
 import io.seatkeeper.server.state.events.EventMetadata;
@@ -123,7 +124,7 @@ public final class TicketAccess {
       OrderView order, String event, HeldTicket ticket, Holder holder) {
     ResalePolicy.EffectiveSettings current = policy.currentSettings(order.workspace(), event);
     boolean buyer = holder != Holder.TICKET_KEY;
-    Long refund = buyer ? refundFor(order, ticket.place()) : null;
+    Long refund = buyer ? refundFor(order, ticket.line()) : null;
     if (ticket.offered()) {
       return new TicketResale(ticket.state(), buyer, false, refund);
     }
@@ -140,19 +141,21 @@ public final class TicketAccess {
   }
 
   /** The refund that becomes due if a ticket is resold now. */
-  private static long refundFor(OrderView order, TicketPlace ticket) {
+  private static long refundFor(OrderView order, OrderLine ticket) {
     if (order.lines().size() == 1 && order.lines().getFirst().quantity() == 1) {
       return order.withAllReturned(0, 0).refundDue() - order.refundDue();
     }
-    long price =
-        order.lines().stream()
-            .filter(line ->
-                line.event() == ticket.event()
-                    && line.object() == ticket.object()
-                    && line.ticketType().equals(ticket.ticketType()))
-            .mapToLong(line -> line.price() + line.fee())
-            .findFirst()
-            .orElse(0);
+    // Until the order stores its tickets, the engine refunds the first line of the ticket's type.
+    OrderLine refunded =
+        order.annotations().issued() != null
+            ? ticket
+            : order.lines().stream()
+                .filter(line ->
+                    line.objectKey() == ticket.objectKey()
+                        && line.ticketType().equals(ticket.ticketType()))
+                .findFirst()
+                .orElse(ticket);
+    long price = refunded.price() + refunded.fee();
     return Math.max(0, Math.min(price, order.amountIn(ticket.event())) - order.owed());
   }
 

@@ -118,7 +118,9 @@ public final class TicketBodies {
       @ApiDoc(value = "When its holder accepted it; absent for the buyer.", format = "date-time")
           @Nullable String transferredAt,
       @ApiDoc("Its scans, oldest first, except those that were undone.")
-          @Nullable List<TicketScan> scans) {}
+          @Nullable List<TicketScan> scans,
+      @ApiDoc("Its price without the booking fee, in minor units.") @Nullable Long price,
+      @ApiDoc("Its booking fee, in minor units.") @Nullable Long fee) {}
 
   @Json
   @ResponseSchema
@@ -134,7 +136,11 @@ public final class TicketBodies {
       @ApiDoc("The valid tickets, transferred ones included, then the resold ones.")
           List<TicketHolder> items,
       @ApiDoc("The tickets that were taken back, or cancelled with the order.")
-          @Nullable List<TicketHolder> cancelled) {}
+          @Nullable List<TicketHolder> cancelled,
+      @ApiDoc(
+              "The numbers of the valid tickets, in the order in which a correction returns equal"
+                  + " ones. Absent while a correction cannot name tickets.")
+          @Nullable List<String> returnOrder) {}
 
   @Json
   @ResponseSchema(

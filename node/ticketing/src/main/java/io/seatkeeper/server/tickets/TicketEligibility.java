@@ -9,7 +9,7 @@ public final class TicketEligibility {
 
   /** Whether an order's places have tickets that let people in. */
   public static boolean hasTickets(OrderView order) {
-    return order.isPaid() || (order.state() == OrderState.CONFIRMED && order.isFree());
+    return order.hasTickets();
   }
 
   /** Whether an order may still get tickets, once its money has come. */

@@ -1,11 +1,13 @@
 package io.seatkeeper.server.tickets;
 
-import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.IssuedFacts;
+import io.seatkeeper.core.order.IssuedTicket;
 import io.seatkeeper.core.order.TicketHistory;
+import io.seatkeeper.core.order.TicketPlace;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.orders.TicketPlace;
+import io.seatkeeper.server.orders.conversion.IssuedFactsLookup;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;
 import io.seatkeeper.server.personaldata.store.TicketRecipientStore;
 import io.seatkeeper.server.personaldata.store.TicketRecipientStore.Recipient;
@@ -24,12 +26,12 @@ import java.util.stream.Stream;
  */
 public final class TicketHolders {
 
-  private final TicketPlaceLookup lookup;
+  private final IssuedFactsLookup lookup;
   private final EventArchive events;
   private final PersonalDataStore personalData;
 
   public TicketHolders(
-      TicketPlaceLookup lookup, EventArchive events, PersonalDataStore personalData) {
+      IssuedFactsLookup lookup, EventArchive events, PersonalDataStore personalData) {
     this.lookup = lookup;
     this.events = events;
     this.personalData = personalData;
@@ -55,7 +57,7 @@ public final class TicketHolders {
 
   private List<HeldTicket> ticketsOf(
       Shard home, OrderView order, List<StoredRecipient> recipients) {
-    TicketPlaces places = lookup.placesOf(home, order);
+    IssuedFacts facts = lookup.factsOf(home, order);
     TicketHistory history = order.annotations().tickets();
     Map<Integer, StoredRecipient> byOrdinal = new HashMap<>();
     Map<Integer, List<StoredRecipient>> invitedByNumber = new HashMap<>();
@@ -66,33 +68,31 @@ public final class TicketHolders {
       } else {
         invitedByNumber
             .computeIfAbsent(
-                invitedTicketNumber(record.recipient(), home, places, history),
+                invitedTicketNumber(record.recipient(), home, facts, history),
                 _ -> new ArrayList<>())
             .add(record);
       }
     }
     List<HeldTicket> tickets = new ArrayList<>();
-    for (OrderLine line : order.lines()) {
-      for (int count = 0; count < line.quantity(); count++) {
-        TicketPlace place = places.places().get(tickets.size());
-        int number = places.numbers().get(tickets.size());
-        tickets.add(
-            new HeldTicket(
-                place,
-                number,
-                line,
-                history.offerOf(place.event(), place.object(), place.ordinal()) != null,
-                history.isTransferOrdinal(place.ordinal()),
-                byOrdinal.get(place.ordinal()),
-                invitedByNumber.getOrDefault(number, List.of())));
-      }
+    for (IssuedTicket ticket : facts.ticketsOr(order.lines())) {
+      TicketPlace place = ticket.place();
+      tickets.add(
+          new HeldTicket(
+              place,
+              ticket.number(),
+              ticket.line(),
+              facts.placesOf(ticket),
+              history.offerOf(place.event(), place.object(), place.ordinal()) != null,
+              history.isTransferOrdinal(place.ordinal()),
+              byOrdinal.get(place.ordinal()),
+              invitedByNumber.getOrDefault(ticket.number(), List.of())));
     }
     return tickets;
   }
 
   /** An invitation without a number names the place that its ticket had then; 0 if that is gone. */
   private int invitedTicketNumber(
-      Recipient invitee, Shard home, TicketPlaces places, TicketHistory history) {
+      Recipient invitee, Shard home, IssuedFacts facts, TicketHistory history) {
     if (invitee.number() != null) {
       return invitee.number();
     }
@@ -101,13 +101,12 @@ public final class TicketHolders {
             place.name().equals(invitee.ticket())
                 && invitee.event().equals(events.readUnpurged(home, place.event(), EventView::key));
     return Stream.concat(
-            places.places().stream().filter(isInvited),
-            places.former().stream()
+            facts.tickets().stream().map(IssuedTicket::place).filter(isInvited),
+            facts.formerTickets().stream()
                 .filter(entry -> isInvited.test(entry.ticket()) && !entry.isTransferred(history))
-                .map(TicketPlaces.FormerTicket::replacement))
-        .mapToInt(places.places()::indexOf)
-        .filter(at -> at >= 0)
-        .map(places.numbers()::get)
+                .map(IssuedFacts.FormerTicket::replacement))
+        .flatMap(place -> facts.tickets().stream().filter(ticket -> ticket.place().equals(place)))
+        .map(IssuedTicket::number)
         .findFirst()
         .orElse(0);
   }

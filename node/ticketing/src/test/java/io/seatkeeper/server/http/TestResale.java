@@ -97,6 +97,18 @@ public record TestResale(TestShop shop) {
     return pay(shop.order(seats), mail);
   }
 
+  /** A paid order of standing tickets, in an event of {@link #openStanding}. */
+  public Opened sellStanding(String mail, int quantity) {
+    TestServer server = shop.server();
+    String token = (String) succeeded(server.post("/v1/hold-tokens", "{}")).json("holdToken");
+    JsonObject floor = JsonObject.of("label", "Floor", "quantity", quantity);
+    succeeded(
+        server.post(
+            shop.path("/holds"),
+            JsonObject.of("holdToken", token, "objects", List.of(floor)).encode()));
+    return pay(TestShop.opened(token, succeeded(shop.requestOrder(token))), mail);
+  }
+
   public Opened pay(Opened order, String mail) {
     succeeded(
         shop.server()

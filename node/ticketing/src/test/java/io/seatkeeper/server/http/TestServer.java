@@ -134,6 +134,10 @@ public final class TestServer implements AutoCloseable {
 
   /** Another node of this one's cluster, or one that goes on with what this one has left. */
   public TestServer joinedBy(ServerConfig config, PaymentSettings payments) {
+    return reopen(config, payments, keys);
+  }
+
+  static TestServer reopen(ServerConfig config, PaymentSettings payments, WorkspaceKeys keys) {
     try {
       return new TestServer(
           config, SeatkeeperServer.start(config, payments, NOTHING_OUTSIDE), keys);

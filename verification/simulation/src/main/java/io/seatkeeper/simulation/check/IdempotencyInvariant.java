@@ -1,5 +1,7 @@
 package io.seatkeeper.simulation.check;
 
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.OrderCommand.ConvertOrder;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
@@ -94,6 +96,7 @@ final class IdempotencyInvariant {
               && CacheEvictionRules.isEvictable(request.command());
       recordResponse(
           new Response(key, result.outcome(), view.logMillis(), group, light),
+          request.command(),
           result,
           view,
           faults);
@@ -106,7 +109,7 @@ final class IdempotencyInvariant {
   }
 
   private void recordResponse(
-      Response response, ApplyResult result, ShardView view, List<String> faults) {
+      Response response, Command command, ApplyResult result, ShardView view, List<String> faults) {
     RequestKey key = response.key();
     Identity identity = Identity.of(key);
     Response earlierResponse = responses.get(identity);
@@ -116,7 +119,7 @@ final class IdempotencyInvariant {
         if (!movedEver) {
           faults.add("I3: answered from memory, though nothing was acknowledged under this key");
         }
-      } else if (changedSomething(key, result, view)) {
+      } else if (changedSomething(key, command, result, view)) {
         uncertain.remove(identity);
         evictIfFull(view);
         earlierResponse = response;
@@ -180,7 +183,8 @@ final class IdempotencyInvariant {
   }
 
   /** Only responses that changed something must be cached. */
-  private static boolean changedSomething(RequestKey key, ApplyResult result, ShardView view) {
+  private static boolean changedSomething(
+      RequestKey key, Command command, ApplyResult result, ShardView view) {
     return switch (result.outcome()) {
       case Outcome.Rejected rejection -> false;
       case ObjectsBooked booking -> booking.objects() > 0;
@@ -192,6 +196,8 @@ final class IdempotencyInvariant {
       // The change for an expired order's payment attempt looks like an expiry.
       case Outcome.PaymentRecorded payment when payment.state() == OrderState.EXPIRED ->
           view.outcomeOf(key) != null;
+      // A conversion publishes no change.
+      case Outcome.OrderDone _ when command instanceof ConvertOrder -> view.outcomeOf(key) != null;
       case Outcome.OrderDone order -> orderChanged(result);
       case Outcome.Ticked tick -> false;
       case Outcome.CheckpointPassed checkpoint -> false;

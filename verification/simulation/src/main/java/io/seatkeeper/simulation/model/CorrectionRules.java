@@ -9,6 +9,9 @@ import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.order.IssuedFacts;
+import io.seatkeeper.core.order.IssuedTicket;
+import io.seatkeeper.core.order.IssuedTicket.State;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderCorrectionHistory.Adjustment;
 import io.seatkeeper.core.order.OrderLedger;
@@ -18,6 +21,8 @@ import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.simulation.issuing.IssuingRules;
+import io.seatkeeper.simulation.issuing.NaiveReturn;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
 import io.seatkeeper.simulation.money.BalanceRules;
 import io.seatkeeper.simulation.resale.ExchangeRules;
@@ -48,6 +53,7 @@ final class CorrectionRules {
     int places = command.returned().size() + command.taken().size();
     ModelRejection.throwIf(places == 0 && command.allowance() == 0, Rejection.NOTHING_SELECTED, "");
     ModelRejection.throwIf(places > 100, Rejection.TOO_MANY_OBJECTS, 100);
+    ModelRejection.throwIf(command.tickets().size() > 20_000, Rejection.TOO_MANY_OBJECTS, 20_000);
     for (OrderItem item : command.returned()) {
       ModelRejection.throwIf(item.quantity() < 1, Rejection.QUANTITY_INVALID, item.object());
     }
@@ -79,9 +85,11 @@ final class CorrectionRules {
     for (int i = 0; i < command.taken().size(); i++) {
       checkPlace(command, i, order);
     }
-    List<OrderLine> left = new ArrayList<>(order.lines());
-    List<OrderLine> returnedLines = new ArrayList<>();
-    command.returned().forEach(item -> returnTickets(item, left, returnedLines));
+    NaiveReturn returns = new NaiveReturn(order, shard.featureVersion, command.tickets());
+    command.returned().forEach(item -> returnTickets(item, returns));
+    returns.checkNamed();
+    List<OrderLine> left = new ArrayList<>(returns.remainingLines());
+    List<OrderLine> returnedLines = returns.returnedLines();
     List<OrderLine> freedLines =
         new TierRules(shard).freedLines(order, returnedLines, command.taken());
     List<OrderLine> takenLines =
@@ -94,6 +102,7 @@ final class CorrectionRules {
                         order))
             .priceNewPlaces(command.taken(), returnedLines);
     ModelRejection.throwIf(left.size() + takenLines.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
+    returns.checkLimit(takenLines);
 
     long value = 0;
     for (OrderLine line : returnedLines) {
@@ -119,22 +128,35 @@ final class CorrectionRules {
         order.payment().isEmpty() && correctedOrder.total() > 0,
         Rejection.ORDER_WAS_FREE,
         reference);
-    return new Correction(correctedOrder, returnedLines, takenLines);
+    return new Correction(
+        returns.applyTo(correctedOrder, takenLines, this::isArea, State.CANCELLED),
+        returnedLines,
+        takenLines);
+  }
+
+  private boolean isArea(OrderLine line) {
+    return selectionRules.event(line.event()).objects.get(line.object()).isArea();
   }
 
   /** An order without a resold ticket. */
   OrderView withoutTicket(TicketChange ticket, OrderView order) {
-    List<OrderLine> left = new ArrayList<>(order.lines());
-    List<OrderLine> returns = new ArrayList<>();
-    returnTickets(
-        new OrderItem(ticket.event(), ticket.object(), 1, ticket.ticketType()), left, returns);
+    IssuedFacts facts = IssuingRules.known(order, shard.featureVersion);
+    IssuedTicket resold = facts == null ? null : IssuingRules.find(facts, ticket.place());
+    NaiveReturn resale =
+        new NaiveReturn(
+            order, shard.featureVersion, resold == null ? List.of() : List.of(resold.number()));
+    returnTickets(new OrderItem(ticket.event(), ticket.object(), 1, ticket.ticketType()), resale);
+    List<OrderLine> left = resale.remainingLines();
+    List<OrderLine> returns = resale.returnedLines();
     long keptAmount =
         left.isEmpty() ? 0 : Math.max(0, cost(returns.getFirst()) - order.amountIn(ticket.event()));
     CorrectOrder command =
         new CorrectOrder(ticket.event(), "", 0, List.of(), List.of(), keptAmount, 0);
-    return left.isEmpty()
-        ? fullyReturnedOrder(command, order)
-        : correctedOrder(command, order, left, returns, List.of());
+    OrderView after =
+        left.isEmpty()
+            ? fullyReturnedOrder(command, order)
+            : correctedOrder(command, order, left, returns, List.of());
+    return resale.applyTo(after, List.of(), this::isArea, State.RESOLD);
   }
 
   private static boolean isUnpaid(OrderView order) {
@@ -149,8 +171,10 @@ final class CorrectionRules {
     ModelRejection.throwIf(!booked, Rejection.ORDER_ENDED, state);
     boolean onlyPlaces =
         command.kept() + command.allowance() == 0 && order.ledger().secondPayments().isEmpty();
+    boolean numbered = !isUnpaid(order) && IssuingRules.known(order, shard.featureVersion) != null;
     ModelRejection.throwIf(
-        isUnpaid(order) && !(shard.featureVersion >= 16 && onlyPlaces),
+        (isUnpaid(order) && !(shard.featureVersion >= 16 && onlyPlaces))
+            || (!numbered && !command.tickets().isEmpty()),
         Rejection.ORDER_STEP_NOT_POSSIBLE,
         state);
     int before = order.ledger().corrections().count();
@@ -191,26 +215,8 @@ final class CorrectionRules {
     }
   }
 
-  /** Takes tickets out of the lines that are left: the first ones that fit. */
-  private void returnTickets(OrderItem item, List<OrderLine> left, List<OrderLine> returnedLines) {
-    int shortfall = item.quantity();
-    for (OrderLine line : List.copyOf(left)) {
-      boolean named =
-          line.event() == item.event()
-              && line.object() == item.object()
-              && (item.ticketType().isEmpty() || item.ticketType().equals(line.ticketType()));
-      int quantity = named ? Math.min(shortfall, line.quantity()) : 0;
-      if (quantity > 0) {
-        int at = left.indexOf(line);
-        left.remove(at);
-        if (quantity < line.quantity()) {
-          left.add(at, withQuantity(line, line.quantity() - quantity));
-        }
-        returnedLines.add(withQuantity(line, quantity));
-        shortfall -= quantity;
-      }
-    }
-    if (shortfall > 0) {
+  private void returnTickets(OrderItem item, NaiveReturn returns) {
+    if (!returns.take(item)) {
       NaiveEvent event = selectionRules.event(item.event());
       boolean exists = event.hasObject(item.object());
       throw ModelRejection.of(
@@ -426,17 +432,6 @@ final class CorrectionRules {
 
   private static long cost(OrderLine line) {
     return line.quantity() * (line.price() + line.fee());
-  }
-
-  private static OrderLine withQuantity(OrderLine line, int quantity) {
-    return new OrderLine(
-        line.event(),
-        line.object(),
-        quantity,
-        line.ticketType(),
-        line.price(),
-        line.fee(),
-        line.typeName());
   }
 
   void book(OrderLine line, OrderView order) {

@@ -128,7 +128,8 @@ final class OpenOrderRules {
                   0,
                   TicketHistory.NONE,
                   PaymentAttempt.NONE,
-                  OrderLink.ORIGINAL));
+                  OrderLink.ORIGINAL,
+                  null));
     }
     order =
         OrderAnnotationRules.withAnnotations(order, order.annotations().withNote(command.note()));

@@ -2,6 +2,7 @@ package io.seatkeeper.simulation.model;
 
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
+import io.seatkeeper.core.command.OrderCommand.ConvertOrder;
 import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.OrderLink;
@@ -19,6 +20,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.simulation.issuing.IssuingRules;
 import io.seatkeeper.simulation.money.BalanceRules;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
@@ -141,7 +143,8 @@ final class OrderAnnotationRules {
             0,
             marks.tickets(),
             marks.attempt(),
-            marks.link()));
+            marks.link(),
+            marks.issued()));
   }
 
   /** An order with its only payment attempt. */
@@ -190,6 +193,17 @@ final class OrderAnnotationRules {
           order,
           withAnnotations(order, order.annotations().withLink(next)),
           same ? TicketAction.ERASE_RECIPIENT : TicketAction.REISSUE);
+    }
+    return new Outcome.OrderConfirmed(order.reference(), 0);
+  }
+
+  /** Publishes nothing. */
+  Outcome convert(ConvertOrder command) {
+    OrderView order = shard.requireOrder(command);
+    OrderView converted = IssuingRules.convert(command, order);
+    if (!converted.equals(order)) {
+      shard.beginChange();
+      shard.orders.set(shard.orders.indexOf(order), converted);
     }
     return new Outcome.OrderConfirmed(order.reference(), 0);
   }
@@ -255,7 +269,8 @@ final class OrderAnnotationRules {
             marks.extendedUntilWallMillis(),
             marks.tickets(),
             marks.attempt(),
-            marks.link()));
+            marks.link(),
+            marks.issued()));
   }
 
   /** An order after a refund came back; the same one when that is known. */
@@ -287,7 +302,8 @@ final class OrderAnnotationRules {
                 marks.extendedUntilWallMillis(),
                 marks.tickets(),
                 marks.attempt(),
-                marks.link()));
+                marks.link(),
+                marks.issued()));
 
     OrderView openOrder =
         markedOrder

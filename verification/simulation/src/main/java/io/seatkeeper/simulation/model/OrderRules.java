@@ -66,7 +66,8 @@ final class OrderRules {
           case OrderCommand.StartPurchase start -> 28;
           case RecordPaymentAttempt _, ConfirmExpiredOrder _ -> 29;
           case OrderCommand.AdvanceOrderLink _ -> 31;
-          case CorrectOrder correct -> 9;
+          case CorrectOrder correct -> correct.tickets().isEmpty() ? 9 : 33;
+          case OrderCommand.ConvertOrder _ -> 33;
           case RecordPayment payment -> payment.taken() != 0 ? 9 : payment.evenSecond() ? 5 : 3;
           case RecordRefund refund -> refund.payment().isEmpty() && refund.amount() == 0 ? 3 : 5;
           default -> 3;
@@ -82,6 +83,7 @@ final class OrderRules {
       case RecordPayment payment -> recordPayment(payment);
       case RecordRefund refund -> refund(refund);
       case CorrectOrder correct -> correct(correct);
+      case OrderCommand.ConvertOrder convert -> annotationRules.convert(convert);
       case ProlongOrder prolong -> prolong(prolong);
       case OrderCommand.ChangeTicket ticket -> shard.ticketRules.change(ticket);
       case ExtendReservation extend ->

@@ -114,7 +114,8 @@ final class RestoreRules {
 
   private void planReplacement(
       @Nullable OrderView before, OrderView order, RestoredOrder restoredOrder) {
-    if (before != null && before.withDeadline(shard.now).equals(order)) {
+    if (before != null
+        && before.withDeadline(shard.now).withIssued(null).equals(order.withIssued(null))) {
       return;
     }
     ModelRejection.throwIf(

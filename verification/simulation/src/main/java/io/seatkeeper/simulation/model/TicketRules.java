@@ -1,12 +1,17 @@
 package io.seatkeeper.simulation.model;
 
+import static io.seatkeeper.simulation.issuing.IssuingRules.hasTickets;
+
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.IssuedFacts;
+import io.seatkeeper.core.order.IssuedTicket;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.ReturnIndex.Offer;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
+import io.seatkeeper.core.order.TicketPlace;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
@@ -17,6 +22,7 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import io.seatkeeper.simulation.issuing.IssuingRules;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -91,11 +97,6 @@ final class TicketRules {
     return new Outcome.OrderConfirmed(order.reference(), objects);
   }
 
-  private static boolean hasTickets(OrderView order) {
-    return order.state() == OrderState.CAPTURED
-        || (order.state() == OrderState.CONFIRMED && order.payment().isEmpty());
-  }
-
   private int offerOrTransfer(NaiveEvent event, OrderView order, ChangeTicket command) {
     TicketHistory history = order.annotations().tickets();
     boolean returning = command.action() == TicketAction.OFFER_RETURN;
@@ -125,7 +126,14 @@ final class TicketRules {
                     && offer.object() == command.object()
                     && offer.ticketType().equals(command.ticketType()))
             .count();
-    ModelRejection.throwIf(tickets <= offeredCount, Rejection.NOT_BOOKED_BY_ORDER, label);
+    IssuedFacts facts = IssuingRules.known(order, shard.featureVersion);
+    TicketPlace place =
+        new TicketPlace(event.number, command.object(), command.ordinal(), command.ticketType());
+    IssuedTicket ticket = facts == null ? null : IssuingRules.find(facts, place);
+    ModelRejection.throwIf(
+        tickets <= offeredCount || (facts != null && ticket == null),
+        Rejection.NOT_BOOKED_BY_ORDER,
+        label);
     NaiveObject object = event.objects.get(command.object());
     boolean general =
         object.shares.stream()
@@ -161,8 +169,12 @@ final class TicketRules {
         returning
             && other.action() == TicketAction.EXPIRE_RETURN
             && other.isForTicket(event.number, command.object(), command.ordinal()));
-    shard.replaceOrder(
-        order, withHistory(order, new TicketHistory(changes).withChange(change)), command.action());
+    OrderView after = withHistory(order, new TicketHistory(changes).withChange(change));
+    if (!returning && facts != null && ticket != null) {
+      int ordinal = 65_535 - history.transfers().size();
+      after = after.withIssued(IssuingRules.withTransfer(facts, ticket, ordinal));
+    }
+    shard.replaceOrder(order, after, command.action());
     return returning ? 1 : 0;
   }
 
@@ -212,7 +224,7 @@ final class TicketRules {
 
   /** An order whose lines are about to change. */
   OrderView withTicketNumbers(OrderView order) {
-    return shard.featureVersion < 24
+    return shard.featureVersion < 24 || IssuingRules.known(order, shard.featureVersion) != null
         ? order
         : withHistory(
             order,

@@ -1,16 +1,23 @@
 package io.seatkeeper.simulation.workload;
 
+import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.OrderCommand.ConvertOrder;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.issuing.OrderConversion;
+import io.seatkeeper.core.order.IssuedFacts;
+import io.seatkeeper.core.order.IssuedTicket;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Generates commands that correct paid orders and collect the price difference. */
 final class CorrectionCommandGenerator {
@@ -40,7 +47,52 @@ final class CorrectionCommandGenerator {
     long allowance = kind == 10 || random.onceIn(20) ? random.between(0, 2000) : 0;
     int corrections = order.corrections().count() - (random.onceIn(25) ? 1 : 0);
     return new CorrectOrder(
-        event, order.reference(), corrections, returnedItems, newPlaces, keptAmount, allowance);
+        event,
+        order.reference(),
+        corrections,
+        returnedItems,
+        newPlaces,
+        keptAmount,
+        allowance,
+        storesFacts() || random.onceIn(100) ? randomTickets(order, returnedItems) : List.of());
+  }
+
+  boolean storesFacts() {
+    return VersionedFeature.ISSUED_FACTS.isEnabledAt(context.featureVersion());
+  }
+
+  /** Mostly some tickets of the returned places; at times one that stays, or does not exist. */
+  private List<Integer> randomTickets(OrderView order, List<OrderItem> returnedItems) {
+    List<Integer> numbers = new ArrayList<>();
+    IssuedFacts facts = Objects.requireNonNullElse(order.issued(), IssuedFacts.NOTHING);
+    for (OrderItem item : returnedItems) {
+      List<IssuedTicket> tickets =
+          facts.tickets().stream().filter(ticket -> ticket.line().matches(item)).toList();
+      if (!tickets.isEmpty() && random.chance(50)) {
+        numbers.add(random.oneOf(tickets).number());
+      }
+    }
+    if (random.onceIn(25)) {
+      numbers.add(random.between(0, 5));
+    }
+    return numbers;
+  }
+
+  /** Facts that fit the order; at times stale, unreadable or contradicting ones. */
+  Command conversion(int event, OrderView order) {
+    long total = order.total() + (random.onceIn(15) ? 1 : 0);
+    IssuedFacts sale = IssuedFacts.ofSale(order.lines(), total, order.openedWallMillis());
+    IssuedFacts facts =
+        order.hasTickets() != random.onceIn(15) ? sale : sale.ended(order.changedWallMillis());
+    ConvertOrder command =
+        OrderConversion.command(event, order, random.onceIn(8) ? IssuedFacts.NOTHING : facts);
+    return new ConvertOrder(
+        event,
+        order.reference(),
+        command.changedWallMillis() - (random.onceIn(20) ? 1 : 0),
+        command.corrections() + (random.onceIn(20) ? 1 : 0),
+        command.transfers() + (random.onceIn(20) ? 1 : 0),
+        random.onceIn(20) ? Bytes.copyOf(new byte[] {1, 7}) : command.facts());
   }
 
   private List<OrderItem> randomReturnedItems(OrderView order) {

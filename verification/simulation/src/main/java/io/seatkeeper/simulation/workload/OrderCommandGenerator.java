@@ -243,6 +243,9 @@ final class OrderCommandGenerator {
     if (VersionedFeature.ORDER_REISSUES.isEnabledAt(context.featureVersion()) && random.chance(4)) {
       return annotations.advanceLink(event, order);
     }
+    if (corrections.storesFacts() && random.chance(order.awaitsConversion() ? 40 : 1)) {
+      return corrections.conversion(event, order);
+    }
     boolean isStable = order.state() == OrderState.CAPTURED || order.isFree();
     if (random.chance(isStable || order.isCorrected() ? 45 : order.awaitsPayment() ? 12 : 4)) {
       return corrections.nextCommand(event, order);

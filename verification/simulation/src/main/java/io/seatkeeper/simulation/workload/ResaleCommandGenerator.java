@@ -25,6 +25,8 @@ import io.seatkeeper.core.command.WaitingListCommand.Mode;
 import io.seatkeeper.core.command.WaitingListCommand.SetWaitingList;
 import io.seatkeeper.core.command.WaitingListCommand.StartOffer;
 import io.seatkeeper.core.command.WaitingListCommand.SuspendOffer;
+import io.seatkeeper.core.order.IssuedFacts;
+import io.seatkeeper.core.order.IssuedTicket;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
@@ -35,6 +37,7 @@ import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** Generates sold-out events with waiting lists, returns and transfers. */
@@ -258,10 +261,15 @@ final class ResaleCommandGenerator {
           corrections,
           0);
     }
+    IssuedFacts facts = Objects.requireNonNullElse(order.issued(), IssuedFacts.NOTHING);
+    List<IssuedTicket> tickets =
+        facts.ticketsOr(order.lines()).stream()
+            .filter(ticket -> ticket.line().equals(line.withQuantity(1)))
+            .toList();
     int ordinal =
         random.chance(90)
-            ? random.nextIndex(line.quantity())
-            : TicketHistory.MAX_ORDINAL + random.between(-1, 1);
+            ? random.oneOf(tickets).ordinal()
+            : random.oneOf(0, 1, TicketHistory.MAX_ORDINAL + random.between(-1, 1));
     return new ChangeTicket(
         line.event(),
         order.reference(),

@@ -106,6 +106,10 @@ public final class RestoreCommandGenerator {
     if (random.onceIn(30)) {
       return new RestoredOrder(Bytes.copyOf(new byte[] {1, 7}), 0);
     }
+    if (original.annotations().issued() != null && random.chance(40)) {
+      // The backup of an earlier release has no issued facts.
+      return restoredOrder(original.withIssued(null), presentOrders);
+    }
     if (random.chance(40)) {
       return new RestoredOrder(OrderCodec.encode(copyOrder(original)), random.onceIn(20) ? 1 : 0);
     }

@@ -152,6 +152,16 @@ final class OpenedInstallation implements AutoCloseable {
     }
   }
 
+  void awaitConversion() {
+    Until.holds(
+        "all changed orders store their tickets and receipts",
+        () ->
+            servers.stream()
+                .flatMap(server -> server.node().router().shards().stream())
+                .allMatch(
+                    shard -> shard.read(view -> view.indexes().unconvertedOrders().isEmpty())));
+  }
+
   void restart() throws IOException {
     stop();
     start();

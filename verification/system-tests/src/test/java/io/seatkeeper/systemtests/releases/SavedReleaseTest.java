@@ -123,6 +123,7 @@ class SavedReleaseTest {
   private static void assertUpgradesAndSellsOn(OpenedInstallation installation, History history)
       throws Exception {
     installation.switchFeatureVersion();
+    installation.awaitConversion();
     // The old data now comes back from what the current build has stored.
     installation.restart();
     assertShowsWhatTheReleaseShowed(installation, history);

@@ -1,8 +1,9 @@
 package io.seatkeeper.server.accounting.receipts;
 
+import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.accounting.receipts.OrderRevisions.Correction;
 import io.seatkeeper.server.accounting.taxes.TaxRate;
 import io.seatkeeper.server.accounting.taxes.TaxRates;
 import io.seatkeeper.server.accounting.taxes.TaxSum;
@@ -17,9 +18,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rebuilds an order's charges, one correction at a time. A correction's tax is the tax on the
- * order's new total minus the tax already stated, so an order's receipts always add up to the tax
- * on their sum.
+ * Taxes an order's statements, one at a time. A correction's tax is the tax on the order's new
+ * total minus the tax already stated, so an order's receipts always add up to the tax on their sum.
  */
 public final class OrderChargeReplay {
   private static final Comparator<OrderLine> BY_PLACE =
@@ -44,13 +44,13 @@ public final class OrderChargeReplay {
   /**
    * The amounts of each receipt of a paid order.
    *
-   * @param history its revisions since payment, oldest first; at least one
+   * @param facts with at least one statement
    * @param rates the tax rates by event
    * @param included whether displayed prices include tax
    */
   public static List<ReceiptAmounts> receiptAmounts(
-      OrderView order, List<OrderRevision> history, IntFunction<TaxRates> rates, boolean included) {
-    return itemisedChanges(order, history, rates, included).stream()
+      OrderView order, IssuedFacts facts, IntFunction<TaxRates> rates, boolean included) {
+    return itemisedChanges(order, facts, rates, included).stream()
         .filter(change -> !change.taxes().isEmpty())
         .map(change ->
             new ReceiptAmounts(
@@ -59,49 +59,47 @@ public final class OrderChargeReplay {
   }
 
   /**
-   * Like {@link #statements}, but without merging charges, and with changes that left the amounts
-   * equal.
+   * Like {@link #receiptAmounts}, but without merging charges, and with changes that left the
+   * amounts equal.
    */
   public static List<ReceiptAmounts> itemisedChanges(
-      OrderView order, List<OrderRevision> history, IntFunction<TaxRates> rates, boolean included) {
+      OrderView order, IssuedFacts facts, IntFunction<TaxRates> rates, boolean included) {
     OrderChargeReplay replay = new OrderChargeReplay(order, rates, included);
-    OrderRevisions revisions = OrderRevisions.of(order, history);
-    replay.replayPayment(revisions);
-    revisions.corrections().forEach(replay::replayCorrection);
-    history.stream()
-        .filter(revision -> !revision.booked())
-        .findFirst()
-        .ifPresent(replay::replayCancellation);
+    replay.replayPayment(facts.statements().getFirst());
+    facts.statements().stream().skip(1).forEach(replay::replayCorrection);
+    if (facts.endedWallMillis() != 0) {
+      replay.replayCancellation(facts.endedWallMillis());
+    }
     return replay.statements;
   }
 
-  private void replayPayment(OrderRevisions revisions) {
-    List<TaxedPriceComponent> charges = new ArrayList<>(chargesForLines(revisions.originalLines()));
+  private void replayPayment(Statement sale) {
+    List<TaxedPriceComponent> charges = new ArrayList<>(chargesForLines(sale.added()));
     if (order.orderFee() > 0) {
       charges.add(
           new TaxedPriceComponent(Kind.FEE, null, feeRate(order.event()), order.orderFee(), 1));
     }
-    long rest = revisions.originalTotal() - sum(charges);
+    long rest = sale.amount() - sum(charges);
     if (rest != 0) {
       charges.add(new TaxedPriceComponent(Kind.ALLOWANCE, null, feeRate(order.event()), rest, 1));
     }
-    addStatement(revisions.wallMillis(), charges);
+    addStatement(sale.wallMillis(), charges);
   }
 
-  private void replayCorrection(Correction correction) {
+  private void replayCorrection(Statement correction) {
     List<TaxedPriceComponent> changes = new ArrayList<>();
     chargesForLines(correction.returned()).forEach(charge -> changes.add(charge.negate()));
-    changes.addAll(chargesForLines(correction.taken()));
-    if (correction.adjusted() > 0) {
-      changes.addAll(retainedCharges(correction.returned(), correction.adjusted()));
-    } else if (correction.adjusted() < 0) {
-      changes.addAll(allowanceCharges(changes, -correction.adjusted()));
+    changes.addAll(chargesForLines(correction.added()));
+    if (correction.adjustment() > 0) {
+      changes.addAll(retainedCharges(correction.returned(), correction.adjustment()));
+    } else if (correction.adjustment() < 0) {
+      changes.addAll(allowanceCharges(changes, -correction.adjustment()));
     }
     addStatement(correction.wallMillis(), changes);
   }
 
   /** Reverses all charges except the amounts retained, earlier and now. */
-  private void replayCancellation(OrderRevision revision) {
+  private void replayCancellation(long wallMillis) {
     List<TaxedPriceComponent> changes = new ArrayList<>();
     long keptAmount = 0;
     for (TaxedPriceComponent charge : charges) {
@@ -111,9 +109,15 @@ public final class OrderChargeReplay {
         changes.add(charge.negate());
       }
     }
-    long remainder = OrderRevisions.retainedAtEnd(order) - keptAmount;
+    long remainder = retainedInAll() - keptAmount;
     changes.addAll(remainder == 0 ? List.of() : retainedCharges(order.lines(), remainder));
-    addStatement(revision.wallMillis(), changes);
+    addStatement(wallMillis, changes);
+  }
+
+  /** The amount that the organiser retains of an ended order. */
+  private long retainedInAll() {
+    return order.corrections().retainedAtEnd()
+        + order.events().stream().mapToLong(order.corrections()::retainedIn).sum();
   }
 
   private void addStatement(long wallMillis, List<TaxedPriceComponent> changes) {

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.accounting.receipts;
 
+import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
@@ -12,8 +13,6 @@ import io.seatkeeper.server.accounting.receipts.SalesPeriods.Period;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.orders.OrderBodies.Line;
 import io.seatkeeper.server.orders.OrderMapper;
-import io.seatkeeper.server.state.auditlog.EventAuditLog;
-import io.seatkeeper.server.state.auditlog.Timeline;
 import io.seatkeeper.server.state.events.EventArchive;
 import io.seatkeeper.server.state.events.EventDirectory;
 import io.seatkeeper.server.state.events.EventMetadata;
@@ -25,6 +24,7 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,6 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,24 +47,17 @@ public final class PaidOrders {
   private final ReceiptService service;
   private final SalesPeriods periods;
 
-  /** Tickets that cost nothing count from when they are booked. */
-  private final PaidOrderHistory freeOrderHistory;
-
   PaidOrders(
       ShardRouter shards,
       OrderIndex orderIndex,
       EventDirectory events,
       EventArchive archive,
-      EventAuditLog auditLog,
-      Timeline timeline,
       ReceiptService service) {
     this.shards = shards;
     this.events = events;
     this.archive = archive;
     this.service = service;
     this.periods = new SalesPeriods(shards, orderIndex);
-    this.freeOrderHistory =
-        new PaidOrderHistory(auditLog, timeline, OrderState.CONFIRMED, OrderState.CAPTURED);
   }
 
   /**
@@ -144,31 +136,29 @@ public final class PaidOrders {
 
   private void forEachInSource(
       String workspace, Source source, Predicate<OrderView> filter, Consumer<Account> listener) {
-    Map<Boolean, List<OrderView>> byPrice =
+    List<OrderView> orders =
         source
             .orders()
             .get()
             .filter(filter.and(PaidOrders::mayCountAsSale))
-            .collect(Collectors.partitioningBy(OrderView::isFree));
+            .sorted(Comparator.comparing(OrderView::isFree))
+            .toList();
     ReceiptBuilder builder = service.newBuilder(workspace, source.home());
     OrderMapper mapper = new OrderMapper(archive, source.home());
     IntFunction<ReceiptEventDetails> shows = builder::eventDetails;
-    byPrice.forEach((isFree, orders) -> {
-      Map<String, List<OrderRevision>> revisions =
-          (isFree ? freeOrderHistory : service.orderHistory()).revisionsOf(orders);
-      for (OrderView order : orders) {
-        List<OrderRevision> orderRevisions = revisions.getOrDefault(order.reference(), List.of());
-        if (!orderRevisions.isEmpty()) {
-          listener.accept(
-              new Account(
-                  order,
-                  builder.chargeHistory(order, orderRevisions),
-                  shows,
-                  line -> mapper.mapLines(List.of(line)).getFirst(),
-                  wallMillis -> builder.receiptDate(order, wallMillis)));
-        }
+    Map<String, IssuedFacts> issued = service.issued().factsOf(source.home(), orders);
+    for (OrderView order : orders) {
+      IssuedFacts facts = issued.getOrDefault(order.reference(), IssuedFacts.NOTHING);
+      if (!facts.statements().isEmpty()) {
+        listener.accept(
+            new Account(
+                order,
+                builder.chargeHistory(order, facts),
+                shows,
+                line -> mapper.mapLines(List.of(line)).getFirst(),
+                wallMillis -> builder.receiptDate(order, wallMillis)));
       }
-    });
+    }
   }
 
   static boolean mayCountAsSale(OrderView order) {

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.accounting.receipts;
 
 import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
@@ -111,33 +112,28 @@ final class ReceiptBuilder {
         event.key(), event.now.name(), event.now.startsAt(), ZoneId.of(event.now.timeZone()));
   }
 
-  /**
-   * Returns the taxes of an order's first event; null if it has none.
-   *
-   * @param revisions its revisions since payment; empty if it was never paid
-   */
-  @Nullable Taxes taxesOf(OrderView order, List<OrderRevision> revisions) {
-    return taxRatesByEvent(order, revisions).apply(order.event()).taxes();
+  /** Returns the taxes of an order's first event; null if it has none. */
+  @Nullable Taxes taxesOf(OrderView order, IssuedFacts facts) {
+    return taxRatesByEvent(order, facts).apply(order.event()).taxes();
   }
 
-  private IntFunction<TaxRates> taxRatesByEvent(OrderView order, List<OrderRevision> revisions) {
+  private IntFunction<TaxRates> taxRatesByEvent(OrderView order, IssuedFacts facts) {
     return event -> {
       TaxHistory history = taxes.historyOf(workspace, event);
       boolean untaxed =
           history.untaxedUntilWallMillis() > 0
-              && !revisions.isEmpty()
-              && OrderRevisions.of(order, revisions).firstBilledMillis(event)
-                  <= history.untaxedUntilWallMillis();
+              && !facts.statements().isEmpty()
+              && facts.firstBilledMillis(event) <= history.untaxedUntilWallMillis();
       return (untaxed ? TaxHistory.NONE : history).ratesAt(order.openedWallMillis());
     };
   }
 
   /** Empty if the order's places were never paid. */
-  List<Receipt> buildReceipts(OrderView order, List<OrderRevision> revisions) {
-    if (revisions.isEmpty()) {
+  List<Receipt> buildReceipts(OrderView order, IssuedFacts facts) {
+    if (facts.statements().isEmpty()) {
       return List.of();
     }
-    Taxes orderTaxes = taxesOf(order, revisions);
+    Taxes orderTaxes = taxesOf(order, facts);
     Event event = cachedEvent(order.event());
     String first = numbers.firstReceiptNumber(order, event.key());
     // A ticket that is given back is called what it was when it was sold.
@@ -145,7 +141,7 @@ final class ReceiptBuilder {
     List<Receipt> receipts = new ArrayList<>();
     for (ReceiptAmounts receiptAmounts :
         OrderChargeReplay.receiptAmounts(
-            order, revisions, taxRatesByEvent(order, revisions), isTaxIncluded(orderTaxes))) {
+            order, facts, taxRatesByEvent(order, facts), isTaxIncluded(orderTaxes))) {
       long issuedMillis = receiptAmounts.wallMillis();
       List<ReceiptLine> lines = new ArrayList<>();
       for (TaxedPriceComponent charge : receiptAmounts.charges()) {
@@ -175,13 +171,10 @@ final class ReceiptBuilder {
     return LocalDate.ofInstant(Instant.ofEpochMilli(issuedWallMillis), ZoneId.of(zone));
   }
 
-  /** Returns the charges behind an order's receipts. Requires at least one revision. */
-  List<ReceiptAmounts> chargeHistory(OrderView order, List<OrderRevision> revisions) {
+  /** Returns the charges behind an order's receipts. Requires at least one statement. */
+  List<ReceiptAmounts> chargeHistory(OrderView order, IssuedFacts facts) {
     return OrderChargeReplay.itemisedChanges(
-        order,
-        revisions,
-        taxRatesByEvent(order, revisions),
-        isTaxIncluded(taxesOf(order, revisions)));
+        order, facts, taxRatesByEvent(order, facts), isTaxIncluded(taxesOf(order, facts)));
   }
 
   private static boolean isTaxIncluded(@Nullable Taxes orderTaxes) {

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.accounting.receipts;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.accounting.receipts.ReceiptBodies.Receipt;
@@ -91,11 +92,11 @@ record ReceiptRows(ReceiptService service, Function<OrderView, String> paidBy) {
             .sorted(BY_NUMBER)
             .toList();
     ReceiptBuilder builder = service.newBuilder(workspace, source.home);
-    Map<String, List<OrderRevision>> revisions = service.orderHistory().revisionsOf(paidOrders);
+    Map<String, IssuedFacts> facts = service.issued().factsOf(source.home, paidOrders);
     return paidOrders.stream()
         .map(order ->
             builder
-                .buildReceipts(order, revisions.getOrDefault(order.reference(), List.of()))
+                .buildReceipts(order, facts.getOrDefault(order.reference(), IssuedFacts.NOTHING))
                 .stream()
                 .filter(receipt -> receipt.date().startsWith(month))
                 .map(receipt -> toRow(source, builder, order, receipt))

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.accounting.receipts;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
@@ -16,14 +17,13 @@ import io.seatkeeper.server.api.bodies.Currencies;
 import io.seatkeeper.server.cellcalls.MoveParticipant;
 import io.seatkeeper.server.orders.OrderAccess.AuthorisedOrder;
 import io.seatkeeper.server.orders.OrderMapper;
+import io.seatkeeper.server.orders.conversion.IssuedFactsLookup;
 import io.seatkeeper.server.payment.method.PaymentMethodName;
 import io.seatkeeper.server.personaldata.store.KeptInvoice;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;
 import io.seatkeeper.server.personaldata.store.ReceiptRecipientStore;
 import io.seatkeeper.server.personaldata.store.ReceiptRecipientStore.KeptRecipient;
 import io.seatkeeper.server.route.KeyedLinks;
-import io.seatkeeper.server.state.auditlog.EventAuditLog;
-import io.seatkeeper.server.state.auditlog.Timeline;
 import io.seatkeeper.server.state.documents.DocumentStores;
 import io.seatkeeper.server.state.events.EventArchive;
 import io.seatkeeper.server.state.readmodel.OrderIndex;
@@ -34,13 +34,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates order receipts on demand: all their data is already stored, and none of it changes. Not
- * for event loops.
+ * Builds an order's receipts from its statements, and from the tax rates and wording of their time.
+ * Not for event loops.
  */
 public final class ReceiptService {
   private final EventArchive archive;
   private final MovedReceipts moved;
-  private final PaidOrderHistory history;
+  private final IssuedFactsLookup issued;
   private final ReceiptWordingArchive receiptWordingArchive;
   private final TaxStore taxes;
   private final TaxRateIndex rates;
@@ -52,8 +52,7 @@ public final class ReceiptService {
       OrderIndex orderIndex,
       PersonalDataStore personalData,
       EventArchive archive,
-      EventAuditLog auditLog,
-      Timeline timeline,
+      IssuedFactsLookup issued,
       DocumentStores stores,
       ReceiptWordingArchive receiptWordingArchive,
       TaxStore taxes,
@@ -62,15 +61,15 @@ public final class ReceiptService {
     this.archive = archive;
     this.receiptWordingArchive = receiptWordingArchive;
     this.taxes = taxes;
-    this.history = new PaidOrderHistory(auditLog, timeline, OrderState.CAPTURED);
+    this.issued = issued;
     this.rates = new TaxRateIndex(orderIndex, taxes.documents());
     this.recipients = new ReceiptRecipientStore(personalData);
     this.numbers = new ReceiptNumbers(archive, stores, cell);
     this.moved = new MovedReceipts(stores, receiptWordingArchive, cell);
   }
 
-  PaidOrderHistory orderHistory() {
-    return history;
+  IssuedFactsLookup issued() {
+    return issued;
   }
 
   /** Derives the link to the receipt page from the link to the order's page. */
@@ -86,12 +85,13 @@ public final class ReceiptService {
   public Receipts receiptsOf(AuthorisedOrder authorisedOrder, String origin) {
     OrderView order = authorisedOrder.order();
     ReceiptBuilder builder = newBuilder(authorisedOrder.workspace(), authorisedOrder.home());
-    List<OrderRevision> revisions = history.revisionsOf(order);
-    List<Receipt> receipts = builder.buildReceipts(order, revisions);
+    IssuedFacts facts =
+        order.isFree() ? IssuedFacts.NOTHING : issued.factsOf(authorisedOrder.home(), order);
+    List<Receipt> receipts = builder.buildReceipts(order, facts);
     boolean awaited = order.state() == OrderState.OPEN || order.state() == OrderState.CONFIRMED;
     boolean unpaid = awaited && !order.isFree();
     ReceiptEventDetails event = builder.eventDetails(order.event());
-    Taxes orderTaxes = builder.taxesOf(order, revisions);
+    Taxes orderTaxes = builder.taxesOf(order, facts);
     String link =
         pageLink(
             KeyedLinks.withKey(
@@ -101,7 +101,10 @@ public final class ReceiptService {
     String method = PaymentMethodName.of(order);
     ReceiptSeller seller =
         moved.sellerAt(
-            order, revisions.isEmpty() ? Long.MAX_VALUE : revisions.getFirst().wallMillis());
+            order,
+            facts.statements().isEmpty()
+                ? Long.MAX_VALUE
+                : facts.statements().getFirst().wallMillis());
     ReceiptState paidState = seller == null ? ReceiptState.DEFERRED : ReceiptState.PAID;
     return new Receipts(
         order.reference(),

@@ -35,8 +35,7 @@ public final class ReceiptsFeature extends ApiFeature {
             context.orderIndex(),
             context.personalData(),
             context.archive(),
-            context.auditLog(),
-            context.timeline(),
+            orders.issued(),
             context.stores(),
             wordingArchive,
             taxes,
@@ -54,13 +53,7 @@ public final class ReceiptsFeature extends ApiFeature {
             .routes());
     paidOrders =
         new PaidOrders(
-            context.shards(),
-            context.orderIndex(),
-            context.events(),
-            context.archive(),
-            context.auditLog(),
-            context.timeline(),
-            receipts);
+            context.shards(), context.orderIndex(), context.events(), context.archive(), receipts);
     addMoveParticipant(receipts.moveParticipant());
   }
 

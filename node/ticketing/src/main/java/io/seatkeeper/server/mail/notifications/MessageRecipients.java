@@ -1,12 +1,12 @@
 package io.seatkeeper.server.mail.notifications;
 
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.orders.conversion.IssuedFactsLookup;
 import io.seatkeeper.server.personaldata.store.Buyer;
 import io.seatkeeper.server.personaldata.store.BuyerMail;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore.StoredBuyer;
 import io.seatkeeper.server.state.events.EventMetadata;
-import io.seatkeeper.server.tickets.TicketPlaceLookup;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Selects the buyers who get an organiser's message about an event. Not for event loops. */
-public record MessageRecipients(PersonalDataStore personalData, TicketPlaceLookup places) {
+public record MessageRecipients(PersonalDataStore personalData, IssuedFactsLookup issued) {
   /**
    * The recipients of a message to an event's buyers: one order for each address that has tickets
    * or a reservation for the event. An order that has the message already stands for its address.
@@ -60,7 +60,7 @@ public record MessageRecipients(PersonalDataStore personalData, TicketPlaceLooku
                 order.changedWallMillis() >= wallMillis
                     && order.lines().stream().noneMatch(line -> line.event() == event.number()))
             .toList();
-    return places.placesOf(event.shard(), movedOrders).entrySet().stream()
+    return issued.factsOf(event.shard(), movedOrders).entrySet().stream()
         .filter(entry ->
             entry.getValue().returnedWallMillis(event.number()).orElse(wallMillis) < wallMillis)
         .map(Map.Entry::getKey)

@@ -7,6 +7,7 @@ import io.seatkeeper.server.mail.limits.MailHolds;
 import io.seatkeeper.server.mail.smtp.ActiveMailServer;
 import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.orders.conversion.IssuedFactsLookup;
 import io.seatkeeper.server.personaldata.retention.policy.BuyerRetentionPolicy;
 import io.seatkeeper.server.personaldata.store.Buyer;
 import io.seatkeeper.server.personaldata.store.BuyerMail;
@@ -19,7 +20,6 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.state.events.EventMetadata;
-import io.seatkeeper.server.tickets.TicketPlaceLookup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -44,7 +44,7 @@ public final class NotificationService {
   private final ActiveMailServer server;
   private final MailHolds holds;
   private final ContactMails contacts;
-  private final TicketPlaceLookup places;
+  private final IssuedFactsLookup issued;
 
   /**
    * @param server without a mail server, no emails are queued
@@ -57,7 +57,7 @@ public final class NotificationService {
       ActiveMailServer server,
       MailHolds holds,
       ContactMails contacts,
-      TicketPlaceLookup places) {
+      IssuedFactsLookup issued) {
     this.orders = orders;
     this.personalData = personalData;
     this.outbox = outbox;
@@ -65,7 +65,7 @@ public final class NotificationService {
     this.server = server;
     this.holds = holds;
     this.contacts = contacts;
-    this.places = places;
+    this.issued = issued;
   }
 
   public EventNotifications forEvents() {
@@ -73,7 +73,7 @@ public final class NotificationService {
   }
 
   public MessageRecipients messageRecipients() {
-    return new MessageRecipients(personalData, places);
+    return new MessageRecipients(personalData, issued);
   }
 
   public boolean isMailEnabled() {

@@ -11,7 +11,6 @@ import io.seatkeeper.server.personaldata.store.BuyerMail;
 import io.seatkeeper.server.personaldata.store.MailState;
 import io.seatkeeper.server.personaldata.store.NotifiedState;
 import io.seatkeeper.server.tickets.TicketEligibility;
-import io.seatkeeper.server.tickets.TicketPlaceLookup;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -174,7 +173,7 @@ final class OrderNotificationRule {
       OrderView order, BuyerMail tickets, @Nullable NotifiedState notifiedState) {
     if (notifiedState == null) {
       // The tickets went out with an earlier release, which did not say what they told.
-      return TicketPlaceLookup.isChanged(order)
+      return order.hasChangedTickets()
           && order.changedWallMillis() > Instant.parse(tickets.at()).toEpochMilli();
     }
     return notifiedState.places() != notifiedStateOf(order).places()

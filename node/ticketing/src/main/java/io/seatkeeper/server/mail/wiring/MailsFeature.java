@@ -80,7 +80,7 @@ public final class MailsFeature extends ApiFeature {
             context.mail(),
             holds,
             contactMails,
-            tickets.places());
+            orders.issued());
     DocumentStore<Reminder> hours = context.stores().of(EventReminders.OVERRIDES);
     EventReminders reminders =
         new EventReminders(

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.orders.routes;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.server.api.bodies.CommonRequests;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
@@ -43,7 +44,10 @@ public final class CorrectionBodies {
                   + " changed since. Omit it to skip this check.")
           @FieldLimits(max = 50)
           @Nullable Integer corrections,
-      @ApiDoc("The places to return.") @FieldLimits(min = 1, max = 100)
+      @ApiDoc(
+              "The places to return. Of equal tickets, unused ones that the buyer still has are"
+                  + " returned first.")
+          @FieldLimits(min = 1, max = 100)
           @Nullable List<ReturnedPlace> returned,
       @ApiDoc("The places to add.") @FieldLimits(min = 1, max = 100)
           @Nullable List<TakenPlace> taken,
@@ -56,7 +60,12 @@ public final class CorrectionBodies {
       @ApiDoc(
               "Whether to also refund what is then due, through the payment provider. Whatever it"
                   + " cannot refund stays in refundDue. Defaults to false.")
-          @Nullable Boolean refund) {}
+          @Nullable Boolean refund,
+      @ApiDoc(
+              "The numbers of tickets to return besides those places, as the order's list of"
+                  + " holders shows them. Needs feature version 33.")
+          @FieldLimits(min = 1, max = Limits.ISSUED_PLACES)
+          @Nullable List<String> tickets) {}
 
   @Json
   @ApiDoc

@@ -118,7 +118,8 @@ public final class CorrectionEndpoints {
             returnedItems,
             newPlaces,
             Objects.requireNonNullElse(body.kept(), 0L),
-            Objects.requireNonNullElse(body.allowance(), 0L));
+            Objects.requireNonNullElse(body.allowance(), 0L),
+            orEmpty(body.tickets()));
     Reply reply =
         operations.correct(before, change, exchange.keys().requestKey(metadata.group(), null));
     LoadedOrder loadedOrder = orderService.find(metadata, reference);

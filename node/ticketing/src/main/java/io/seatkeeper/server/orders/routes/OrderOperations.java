@@ -15,6 +15,7 @@ import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TicketPlace;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
 import io.seatkeeper.core.outcome.Outcome.Rejected;
@@ -26,7 +27,6 @@ import io.seatkeeper.server.orders.OrderBodies;
 import io.seatkeeper.server.orders.OrderMapper;
 import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
-import io.seatkeeper.server.orders.TicketPlace;
 import io.seatkeeper.server.payment.MadeRefund;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.method.OfflinePayment;
@@ -60,8 +60,11 @@ public final class OrderOperations {
 
   private final OrderService orderService;
   private final PaymentProcessor payments;
+  private final ReturnedTickets returnedTickets;
 
-  OrderOperations(OrderService orderService, PaymentProcessor payments) {
+  OrderOperations(
+      OrderService orderService, PaymentProcessor payments, ReturnedTickets returnedTickets) {
+    this.returnedTickets = returnedTickets;
     this.orderService = orderService;
     this.payments = payments;
   }
@@ -268,13 +271,24 @@ public final class OrderOperations {
    * The parameters of a correction.
    *
    * @param expectedCount how many corrections the caller knows of
+   * @param tickets the numbers of tickets to return besides those places, as the API shows them
    */
   record CorrectionSpec(
       int expectedCount,
       List<OrderItem> returned,
       List<NewPlace> taken,
       long kept,
-      long allowance) {}
+      long allowance,
+      List<String> tickets) {
+    CorrectionSpec(
+        int expectedCount,
+        List<OrderItem> returned,
+        List<NewPlace> taken,
+        long kept,
+        long allowance) {
+      this(expectedCount, returned, taken, kept, allowance, List.of());
+    }
+  }
 
   /** Removes places without a refund fee; an order that keeps none is cancelled. */
   public Reply removePlaces(LoadedOrder order, List<OrderItem> places) throws InterruptedException {
@@ -312,8 +326,20 @@ public final class OrderOperations {
         && (key == null || !wasApplied(order, key))) {
       requireNoPendingRefund(order);
     }
+    ReturnedTickets.Choice choice = returnedTickets.choose(order, change.returned, change.tickets);
     return submitStep(
-        order, key, (event, reference) -> correctionCommand(event, reference, change));
+        order,
+        key,
+        (event, reference) ->
+            new CorrectOrder(
+                event,
+                reference,
+                change.expectedCount,
+                choice.items(),
+                change.taken,
+                change.kept,
+                change.allowance,
+                choice.numbers()));
   }
 
   /** New places are paid from the refund due, which must not be on its way to the buyer. */
@@ -334,18 +360,6 @@ public final class OrderOperations {
                   + " completed it.")
           .toException();
     }
-  }
-
-  private static CorrectOrder correctionCommand(
-      int event, String reference, CorrectionSpec change) {
-    return new CorrectOrder(
-        event,
-        reference,
-        change.expectedCount,
-        change.returned,
-        change.taken,
-        change.kept,
-        change.allowance);
   }
 
   /** Whether a provider or a shop is about to capture the total that it knows. */
@@ -379,10 +393,8 @@ public final class OrderOperations {
     }
     return hasFixedAmount(order)
         ? null
-        : correctionCommand(
-            event,
-            order.reference(),
-            new CorrectionSpec(order.corrections().count(), items, List.of(), 0, 0));
+        : new CorrectOrder(
+            event, order.reference(), order.corrections().count(), items, List.of(), 0, 0);
   }
 
   /**

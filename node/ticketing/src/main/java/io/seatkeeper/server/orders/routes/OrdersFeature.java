@@ -6,6 +6,8 @@ import io.seatkeeper.server.events.details.EventDetailsFeature;
 import io.seatkeeper.server.orders.OrderMetadataStore;
 import io.seatkeeper.server.orders.OrderOpener;
 import io.seatkeeper.server.orders.OrderService;
+import io.seatkeeper.server.orders.conversion.IssuedFactsLookup;
+import io.seatkeeper.server.orders.conversion.OrderConverter;
 import io.seatkeeper.server.orders.search.OrderLists;
 import io.seatkeeper.server.orders.search.OrderPages;
 import io.seatkeeper.server.orders.search.OrderSearch;
@@ -25,6 +27,7 @@ import io.seatkeeper.server.state.documents.DocumentStore;
 public final class OrdersFeature extends ApiFeature {
   private final OrderService orders;
   private final OrderOpener opener;
+  private final IssuedFactsLookup issued;
   private final PaymentOrderAccess paymentOrders;
   private final OrderSearch orderSearch;
   private final UnpaidOrderSearch unpaidSearch;
@@ -58,7 +61,18 @@ public final class OrdersFeature extends ApiFeature {
     context.payments().providers().follow(trigger);
     paymentProcessor = new PaymentProcessor(paymentOrders, context.payments(), context.time());
     onClose(paymentProcessor::close);
-    operations = new OrderOperations(orders, paymentProcessor);
+    issued = new IssuedFactsLookup(context.archive(), context.auditLog(), context.timeline());
+    OrderConverter converter =
+        new OrderConverter(
+            context.shards(),
+            issued,
+            context.dispatcher(),
+            context.background().newShare("order-conversion"),
+            context.time());
+    schedule(converter::start);
+    operations =
+        new OrderOperations(
+            orders, paymentProcessor, new ReturnedTickets(orders, issued, converter));
     retention =
         new BuyerRetentionPolicy(
             context.personalData(), details.store(), details.undecided(), context.time());
@@ -89,6 +103,10 @@ public final class OrdersFeature extends ApiFeature {
 
   public OrderService service() {
     return orders;
+  }
+
+  public IssuedFactsLookup issued() {
+    return issued;
   }
 
   public PaymentOrderAccess paymentOrders() {

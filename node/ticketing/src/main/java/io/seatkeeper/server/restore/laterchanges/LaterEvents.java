@@ -253,7 +253,8 @@ public final class LaterEvents {
                     .map(change -> change.withEvent(restoredNumber(change.event())))
                     .toList()),
             marks.attempt(),
-            marks.link()));
+            marks.link(),
+            marks.issued() == null ? null : marks.issued().withEvents(this::restoredNumber)));
   }
 
   private OrderCorrectionHistory renumberEvents(OrderCorrectionHistory corrections) {
@@ -270,16 +271,6 @@ public final class LaterEvents {
   }
 
   private List<OrderLine> renumberEvents(List<OrderLine> lines) {
-    return lines.stream()
-        .map(line ->
-            new OrderLine(
-                restoredNumber(line.event()),
-                line.object(),
-                line.quantity(),
-                line.ticketType(),
-                line.price(),
-                line.fee(),
-                line.typeName()))
-        .toList();
+    return lines.stream().map(line -> line.withEvent(restoredNumber(line.event()))).toList();
   }
 }

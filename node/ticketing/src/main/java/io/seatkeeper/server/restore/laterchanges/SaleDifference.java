@@ -82,9 +82,7 @@ public record SaleDifference(
       BackupEvents laterEvents,
       OrderView after) {
     OrderView before = findOrder(restoredEvents, after);
-    // A move between shards shifts the deadline.
-    if (isUnfinishedCheckout(after)
-        || (before != null && before.withDeadline(0).equals(after.withDeadline(0)))) {
+    if (isUnfinishedCheckout(after) || (before != null && before.hasSameStateAs(after))) {
       return;
     }
     Set<LaterPlace> places = new LinkedHashSet<>();

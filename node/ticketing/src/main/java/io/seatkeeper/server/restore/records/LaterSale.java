@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param change sold, paid, moved, cancelled, refunded or changed
  * @param order null for a booking without an order, and once it is applied
  * @param places what it had or has; of a booking, only what differs
- * @param history what the order's audit log lacks. It stays: receipts and tickets are made from it
+ * @param history what the order's audit log lacks. It stays, for the conversion of an order that
+ *     changed before feature version 33
  * @param conflict why it can never be applied; empty if it can
  */
 @io.avaje.jsonb.Json

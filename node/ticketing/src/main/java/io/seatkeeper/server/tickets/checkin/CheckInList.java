@@ -4,20 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
+import io.seatkeeper.core.order.TicketPlace;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.auth.WorkspaceKeys;
-import io.seatkeeper.server.orders.TicketPlace;
 import io.seatkeeper.server.tickets.HeldTicket;
 import io.seatkeeper.server.tickets.TicketCode;
 import io.seatkeeper.server.tickets.TicketEligibility;
-import io.seatkeeper.server.tickets.TicketPlaceLookup;
-import io.seatkeeper.server.tickets.TicketPlaces;
 import io.seatkeeper.server.tickets.checkin.CheckInBodies.FormerTicket;
 import io.seatkeeper.server.tickets.checkin.CheckInBodies.ImportedBarcode;
 import io.seatkeeper.server.tickets.checkin.CheckInBodies.PlacePart;
@@ -129,7 +128,7 @@ record CheckInList(
                     TicketCode.orderNumber(order.reference()), order.link().codesFromSeconds()));
           }
           addRemovedTypes(order, number, knownTypes, types);
-          if (TicketPlaceLookup.isChanged(order)) {
+          if (order.hasChangedTickets()) {
             changedOrders.add(order);
           } else {
             for (OrderLine line : order.lines()) {
@@ -234,7 +233,7 @@ record CheckInList(
    */
   static CheckInList of(
       Snapshot snapshot,
-      Map<String, TicketPlaces> changedPlaces,
+      Map<String, IssuedFacts> changedFacts,
       Function<OrderView, List<HeldTicket>> tickets,
       Names names,
       Map<String, List<ImportedBarcodeStore.Entry>> barcodes) {
@@ -245,11 +244,10 @@ record CheckInList(
     List<TicketRun> places = new ArrayList<>(snapshot.places);
     Map<PhoneScans.Ticket, PhoneScans.Ticket> moves = new HashMap<>();
     for (OrderView order : snapshot.changed) {
-      TicketPlaces orderPlaces =
-          changedPlaces.getOrDefault(order.reference(), TicketPlaces.of(order.lines()));
+      IssuedFacts facts = changedFacts.getOrDefault(order.reference(), IssuedFacts.NOTHING);
       places.addAll(snapshot.ticketRunsOf(order, tickets.apply(order)));
       long number = TicketCode.orderNumber(order.reference());
-      for (TicketPlaces.FormerTicket oldTicket : orderPlaces.former()) {
+      for (IssuedFacts.FormerTicket oldTicket : facts.formerTickets()) {
         if (oldTicket.ticket().event() == snapshot.event) {
           parts
               .get((int) (number % PARTS))
@@ -342,7 +340,7 @@ record CheckInList(
       digest.update(name.getBytes(UTF_8));
     }
 
-    void add(long order, TicketPlaces.FormerTicket ticket, int event, TicketHistory history) {
+    void add(long order, IssuedFacts.FormerTicket ticket, int event, TicketHistory history) {
       boolean here = ticket.replacement().event() == event;
       FormerTicket formerTicket =
           new FormerTicket(

@@ -1,11 +1,11 @@
 package io.seatkeeper.server.tickets.checkin;
 
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.orders.conversion.IssuedFactsLookup;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.state.events.EventDirectory;
 import io.seatkeeper.server.state.events.EventMetadata;
 import io.seatkeeper.server.tickets.TicketHolders;
-import io.seatkeeper.server.tickets.TicketPlaceLookup;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,7 +20,7 @@ public final class CheckInListCache {
   private final TimeSource time;
   private final EventDirectory events;
   private final CheckInNames names;
-  private final TicketPlaceLookup places;
+  private final IssuedFactsLookup issued;
   private final TicketHolders holders;
   private final ImportedBarcodeStore barcodes;
   private final Map<String, CachedList> cache = new ConcurrentHashMap<>();
@@ -34,13 +34,13 @@ public final class CheckInListCache {
   public CheckInListCache(
       EventDirectory events,
       CheckInNames names,
-      TicketPlaceLookup places,
+      IssuedFactsLookup issued,
       TicketHolders holders,
       ImportedBarcodeStore barcodes,
       TimeSource time) {
     this.events = events;
     this.names = names;
-    this.places = places;
+    this.issued = issued;
     this.holders = holders;
     this.barcodes = barcodes;
     this.time = time;
@@ -76,7 +76,7 @@ public final class CheckInListCache {
     CheckInList list =
         CheckInList.of(
             snapshot,
-            places.placesOf(event.shard(), snapshot.changed()),
+            issued.factsOf(event.shard(), snapshot.changed()),
             order -> holders.ticketsBestEffort(event.shard(), order),
             names.buyerNames(event, snapshot.orderReferences()),
             barcodes.entriesByOrder(event));

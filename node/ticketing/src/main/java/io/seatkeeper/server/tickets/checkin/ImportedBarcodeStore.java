@@ -3,7 +3,11 @@ package io.seatkeeper.server.tickets.checkin;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.IssuedFacts;
+import io.seatkeeper.core.order.IssuedTicket;
+import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
+import io.seatkeeper.core.order.TicketPlace;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.datakinds.DocumentKind;
@@ -15,12 +19,10 @@ import io.seatkeeper.server.datakinds.DocumentOwner.OnDeletion;
 import io.seatkeeper.server.datakinds.DocumentOwner.OnNewDate;
 import io.seatkeeper.server.datakinds.Location;
 import io.seatkeeper.server.datakinds.OnGoLive;
-import io.seatkeeper.server.orders.TicketPlace;
+import io.seatkeeper.server.orders.conversion.IssuedFactsLookup;
 import io.seatkeeper.server.state.documents.DocumentStore;
 import io.seatkeeper.server.state.documents.DocumentStores;
 import io.seatkeeper.server.state.events.EventMetadata;
-import io.seatkeeper.server.tickets.TicketPlaceLookup;
-import io.seatkeeper.server.tickets.TicketPlaces;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -59,7 +61,7 @@ public final class ImportedBarcodeStore {
   private static final int HASH_BYTES = 8;
 
   private final DocumentStore<Part> documents;
-  private final TicketPlaceLookup places;
+  private final IssuedFactsLookup issued;
 
   /** A barcode that is to admit one person of an order. */
   public record BarcodeRequest(String order, int object, String barcode) {}
@@ -86,9 +88,9 @@ public final class ImportedBarcodeStore {
     }
   }
 
-  public ImportedBarcodeStore(DocumentStores stores, TicketPlaceLookup places) {
+  public ImportedBarcodeStore(DocumentStores stores, IssuedFactsLookup issued) {
     this.documents = stores.of(KIND);
-    this.places = places;
+    this.issued = issued;
   }
 
   /** In upper case, because scanners that type may change the case. */
@@ -169,22 +171,17 @@ public final class ImportedBarcodeStore {
     if (order == null) {
       return;
     }
-    TicketPlaces orderPlaces = places.placesOf(event.shard(), order);
+    IssuedFacts facts = issued.factsOf(event.shard(), order);
     TicketHistory history = order.annotations().tickets();
     // A transferred or resold ticket keeps its barcode, which is void with it.
     List<TicketPlace> tickets =
         Stream.concat(
-                orderPlaces.places().stream(),
+                facts.ticketsOr(order.lines()).stream().map(IssuedTicket::place),
                 history.changes().stream()
                     .filter(change ->
                         change.action() == TicketAction.TRANSFER
                             || change.action() == TicketAction.RESELL)
-                    .map(change ->
-                        new TicketPlace(
-                            change.event(),
-                            change.object(),
-                            change.ordinal(),
-                            change.ticketType())))
+                    .map(TicketChange::place))
             .filter(ticket ->
                 ticket.event() == event.number() && !history.isTransferOrdinal(ticket.ordinal()))
             .toList();

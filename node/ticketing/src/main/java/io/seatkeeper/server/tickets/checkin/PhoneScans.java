@@ -1,11 +1,14 @@
 package io.seatkeeper.server.tickets.checkin;
 
+import io.seatkeeper.server.tickets.HeldTicket;
+import io.seatkeeper.server.tickets.TicketCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * All scans that one check-in phone has recorded for an event.
@@ -19,6 +22,13 @@ public record PhoneScans(String phone, String entrance, List<Scan> scans) {
     public static Ticket of(Scan scan) {
       return new Ticket(scan.object(), scan.ordinal(), scan.order());
     }
+  }
+
+  /** Whether an order's ticket is among the scanned ones, under its current or an earlier code. */
+  public static boolean includes(Set<Ticket> scanned, String order, HeldTicket ticket) {
+    long number = TicketCode.orderNumber(order);
+    return ticket.scannedPlaces().stream()
+        .anyMatch(place -> scanned.contains(new Ticket(place.object(), place.ordinal(), number)));
   }
 
   /** Returns the scans that were not undone. */

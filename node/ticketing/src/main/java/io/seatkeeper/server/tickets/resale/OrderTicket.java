@@ -1,19 +1,16 @@
 package io.seatkeeper.server.tickets.resale;
 
+import io.seatkeeper.core.order.TicketPlace;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
-import io.seatkeeper.server.orders.TicketPlace;
 import io.seatkeeper.server.payment.disputes.DisputeStore;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.state.events.EventMetadata;
 import io.seatkeeper.server.state.pending.PendingDecisions;
 import io.seatkeeper.server.tickets.HeldTicket;
-import io.seatkeeper.server.tickets.TicketCode;
 import io.seatkeeper.server.tickets.TicketEligibility;
 import io.seatkeeper.server.tickets.TicketHolders;
-import io.seatkeeper.server.tickets.TicketPlaceLookup;
-import io.seatkeeper.server.tickets.TicketPlaces;
 import io.seatkeeper.server.tickets.checkin.PhoneScans;
 import io.seatkeeper.server.tickets.checkin.ScanStore;
 import java.util.Set;
@@ -21,21 +18,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A valid ticket, with its order as it was read. */
-record OrderTicket(LoadedOrder order, HeldTicket held, TicketPlaces places) {
+record OrderTicket(LoadedOrder order, HeldTicket held) {
 
   /** The first matching ticket; null if there is none, or the order has no valid tickets. */
   static @Nullable OrderTicket find(
-      LoadedOrder order,
-      TicketHolders holders,
-      TicketPlaceLookup places,
-      Predicate<HeldTicket> filter) {
+      LoadedOrder order, TicketHolders holders, Predicate<HeldTicket> filter) {
     Shard home = order.event().shard();
     return !TicketEligibility.hasTickets(order.order())
         ? null
         : holders.ticketsOf(home, order.order()).stream()
             .filter(filter)
             .findFirst()
-            .map(ticket -> new OrderTicket(order, ticket, places.placesOf(home, order.order())))
+            .map(ticket -> new OrderTicket(order, ticket))
             .orElse(null);
   }
 
@@ -43,13 +37,8 @@ record OrderTicket(LoadedOrder order, HeldTicket held, TicketPlaces places) {
     return held.place();
   }
 
-  /** Whether it was scanned under its current or an earlier code. */
   boolean wasScanned(Set<PhoneScans.Ticket> scans) {
-    long number = TicketCode.orderNumber(order.order().reference());
-    return places
-        .withPredecessors(place())
-        .anyMatch(
-            item -> scans.contains(new PhoneScans.Ticket(item.object(), item.ordinal(), number)));
+    return PhoneScans.includes(scans, order.order().reference(), held);
   }
 
   /** Applying the order's pending later sale would undo a change of the ticket. */

@@ -55,7 +55,6 @@ public final class ResaleFeature extends ApiFeature {
             context.catalogue(),
             orders.service(),
             orders.operations(),
-            tickets.places(),
             tickets.scans(),
             tickets.resalePolicy(),
             tickets.holders(),
@@ -69,7 +68,6 @@ public final class ResaleFeature extends ApiFeature {
             orders.service(),
             orders.operations(),
             orders.retention(),
-            tickets.places(),
             tickets.scans(),
             tickets.service(),
             tickets.resalePolicy(),
@@ -120,7 +118,6 @@ public final class ResaleFeature extends ApiFeature {
     addRoutes(
         new TicketChangeEndpoints(
                 orders.service(),
-                tickets.places(),
                 tickets.ticketAccess(),
                 tickets.holders(),
                 returns,

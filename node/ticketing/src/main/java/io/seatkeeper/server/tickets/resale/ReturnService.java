@@ -13,7 +13,6 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.orders.ExternallyPaidOrders;
 import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
-import io.seatkeeper.server.orders.TicketPlace;
 import io.seatkeeper.server.orders.routes.OrderOperations;
 import io.seatkeeper.server.payment.disputes.DisputeStore;
 import io.seatkeeper.server.payment.method.OfflinePayment;
@@ -27,7 +26,6 @@ import io.seatkeeper.server.state.events.WorkspaceScope;
 import io.seatkeeper.server.state.pending.PendingDecisions;
 import io.seatkeeper.server.tickets.ResalePolicy;
 import io.seatkeeper.server.tickets.TicketHolders;
-import io.seatkeeper.server.tickets.TicketPlaceLookup;
 import io.seatkeeper.server.tickets.checkin.PhoneScans;
 import io.seatkeeper.server.tickets.checkin.ScanStore;
 import java.time.Duration;
@@ -45,7 +43,6 @@ record ReturnService(
     Shard catalogue,
     OrderService orders,
     OrderOperations operations,
-    TicketPlaceLookup places,
     ScanStore scans,
     ResalePolicy resalePolicy,
     TicketHolders holders,
@@ -143,7 +140,7 @@ record ReturnService(
           scannedTickets.isEmpty()
               ? null
               : OrderTicket.find(
-                  seller, holders, places, candidate -> candidate.place().equals(placeOf(ticket)));
+                  seller, holders, candidate -> candidate.place().equals(ticket.place()));
       boolean used = heldTicket != null && heldTicket.wasScanned(scannedTickets);
       TicketChange returnOffer =
           seller
@@ -194,12 +191,8 @@ record ReturnService(
     operations.changeTicket(
         seller,
         quietly ? TicketAction.WITHDRAW_RETURN : TicketAction.EXPIRE_RETURN,
-        placeOf(ticket),
+        ticket.place(),
         0);
     return true;
-  }
-
-  private static TicketPlace placeOf(TicketChange ticket) {
-    return new TicketPlace(ticket.event(), ticket.object(), ticket.ordinal(), ticket.ticketType());
   }
 }

@@ -26,7 +26,6 @@ import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.tickets.TicketAccess;
 import io.seatkeeper.server.tickets.TicketAccess.Holder;
 import io.seatkeeper.server.tickets.TicketHolders;
-import io.seatkeeper.server.tickets.TicketPlaceLookup;
 import io.seatkeeper.server.tickets.TicketService;
 import io.seatkeeper.server.tickets.resale.ResaleBodies.NewTransfer;
 import io.seatkeeper.server.tickets.resale.ResaleBodies.TicketKey;
@@ -38,7 +37,6 @@ import org.jspecify.annotations.Nullable;
 /** The endpoints that return and transfer single tickets. */
 record TicketChangeEndpoints(
     OrderService orders,
-    TicketPlaceLookup places,
     TicketAccess ticketAccess,
     TicketHolders holders,
     ReturnService returns,
@@ -164,7 +162,6 @@ record TicketChangeEndpoints(
         OrderTicket.find(
             order,
             holders,
-            places,
             candidate ->
                 TicketAccess.matchesName(order.order(), candidate.place(), event.number(), name));
     if (ticket == null || ticket.place().event() != event.number()) {

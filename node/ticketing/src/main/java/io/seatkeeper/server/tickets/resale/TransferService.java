@@ -38,7 +38,6 @@ import io.seatkeeper.server.tickets.ResalePolicy;
 import io.seatkeeper.server.tickets.TicketAccess;
 import io.seatkeeper.server.tickets.TicketBodies.Ticket;
 import io.seatkeeper.server.tickets.TicketHolders;
-import io.seatkeeper.server.tickets.TicketPlaceLookup;
 import io.seatkeeper.server.tickets.TicketService;
 import io.seatkeeper.server.tickets.checkin.ScanStore;
 import io.seatkeeper.server.tickets.resale.ResaleBodies.Transfer;
@@ -67,7 +66,6 @@ public final class TransferService {
   private final OrderService orders;
   private final OrderOperations operations;
   private final BuyerRetentionPolicy retention;
-  private final TicketPlaceLookup places;
   private final ScanStore scans;
   private final TicketService tickets;
   private final ResalePolicy resalePolicy;
@@ -87,7 +85,6 @@ public final class TransferService {
       OrderService orders,
       OrderOperations operations,
       BuyerRetentionPolicy retention,
-      TicketPlaceLookup places,
       ScanStore scans,
       TicketService tickets,
       ResalePolicy resalePolicy,
@@ -103,7 +100,6 @@ public final class TransferService {
     this.orders = orders;
     this.operations = operations;
     this.retention = retention;
-    this.places = places;
     this.scans = scans;
     this.tickets = tickets;
     this.resalePolicy = resalePolicy;
@@ -295,8 +291,7 @@ public final class TransferService {
   /** The valid ticket that a recipient has or is invited to, under its own event; null for none. */
   @Nullable OrderTicket ticketOf(LoadedOrder order, Recipient recipient) {
     OrderTicket ticket =
-        OrderTicket.find(
-            order, holders, places, candidate -> candidate.isOfTransfer(recipient.id()));
+        OrderTicket.find(order, holders, candidate -> candidate.isOfTransfer(recipient.id()));
     EventDescription other =
         ticket == null || ticket.place().event() == order.event().number()
             ? null
@@ -308,8 +303,7 @@ public final class TransferService {
         orders.findEvent(WorkspaceScope.of(order.event()), other.event(), recipient.reference());
     return new OrderTicket(
         new LoadedOrder(event, order.order(), order.keys(), order.mapper(), order.logMillis()),
-        ticket.held(),
-        ticket.places());
+        ticket.held());
   }
 
   /** Changes whenever the recipient needs to be told. */

@@ -4,16 +4,19 @@ import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.ORDER;
 
 import io.seatkeeper.core.command.KeyRole;
-import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.IssuedFacts;
+import io.seatkeeper.core.order.IssuedTicket;
+import io.seatkeeper.core.order.IssuedTicket.State;
 import io.seatkeeper.core.order.TicketChange;
-import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.order.TicketPlace;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.orders.OrderAccess;
 import io.seatkeeper.server.orders.OrderMapper;
 import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
-import io.seatkeeper.server.orders.TicketPlace;
+import io.seatkeeper.server.orders.conversion.IssuedFactsLookup;
+import io.seatkeeper.server.orders.conversion.OrderConverter;
 import io.seatkeeper.server.requests.ApiResponse;
 import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.requests.Route;
@@ -29,30 +32,31 @@ import io.seatkeeper.server.tickets.TicketCode;
 import io.seatkeeper.server.tickets.TicketEligibility;
 import io.seatkeeper.server.tickets.TicketEventDetails;
 import io.seatkeeper.server.tickets.TicketHolders;
-import io.seatkeeper.server.tickets.TicketPlaceLookup;
-import io.seatkeeper.server.tickets.TicketPlaces;
 import io.seatkeeper.server.tickets.checkin.PhoneScans;
 import io.seatkeeper.server.tickets.checkin.Scan;
 import io.seatkeeper.server.tickets.checkin.ScanStore;
+import io.seatkeeper.server.tickets.refunds.ReturnRanking;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists an order's tickets with their states and holders, for staff. */
 record TicketHolderEndpoint(
     OrderService orders,
     EventArchive events,
-    TicketPlaceLookup places,
+    IssuedFactsLookup issued,
     TicketHolders holders,
     TicketAccess access,
-    ScanStore scans) {
+    ScanStore scans,
+    ReturnRanking ranking) {
 
   Route route() {
     return Route.read("/v1/events/{event}/orders/{order}/holders", ORDER, SECRET)
@@ -70,7 +74,7 @@ record TicketHolderEndpoint(
   private final class ListBuilder {
     private final Shard home;
     private final OrderView order;
-    private final TicketPlaces all;
+    private final IssuedFacts facts;
     private final Map<Integer, Optional<TicketEventDetails>> details = new HashMap<>();
     private final Map<String, Map<PhoneScans.Ticket, List<TicketScan>>> scansByEvent =
         new HashMap<>();
@@ -79,42 +83,38 @@ record TicketHolderEndpoint(
     ListBuilder(LoadedOrder loadedOrder) {
       home = loadedOrder.event().shard();
       order = loadedOrder.order();
-      all = places.placesOf(home, order);
+      facts = issued.factsOf(home, order);
       orderNumber = TicketCode.orderNumber(order.reference());
     }
 
     TicketHolderList build() {
-      boolean valid = TicketEligibility.hasTickets(order);
-      List<TicketHolder> items = new ArrayList<>();
-      List<TicketHolder> cancelledHolders = new ArrayList<>();
-      if (valid
-          || order.wasCaptured()
-          || (order.isFree() && order.state() == OrderState.CANCELLED)) {
-        all.returned()
-            .forEach((number, place) ->
-                toBody(place, number, ResaleStatus.NONE, null).ifPresent(cancelledHolders::add));
-        List<TicketHolder> current = valid ? items : cancelledHolders;
-        for (HeldTicket ticket : holders.ticketsOf(home, order)) {
-          toBody(
-                  ticket.place(),
-                  ticket.number(),
-                  valid ? ticket.state() : ResaleStatus.NONE,
-                  ticket)
-              .ifPresent(current::add);
-        }
+      Map<Integer, HeldTicket> held = new HashMap<>();
+      if (!facts.isNothing()) {
+        holders.ticketsOf(home, order).forEach(ticket -> held.put(ticket.number(), ticket));
       }
-      for (TicketChange resale : order.annotations().tickets().changesOf(TicketAction.RESELL)) {
-        TicketPlace place =
-            new TicketPlace(resale.event(), resale.object(), resale.ordinal(), resale.ticketType());
-        // The ticket that ended an order is still in its lines.
-        int at = all.places().indexOf(place);
-        int number =
-            all.resold().getOrDefault(resale.corrections(), at < 0 ? 0 : all.numbers().get(at));
-        toBody(place, number, ResaleStatus.RESOLD, null).ifPresent(items::add);
-      }
-      Set<String> numbers = items.stream().map(TicketHolder::number).collect(Collectors.toSet());
-      cancelledHolders.removeIf(ticket -> numbers.contains(ticket.number()));
-      return new TicketHolderList(items, cancelledHolders);
+      Map<State, List<TicketHolder>> byState = new EnumMap<>(State.class);
+      facts
+          .allTickets()
+          .forEach(ticket ->
+              toBody(ticket, ticket.state() == State.RESOLD ? null : held.get(ticket.number()))
+                  .ifPresent(byState.computeIfAbsent(ticket.state(), _ -> new ArrayList<>())::add));
+      return new TicketHolderList(
+          Stream.of(State.VALID, State.RESOLD)
+              .flatMap(state -> byState.getOrDefault(state, List.of()).stream())
+              .toList(),
+          byState.getOrDefault(State.CANCELLED, List.of()),
+          returnOrder());
+    }
+
+    /** Null while a correction cannot name the order's tickets. */
+    private @Nullable List<String> returnOrder() {
+      return order.hasTickets() && !order.awaitsConversion() && OrderConverter.storesFacts(home)
+          ? ranking.rank(home, order, facts).stream().map(this::numberOf).toList()
+          : null;
+    }
+
+    private String numberOf(IssuedTicket ticket) {
+      return order.reference() + (ticket.number() == 0 ? "" : "-" + ticket.number());
     }
 
     /**
@@ -122,8 +122,14 @@ record TicketHolderEndpoint(
      *
      * @param heldTicket null if the ticket has left the order
      */
-    private Optional<TicketHolder> toBody(
-        TicketPlace place, int number, ResaleStatus state, @Nullable HeldTicket heldTicket) {
+    private Optional<TicketHolder> toBody(IssuedTicket ticket, @Nullable HeldTicket heldTicket) {
+      TicketPlace place = ticket.place();
+      ResaleStatus state =
+          switch (ticket.state()) {
+            case VALID -> Objects.requireNonNull(heldTicket).state();
+            case CANCELLED -> ResaleStatus.NONE;
+            case RESOLD -> ResaleStatus.RESOLD;
+          };
       TicketEventDetails event =
           details.computeIfAbsent(place.event(), this::findEvent).orElse(null);
       if (event == null) {
@@ -137,7 +143,7 @@ record TicketHolderEndpoint(
       return Optional.of(
           new TicketHolder(
               place.name(),
-              order.reference() + (number == 0 ? "" : "-" + number),
+              numberOf(ticket),
               event.key(),
               event.labelsOf(place.object()).label(),
               resale == null ? new TicketResale(state, false, false, null) : resale,
@@ -148,17 +154,19 @@ record TicketHolderEndpoint(
                   : heldTicket.invitations().getFirst().recipient().mail(),
               place.ticketType(),
               transfer == null ? null : OrderMapper.formatTime(transfer.wallMillis()),
-              scansOf(event.key(), place)));
+              scansOf(event.key(), ticket),
+              ticket.line().price(),
+              ticket.line().fee()));
     }
 
     private Optional<TicketEventDetails> findEvent(int event) {
       return Optional.ofNullable(events.readUnpurged(home, event, TicketEventDetails::of));
     }
 
-    private List<TicketScan> scansOf(String event, TicketPlace place) {
+    private List<TicketScan> scansOf(String event, IssuedTicket issuedTicket) {
       Map<PhoneScans.Ticket, List<TicketScan>> byTicket =
           scansByEvent.computeIfAbsent(event, this::readScans);
-      return all.withPredecessors(place)
+      return facts.placesOf(issuedTicket).stream()
           .map(scan -> new PhoneScans.Ticket(scan.object(), scan.ordinal(), orderNumber))
           .distinct()
           .flatMap(ticket -> byTicket.getOrDefault(ticket, List.of()).stream())

@@ -5,13 +5,13 @@ import io.seatkeeper.server.api.feature.ApiContext;
 import io.seatkeeper.server.api.feature.ApiFeature;
 import io.seatkeeper.server.appearance.AppearanceFeature;
 import io.seatkeeper.server.events.details.EventDetailsFeature;
+import io.seatkeeper.server.orders.conversion.IssuedFactsLookup;
 import io.seatkeeper.server.orders.routes.OrdersFeature;
 import io.seatkeeper.server.state.auditlog.EventAuditLog;
 import io.seatkeeper.server.tickets.ResalePolicy;
 import io.seatkeeper.server.tickets.TicketAccess;
 import io.seatkeeper.server.tickets.TicketEndpoints;
 import io.seatkeeper.server.tickets.TicketHolders;
-import io.seatkeeper.server.tickets.TicketPlaceLookup;
 import io.seatkeeper.server.tickets.TicketService;
 import io.seatkeeper.server.tickets.checkin.CheckInEndpoints;
 import io.seatkeeper.server.tickets.checkin.CheckInListCache;
@@ -21,11 +21,11 @@ import io.seatkeeper.server.tickets.checkin.ScanStore;
 import io.seatkeeper.server.tickets.checkin.ScannerEvents;
 import io.seatkeeper.server.tickets.checkin.ScannerKeys;
 import io.seatkeeper.server.tickets.checkin.ScannerRevocations;
+import io.seatkeeper.server.tickets.refunds.ReturnRanking;
 import io.seatkeeper.server.translations.custom.CustomTextsFeature;
 
 /** Tickets and check-in. */
 public final class TicketsFeature extends ApiFeature {
-  private final TicketPlaceLookup places;
   private final ScanStore scans;
   private final ImportedBarcodeStore barcodes;
   private final TicketService tickets;
@@ -40,7 +40,7 @@ public final class TicketsFeature extends ApiFeature {
       AppearanceFeature appearance,
       OrdersFeature orders) {
     EventAuditLog auditLog = context.auditLog();
-    places = new TicketPlaceLookup(context.archive(), context.auditLog(), context.timeline());
+    IssuedFactsLookup issued = orders.issued();
     scans = new ScanStore(context.shards(), context.dispatcher());
     resalePolicy =
         new ResalePolicy(
@@ -50,10 +50,12 @@ public final class TicketsFeature extends ApiFeature {
             details.undecided(),
             details.cancellations());
     ticketAccess = new TicketAccess(orders.service(), resalePolicy);
-    holders = new TicketHolders(places, context.archive(), context.personalData());
+    holders = new TicketHolders(issued, context.archive(), context.personalData());
+    ReturnRanking ranking = new ReturnRanking(holders, scans);
+    orders.service().hooks().setReturnRanking(ranking::rank);
     addRoutes(
         new TicketHolderEndpoint(
-                orders.service(), context.archive(), places, holders, ticketAccess, scans)
+                orders.service(), context.archive(), issued, holders, ticketAccess, scans, ranking)
             .route());
     tickets =
         new TicketService(
@@ -66,7 +68,7 @@ public final class TicketsFeature extends ApiFeature {
             ticketAccess,
             context.personalData(),
             context.time());
-    barcodes = new ImportedBarcodeStore(context.stores(), places);
+    barcodes = new ImportedBarcodeStore(context.stores(), issued);
     ScannerRevocations revocations =
         new ScannerRevocations(
             context.cells(),
@@ -90,7 +92,7 @@ public final class TicketsFeature extends ApiFeature {
                 new CheckInListCache(
                     context.events(),
                     new CheckInNames(context.personalData(), details.store(), context.time()),
-                    places,
+                    issued,
                     holders,
                     barcodes,
                     context.time()),
@@ -99,10 +101,6 @@ public final class TicketsFeature extends ApiFeature {
             .routes());
     addRoutes(new TicketEndpoints(tickets, texts.pageTexts()).routes());
     addMoveParticipant(scans);
-  }
-
-  public TicketPlaceLookup places() {
-    return places;
   }
 
   public ScanStore scans() {

@@ -1,15 +1,15 @@
-package io.seatkeeper.server.tickets;
+package io.seatkeeper.server.orders.conversion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.IssuedFacts.FormerTicket;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
-import io.seatkeeper.server.orders.TicketPlace;
-import io.seatkeeper.server.tickets.TicketPlaces.Areas;
-import io.seatkeeper.server.tickets.TicketPlaces.Exchange;
-import io.seatkeeper.server.tickets.TicketPlaces.FormerTicket;
+import io.seatkeeper.core.order.TicketPlace;
+import io.seatkeeper.server.orders.conversion.TicketPlaces.Areas;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,9 +23,13 @@ class TicketPlacesTest {
   }
 
   private static TicketPlaces after(
-      List<OrderLine> first, List<OrderLine> now, Exchange... exchanges) {
+      List<OrderLine> first, List<OrderLine> now, Statement... exchanges) {
     return TicketPlaces.of(
         first, List.of(exchanges), now, AREAS, TicketHistory.NONE, exchanges.length);
+  }
+
+  private static Statement exchange(long millis, List<OrderLine> returned, List<OrderLine> added) {
+    return new Statement(millis, returned, added, 0);
   }
 
   private static TicketPlace place(int object, int ordinal, String type) {
@@ -38,7 +42,7 @@ class TicketPlacesTest {
     OrderLine child = line(FLOOR, 2, "child");
 
     TicketPlaces places =
-        after(List.of(adult, child), List.of(child), new Exchange(5000, List.of(adult), List.of()));
+        after(List.of(adult, child), List.of(child), exchange(5000, List.of(adult), List.of()));
 
     assertThat(places.places()).containsExactly(place(FLOOR, 1, "child"), place(FLOOR, 2, "child"));
   }
@@ -49,7 +53,7 @@ class TicketPlacesTest {
     OrderLine child = line(FLOOR, 1, "child");
 
     TicketPlaces places =
-        after(List.of(adult, child), List.of(child), new Exchange(5000, List.of(adult), List.of()));
+        after(List.of(adult, child), List.of(child), exchange(5000, List.of(adult), List.of()));
 
     assertThat(places.former())
         .containsExactly(
@@ -66,8 +70,8 @@ class TicketPlacesTest {
         after(
             List.of(first),
             List.of(third),
-            new Exchange(5000, List.of(first), List.of(second)),
-            new Exchange(6000, List.of(second), List.of(third)));
+            exchange(5000, List.of(first), List.of(second)),
+            exchange(6000, List.of(second), List.of(third)));
 
     assertThat(places.places()).containsExactly(place(3, 0, ""));
     assertThat(places.former())
@@ -85,8 +89,8 @@ class TicketPlacesTest {
         after(
             List.of(first),
             List.of(first),
-            new Exchange(5000, List.of(first), List.of(second)),
-            new Exchange(6000, List.of(second), List.of(first)));
+            exchange(5000, List.of(first), List.of(second)),
+            exchange(6000, List.of(second), List.of(first)));
 
     assertThat(places.places()).containsExactly(place(1, 0, ""));
     assertThat(places.former())
@@ -99,8 +103,7 @@ class TicketPlacesTest {
     OrderLine student = line(FLOOR, 1, "student");
 
     TicketPlaces places =
-        after(
-            List.of(adult), List.of(student), new Exchange(5000, List.of(adult), List.of(student)));
+        after(List.of(adult), List.of(student), exchange(5000, List.of(adult), List.of(student)));
 
     assertThat(places.places()).containsExactly(place(FLOOR, 0, "student"));
     assertThat(places.former()).isEmpty();
@@ -115,8 +118,8 @@ class TicketPlacesTest {
         after(
             List.of(two),
             List.of(two),
-            new Exchange(5000, List.of(one), List.of()),
-            new Exchange(6000, List.of(), List.of(one)));
+            exchange(5000, List.of(one), List.of()),
+            exchange(6000, List.of(), List.of(one)));
 
     assertThat(places.places()).containsExactly(place(FLOOR, 0, ""), place(FLOOR, 2, ""));
   }
@@ -134,7 +137,7 @@ class TicketPlacesTest {
 
     TicketPlaces places =
         TicketPlaces.of(
-            first, List.of(new Exchange(5000, first, now)), now, AREAS, transferOf(1, 0, 0), 1);
+            first, List.of(exchange(5000, first, now)), now, AREAS, transferOf(1, 0, 0), 1);
 
     assertThat(places.places()).containsExactly(place(2, TicketHistory.MAX_ORDINAL, ""));
     assertThat(places.former())
@@ -149,7 +152,7 @@ class TicketPlacesTest {
 
     TicketPlaces places =
         TicketPlaces.of(
-            first, List.of(new Exchange(3000, first, now)), now, AREAS, transferOf(2, 0, 1), 1);
+            first, List.of(exchange(3000, first, now)), now, AREAS, transferOf(2, 0, 1), 1);
 
     assertThat(places.places()).containsExactly(place(2, TicketHistory.MAX_ORDINAL, ""));
     assertThat(places.former())
@@ -164,7 +167,7 @@ class TicketPlacesTest {
     TicketPlaces places =
         TicketPlaces.of(
             List.of(line(FLOOR, 2, "")),
-            List.of(new Exchange(5000, one, List.of())),
+            List.of(exchange(5000, one, List.of())),
             one,
             AREAS,
             transferOf(FLOOR, 1, 0),
@@ -180,7 +183,7 @@ class TicketPlacesTest {
     TicketHistory history =
         TicketHistory.NONE.withNumbering(List.of(new OrderLine(1, 1, 1, "adult", 0, 0), kept), 0);
     List<OrderLine> paid = List.of(kept, moved);
-    List<Exchange> returning = List.of(new Exchange(1, List.of(moved), List.of()));
+    List<Statement> returning = List.of(exchange(1, List.of(moved), List.of()));
 
     TicketPlaces before = TicketPlaces.of(paid, List.of(), paid, (_, _) -> false, history, 1);
     TicketPlaces after =

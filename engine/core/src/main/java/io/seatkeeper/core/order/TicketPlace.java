@@ -1,10 +1,9 @@
-package io.seatkeeper.server.orders;
+package io.seatkeeper.core.order;
 
-import io.seatkeeper.core.order.OrderLine;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +22,10 @@ public record TicketPlace(int event, int object, int ordinal, String ticketType)
   /** The places of an unchanged order's lines. */
   public static List<TicketPlace> of(List<OrderLine> lines) {
     List<TicketPlace> places = new ArrayList<>();
-    Map<Long, Integer> counts = new HashMap<>();
+    Map<Long, Integer> counts = new TreeMap<>();
     for (OrderLine line : lines) {
-      long object = ((long) line.event() << Integer.SIZE) | line.object();
       for (int person = 0; person < line.quantity(); person++) {
-        int ordinal = counts.merge(object, 1, Integer::sum) - 1;
+        int ordinal = counts.merge(line.objectKey(), 1, Integer::sum) - 1;
         places.add(new TicketPlace(line.event(), line.object(), ordinal, line.ticketType()));
       }
     }
@@ -36,6 +34,10 @@ public record TicketPlace(int event, int object, int ordinal, String ticketType)
 
   public TicketPlace withTicketType(String otherType) {
     return new TicketPlace(event, object, ordinal, otherType);
+  }
+
+  public TicketPlace withEvent(int otherEvent) {
+    return new TicketPlace(otherEvent, object, ordinal, ticketType);
   }
 
   public TicketPlace withOrdinal(int other) {

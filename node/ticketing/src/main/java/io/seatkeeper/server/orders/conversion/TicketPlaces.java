@@ -1,21 +1,21 @@
-package io.seatkeeper.server.tickets;
+package io.seatkeeper.server.orders.conversion;
 
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.IssuedFacts.FormerTicket;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
-import io.seatkeeper.server.orders.TicketPlace;
+import io.seatkeeper.core.order.TicketPlace;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * An order's seats and standing places with their ticket identifiers. Identifiers are stable:
- * returning a seat removes its own ticket and affects no other.
+ * The tickets that earlier releases worked out for an order, with the names and numbers that its
+ * buyer has.
  *
  * @param places in the order of its lines
  * @param numbers of each place, from 1; a ticket keeps its number, and no other gets it
@@ -23,69 +23,31 @@ import java.util.stream.Stream;
  * @param returned the tickets that corrections took back without a replacement, by number
  * @param former tickets whose owners got another place
  */
-public record TicketPlaces(
+record TicketPlaces(
     List<TicketPlace> places,
     List<Integer> numbers,
     Map<Integer, Integer> resold,
     Map<Integer, TicketPlace> returned,
-    List<FormerTicket> former,
-    List<Exchange> exchanges) {
-  public TicketPlaces {
+    List<FormerTicket> former) {
+  TicketPlaces {
     places = List.copyOf(places);
     former = List.copyOf(former);
   }
 
-  /** The time at which the paid order last returned a ticket of an event; empty if it never did. */
-  public OptionalLong returnedWallMillis(int event) {
-    return exchanges.stream()
-        .filter(exchange -> exchange.returned.stream().anyMatch(line -> line.event() == event))
-        .mapToLong(Exchange::wallMillis)
-        .max();
-  }
-
-  /** A ticket and the former ones of its event that it replaced: a scan of any counts for it. */
-  public Stream<TicketPlace> withPredecessors(TicketPlace place) {
-    return Stream.concat(
-        Stream.of(place),
-        former.stream()
-            .filter(entry -> entry.replacement.equals(place))
-            .map(FormerTicket::ticket)
-            .filter(ticket -> ticket.event() == place.event()));
-  }
-
-  /** The lines that an order returned, and those that it got instead. */
-  public record Exchange(long wallMillis, List<OrderLine> returned, List<OrderLine> taken) {}
-
-  /**
-   * A ticket that has been replaced.
-   *
-   * @param replacement its replacement
-   * @param reusedWallMillis the time from which this name referred to the new place, or 0: earlier
-   *     releases renamed all tickets of an area when one was returned
-   */
-  public record FormerTicket(TicketPlace ticket, TicketPlace replacement, long reusedWallMillis) {
-    /** Whether another person has the ticket now. A change of seats keeps a recipient's ordinal. */
-    public boolean isTransferred(TicketHistory history) {
-      return history.isTransferOrdinal(replacement.ordinal())
-          && ticket.ordinal() != replacement.ordinal();
-    }
-  }
-
   /** Distinguishes areas from single-person objects, whose tickets always have the same name. */
   @FunctionalInterface
-  public interface Areas {
+  interface Areas {
     boolean isArea(int event, int object);
   }
 
   /** The places of an order that was never changed. */
-  public static TicketPlaces of(List<OrderLine> lines) {
+  static TicketPlaces of(List<OrderLine> lines) {
     List<TicketPlace> places = TicketPlace.of(lines);
     return new TicketPlaces(
         places,
         IntStream.rangeClosed(1, places.size()).boxed().toList(),
         Map.of(),
         Map.of(),
-        List.of(),
         List.of());
   }
 
@@ -96,16 +58,16 @@ public record TicketPlaces(
    * @param lines its current lines
    * @param corrections all of the order's corrections; the exchanges are the last of them
    */
-  public static TicketPlaces of(
+  static TicketPlaces of(
       List<OrderLine> paidLines,
-      List<Exchange> exchanges,
+      List<Statement> exchanges,
       List<OrderLine> lines,
       Areas areas,
       TicketHistory history,
       int corrections) {
     int correction = corrections - exchanges.size();
     TicketReplay replay = ticketsAtPayment(paidLines, areas, history, correction);
-    for (Exchange exchange : exchanges) {
+    for (Statement exchange : exchanges) {
       LegacyTicketRules.renumberIfRecordedAt(replay, history, correction);
       replay.transferUntil(correction);
       replay.applyExchange(exchange, correction);

@@ -1,44 +1,31 @@
-package io.seatkeeper.server.accounting.receipts;
+package io.seatkeeper.server.orders.conversion;
 
-import io.seatkeeper.core.order.OrderCorrectionHistory.Adjustment;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.accounting.receipts.OrderRevision.AddedTickets;
+import io.seatkeeper.server.orders.conversion.OrderRevision.AddedTickets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
 /**
- * The original state of a paid order and each of its corrections. The order records what it
- * contains and everything ever returned; its audit log records what each correction changed. So
- * this works backwards from the current order, one correction at a time.
- *
- * @param originalLines the lines that were paid
- * @param originalTotal their price with the order's fee
+ * Reconstructs what an order's receipts said. The order records what it contains and everything
+ * ever returned; its audit log records what each correction changed. So this works backwards from
+ * the current order, one correction at a time.
  */
-public record OrderRevisions(
-    long wallMillis,
-    List<OrderLine> originalLines,
-    long originalTotal,
-    List<Correction> corrections) {
-  /**
-   * A correction.
-   *
-   * @param adjusted the change of the total apart from its lines: amounts retained, less allowances
-   */
-  public record Correction(
-      long wallMillis, List<OrderLine> returned, List<OrderLine> taken, long adjusted) {}
+final class OrderRevisions {
+  private OrderRevisions() {}
 
   /**
-   * Reconstructs an order's history.
+   * The order's sale, and then its corrections.
    *
    * @param history its revisions since payment, oldest first; at least one
    */
-  public static OrderRevisions of(OrderView order, List<OrderRevision> history) {
+  static List<Statement> statementsOf(OrderView order, List<OrderRevision> history) {
     List<OrderLine> lines = new ArrayList<>(order.lines());
     List<OrderLine> returnedLines = new ArrayList<>(order.corrections().returned());
-    Deque<Correction> corrections = new ArrayDeque<>();
+    Deque<Statement> statements = new ArrayDeque<>();
     for (int i = history.size() - 1; i > 0; i--) {
       OrderRevision revision = history.get(i);
       OrderRevision before = history.get(i - 1);
@@ -48,25 +35,13 @@ public record OrderRevisions(
         List<OrderLine> newReturns = List.copyOf(returnedLines.subList(left, returnedLines.size()));
         returnedLines.subList(left, returnedLines.size()).clear();
         newReturns.forEach(line -> restoreLine(lines, line));
-        long adjustment = revision.total() - before.total() - sum(addedLines) + sum(newReturns);
-        corrections.addFirst(
-            new Correction(revision.wallMillis(), newReturns, addedLines, adjustment));
+        long amount = revision.total() - before.total();
+        statements.addFirst(Statement.of(revision.wallMillis(), newReturns, addedLines, amount));
       }
     }
-    OrderRevision original = history.getFirst();
-    return new OrderRevisions(
-        original.wallMillis(), List.copyOf(lines), original.total(), List.copyOf(corrections));
-  }
-
-  /** The time at which an event first appeared on a receipt. */
-  public long firstBilledMillis(int event) {
-    return originalLines.stream().anyMatch(line -> line.event() == event)
-        ? wallMillis
-        : corrections.stream()
-            .filter(correction -> correction.taken.stream().anyMatch(line -> line.event() == event))
-            .mapToLong(Correction::wallMillis)
-            .findFirst()
-            .orElse(wallMillis);
+    OrderRevision sale = history.getFirst();
+    statements.addFirst(Statement.of(sale.wallMillis(), List.of(), lines, sale.total()));
+    return List.copyOf(statements);
   }
 
   /** Searches from the end, because a correction appends its lines. */
@@ -111,18 +86,5 @@ public record OrderRevisions(
       }
     }
     lines.addFirst(returnedLine);
-  }
-
-  static long sum(List<OrderLine> lines) {
-    return lines.stream().mapToLong(OrderLine::amount).sum();
-  }
-
-  /** The amount that the organiser retains of an ended order. */
-  static long retainedAtEnd(OrderView order) {
-    long keptAmount = order.corrections().retainedAtEnd();
-    for (Adjustment adjustment : order.corrections().adjustments()) {
-      keptAmount += Math.max(0, adjustment.amount());
-    }
-    return keptAmount;
   }
 }

@@ -1,11 +1,11 @@
-package io.seatkeeper.server.tickets;
+package io.seatkeeper.server.orders.conversion;
 
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.IssuedFacts.FormerTicket;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.order.TicketHistory;
-import io.seatkeeper.server.orders.TicketPlace;
-import io.seatkeeper.server.tickets.TicketPlaces.Exchange;
-import io.seatkeeper.server.tickets.TicketPlaces.FormerTicket;
+import io.seatkeeper.core.order.TicketPlace;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -46,7 +46,7 @@ final class LegacyTicketRules {
   static List<FormerTicket> aliases(
       List<OrderLine> lines,
       List<TicketPlace> places,
-      List<Exchange> exchanges,
+      List<Statement> exchanges,
       TicketHistory history) {
     if (exchanges.isEmpty()
         || !history.transfers().isEmpty()

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.accounting.receipts;
+package io.seatkeeper.server.orders.conversion;
 
 import java.util.List;
 
@@ -10,13 +10,13 @@ import java.util.List;
  * @param returned the number of lines returned, wholly or in part
  * @param taken the seats added
  */
-public record OrderRevision(
+record OrderRevision(
     long wallMillis, boolean booked, long total, int returned, List<AddedTickets> taken) {
-  public OrderRevision {
+  OrderRevision {
     taken = List.copyOf(taken);
   }
 
-  public record AddedTickets(int event, int object, int quantity) {}
+  record AddedTickets(int event, int object, int quantity) {}
 
   /** Whether the order was changed in between. */
   boolean isCorrectionOf(OrderRevision before) {

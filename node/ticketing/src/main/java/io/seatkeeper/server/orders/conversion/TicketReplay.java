@@ -1,13 +1,13 @@
-package io.seatkeeper.server.tickets;
+package io.seatkeeper.server.orders.conversion;
 
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.IssuedFacts.FormerTicket;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
-import io.seatkeeper.server.orders.TicketPlace;
-import io.seatkeeper.server.tickets.TicketPlaces.Areas;
-import io.seatkeeper.server.tickets.TicketPlaces.Exchange;
-import io.seatkeeper.server.tickets.TicketPlaces.FormerTicket;
+import io.seatkeeper.core.order.TicketPlace;
+import io.seatkeeper.server.orders.conversion.TicketPlaces.Areas;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -41,13 +41,13 @@ final class TicketReplay {
   }
 
   /** The tickets as they are after the steps so far, in the order of the current lines. */
-  TicketPlaces toPlaces(List<OrderLine> lines, List<Exchange> exchanges) {
+  TicketPlaces toPlaces(List<OrderLine> lines, List<Statement> exchanges) {
     List<Holder> ordered = holdersInLineOrder(lines);
     List<TicketPlace> places = ordered.stream().map(holder -> holder.place).toList();
     List<Integer> numbers = ordered.stream().map(holder -> holder.number).toList();
     List<FormerTicket> former = formerTickets(places);
     former.addAll(LegacyTicketRules.aliases(lines, places, exchanges, history));
-    return new TicketPlaces(places, numbers, resold, returned, former, exchanges);
+    return new TicketPlaces(places, numbers, resold, returned, former);
   }
 
   /** Applies the transfers that were made while the order had at most this many corrections. */
@@ -85,7 +85,7 @@ final class TicketReplay {
     issuedCounts.merge(objectKey(place.event(), place.object()), 1, Integer::sum);
   }
 
-  void applyExchange(Exchange exchange, int correction) {
+  void applyExchange(Statement exchange, int correction) {
     Optional<Holder> seller =
         history.changesOf(TicketAction.RESELL).stream()
             .filter(resale -> resale.corrections() == correction)
@@ -101,7 +101,7 @@ final class TicketReplay {
       }
     }
     Deque<TicketPlace> taken = new ArrayDeque<>();
-    for (TicketPlace place : TicketPlace.of(exchange.taken())) {
+    for (TicketPlace place : TicketPlace.of(exchange.added())) {
       Holder stays =
           leaving.stream()
               .filter(holder -> holdsSameObject(holder, place))

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.accounting.receipts;
+package io.seatkeeper.server.orders.conversion;
 
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
@@ -11,7 +11,7 @@ import io.seatkeeper.replication.AuditReader.AuditPage;
 import io.seatkeeper.replication.AuditReader.AuditQuery;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.AuditReader.Direction;
-import io.seatkeeper.server.accounting.receipts.OrderRevision.AddedTickets;
+import io.seatkeeper.server.orders.conversion.OrderRevision.AddedTickets;
 import io.seatkeeper.server.state.auditlog.EventAuditLog;
 import io.seatkeeper.server.state.auditlog.Timeline;
 import java.util.ArrayList;
@@ -23,17 +23,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The revisions of orders since they were paid. Most orders are unchanged and need no lookup; for
- * the rest, their events' audit logs are read. Not for event loops.
- *
- * @param bookedStates the states in which an order has its places: when it comes into one of them,
- *     its past begins
+ * The revisions of orders since they got their tickets, from their events' audit logs. Not for
+ * event loops.
  */
-public record PaidOrderHistory(
-    EventAuditLog auditLog, Timeline timeline, Set<OrderState> bookedStates) {
-  public PaidOrderHistory(EventAuditLog auditLog, Timeline timeline, OrderState... bookedStates) {
-    this(auditLog, timeline, Set.of(bookedStates));
-  }
+record PaidOrderHistory(EventAuditLog auditLog, Timeline timeline) {
+  /**
+   * @param revisions oldest first; empty if the order never had tickets
+   * @param complete whether this node has the order's audit records from its opening until now
+   */
+  record History(List<OrderRevision> revisions, boolean complete) {}
 
   /**
    * By time first, because log indexes start over when a group moves. Within an entry, an order
@@ -44,20 +42,19 @@ public record PaidOrderHistory(
           .thenComparingLong(AuditRecord::index)
           .thenComparing(record -> record.change() instanceof OrderChanged);
 
-  /** Returns an order's revisions, oldest first; empty if its places were never paid. */
-  public List<OrderRevision> revisionsOf(OrderView order) {
+  History historyOf(OrderView order) {
     if (isUnchangedSincePayment(order)) {
-      return List.of(initialRevision(order));
+      return unchanged(order);
     }
     List<AuditRecord> records = new ArrayList<>();
     for (int event : order.events()) {
       readAuditLog(event, new About.OneOrder(order.reference()), records::add);
     }
-    return buildRevisions(order, records);
+    return buildHistory(order, records);
   }
 
-  /** Returns the revisions of many orders by reference, reading each audit log once. */
-  public Map<String, List<OrderRevision>> revisionsOf(List<OrderView> orders) {
+  /** Returns the histories of many orders by reference, reading each audit log once. */
+  Map<String, History> historiesOf(List<OrderView> orders) {
     Map<String, List<AuditRecord>> records = new HashMap<>();
     Set<Integer> events = new TreeSet<>();
     Set<String> correctedOrders = new TreeSet<>();
@@ -82,16 +79,18 @@ public record PaidOrderHistory(
             }
           });
     }
-    Map<String, List<OrderRevision>> revisions = new HashMap<>();
+    Map<String, History> histories = new HashMap<>();
     for (OrderView order : orders) {
       List<AuditRecord> orderRecords = records.get(order.reference());
-      revisions.put(
+      histories.put(
           order.reference(),
-          orderRecords == null
-              ? List.of(initialRevision(order))
-              : buildRevisions(order, orderRecords));
+          orderRecords == null ? unchanged(order) : buildHistory(order, orderRecords));
     }
-    return revisions;
+    return histories;
+  }
+
+  private static History unchanged(OrderView order) {
+    return new History(List.of(initialRevision(order)), true);
   }
 
   private static boolean isUnchangedSincePayment(OrderView order) {
@@ -128,14 +127,26 @@ public record PaidOrderHistory(
     }
   }
 
-  private List<OrderRevision> buildRevisions(OrderView order, List<AuditRecord> records) {
+  private History buildHistory(OrderView order, List<AuditRecord> ownRecords) {
     if (order.events().size() > 1) {
-      records.sort(CHRONOLOGICAL);
+      ownRecords.sort(CHRONOLOGICAL);
     }
+    List<AuditRecord> records = timeline.historyOf(order, ownRecords);
+    boolean opened =
+        records.stream()
+            .anyMatch(record ->
+                record.change() instanceof OrderChanged change
+                    && change.state() == OrderState.OPEN);
+    boolean current =
+        records.stream().anyMatch(record -> record.wallMillis() >= order.changedWallMillis());
+    return new History(buildRevisions(order, records), opened && current);
+  }
+
+  private static List<OrderRevision> buildRevisions(OrderView order, List<AuditRecord> records) {
     List<OrderRevision> revisions = new ArrayList<>();
     List<AddedTickets> addedTickets = new ArrayList<>();
     int returnCount = 0;
-    for (AuditRecord record : timeline.historyOf(order, records)) {
+    for (AuditRecord record : records) {
       // The audit log may be ahead of the order that was read.
       if (record.wallMillis() > order.changedWallMillis()) {
         break;
@@ -148,7 +159,7 @@ public record PaidOrderHistory(
       } else if (record.change() instanceof OrderChanged orderChange) {
         // A reservation that lost all that cost something counts from when it became free.
         boolean unpaid = orderChange.state() == OrderState.CONFIRMED && orderChange.total() > 0;
-        boolean isBooked = bookedStates.contains(orderChange.state()) && !unpaid;
+        boolean isBooked = orderChange.state().isBooked() && !unpaid;
         if (orderChange.action() == TicketAction.RESELL) {
           // Its place was released when the ticket was offered.
           revisions.add(
