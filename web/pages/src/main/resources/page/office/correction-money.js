@@ -27,13 +27,15 @@ export function priceNow(prices, category, wanted) {
  * @param {Line[]} returned
  * @param {import('./price-list.js').PriceList} prices
  * @param {(old: Line, category: string, price: number) => boolean} asBefore whether a place with this current price costs as much as the old one
- * @returns {{taken: Taken[], cost: number}}
+ * @returns {{taken: Taken[], cost: number, mixed: boolean}} `mixed` if one area would replace tickets of different types or prices
  */
 export function newPlaces(places, returned, prices, asBefore) {
   const tickets = returned.flatMap((line) => Array.from({ length: line.quantity }, () => line));
   let cost = 0;
+  let mixed = false;
   const taken = places.map(({ label, category, quantity }) => {
-    const [old] = tickets.splice(0, quantity);
+    const [old, ...others] = tickets.splice(0, quantity);
+    mixed ||= others.some(({ ticketType, price, fee }) => ticketType !== old.ticketType || price + fee !== old.price + old.fee);
     const now = priceNow(prices, category, old?.ticketType ?? '');
     // Who bought without fees, as at the counter, pays none for another seat.
     const bare = old?.price > 0 && old.fee === 0 && now.price > 0 && prices.feePerTicket > 0 ? now.price - prices.feePerTicket : undefined;
@@ -41,7 +43,7 @@ export function newPlaces(places, returned, prices, asBefore) {
     cost += quantity * (same ?? now.price);
     return { label, quantity, ...(now.ticketType ? { ticketType: now.ticketType } : {}), ...(same === undefined ? {} : { price: same }) };
   });
-  return { taken, cost };
+  return { taken, cost, mixed };
 }
 
 /**

@@ -5,6 +5,7 @@ import { RefundWatch, manualRefundText } from './refund-status.js';
 import './seatkeeper-map.js';
 import { balance, newPlaces } from './correction-money.js';
 import { groupBy } from './group-by.js';
+import { AREA } from './map-chart.js';
 import { OfficeChoice } from './office-choice.js';
 import { WishOnce, eventPath } from './office-desk.js';
 import { statesOf } from './office-order-tickets.js';
@@ -13,13 +14,15 @@ import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { majorText, minorUnits, money } from './office-words.js';
 import { changeOrder, correctionMessage } from './order-refund.js';
-import { holderOf, kindOf, returnQueues } from './order-state.js';
+import { byNumber, holderOf, kindOf } from './order-state.js';
 import { PriceList } from './price-list.js';
+import { ReturnedTickets } from './returned-tickets.js';
 import { chosenName, linesName, ticketCount } from './seat-words.js';
 import { textsOf } from './texts.js';
 
 /** @typedef {import('./correction-money.js').Order} Order */
 /** @typedef {import('./correction-money.js').Line} Line */
+/** @typedef {import('./order-state.js').Ticket} Ticket */
 
 const text = textsOf('orders');
 
@@ -30,10 +33,9 @@ export class OfficeCorrection extends OfficePart {
     order: { attribute: false },
     preselected: { attribute: false },
     deleted: { attribute: false },
-    queues: { state: true },
+    loading: { state: true },
     refundNow: { state: true },
     prices: { state: true },
-    returned: { state: true },
     moving: { state: true },
     where: { state: true },
     pricing: { state: true },
@@ -48,7 +50,8 @@ export class OfficeCorrection extends OfficePart {
     .affected { overflow-wrap: anywhere; }
     #correct { white-space: normal; }
     .seats { display: grid; gap: 10px; border: 0; border-bottom: 1px solid var(--line); margin: 0; padding: 0 0 16px; min-width: 0; }
-    .seats input[type='number'] { width: 84px; }
+    .seats input[type='number'], .area input { width: 84px; }
+    .tickets label { margin-top: 10px; overflow-wrap: anywhere; }
   `];
 
   constructor() {
@@ -58,16 +61,15 @@ export class OfficeCorrection extends OfficePart {
     this.order = /** @type {any} */ (null);
     /** @type {PriceList | null} */
     this.prices = null;
-    /** The kind of ticket of which one is selected at the start. */
-    this.preselected = '';
+    /** The ticket that is selected at the start. @type {Ticket | null} */
+    this.preselected = null;
     /** A deleted event's orders can only get a goodwill refund. */
     this.deleted = false;
-    this.queues = returnQueues([]);
+    this.loading = false;
     this.refundNow = true;
     this.refund = new RefundWatch(this, () => this.order);
     this.once = new WishOnce();
-    /** @type {Map<string, number>} how many tickets of each kind go back */
-    this.returned = new Map();
+    this.returned = new ReturnedTickets(null);
     this.moving = false;
     /** The event in which the new places are. */
     this.where = '';
@@ -78,17 +80,24 @@ export class OfficeCorrection extends OfficePart {
 
   connectedCallback() {
     super.connectedCallback();
-    this.returned = new Map(this.preselected ? [[this.preselected, 1]] : []);
+    this.returned = new ReturnedTickets(this.preselected);
     if (!this.deleted) {
       this.go(this.event);
       this.loadTickets();
     }
   }
 
-  /** The form also works while personal data is unavailable. */
+  /** The form also works while personal data is unavailable: the node then chooses among equal tickets. */
   async loadTickets() {
+    this.loading = true;
     const holders = await this.desk.get(eventPath(this.event, 'orders', this.order.order, 'holders')).catch(() => null);
-    this.queues = returnQueues(holders?.items ?? []);
+    if (holders) {
+      this.returned.load(holders);
+    } else if (this.preselected && ticketCount(this.order.lines.filter((line) => kindOf(line) === kindOf(/** @type {Ticket} */ (this.preselected)))) > 1) {
+      // The node might choose another ticket than the one whose button was pressed.
+      this.returned = new ReturnedTickets(null);
+    }
+    this.loading = false;
   }
 
   firstUpdated() {
@@ -125,27 +134,27 @@ export class OfficeCorrection extends OfficePart {
   /** What is to be changed, as the node takes it, and what follows for the buyer. */
   get wish() {
     const { order, prices, choice } = this;
-    const returned = this.kinds.flatMap(([kind, lines]) => firstTickets(lines, this.returned.get(kind) ?? 0));
+    const { lines: returned, fields } = this.returned.of(this.kinds);
     const places = this.moving && prices && choice.chart ? [...choice.selected].map(([object, quantity]) => ({
       label: choice.chart.labels[object], category: choice.chart.categories[choice.chart.category[object]].key, quantity,
     })) : [];
-    const { taken, cost } = prices ? newPlaces(places, returned, prices, (old, category, price) => this.pricing === 'before' || order.total === 0
-      || (this.pricing === 'kept' && old.event === this.where && old.category === category && old.price + old.fee !== price)) : { taken: [], cost: 0 };
+    const { taken, cost, mixed } = prices ? newPlaces(places, returned, prices, (old, category, price) => this.pricing === 'before' || order.total === 0
+      || (this.pricing === 'kept' && old.event === this.where && old.category === category && old.price + old.fee !== price)) : { taken: [], cost: 0, mixed: false };
     const [kept, allowance] = [this.typed('#kept'), this.typed('#allowance')];
     const { status } = this.refund;
     const refundDue = status ? status.refundDue - (status.underWay ?? 0) : order.refundDue;
     const back = balance({ ...order, refundDue }, returned, cost, kept, allowance);
     const refundable = back > 0 && Boolean(status?.automatic);
-    return { returned, taken, kept, allowance, back, refundable, refunds: refundable && this.refundNow };
+    return { returned, fields, taken, mixed, kept, allowance, back, refundable, refunds: refundable && this.refundNow };
   }
 
   /** @param {Event} event */
   async change(event) {
     event.preventDefault();
-    const { returned, taken, kept, allowance, refunds } = this.wish;
+    const { fields, taken, kept, allowance, refunds } = this.wish;
     const body = {
       corrections: this.order.corrected?.times ?? 0,
-      ...(returned.length > 0 ? { returned: returned.map(({ event: of, label, quantity, ticketType }) => ({ event: of, label, quantity, ...(ticketType ? { ticketType } : {}) })) } : {}),
+      ...fields,
       ...(taken.length > 0 ? { taken: taken.map((place) => ({ ...place, event: this.where })) } : {}),
       kept, allowance,
       ...(refunds ? { refund: true } : {}),
@@ -163,15 +172,32 @@ export class OfficeCorrection extends OfficePart {
   /** Who moves a buyer, and has named no seats, means all of them. */
   move() {
     this.moving = !this.moving;
-    if (this.moving && ![...this.returned.values()].some(Boolean)) {
-      this.returned = new Map(this.kinds.map(([kind, lines]) => [kind, ticketCount(lines)]));
+    if (this.moving && this.wish.returned.length === 0) {
+      this.returned.counts = new Map(this.kinds.map(([kind, lines]) => [kind, ticketCount(lines)]));
     }
   }
 
-  /** @param {CustomEvent} event */
+  /**
+   * A standing area gets a place for each returned ticket that has none yet.
+   * @param {CustomEvent} event
+   */
   picked(event) {
     event.preventDefault();
-    this.choice.toggleAll([this.choice.chart.indexOf(event.detail.label)]);
+    const { choice, wish } = this;
+    const object = choice.chart.indexOf(event.detail.label);
+    choice.toggleAll([object]);
+    if (choice.selected.has(object) && choice.chart.kind[object] === AREA) {
+      this.setQuantity(object, ticketCount(wish.returned) - ticketCount(wish.taken));
+    }
+  }
+
+  /**
+   * @param {number} object a selected standing area
+   * @param {number} quantity
+   */
+  setQuantity(object, quantity) {
+    this.choice.selected.set(object, Math.max(1, Math.round(quantity) || 1));
+    this.choice.tell();
   }
 
   render() {
@@ -179,7 +205,7 @@ export class OfficeCorrection extends OfficePart {
     const price = (/** @type {number} */ amount) => money(amount, order.currency, order.currencyDigits);
     const clear = Number.isFinite(wish.kept) && Number.isFinite(wish.allowance);
     const { status } = this.refund;
-    const nothingYet = !status || (wish.returned.length === 0 && wish.taken.length === 0 && !(wish.allowance > 0)) || (this.moving && wish.taken.length === 0);
+    const nothingYet = !status || this.loading || wish.mixed || (wish.returned.length === 0 && wish.taken.length === 0 && !(wish.allowance > 0)) || (this.moving && wish.taken.length === 0);
     return html`<form class="stack" id="correction" @submit=${this.change} @input=${() => this.requestUpdate()}>
       <h2 tabindex="-1">${text('changeTitle')}: ${this.desk.names.evening(this.event, order.eventName)}</h2>
       ${this.deleted ? html`<p class="notice">${text('restoreFirst')}</p>` : this.renderPlaces(price)}
@@ -198,22 +224,30 @@ export class OfficeCorrection extends OfficePart {
   /** @param {(amount: number) => string} price */
   renderPlaces(price) {
     return html`<fieldset class="seats"><legend class="label">${text('giveBack')}</legend>
-        ${this.kinds.map(([kind, lines]) => [this.renderKind(kind, lines, price), this.renderAffected(kind)])}
-        ${this.kinds.some(([, lines]) => ticketCount(lines) > 1) ? html`<p class="hint">${text('standingOrder')}</p>` : nothing}</fieldset>
+        ${this.kinds.map(([kind, lines]) => [this.renderKind(kind, lines, price), this.renderAffected(kind), this.renderTicketChoice(kind)])}
+        ${this.returned.named && this.kinds.some(([, lines]) => ticketCount(lines) > 1) ? html`<p class="hint">${text('standingOrder')}</p>` : nothing}</fieldset>
       <label class="check"><input id="moving" type="checkbox" .checked=${this.moving} @change=${this.move}> ${text('otherSeats')}</label>
       ${this.moving ? this.renderMap() : nothing}`;
   }
 
   /**
-   * Names the tickets that go back, and warns of those that were used or passed on.
+   * Names the tickets that go back, and warns of those that were used or passed on. If the node chooses, any of them may go back.
    * @param {string} kind
    */
   renderAffected(kind) {
-    return this.queues.get(kind)?.slice(0, this.returned.get(kind) ?? 0).map((ticket) => {
-      const inUse = ticket.resale.status !== 'none' || ticket.scans?.at(-1)?.entered;
-      const words = inUse ? [ticket.number, ...statesOf(ticket), holderOf(ticket, null), ticket.invited] : [ticket.number];
-      return html`<p class="affected ${inUse ? 'notice warn' : 'hint'}">${words.filter(Boolean).join(' · ')}</p>`;
-    });
+    const { returned } = this;
+    const known = returned.named || [0, returned.queue(kind).length].includes(returned.count(kind));
+    return (known ? returned.chosen(kind) : returned.queue(kind).filter(isInUse))
+      .map((ticket) => html`<p class="affected ${isInUse(ticket) ? 'notice warn' : 'hint'}">${describe(ticket)}</p>`);
+  }
+
+  /** @param {string} kind */
+  renderTicketChoice(kind) {
+    const { returned } = this;
+    const chosen = new Set(returned.chosen(kind));
+    return !returned.named || returned.queue(kind).length < 2 ? nothing : html`<details class="tickets"><summary>${text('chooseTickets')}</summary>
+      ${returned.queue(kind).toSorted(byNumber).map((ticket) => html`<label class="check"><input type="checkbox" name="ticket" value=${ticket.number} .checked=${chosen.has(ticket)}
+        @input=${() => returned.toggle(ticket)}> ${describe(ticket)}</label>`)}</details>`;
   }
 
   /**
@@ -224,40 +258,42 @@ export class OfficeCorrection extends OfficePart {
   renderKind(kind, lines, price) {
     const [line] = lines;
     const count = ticketCount(lines);
-    const take = (/** @type {number} */ quantity) => (this.returned = new Map(this.returned).set(kind, quantity));
+    const take = (/** @type {number} */ quantity) => this.returned.counts.set(kind, quantity);
     const name = [linesName([{ ...line, quantity: 1 }]), line.ticketTypeName, ...new Set(lines.map((each) => price(each.price + each.fee)))].filter(Boolean).join(' · ');
     return count === 1
-      ? html`<label class="check"><input type="checkbox" name="returned" value=${line.label} .checked=${Boolean(this.returned.get(kind))}
-          @change=${(/** @type {any} */ { target }) => take(target.checked ? 1 : 0)}> ${name}</label>`
-      : html`<label class="check"><input type="number" name="returned" min="0" max=${count} .value=${String(this.returned.get(kind) ?? 0)}
+      ? html`<label class="check"><input type="checkbox" name="returned" value=${line.label} .checked=${Boolean(this.returned.count(kind))}
+          @input=${(/** @type {any} */ { target }) => take(target.checked ? 1 : 0)}> ${name}</label>`
+      : html`<label class="check"><input type="number" name="returned" min="0" max=${count} .value=${String(this.returned.count(kind))}
           @input=${(/** @type {any} */ { target }) => take(Math.min(count, Math.max(0, Math.round(Number(target.value)))))}> ${text('ofTickets', { count, name })}</label>`;
   }
 
   renderMap() {
-    const { chart, selected } = this.choice;
+    const { chart, selected, areas } = this.choice;
+    const { returned, taken, mixed } = this.wish;
+    const lost = taken.length > 0 ? ticketCount(returned) - ticketCount(taken) : 0;
     return html`<office-other-date .desk=${this.desk} .event=${this.event} .order=${this.order.order}
         @date=${(/** @type {CustomEvent<string>} */ { detail }) => this.go(detail)}></office-other-date>
       <p id="new-seats">${selected.size > 0 ? html`<b>${this.desk.names.evening(this.where)}</b>: ${chosenName(chart, selected)}` : text('chooseNew')}</p>
+      ${areas.map((/** @type {number} */ object) => html`<label class="check area"><input type="number" name="quantity" min="1" required .value=${String(selected.get(object))}
+        @input=${(/** @type {any} */ { target }) => target.value && this.setQuantity(object, Number(target.value))}> ${text('newQuantity', { name: chosenName(chart, new Map([[object, 1]])) })}</label>`)}
+      ${mixed || lost > 0 ? html`<p class="notice warn" id="move-warning" role="status">${mixed ? text('moveOneKind') : text('fewerPlaces', { count: lost })}</p>` : nothing}
       <div class="house">${keyed(this.where, html`<seatkeeper-map event=${this.where} selectable .shop=${this.choice} @pick=${this.picked}
         @failed=${(/** @type {CustomEvent} */ { detail }) => this.say(detail.message, 'warn')}></seatkeeper-map>`)}</div>
       <label>${text('newPrice')} <select id="new-price" @change=${(/** @type {any} */ { target }) => (this.pricing = target.value)}>
-        ${this.order.total === 0 ? nothing : html`<option value="kept">${text('priceKept')}</option><option value="now">${text('priceNow')}</option>`}
-        <option value="before">${text('priceBefore')}</option></select></label>`;
+        ${this.order.total === 0 ? nothing : html`<option value="kept" .selected=${this.pricing === 'kept'}>${text('priceKept')}</option>
+          <option value="now" .selected=${this.pricing === 'now'}>${text('priceNow')}</option>`}
+        <option value="before" .selected=${this.pricing === 'before' || this.order.total === 0}>${text('priceBefore')}</option></select></label>`;
   }
 }
 
-/**
- * The engine takes tickets of one kind from their first line, whatever its price.
- * @param {Line[]} lines
- * @param {number} count
- */
-function firstTickets(lines, count) {
-  let left = count;
-  return lines.flatMap((line) => {
-    const quantity = Math.min(left, line.quantity);
-    left -= quantity;
-    return quantity > 0 ? [{ ...line, quantity }] : [];
-  });
+/** @param {Ticket} ticket */
+function isInUse({ resale, scans }) {
+  return resale.status !== 'none' || Boolean(scans?.length);
+}
+
+/** @param {Ticket} ticket */
+function describe(ticket) {
+  return (isInUse(ticket) ? [ticket.number, ...statesOf(ticket), holderOf(ticket, null), ticket.invited] : [ticket.number]).filter(Boolean).join(' · ');
 }
 
 /**

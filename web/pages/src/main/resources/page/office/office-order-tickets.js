@@ -19,8 +19,8 @@ const orders = textsOf('orders');
 const PAGE = 20;
 
 /**
- * An order's tickets, which staff can return or transfer on the buyer's behalf. Fires `resale` after that, and `refund-ticket` with the kind of a
- * ticket to refund.
+ * An order's tickets, which staff can return or transfer on the buyer's behalf. Fires `resale` after that, and `refund-ticket` with a ticket to
+ * refund.
  */
 export class OfficeOrderTickets extends OfficePart {
   static properties = {
@@ -127,7 +127,7 @@ export class OfficeOrderTickets extends OfficePart {
     return html`<li><div class="line"><div class="about">
           <div class="line">${this.renderPlace(ticket, line ? linesName([{ ...line, quantity: 1 }]) : ticket.label)}
             ${statesOf(ticket).map((state) => html`<span class="state ${valid ? 'valid' : ''}">${state}</span>`)}</div>
-          <p class="hint">${[ticket.number, ...this.typeAndPrice(line)].join(' · ')}</p>
+          <p class="hint">${[ticket.number, ...this.typeAndPrice(line && { ...line, price: ticket.price ?? line.price, fee: ticket.fee ?? line.fee })].join(' · ')}</p>
           ${holder ? html`<p class="hint">${text('heldBy', { name: holder })}</p>` : nothing}
           ${valid && ticket.invited ? html`<p class="hint">${orders('sentTo', { mail: ticket.invited })}</p>` : nothing}</div>
         ${valid && this.changeable ? this.renderActions(ticket, Boolean(line?.total)) : nothing}</div>
@@ -149,9 +149,9 @@ export class OfficeOrderTickets extends OfficePart {
       unused && transferable && status !== 'sent' && item('transfer', text('transfer'), () => (this.form = { number, action: 'transfer' })),
       unused && returnable && status === 'none' && item('return', text('return'), () => (this.form = { number, action: 'return' })),
     ].filter(Boolean);
-    const refundable = ticket.returnsNext && status !== 'offered';
+    const refundable = ticket.refundable && status !== 'offered';
     return html`<div class="line actions" role="group" aria-label=${number}>
-      ${refundable ? item('plain small refund', paid ? orders('refundTicket') : orders('cancelTicket'), () => this.tell('refund-ticket', kindOf(ticket))) : nothing}
+      ${refundable ? item('plain small refund', paid ? orders('refundTicket') : orders('cancelTicket'), () => this.tell('refund-ticket', ticket)) : nothing}
       ${items.length > 0 ? actionMenu(`menu-${number}`, orders('more'), items) : nothing}</div>`;
   }
 

@@ -81,7 +81,7 @@ export class OfficeOrder extends OfficePart {
     /** @type {import('./order-state.js').Ticket[]} */
     this.tickets = [];
     this.missing = false;
-    /** During a correction, the kind of ticket that it starts with, or empty. @type {string | null} */
+    /** During a correction, the ticket that it starts with, or empty. @type {import('./order-state.js').Ticket | '' | null} */
     this.returning = null;
     /** The open payments, refunds and disputes that the confirmation of an erasure names. @type {string[]} */
     this.claims = [];
@@ -202,7 +202,7 @@ export class OfficeOrder extends OfficePart {
     return html`<div class="stack" id="order">
       <div class="line ends"><div class="line title"><h2>${text('order')} ${order.order}</h2>${pill(orderBadge(order, this.refund.status?.underWay))}</div>
         ${correcting ? nothing : this.renderActions(order, changeable)}</div>
-      ${correcting ? html`<office-correction class="card" .desk=${this.desk} .event=${this.event} .order=${order} .preselected=${this.returning}
+      ${correcting ? html`<office-correction class="card" .desk=${this.desk} .event=${this.event} .order=${order} .preselected=${this.returning || null}
         .deleted=${this.deleted} @corrected=${this.corrected}></office-correction>` : this.renderParts(order, changeable)}</div>
       ${this.editable ? [this.renderCancellation(order), this.renderErasure()] : nothing}`;
   }
@@ -220,7 +220,7 @@ export class OfficeOrder extends OfficePart {
         ${buyer ? html`<office-buyer .desk=${desk} .zone=${zone} .order=${order} .buyer=${buyer} .deleted=${this.deleted} @buyer-changed=${() => this.load()}></office-buyer>` : nothing}
         <div class="stack">
           <office-order-tickets .desk=${desk} .event=${event} .order=${order} .buyer=${buyer} .tickets=${tickets} .changeable=${changeable && !this.deleted}
-            @resale=${() => this.load()} @refund-ticket=${(/** @type {CustomEvent<string>} */ { detail }) => (this.returning = detail)}></office-order-tickets>
+            @resale=${() => this.load()} @refund-ticket=${(/** @type {CustomEvent<import('./order-state.js').Ticket>} */ { detail }) => (this.returning = detail)}></office-order-tickets>
           ${renderPayment(order, zone)}
           ${this.past ? nothing : html`<office-order-timeline .desk=${desk} .zone=${zone} .order=${order} .buyer=${buyer} .tickets=${tickets}></office-order-timeline>`}</div></div>`;
   }

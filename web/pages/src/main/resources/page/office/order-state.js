@@ -18,9 +18,11 @@ const text = textsOf('orders');
  * }} Order
  * @typedef {{
  *   ticket: string, number: string, event: string, label: string, ticketType?: string, name: string, mail: string, invited: string,
- *   transferredAt?: string, scans?: {at: string, entrance: string, entered: boolean}[], cancelled?: boolean, returnsNext?: boolean,
+ *   transferredAt?: string, scans?: {at: string, entrance: string, entered: boolean}[], cancelled?: boolean, refundable?: boolean,
+ *   price?: number, fee?: number,
  *   resale: {status: string, returnable: boolean, transferable: boolean},
  * }} Ticket
+ * @typedef {{items: Ticket[], cancelled?: Ticket[], returnOrder?: string[]}} Holders
  * @typedef {{kind: string, number: number, state: string, at: string, reason: string}} Mail
  * @typedef {{
  *   name: string, mail: string, language: string, marketingConsentAt?: string, keptUntil?: string, mails?: Mail[],
@@ -64,7 +66,7 @@ export function orderBadge({ state, total, refundDue, refunded = 0, corrected },
 }
 
 /**
- * Equal for tickets that a correction cannot tell apart.
+ * Equal for the tickets of one place and type.
  * @param {{event: string, label: string, ticketType?: string}} ticket
  */
 export function kindOf({ event, label, ticketType }) {
@@ -72,24 +74,24 @@ export function kindOf({ event, label, ticketType }) {
 }
 
 /**
- * The valid tickets of each kind, in the order in which the node takes them back: a correction names only a quantity.
- * @param {Ticket[]} items as the node lists them
- */
-export function returnQueues(items) {
-  const valid = items.filter(({ resale }) => resale.status !== 'resold');
-  return groupBy([...valid.filter(({ transferredAt }) => !transferredAt).reverse(), ...valid.filter(({ transferredAt }) => transferredAt)], kindOf);
-}
-
-/**
- * All tickets of an order, by number.
- * @param {{items: Ticket[], cancelled?: Ticket[]}} holders
+ * All tickets of an order, by number. Without a return order, a correction cannot name a ticket, so only one that is alone of its kind is refundable.
+ * @param {Holders} holders
  * @returns {Ticket[]}
  */
-export function allTickets({ items, cancelled = [] }) {
-  const { compare } = new Intl.Collator('en', { numeric: true });
-  const queues = returnQueues(items);
-  const listed = items.map((ticket) => ({ ...ticket, returnsNext: queues.get(kindOf(ticket))?.[0] === ticket }));
-  return [...listed, ...cancelled.map((ticket) => ({ ...ticket, cancelled: true }))].sort((one, other) => compare(one.number, other.number));
+export function allTickets({ items, cancelled = [], returnOrder }) {
+  const kinds = groupBy(items.filter(({ resale }) => resale.status !== 'resold'), kindOf);
+  const listed = items.map((ticket) => ({ ...ticket, refundable: Boolean(returnOrder) || kinds.get(kindOf(ticket))?.length === 1 }));
+  return [...listed, ...cancelled.map((ticket) => ({ ...ticket, cancelled: true }))].sort(byNumber);
+}
+
+const { compare } = new Intl.Collator('en', { numeric: true });
+
+/**
+ * @param {Ticket} one
+ * @param {Ticket} other
+ */
+export function byNumber(one, other) {
+  return compare(one.number, other.number);
 }
 
 /**

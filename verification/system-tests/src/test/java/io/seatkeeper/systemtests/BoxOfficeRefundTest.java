@@ -9,6 +9,7 @@ import com.microsoft.playwright.options.WaitForSelectorState;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -46,13 +47,52 @@ class BoxOfficeRefundTest {
         show.path("/orders/" + order + "/corrections"),
         "{'taken':[{'label':'Floor','quantity':2}]}");
     clerk.go("event/" + show.key() + "/orders/" + order);
-    String number = clerk.find("[role=group]:has(.refund)").first().getAttribute("aria-label");
-    clerk.find(".refund").first().click();
+    // Of the two standing tickets, the node would choose the other by itself.
+    List<Locator> tickets = awaitAll("[role=group]:has(.refund)");
+    Locator ticket = tickets.get(tickets.size() - 2);
+    String number = ticket.getAttribute("aria-label");
+    ticket.locator(".refund").click();
     assertThat(clerk.find(".affected").innerText()).isEqualTo(number);
     clerk.click("#correct");
 
     assertThat(clerk.find("office-order-tickets li:has-text('Cancelled')").innerText())
         .contains(number);
+  }
+
+  private List<Locator> awaitAll(String selector) {
+    clerk.find(selector).first().waitFor();
+    return clerk.find(selector).all();
+  }
+
+  @Test
+  void shouldMoveSeveralTicketsToAStandingAreaTogether() {
+    server.post(
+        show.path("/orders/" + order + "/corrections"),
+        "{'taken':[{'label':'Floor','quantity':3}]}");
+    SmallShow later = new SmallShow(server, show.key() + ".later");
+    server.createEvent(later.key(), show.key(), "later", "'purchaseLimit':20");
+    later.setPrices(6500);
+    clerk.go("event/" + show.key() + "/orders/" + order);
+    clerk.click("#change");
+
+    clerk.fill("[name=returned][type=number]", "3");
+    clerk.click("#moving");
+    clerk.find("#other-date").selectOption(later.key());
+    clerk.awaitMap().find("seatkeeper-map").scrollIntoViewIfNeeded();
+    clerk.clickSeat("Floor");
+    clerk.fill("[name=quantity]", "2");
+    clerk.find("#move-warning").getByText("1 ticket gets no new place").waitFor();
+    clerk.click(".tickets summary");
+    clerk.checkLayout("office-standing-exchange");
+    clerk.fill("[name=quantity]", "3");
+    clerk.click("#correct");
+
+    clerk.awaitText(order + " has been updated.");
+    JsonObject holders = new JsonObject(server.get(show.path("/orders/" + order + "/holders")));
+    assertThat(holders.getJsonArray("items"))
+        .filteredOn(ticket -> ((JsonObject) ticket).getString("event").equals(later.key()))
+        .hasSize(3);
+    assertThat(holders.getJsonArray("cancelled")).isEmpty();
   }
 
   @Test
