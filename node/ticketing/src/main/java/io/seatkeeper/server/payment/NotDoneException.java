@@ -60,8 +60,9 @@ public final class NotDoneException extends RuntimeException {
         ProblemCode.REFUND_REJECTED,
         "The provider rejected the refund ("
             + reason
-            + "). Check the payment in its dashboard. If it cannot be refunded there, repay the"
-            + " buyer another way, and record that as a refund.");
+            + "). Check the payment and your balance in its dashboard, and retry once the cause is"
+            + " gone. If the payment cannot be refunded, repay the buyer another way, and record"
+            + " that as a refund.");
   }
 
   /** The error response for the caller. */

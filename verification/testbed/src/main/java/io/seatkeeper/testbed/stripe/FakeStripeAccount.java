@@ -43,6 +43,7 @@ final class FakeStripeAccount {
   private final FakeStripeEvents events;
   private int lastId;
   private long minAmount = 1;
+  private boolean balanceEmpty;
 
   FakeStripeAccount(boolean live, String url) {
     this.url = url;
@@ -98,6 +99,10 @@ final class FakeStripeAccount {
 
   synchronized void setMinAmount(long amount) {
     minAmount = amount;
+  }
+
+  synchronized void setBalanceEmpty(boolean empty) {
+    balanceEmpty = empty;
   }
 
   synchronized FakeStripeResponse createIntent(Map<String, String> form) {
@@ -343,6 +348,9 @@ final class FakeStripeAccount {
     }
     if (amount < 1 || amount > left) {
       return invalidRequest("parameter_invalid_integer");
+    }
+    if (balanceEmpty) {
+      return invalidRequest("balance_insufficient");
     }
     Map<String, @Nullable Object> refund = new LinkedHashMap<>();
     refund.put("id", "re_" + ++lastId);

@@ -33,12 +33,21 @@ record FakeStripeResponse(int status, Map<String, @Nullable Object> body) {
       int status, String type, String code, @Nullable Map<String, @Nullable Object> intent) {
     Map<String, @Nullable Object> error = new LinkedHashMap<>();
     error.put("type", type);
-    error.put("code", code);
-    error.put("message", code);
+    if (!code.isEmpty()) {
+      error.put("code", code);
+    }
+    error.put("message", code.isEmpty() ? type : code);
     if (intent != null) {
       error.put("payment_intent", intent);
     }
     return new FakeStripeResponse(status, Map.of("error", error));
+  }
+
+  /** Empty unless it is an error with a code. */
+  String errorCode() {
+    return body.get("error") instanceof Map<?, ?> error && error.get("code") instanceof String code
+        ? code
+        : "";
   }
 
   /** The body as it is sent, with {@code null} for what is not there, as Stripe does. */

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +50,7 @@ public final class FakeStripeServer implements AutoCloseable {
   private volatile boolean restricted;
   private volatile Duration latency = Duration.ZERO;
   private volatile String secretKey;
-  private final Map<String, StoredResponse> storedResponses = new HashMap<>();
+  private final FakeStripeIdempotency idempotency = new FakeStripeIdempotency();
   private final Queue<FailureMode> queuedFailures = new ConcurrentLinkedQueue<>();
   private volatile Supplier<Optional<FailureMode>> failureSource = Optional::empty;
   private final FakeStripeBrowserApi api;
@@ -93,9 +92,6 @@ public final class FakeStripeServer implements AutoCloseable {
     HELD
   }
 
-  /** The request and response stored under an idempotency key. */
-  private record StoredResponse(String question, FakeStripeResponse answer) {}
-
   /** Listens on a free port. */
   public FakeStripeServer(String secretKey) throws IOException {
     this.secretKey = secretKey;
@@ -114,6 +110,10 @@ public final class FakeStripeServer implements AutoCloseable {
 
   public FakeStripeDashboard dashboard() {
     return dashboard;
+  }
+
+  public FakeStripeIdempotency idempotency() {
+    return idempotency;
   }
 
   /** The account's payments and refunds, as the API lists them. */
@@ -258,6 +258,11 @@ public final class FakeStripeServer implements AutoCloseable {
     account.setMinAmount(amount);
   }
 
+  /** Whether the balance is too low for any refund. */
+  public void setBalanceEmpty(boolean empty) {
+    account.setBalanceEmpty(empty);
+  }
+
   /** Sets the rate limit for each kind of call. All kinds together get four times as many. */
   public void limit(int callsPerSecond) {
     limit(callsPerSecond, System::nanoTime);
@@ -356,37 +361,26 @@ public final class FakeStripeServer implements AutoCloseable {
       LockSupport.parkNanos(SLOW_NANOS);
     }
     String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
-    String question = path + "?" + body;
-    FakeStripeResponse answer;
-    boolean again;
-    synchronized (storedResponses) {
-      StoredResponse before = key == null ? null : storedResponses.get(key);
-      again = before != null;
-      if (before != null && !before.question.equals(question)) {
-        answer = FakeStripeResponse.error(400, "idempotency_error", "idempotency_key_reused", null);
-      } else if (before != null) {
-        answer = before.answer;
-      } else if (mood == FailureMode.NO_CAPTURE && path.endsWith("/capture")) {
-        answer = account.declineCapture(path.split("/", -1)[3]);
-      } else {
-        answer =
-            mood == FailureMode.FAULTY
-                ? FakeStripeResponse.error(500, "api_error", "broken", null)
-                : route(method, path, form);
-        if (mood == FailureMode.BROKEN) {
-          answer = FakeStripeResponse.error(500, "api_error", "broken", null);
-        }
-        // What was rejected before anything happened may be asked for again.
-        if (key != null && method.equals("POST") && answer.status() != 400) {
-          storedResponses.put(key, new StoredResponse(question, answer));
-        }
-      }
-    }
+    FakeStripeIdempotency.Result result =
+        idempotency.execute(
+            method.equals("POST") ? key : null,
+            path + "?" + body,
+            () -> execute(method, path, form, mood));
     if (mood == FailureMode.CUT_LINE) {
       exchange.close();
     } else {
-      send(exchange, answer, again);
+      send(exchange, result.response(), result.replayed());
     }
+  }
+
+  private FakeStripeResponse execute(
+      String method, String path, Map<String, String> form, @Nullable FailureMode mood) {
+    if (mood == FailureMode.NO_CAPTURE && path.endsWith("/capture")) {
+      return account.declineCapture(path.split("/", -1)[3]);
+    }
+    FakeStripeResponse broken = FakeStripeResponse.error(500, "api_error", "", null);
+    FakeStripeResponse response = mood == FailureMode.FAULTY ? broken : route(method, path, form);
+    return mood == FailureMode.BROKEN ? broken : response;
   }
 
   private @Nullable FailureMode nextFailure() {

@@ -1,18 +1,23 @@
 package io.seatkeeper.server.payment.stripe;
 
+import com.stripe.exception.IdempotencyException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.StripeError;
 import com.stripe.net.RequestOptions;
 import com.stripe.net.StripeResponse;
 import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.payment.processing.PaymentClock;
+import java.util.Collections;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Sends a request that must take effect once, under an idempotency key that every node can derive.
- * Stripe replays a failure for a day under the same key, so the next key in the sequence is then
- * used; all nodes see that response and arrive at the same key.
+ * Stripe replays a failure or a rejection for a day under the same key, so the next key in the
+ * sequence is then used; all nodes see that response and arrive at the same key. A first rejection
+ * is no reason to move on, because Stripe may not have stored it, and another node could then
+ * succeed under that key.
  */
 final class IdempotencyKeySequence {
   private static final int SERVER_ERROR = 500;
@@ -22,15 +27,30 @@ final class IdempotencyKeySequence {
 
   private static final int MAX_REMEMBERED = 10_000;
 
-  private final PaymentClock clock;
-  private final Map<String, Position> positions = BoundedMap.fifo(MAX_REMEMBERED);
+  /** A request whose call failed may take this long to show its effect. */
+  private static final long GRACE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-  /**
-   * This node's position in a sequence.
-   *
-   * @param sinceNanos the time at which it first saw a failure under the key
-   */
-  private record Position(int number, long sinceNanos) {}
+  private final PaymentClock clock;
+
+  /** The number of the key at which this node continues, by sequence. */
+  private final Map<String, Integer> positions =
+      Collections.synchronizedMap(BoundedMap.fifo(MAX_REMEMBERED));
+
+  /** The time at which this node first saw an unknown outcome, by key. */
+  private final Map<String, Long> unknownSinceNanos =
+      Collections.synchronizedMap(BoundedMap.fifo(MAX_REMEMBERED));
+
+  /** What it would cost if a request took effect under two keys. */
+  enum Duplicate {
+    /** Nothing: Stripe rejects the second, or the first is a payment whose ID nobody got. */
+    HARMLESS,
+
+    /**
+     * Money. The sequence's name must change as soon as the effect shows. Each call begins at the
+     * first key, because Stripe forgets keys, and a node without a position would begin there.
+     */
+    COSTLY
+  }
 
   /** A call that has one effect under one key. */
   @FunctionalInterface
@@ -42,45 +62,46 @@ final class IdempotencyKeySequence {
     this.clock = clock;
   }
 
-  /**
-   * Sends a request under the sequence's first key that has not failed.
-   *
-   * @param graceNanos the delay between a failure and the next key: the failed call may take effect
-   *     late
-   */
-  <T> T sendOnce(String name, long graceNanos, KeyedCall<T> call)
+  /** Sends a request under the sequence's first key that has not failed. */
+  <T> T sendOnce(String name, Duplicate duplicate, KeyedCall<T> call)
       throws StripeException, InterruptedException {
-    for (int attempt = 0; true; attempt++) {
-      Position position = positionOf(name);
-      int number = position == null ? 1 : position.number;
+    boolean harmless = duplicate == Duplicate.HARMLESS;
+    int first =
+        Objects.requireNonNullElse(harmless ? positions.get(name) : positions.remove(name), 1);
+    for (int number = first; true; number++) {
+      String key = "seatkeeper:" + (number == 1 ? name : name + ":" + number);
       try {
-        return call.execute(optionsWithKey(number == 1 ? name : name + ":" + number));
+        return call.execute(RequestOptions.builder().setIdempotencyKey(key).build());
       } catch (StripeException e) {
-        Integer status = e.getStatusCode();
-        if (status == null || status < SERVER_ERROR) {
+        if (!(harmless ? isReplayed(e) : hasFailedForGood(key, e))) {
           throw e;
         }
-        long now = clock.nanos();
-        long since = position == null ? now : position.sinceNanos;
-        boolean next = isReplayed(e) && now - since >= graceNanos;
-        savePosition(name, next ? new Position(number + 1, now) : new Position(number, since));
-        if (!next || attempt == MAX_SKIPS) {
+        boolean last = number - first == MAX_SKIPS;
+        if (harmless || last) {
+          positions.put(name, number + 1);
+        }
+        if (last) {
           throw e;
         }
       }
     }
   }
 
-  private static RequestOptions optionsWithKey(String key) {
-    return RequestOptions.builder().setIdempotencyKey("seatkeeper:" + key).build();
-  }
-
-  private synchronized @Nullable Position positionOf(String name) {
-    return positions.get(name);
-  }
-
-  private synchronized void savePosition(String name, Position position) {
-    positions.put(name, position);
+  /**
+   * A stored rejection had no effect. A server error may have one late, and so may a request with
+   * other parameters, whose response Stripe does not reveal.
+   */
+  private boolean hasFailedForGood(String key, StripeException e) {
+    boolean clash = e instanceof IdempotencyException;
+    Integer status = e.getStatusCode();
+    if (!clash && (status == null || status < SERVER_ERROR)) {
+      return isReplayed(e);
+    }
+    long now = clock.nanos();
+    if (!clash && !isReplayed(e)) {
+      unknownSinceNanos.put(key, now);
+    }
+    return now - unknownSinceNanos.computeIfAbsent(key, _ -> now) >= GRACE_NANOS;
   }
 
   private static boolean isReplayed(StripeException e) {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.stripe.Stripe;
 import com.stripe.StripeClient;
-import com.stripe.exception.InvalidRequestException;
 import com.stripe.exception.PermissionException;
 import com.stripe.exception.RateLimitException;
 import com.stripe.exception.StripeException;
@@ -33,6 +32,7 @@ import com.stripe.service.RefundService;
 import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.payment.processing.PaymentClock;
+import io.seatkeeper.server.payment.stripe.IdempotencyKeySequence.Duplicate;
 import io.seatkeeper.server.payment.stripe.StripePacing.Endpoint;
 import io.seatkeeper.server.retry.RetryAfter;
 import io.seatkeeper.server.retry.RetryPolicy;
@@ -43,7 +43,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -74,9 +73,6 @@ final class StripeApiClient {
 
   private static final int BUSY = 409;
   private static final String LOCKED = "lock_timeout";
-
-  /** A refund whose call failed may take this long to appear. */
-  private static final long REFUND_SHOWS_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private static final String WAITING = "status:'requires_capture'";
   private static final String DIFFERENCES_TAKEN =
@@ -171,8 +167,6 @@ final class StripeApiClient {
     if (AccountErrorCounter.isKeyError(e)
         && !(kind == Endpoint.EVENTS && e instanceof PermissionException)) {
       counter.onKeyRejected(e);
-    } else if (kind == Endpoint.CREATE && e instanceof InvalidRequestException rejection) {
-      counter.onPaymentRejected(rejection);
     }
   }
 
@@ -201,7 +195,7 @@ final class StripeApiClient {
     PaymentIntent intent =
         keys.sendOnce(
             charge.idempotencyId() + ":create",
-            0,
+            Duplicate.HARMLESS,
             key -> callWithRetry(Endpoint.CREATE, () -> intents.create(params.build(), key)));
     boolean repeated = IdempotencyKeySequence.isReplayed(intent.getLastResponse());
     // A repeated answer is the first one, whatever has become of the payment since.
@@ -268,7 +262,8 @@ final class StripeApiClient {
 
   /** Refunds the remainder of a payment. Stripe rejects a second such refund. */
   Refund refund(String payment, String key) throws StripeException, InterruptedException {
-    return refund(RefundCreateParams.builder().setPaymentIntent(payment).build(), key, 0);
+    RefundCreateParams params = RefundCreateParams.builder().setPaymentIntent(payment).build();
+    return refund(params, key, Duplicate.HARMLESS);
   }
 
   /** Refunds part of a payment. The caller must check the existing refunds first. */
@@ -276,13 +271,13 @@ final class StripeApiClient {
       throws StripeException, InterruptedException {
     RefundCreateParams params =
         RefundCreateParams.builder().setPaymentIntent(payment).setAmount(amount).build();
-    return refund(params, key, REFUND_SHOWS_NANOS);
+    return refund(params, key, Duplicate.COSTLY);
   }
 
-  private Refund refund(RefundCreateParams params, String name, long graceNanos)
+  private Refund refund(RefundCreateParams params, String name, Duplicate duplicate)
       throws StripeException, InterruptedException {
     return keys.sendOnce(
-        name, graceNanos, key -> callWithRetry(Endpoint.REFUND, () -> refunds.create(params, key)));
+        name, duplicate, key -> callWithRetry(Endpoint.REFUND, () -> refunds.create(params, key)));
   }
 
   /**

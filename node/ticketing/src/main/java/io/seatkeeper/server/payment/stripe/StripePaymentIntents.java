@@ -86,7 +86,8 @@ record StripePaymentIntents(
   private PaymentIntent create(Charge charge) throws StripeException, InterruptedException {
     try {
       return client.createPayment(charge);
-    } catch (InvalidRequestException _) {
+    } catch (InvalidRequestException e) {
+      counter.onPaymentRejected(e);
       throw NotDoneException.refused();
     }
   }
