@@ -123,8 +123,8 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: 'The payment provider is rejecting the keys or prices of {{ $labels.cluster }}{{ with $labels.cell }}/{{ . }}{{ end }}: buyers cannot pay by card.'
-          action: 'Check the node logs for the reason. Correct the provider''s keys or the event''s prices.'
+          summary: 'The payment provider is rejecting the keys, prices or methods of {{ $labels.cluster }}{{ with $labels.cell }}/{{ . }}{{ end }}: buyers may be unable to pay.'
+          action: 'Check the node logs for the reason. Correct the provider''s keys, the event''s prices or the payment methods.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperpaymentproviderrefuses'
 
   - name: seatkeeper-sale

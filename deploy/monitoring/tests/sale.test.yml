@@ -603,8 +603,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, severity: page}
             exp_annotations:
-              summary: 'The payment provider is rejecting the keys or prices of main: buyers cannot pay by card.'
-              action: 'Check the node logs for the reason. Correct the provider''s keys or the event''s prices.'
+              summary: 'The payment provider is rejecting the keys, prices or methods of main: buyers may be unable to pay.'
+              action: 'Check the node logs for the reason. Correct the provider''s keys, the event''s prices or the payment methods.'
               runbook_url: 'https://wiki.example/operations#seatkeeperpaymentproviderrefuses'
       - {eval_time: 75m, alertname: SeatkeeperPaymentProviderRefuses, exp_alerts: []}
 

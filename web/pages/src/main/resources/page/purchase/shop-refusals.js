@@ -57,6 +57,9 @@ export async function refused(shop, error) {
   } else if (error.code === 'PRESALE_CODE_NEEDED' && shop.terms.presaleCode) {
     shop.terms.useCode('');
     shop.say(text('codeOpensNothing'), 'warn');
+  } else if (error.pointer === '/card/methods') {
+    shop.say(wordsOf(error, shop), 'warn');
+    await shop.till.ways.learnRemainingMethods(shop.desk);
   } else if (error.code === 'CHECKOUT_INCOMPLETE' || error.pointer.includes('/answers') || error.ofPaymentMethod) {
     // The organiser may have changed the form since it was read.
     shop.say(wordsOf(error, shop), 'warn');

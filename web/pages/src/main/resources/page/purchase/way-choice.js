@@ -1,4 +1,5 @@
 // @ts-check
+import { pause } from './patience.js';
 
 /**
  * @typedef {{method: string, name: string, minAmount?: number, maxAmount?: number}} Method
@@ -10,6 +11,9 @@
  */
 
 const CARD = 'card';
+/** The node needs a moment to find out which method its provider has rejected. */
+const RELEARN_TIMES = 3;
+const RELEARN_MILLIS = 1000;
 
 /** How a visitor can pay, and wants to. */
 export class WayChoice {
@@ -38,6 +42,23 @@ export class WayChoice {
     this.timeZone = told?.timeZone ?? '';
     this.seller = told?.seller ?? {};
     this.asksMail = told?.asksMail ?? false;
+  }
+
+  /**
+   * Asks what is left after a form's methods were rejected. If the offer stays the same, only cards are kept, so that the buyer can pay.
+   * @param {import('./event-desk.js').EventDesk} desk
+   */
+  async learnRemainingMethods(desk) {
+    const methods = () => JSON.stringify(this.offered?.flatMap((way) => way.methods ?? []));
+    const rejected = methods();
+    await this.learn(desk);
+    for (let time = 0; time < RELEARN_TIMES && methods() === rejected; time++) {
+      await pause(RELEARN_MILLIS, desk.signal);
+      await this.learn(desk);
+    }
+    if (methods() === rejected) {
+      this.offered = this.offered?.map((way) => ({ ...way, methods: undefined })) ?? null;
+    }
   }
 
   /** The way that is chosen; the first one unless the visitor said otherwise. */

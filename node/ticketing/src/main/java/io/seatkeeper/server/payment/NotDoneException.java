@@ -3,6 +3,7 @@ package io.seatkeeper.server.payment;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import org.jspecify.annotations.Nullable;
 
 /** A provider declined to perform a request, for a stated reason. The request moved no money. */
 public final class NotDoneException extends RuntimeException {
@@ -10,9 +11,15 @@ public final class NotDoneException extends RuntimeException {
 
   private final ProblemCode code;
   private final String reason;
+  private final @Nullable String pointer;
 
   private NotDoneException(ProblemCode code, String reason) {
+    this(code, reason, null);
+  }
+
+  private NotDoneException(ProblemCode code, String reason, @Nullable String pointer) {
     super(reason);
+    this.pointer = pointer;
     this.code = code;
     this.reason = reason;
   }
@@ -31,6 +38,15 @@ public final class NotDoneException extends RuntimeException {
         ProblemCode.PROVIDER_REFUSES,
         "The payment provider rejects this shop's requests. This request moved no money. Tell the"
             + " shop: its nodes' logs say what to correct.");
+  }
+
+  /** The buyer's form offers a method beside cards that the shop cannot take any more. */
+  public static NotDoneException methodUnavailable() {
+    return new NotDoneException(
+        ProblemCode.VALUE_INVALID,
+        "A payment method is not available for this order, and nothing was charged. Read the"
+            + " event's payment-ways, and show the form again.",
+        "/card/methods");
   }
 
   /** The provider does not know the token that stands for the card. */
@@ -67,6 +83,7 @@ public final class NotDoneException extends RuntimeException {
 
   /** The error response for the caller. */
   public ProblemException toProblem() {
-    return Problem.of(code, reason).toException();
+    Problem problem = Problem.of(code, reason);
+    return (pointer == null ? problem : problem.withPointer(pointer)).toException();
   }
 }

@@ -239,7 +239,10 @@ public interface PaymentProvider {
    */
   default void follow(Lookout lookout) {}
 
-  /** The number of calls rejected because the shop's keys or prices are wrong. */
+  /**
+   * The number of calls rejected through no fault of the buyer, as when the shop's keys or prices
+   * are wrong. When it rises, the {@link #merchantAccount} is checked.
+   */
   default long refused() {
     return 0;
   }

@@ -37,6 +37,7 @@ final class FakeStripeAccount {
 
   private final boolean live;
   private final String url;
+  private final FakeStripeDashboard dashboard;
   private final Map<String, FakePaymentIntent> payments = new LinkedHashMap<>();
   private final Map<String, FakeConfirmationToken> tokens = new HashMap<>();
   private final Set<String> usedTokens = new HashSet<>();
@@ -45,7 +46,8 @@ final class FakeStripeAccount {
   private long minAmount = 1;
   private boolean balanceEmpty;
 
-  FakeStripeAccount(boolean live, String url) {
+  FakeStripeAccount(boolean live, String url, FakeStripeDashboard dashboard) {
+    this.dashboard = dashboard;
     this.url = url;
     this.live = live;
     this.events = new FakeStripeEvents(live);
@@ -162,6 +164,9 @@ final class FakeStripeAccount {
       return invalidRequest("resource_missing");
     }
     confirmationToken = confirmationToken.usedFor(intent, form);
+    if (!dashboard.takesAll(confirmationToken.types())) {
+      return FakeStripeResponse.inactiveMethod();
+    }
     String mismatch = confirmationToken.mismatch(intent, form);
     if (mismatch != null) {
       return invalidRequest(mismatch);

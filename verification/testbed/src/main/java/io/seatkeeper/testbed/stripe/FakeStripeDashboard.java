@@ -58,6 +58,11 @@ public final class FakeStripeDashboard {
     return Map.copyOf(domains);
   }
 
+  /** One inactive method fails a whole request, even if the buyer has chosen another. */
+  synchronized boolean takesAll(List<String> types) {
+    return types.stream().noneMatch(unavailable::contains);
+  }
+
   /** Answers a call about the settings, or rejects one that they forbid; null for any other. */
   synchronized @Nullable FakeStripeResponse intercept(
       String method, String path, Map<String, String> form) {
@@ -66,12 +71,6 @@ public final class FakeStripeDashboard {
         || (denied.contains("payment_methods")
             && form.getOrDefault("expand[0]", "").endsWith("payment_method"))) {
       return FakeStripeResponse.error(403, "invalid_request_error", "", null);
-    }
-    if (form.entrySet().stream()
-        .anyMatch(field ->
-            field.getKey().startsWith("payment_method_types[")
-                && unavailable.contains(field.getValue()))) {
-      return FakeStripeResponse.invalidRequest("payment_intent_invalid_parameter");
     }
     if (path.startsWith(DOMAINS + "/pmd_") && path.endsWith("/validate")) {
       String domainName = parts[3].substring("pmd_".length());

@@ -58,4 +58,15 @@ record FakeStripeResponse(int status, Map<String, @Nullable Object> body) {
   static FakeStripeResponse invalidRequest(String code) {
     return error(400, "invalid_request_error", code, null);
   }
+
+  /** The rejection of a request whose payment methods the account cannot all take. */
+  static FakeStripeResponse inactiveMethod() {
+    Map<String, String> error =
+        Map.of(
+            "type", "invalid_request_error",
+            "code", "payment_intent_invalid_parameter",
+            "param", "payment_method_types",
+            "message", "A payment method type is not activated.");
+    return new FakeStripeResponse(400, Map.of("error", error));
+  }
 }

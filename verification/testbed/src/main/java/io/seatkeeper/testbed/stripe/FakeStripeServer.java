@@ -97,7 +97,7 @@ public final class FakeStripeServer implements AutoCloseable {
     this.secretKey = secretKey;
     this.server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), BACKLOG);
-    this.account = new FakeStripeAccount(secretKey.contains("_live_"), url());
+    this.account = new FakeStripeAccount(secretKey.contains("_live_"), url(), dashboard);
     this.api = new FakeStripeBrowserApi(account);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.createContext("/", this::handle);

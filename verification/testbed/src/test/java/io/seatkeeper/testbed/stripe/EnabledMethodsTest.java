@@ -1,6 +1,7 @@
 package io.seatkeeper.testbed.stripe;
 
 import static io.seatkeeper.server.http.TestShop.succeeded;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.Mode;
@@ -166,6 +167,67 @@ class EnabledMethodsTest {
     stripe.dashboard().setUnavailable();
     server.advance(HOUR);
     assertThat(offered()).contains("ideal", "paypal");
+  }
+
+  private Response payByCard(TestShop.Opened order, String... methods) {
+    String token = stripe.token("card", List.of(methods), FakeStripeCard.GOOD);
+    JsonObject card = JsonObject.of("number", token, "methods", List.of(methods));
+    return shop.step(order, "payment", JsonObject.of("card", card).encode());
+  }
+
+  /** Stripe deactivates Klarna just after the hourly check. */
+  private void loseKlarna() {
+    succeeded(choose("ideal", "klarna"));
+    server.advance(HOUR);
+    stripe.dashboard().setUnavailable("klarna");
+  }
+
+  @Test
+  void shouldSuspendALostMethodAfterTheFirstRejection() {
+    loseKlarna();
+
+    payByCard(shop.order("Stalls-A-1"), "ideal", "klarna");
+    server.advance(Duration.ofSeconds(1));
+
+    assertThat(offered()).contains("ideal").doesNotContain("klarna");
+    assertThat(requireNonNull(payments.providers().of(Mode.TEST)).refused()).isEqualTo(1);
+  }
+
+  @Test
+  void shouldLetABuyerPayTheSameOrderWithoutTheLostMethod() {
+    loseKlarna();
+    TestShop.Opened order = shop.order("Stalls-A-1");
+
+    assertThat(payByCard(order, "ideal", "klarna").json("pointer")).isEqualTo("/card/methods");
+
+    assertThat(payByCard(order, "ideal").json("state")).isEqualTo("captured");
+  }
+
+  @Test
+  void shouldSuspendNothingBecauseOneNodesKeyIsRejected() {
+    loseKlarna();
+    stripe.rollSecretKey("sk_test_new");
+
+    payByCard(shop.order("Stalls-A-1"), "ideal", "klarna");
+    server.advance(Duration.ofSeconds(1));
+
+    assertThat(offered()).contains("ideal");
+  }
+
+  @Test
+  void shouldCheckTheAccountOnceAMinuteWhileRejectionsContinue() {
+    loseKlarna();
+    stripe.setMinAmount(1_000_000);
+    TestShop.Opened order = shop.order("Stalls-A-1");
+    int before = stripe.calls().size();
+
+    for (int attempt = 0; attempt < 3; attempt++) {
+      payByCard(order, "ideal");
+      server.advance(Duration.ofSeconds(1));
+    }
+
+    assertThat(stripe.calls().stream().skip(before))
+        .containsOnlyOnce("GET /v1/payment_method_configurations");
   }
 
   @Test

@@ -20,6 +20,7 @@ import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.testbed.stripe.FakeStripeServer.FailureMode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -148,5 +149,23 @@ class StripeRejectionTest {
     assertThat(pay(provider, FakeStripeCard.GOOD)).isEqualTo(pay(node(), FakeStripeCard.GOOD));
     assertThat(stripe.reserved(ORDER)).isEqualTo(4500);
     assertThat(provider.refused()).isEqualTo(1);
+  }
+
+  @Test
+  void shouldCountARejectedConfirmationAndDeclineNoCard() throws InterruptedException {
+    Card ofAnotherForm = new Card(stripe.token("card", List.of("ideal"), FakeStripeCard.GOOD));
+
+    assertThatThrownBy(() -> provider.authorise(CHARGE, ofAnotherForm))
+        .hasMessageContaining("rejects this shop's requests");
+
+    assertThat(provider.refused()).isEqualTo(1);
+    assertThat(pay(provider, FakeStripeCard.GOOD)).isInstanceOf(Authorised.class);
+  }
+
+  @Test
+  void shouldNotCountADecline() throws InterruptedException {
+    assertThat(pay(provider, FakeStripeCard.DECLINED)).isEqualTo(new Standing.Declined());
+
+    assertThat(provider.refused()).isZero();
   }
 }

@@ -16,6 +16,7 @@ import io.seatkeeper.server.datakinds.OnGoLive;
 import io.seatkeeper.server.events.details.EventDetailsStore;
 import io.seatkeeper.server.events.details.ShowTimeParser;
 import io.seatkeeper.server.orders.OrderMapper;
+import io.seatkeeper.server.payment.NotDoneException;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.payment.PaymentProvider;
 import io.seatkeeper.server.payment.method.EnabledMethods;
@@ -28,7 +29,6 @@ import io.seatkeeper.server.payment.paylater.PaymentMethodRequests.Instructions;
 import io.seatkeeper.server.payment.paylater.PaymentMethodRequests.OfferedMethod;
 import io.seatkeeper.server.payment.paylater.PaymentMethodRequests.OfferedWay;
 import io.seatkeeper.server.payment.paylater.PaymentMethodRequests.Ways;
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.state.documents.DocumentStore;
 import io.seatkeeper.server.state.events.EventMetadata;
 import java.time.Duration;
@@ -161,10 +161,7 @@ public final class PaymentMethods {
                 names.contains(method.apiName()) && method.accepts(order.currency(), order.total()))
             .toList();
     if (methods.size() != names.size()) {
-      throw Problems.invalidValue(
-          "/card/methods",
-          "A payment method is not available for this order, and nothing was charged. Read the"
-              + " event's payment-ways, and show the form again.");
+      throw NotDoneException.methodUnavailable().toProblem();
     }
     return methods;
   }

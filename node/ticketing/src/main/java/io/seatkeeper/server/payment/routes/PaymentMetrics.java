@@ -30,7 +30,7 @@ public final class PaymentMetrics {
         "payments.unanswered", "Provider calls that timed out", payments::unansweredCalls);
     metricRegistry.counter(
         "payments.refused",
-        "Provider calls rejected because the shop's keys or prices are wrong",
+        "Provider calls rejected because of the shop's keys, prices or payment methods",
         payments::rejectedCalls);
     metricRegistry.counter(
         "payments.returned.at.once",

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts Stripe rejections that affect every buyer: wrong keys or prices, which only the shop can
- * fix.
+ * Counts Stripe rejections that affect every buyer: wrong keys, prices or methods, which only the
+ * shop can fix.
  */
 final class AccountErrorCounter {
   private static final Logger LOG = LoggerFactory.getLogger(AccountErrorCounter.class);
@@ -69,11 +69,21 @@ final class AccountErrorCounter {
 
   void onPaymentRejected(InvalidRequestException e) {
     countAndLog(
-        "Stripe rejects a payment request as invalid, regardless of the buyer. "
-            + ("testmode_charges_only".equals(e.getCode())
-                ? "Activate the account in Stripe's Dashboard"
-                : "Its minimum amount depends on the account's payout currency: correct the"
-                    + " prices"),
+        "Stripe rejects a payment request as invalid, which may affect every buyer. "
+            + switch (String.valueOf(e.getCode())) {
+              case "testmode_charges_only" -> "Activate the account in Stripe's Dashboard";
+              case "amount_too_small", "amount_too_large" ->
+                  "Its limits depend on the account's payout currency: correct the prices";
+              default -> "Its Dashboard shows the reason under Developers, Logs";
+            },
+        e);
+  }
+
+  /** One method that the account cannot take fails the whole request, also for a card. */
+  void onMethodRejected(InvalidRequestException e) {
+    countAndLog(
+        "Stripe rejects a payment method of the checkout. The account is checked now, and the"
+            + " methods that it has lost are paused: see Payment methods in the box office",
         e);
   }
 

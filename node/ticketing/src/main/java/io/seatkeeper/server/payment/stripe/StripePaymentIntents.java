@@ -39,6 +39,7 @@ record StripePaymentIntents(
   private static final long MIN_REMAINING_MILLIS = 8_000;
 
   private static final String MISSING = "resource_missing";
+  private static final String CARD_ERROR = "card_error";
   private static final String UNPAID = "requires_payment_method";
   private static final String UNEXPECTED = "payment_intent_unexpected_state";
 
@@ -51,8 +52,7 @@ record StripePaymentIntents(
       throws StripeException, InterruptedException {
     PaymentIntent intent = payment.isEmpty() ? create(charge) : client.fetchPayment(payment);
     cache.invalidate(charge.name(), intent.getId());
-    boolean isUnattempted =
-        intent.getStatus().equals(UNPAID) && intent.getLastPaymentError() == null;
+    boolean isUnattempted = isUnattempted(intent);
     boolean mayEnd = charge.name().difference().isEmpty();
     if (isUnattempted && mayEnd && charge.remainingMillis() < MIN_REMAINING_MILLIS) {
       throw NotDoneException.tooLate();
@@ -108,18 +108,34 @@ record StripePaymentIntents(
         throw NotDoneException.unknownToken();
       }
       PaymentIntent reportedIntent = intentInError(e);
-      // Another node may have paid with the same token a moment ago.
       PaymentIntent now = reportedIntent == null ? client.fetchPayment(payment) : reportedIntent;
-      if (reportedIntent != null || !now.getStatus().equals(UNPAID)) {
-        return resolve(charge, now);
+      if (isUnattempted(now)) {
+        throw rejection(e, methods);
       }
-      LOG.error(
-          "Stripe rejects card payment requests as invalid ({}, request {}); this may affect every"
-              + " buyer",
-          e.getCode(),
-          e.getRequestId());
-      return cancelDeclined(charge, payment);
+      // Otherwise another node has used the same token a moment ago, or this attempt has failed.
+      StripeError error = now.getLastPaymentError();
+      if (error != null && !CARD_ERROR.equals(error.getType()) && reportedIntent == null) {
+        counter.onPaymentRejected(e);
+      }
+      return resolve(charge, now);
     }
+  }
+
+  private static boolean isUnattempted(PaymentIntent intent) {
+    return intent.getStatus().equals(UNPAID) && intent.getLastPaymentError() == null;
+  }
+
+  /**
+   * Counts a rejection that is no fault of the card. The order stays open, and nobody has the
+   * payment's secret yet, so the buyer can try again.
+   */
+  private NotDoneException rejection(InvalidRequestException e, List<PaymentMethod> methods) {
+    if (!methods.isEmpty() && String.valueOf(e.getParam()).startsWith("payment_method_types")) {
+      counter.onMethodRejected(e);
+      return NotDoneException.methodUnavailable();
+    }
+    counter.onPaymentRejected(e);
+    return NotDoneException.refused();
   }
 
   /** Cancels a declined payment: anyone with its secret could otherwise pay it hours later. */

@@ -99,6 +99,7 @@ public final class SetupFeature extends ApiFeature {
             methods,
             context.payments().providers(),
             context.mail()::pagesUrl,
+            context.cells(),
             context.time());
     addRoutes(new EnabledMethodEndpoints(methods, monitor).routes());
     addRoutes(endpoint.route());
@@ -107,6 +108,7 @@ public final class SetupFeature extends ApiFeature {
     scheduleEvery(EVERY_MILLIS, "reseal-connections", store::resealAll);
     scheduleEvery(EVERY_MILLIS, "certificate", certificates::renewIfDue);
     scheduleEvery(EVERY_MILLIS, "merchant-account", monitor::checkIfDue);
+    scheduleEvery(EVERY_MILLIS, "rejected-payments", monitor::checkAfterRejections);
   }
 
   public CertificateRenewer certificates() {
