@@ -221,6 +221,17 @@ final class FakeStripeAccount {
     return true;
   }
 
+  synchronized boolean giveUp(String secret) {
+    FakePaymentIntent intent = withSecret(secret);
+    if (intent == null || !intent.isOneOf("requires_action")) {
+      return false;
+    }
+    intent.status = "requires_payment_method";
+    intent.card = null;
+    intent.token = null;
+    return true;
+  }
+
   synchronized boolean startProcessing(String secret) {
     FakePaymentIntent intent = withSecret(secret);
     if (intent == null || !intent.isOneOf("requires_action")) {

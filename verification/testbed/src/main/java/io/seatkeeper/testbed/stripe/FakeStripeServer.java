@@ -164,6 +164,11 @@ public final class FakeStripeServer implements AutoCloseable {
     return account.startProcessing(secret);
   }
 
+  /** The buyer cancels at the bank before it records an attempt: no error, and no event. */
+  public boolean giveUp(String secret) {
+    return account.giveUp(secret);
+  }
+
   /** Completes the bank's challenge for the payment with this client secret. */
   public boolean approve(String secret, boolean approved) {
     return account.approve(secret, approved);

@@ -136,6 +136,26 @@ class StripeProviderTest {
   }
 
   @Test
+  void shouldDeclineACardWhoseBuyerGaveUpWithoutAnErrorOnEveryNode() throws InterruptedException {
+    Card card = new Card(fakeStripeServer.token(FakeStripeCard.APPROVED));
+    String secret = ((AwaitsBuyer) provider.authorise(charge(""), card)).secret();
+    fakeStripeServer.giveUp(secret);
+    StripeProvider other = node();
+
+    other.hearOfApproval(charge(""), secret);
+
+    assertThat(other.authorise(charge(""), card)).isEqualTo(new Declined());
+    assertThat(other.refused()).isZero();
+  }
+
+  @Test
+  void shouldFindThatACardsBuyerGaveUpWithoutAnError() throws InterruptedException {
+    fakeStripeServer.giveUp(((AwaitsBuyer) pay(FakeStripeCard.APPROVED)).secret());
+
+    assertThat(provider.find(charge(""))).isEqualTo(new Declined());
+  }
+
+  @Test
   void shouldEndAnApprovalThatIsTooLate() throws InterruptedException {
     AwaitsBuyer approval = (AwaitsBuyer) pay(FakeStripeCard.APPROVED);
 

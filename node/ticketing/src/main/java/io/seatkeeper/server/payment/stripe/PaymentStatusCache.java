@@ -18,6 +18,9 @@ final class PaymentStatusCache {
   private final Map<OrderName, CachedPayment> payments = BoundedMap.fifo(MAX_ENTRIES);
   private final Map<OrderName, PaymentAttempt> attempts = BoundedMap.fifo(MAX_ENTRIES);
 
+  /** The payments whose buyers were asked for an approval. */
+  private final Map<OrderName, String> approvals = BoundedMap.fifo(MAX_ENTRIES);
+
   /**
    * A cached payment.
    *
@@ -34,6 +37,18 @@ final class PaymentStatusCache {
     boolean settled =
         !(standing instanceof Standing.Pending || standing instanceof Standing.AwaitsBuyer);
     payments.put(order, new CachedPayment(payment, settled ? standing : null));
+    if (standing instanceof Standing.AwaitsBuyer) {
+      putApproval(order, payment);
+    }
+  }
+
+  synchronized void putApproval(OrderName order, String payment) {
+    approvals.put(order, payment);
+  }
+
+  /** Whether a payment is known to have been at the buyer's bank or wallet. */
+  synchronized boolean hasReachedBank(OrderName order, String payment) {
+    return payment.equals(approvals.get(order)) || payment.equals(attemptOf(order).payment());
   }
 
   /** Marks the status as unknown, so that the next lookup queries Stripe. */

@@ -52,7 +52,7 @@ record StripePaymentIntents(
       throws StripeException, InterruptedException {
     PaymentIntent intent = payment.isEmpty() ? create(charge) : client.fetchPayment(payment);
     cache.invalidate(charge.name(), intent.getId());
-    boolean isUnattempted = isUnattempted(intent);
+    boolean isUnattempted = isUnattempted(charge, intent);
     boolean mayEnd = charge.name().difference().isEmpty();
     if (isUnattempted && mayEnd && charge.remainingMillis() < MIN_REMAINING_MILLIS) {
       throw NotDoneException.tooLate();
@@ -109,7 +109,7 @@ record StripePaymentIntents(
       }
       PaymentIntent reportedIntent = intentInError(e);
       PaymentIntent now = reportedIntent == null ? client.fetchPayment(payment) : reportedIntent;
-      if (isUnattempted(now)) {
+      if (isUnattempted(charge, now)) {
         throw rejection(e, methods);
       }
       // Otherwise another node has used the same token a moment ago, or this attempt has failed.
@@ -121,8 +121,11 @@ record StripePaymentIntents(
     }
   }
 
-  private static boolean isUnattempted(PaymentIntent intent) {
-    return intent.getStatus().equals(UNPAID) && intent.getLastPaymentError() == null;
+  /** A payment whose buyer has given up at the bank can look like a new one, without any error. */
+  private boolean isUnattempted(Charge charge, PaymentIntent intent) {
+    return intent.getStatus().equals(UNPAID)
+        && intent.getLastPaymentError() == null
+        && !cache.hasReachedBank(charge.name(), intent.getId());
   }
 
   /**
@@ -207,7 +210,7 @@ record StripePaymentIntents(
     return standing;
   }
 
-  private static Standing statusOf(Charge charge, PaymentIntent intent) {
+  private Standing statusOf(Charge charge, PaymentIntent intent) {
     String payment = intent.getId();
     return switch (intent.getStatus()) {
       case "requires_capture" -> new Authorised(payment);
@@ -215,7 +218,7 @@ record StripePaymentIntents(
       case "canceled" -> new GivenUp(payment);
       case "requires_action" -> new AwaitsBuyer(intent.getClientSecret());
       case UNPAID ->
-          intent.getLastPaymentError() == null
+          isUnattempted(charge, intent)
               ? new Pending()
               : payment.equals(charge.payment()) ? new GivenUp(payment) : new Declined();
       // Also words that Stripe may have one day.

@@ -348,6 +348,9 @@ public final class StripeProvider implements PaymentProvider {
           client.fetchPayment(approval.substring(0, approval.indexOf("_secret_")));
       Map<String, String> names = intent.getMetadata();
       if (names != null && charge.idempotencyId().equals(names.get(StripeApiClient.PAYMENT))) {
+        if (approval.equals(intent.getClientSecret())) {
+          cache.putApproval(charge.name(), intent.getId());
+        }
         intents.resolve(charge, intent);
       }
     } catch (StripeException e) {

@@ -180,4 +180,33 @@ class RedirectPaymentTest {
     assertThat(pay("card")).isEqualTo(new AwaitsBuyer(secret));
     assertOutcome(OrderState.OPEN, 0);
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ideal", "paypal"})
+  void shouldFailAnOrderWhoseBuyerGaveUpWithoutAnError(String method) throws InterruptedException {
+    stripe.giveUp(redirect(method));
+
+    other.reconcile(order);
+
+    assertOutcome(OrderState.FAILED, 0);
+    assertThat(stripe.calls().getLast()).endsWith("/cancel");
+  }
+
+  @Test
+  void shouldLetABuyerWhoGaveUpWithoutAnErrorPayAnotherWay() throws InterruptedException {
+    stripe.giveUp(redirect("paypal"));
+
+    other.abandon(order);
+
+    assertOutcome(OrderState.FAILED, 0);
+  }
+
+  @Test
+  void shouldNotChargeACardUnderTheMethodThatItsBuyerGaveUp() {
+    stripe.giveUp(redirect("paypal"));
+
+    pay("card");
+
+    assertOutcome(OrderState.FAILED, 0);
+  }
 }
