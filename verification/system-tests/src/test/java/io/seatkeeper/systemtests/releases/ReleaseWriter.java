@@ -57,6 +57,7 @@ final class ReleaseWriter implements AutoCloseable {
     this.build = build;
     this.version = version;
     this.layout = layout;
+    stripe.allowOptionsAtConfirmation();
   }
 
   /** Takes the release's name and its {@code seatkeeper-server.jar}. */

@@ -17,11 +17,6 @@ record FakeConfirmationToken(
     List<String> types,
     String captureMethod,
     String returnUrl) {
-  /** The methods that cannot be authorised and captured separately. */
-  private static final Set<String> IMMEDIATE = Set.of("ideal", "bancontact", "eps", "twint");
-
-  private static final Set<String> SEPARATE = Set.of("card", "link", "paypal", "klarna");
-
   private static final Map<String, FakeStripeCard> TEST_CARDS =
       Map.of(
           "pm_card_bypassPending",
@@ -59,59 +54,19 @@ record FakeConfirmationToken(
             method, card, List.of(), "", form.getOrDefault("return_url", ""));
   }
 
-  /** Gives a test helper's token the options of its confirmation. */
-  FakeConfirmationToken usedFor(FakePaymentIntent intent, Map<String, String> form) {
-    return types.isEmpty()
-        ? new FakeConfirmationToken(
-            method,
-            card,
-            typesOf(intent, form),
-            form.getOrDefault("capture_method", intent.captureMethod),
-            returnUrl)
-        : this;
-  }
-
-  private static List<String> typesOf(FakePaymentIntent intent, Map<String, String> form) {
-    List<String> types =
-        form.entrySet().stream()
-            .filter(field -> field.getKey().startsWith("payment_method_types["))
-            .map(Map.Entry::getValue)
-            .toList();
-    return types.isEmpty() ? intent.types : types;
-  }
-
   boolean redirects() {
     return !method.equals("card") && !method.equals("link");
   }
 
-  /** The error code with which Stripe would reject a confirmation; null for none. */
-  @Nullable String mismatch(FakePaymentIntent intent, Map<String, String> form) {
+  /** The error code with which Stripe would reject it for a payment; null for none. */
+  @Nullable String mismatch(FakePaymentOptions options) {
     boolean same =
-        Set.copyOf(typesOf(intent, form)).equals(Set.copyOf(types))
-            && form.getOrDefault("capture_method", intent.captureMethod).equals(captureMethod);
-    if (!same
-        || !types.contains(method)
-        || !types.stream().allMatch(type -> isPossible(type, intent, form))) {
+        types.isEmpty()
+            || (Set.copyOf(options.types()).equals(Set.copyOf(types))
+                && options.captureMethod().equals(captureMethod));
+    if (!same || !options.types().contains(method)) {
       return "payment_intent_invalid_parameter";
     }
-    if (types.contains("twint") && intent.amount > 500_000) {
-      return "amount_too_large";
-    }
     return redirects() && returnUrl.isEmpty() ? "parameter_missing" : null;
-  }
-
-  private boolean isPossible(String type, FakePaymentIntent intent, Map<String, String> form) {
-    return SEPARATE.contains(type)
-        || (IMMEDIATE.contains(type)
-            && !isManual(type, form)
-            && intent.currency.equals(type.equals("twint") ? "chf" : "eur"));
-  }
-
-  /** Whether a confirmation asks for a separate capture of a method. */
-  boolean isManual(String type, Map<String, String> form) {
-    return "manual"
-        .equals(
-            form.getOrDefault(
-                "payment_method_options[" + type + "][capture_method]", captureMethod));
   }
 }

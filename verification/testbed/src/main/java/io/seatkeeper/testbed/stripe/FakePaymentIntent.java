@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +20,7 @@ final class FakePaymentIntent {
   String status = "requires_payment_method";
   @Nullable FakeStripeCard card;
   @Nullable FakeConfirmationToken token;
-  List<String> types = List.of("card");
-  String captureMethod = "manual";
+  FakePaymentOptions options = FakePaymentOptions.DEFAULT;
   String bankUrl = "";
   boolean needsCapture = true;
   boolean declined;
@@ -48,15 +48,16 @@ final class FakePaymentIntent {
             metadata,
             json.getBoolean("livemode"));
     intent.status = json.getString("status");
-    intent.captureMethod = json.getString("capture_method");
-    intent.types =
+    String captureMethod = json.getString("capture_method");
+    List<String> types =
         json.getJsonArray("payment_method_types").stream().map(String.class::cast).toList();
+    intent.options = new FakePaymentOptions(types, captureMethod, Set.of());
     intent.declined = json.getValue("last_payment_error") != null;
     if (json.getValue("payment_method") instanceof JsonObject method) {
       intent.card = FakeStripeCard.GOOD;
       intent.token =
           new FakeConfirmationToken(
-              method.getString("type"), intent.card, intent.types, intent.captureMethod, "");
+              method.getString("type"), intent.card, types, captureMethod, "");
     }
     return intent;
   }
@@ -103,7 +104,7 @@ final class FakePaymentIntent {
     document.put("amount_capturable", isOneOf("requires_capture") ? amount : 0);
     document.put("amount_received", isOneOf("succeeded") ? amount : 0);
     document.put("currency", currency);
-    document.put("capture_method", captureMethod);
+    document.put("capture_method", options.captureMethod());
     document.put("status", status);
     document.put("client_secret", clientSecret());
     document.put("latest_charge", card == null ? null : "ch_" + id);
@@ -111,7 +112,7 @@ final class FakePaymentIntent {
         "last_payment_error",
         declined ? Map.of("type", "card_error", "code", "card_declined") : null);
     document.put("next_action", isOneOf("requires_action") ? nextAction() : null);
-    document.put("payment_method_types", types);
+    document.put("payment_method_types", options.types());
     document.put("payment_method", token == null || declined ? null : "pm_" + id);
     document.put("metadata", metadata);
     document.put("livemode", live);

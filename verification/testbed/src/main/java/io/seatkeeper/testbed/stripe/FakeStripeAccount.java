@@ -29,8 +29,7 @@ final class FakeStripeAccount {
   private static final Pattern NOTED = Pattern.compile("metadata\\['(\\w+)']:'([^']*)'");
   private static final String ID = "pi_";
   private static final String METADATA = "metadata[";
-  private static final Set<String> FOR_CREATION =
-      Set.of("amount", "currency", "capture_method", "payment_method_types[0]");
+  private static final Set<String> FOR_CREATION = Set.of("amount", "currency");
 
   private static final Executor LATER =
       CompletableFuture.delayedExecutor(30, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
@@ -45,6 +44,7 @@ final class FakeStripeAccount {
   private int lastId;
   private long minAmount = 1;
   private boolean balanceEmpty;
+  private boolean takesOptionsAtConfirmation;
 
   FakeStripeAccount(boolean live, String url, FakeStripeDashboard dashboard) {
     this.dashboard = dashboard;
@@ -113,7 +113,7 @@ final class FakeStripeAccount {
       String name = field.getKey();
       if (name.startsWith(METADATA)) {
         metadata.put(name.substring(METADATA.length(), name.length() - 1), field.getValue());
-      } else if (!FOR_CREATION.contains(name)) {
+      } else if (!FOR_CREATION.contains(name) && !FakePaymentOptions.isParameter(name)) {
         return invalidRequest("parameter_unknown");
       }
     }
@@ -125,15 +125,42 @@ final class FakeStripeAccount {
     if (Long.parseLong(amount) < minAmount) {
       return invalidRequest("amount_too_small");
     }
-    if (!"manual".equals(form.get("capture_method"))) {
-      return invalidRequest("parameter_missing");
+    String currency = form.getOrDefault("currency", "");
+    FakePaymentOptions options = FakePaymentOptions.DEFAULT.changedBy(form);
+    FakeStripeResponse rejection = options.rejection(currency, Long.parseLong(amount), dashboard);
+    if (rejection != null) {
+      return rejection;
     }
     String id = ID + ++lastId;
     FakePaymentIntent intent =
-        new FakePaymentIntent(
-            id, Long.parseLong(amount), String.valueOf(form.get("currency")), metadata, live);
+        new FakePaymentIntent(id, Long.parseLong(amount), currency, metadata, live);
+    intent.options = options;
     payments.put(id, intent);
     return ok(intent.toJsonMap());
+  }
+
+  synchronized FakeStripeResponse updateIntent(String id, Map<String, String> form) {
+    FakePaymentIntent intent = payments.get(id);
+    if (intent == null) {
+      return notFound();
+    }
+    if (!form.keySet().stream().allMatch(FakePaymentOptions::isParameter)) {
+      return invalidRequest("parameter_unknown");
+    }
+    if (!intent.isOneOf("requires_payment_method")) {
+      return unexpectedState(intent);
+    }
+    FakePaymentOptions options = intent.options.changedBy(form);
+    FakeStripeResponse rejection = options.rejection(intent.currency, intent.amount, dashboard);
+    if (rejection != null) {
+      return rejection;
+    }
+    intent.options = options;
+    return ok(intent.toJsonMap());
+  }
+
+  synchronized void allowOptionsAtConfirmation() {
+    takesOptionsAtConfirmation = true;
   }
 
   synchronized FakeStripeResponse retrieveIntent(String id, Map<String, String> form) {
@@ -158,16 +185,21 @@ final class FakeStripeAccount {
     if (!intent.isOneOf("requires_payment_method")) {
       return unexpectedState(intent);
     }
+    if (!takesOptionsAtConfirmation
+        && form.keySet().stream().anyMatch(FakePaymentOptions::isParameter)) {
+      return invalidRequest("parameter_unknown");
+    }
     String token = form.getOrDefault("confirmation_token", "");
     FakeConfirmationToken confirmationToken = tokens.get(token);
     if (confirmationToken == null) {
       return invalidRequest("resource_missing");
     }
-    confirmationToken = confirmationToken.usedFor(intent, form);
-    if (!dashboard.takesAll(confirmationToken.types())) {
-      return FakeStripeResponse.inactiveMethod();
+    FakePaymentOptions options = intent.options.changedBy(form);
+    FakeStripeResponse rejection = options.rejection(intent.currency, intent.amount, dashboard);
+    if (rejection != null) {
+      return rejection;
     }
-    String mismatch = confirmationToken.mismatch(intent, form);
+    String mismatch = confirmationToken.mismatch(options);
     if (mismatch != null) {
       return invalidRequest(mismatch);
     }
@@ -177,9 +209,8 @@ final class FakeStripeAccount {
     FakeStripeCard card = confirmationToken.card();
     intent.card = card;
     intent.token = confirmationToken;
-    intent.types = confirmationToken.types();
-    intent.captureMethod = confirmationToken.captureMethod();
-    intent.needsCapture = confirmationToken.isManual(confirmationToken.method(), form);
+    intent.options = options;
+    intent.needsCapture = options.isManual(confirmationToken.method());
     intent.declined = card == FakeStripeCard.DECLINED;
     if (intent.declined) {
       emitIntentEvent("payment_failed", intent);

@@ -402,7 +402,8 @@ public final class FakeStripeServer implements AutoCloseable {
     String id = parts.length > 2 ? parts[2] : "";
     String step = parts.length > 3 ? parts[3] : "";
     return switch (method + " " + (path.startsWith(INTENTS) ? "intent " + step : path)) {
-      case "POST intent " -> account.createIntent(form);
+      case "POST intent " ->
+          id.isEmpty() ? account.createIntent(form) : account.updateIntent(id, form);
       case "GET intent " ->
           switch (id) {
             case "" -> account.listPage(false, form);
@@ -463,6 +464,14 @@ public final class FakeStripeServer implements AutoCloseable {
     exchange.sendResponseHeaders(response.status(), body.length);
     exchange.getResponseBody().write(body);
     exchange.close();
+  }
+
+  /**
+   * Lets a confirmation change the payment's methods, which release {@code 19c300ae} needs. Nobody
+   * has verified that Stripe accepts this with a browser's token.
+   */
+  public void allowOptionsAtConfirmation() {
+    account.allowOptionsAtConfirmation();
   }
 
   /** Makes it an account in a country without the Search API. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.stripe.Stripe;
 import com.stripe.StripeClient;
+import com.stripe.exception.IdempotencyException;
 import com.stripe.exception.PermissionException;
 import com.stripe.exception.RateLimitException;
 import com.stripe.exception.StripeException;
@@ -13,24 +14,23 @@ import com.stripe.model.Refund;
 import com.stripe.model.StripeCollection;
 import com.stripe.model.StripeError;
 import com.stripe.model.StripeSearchResult;
+import com.stripe.net.RequestOptions;
 import com.stripe.net.StripeResponse;
 import com.stripe.param.EventListParams;
 import com.stripe.param.PaymentIntentCancelParams;
 import com.stripe.param.PaymentIntentCancelParams.CancellationReason;
 import com.stripe.param.PaymentIntentConfirmParams;
-import com.stripe.param.PaymentIntentConfirmParams.PaymentMethodOptions;
 import com.stripe.param.PaymentIntentCreateParams;
-import com.stripe.param.PaymentIntentCreateParams.CaptureMethod;
 import com.stripe.param.PaymentIntentListParams;
 import com.stripe.param.PaymentIntentRetrieveParams;
 import com.stripe.param.PaymentIntentSearchParams;
+import com.stripe.param.PaymentIntentUpdateParams;
 import com.stripe.param.RefundCreateParams;
 import com.stripe.param.RefundListParams;
 import com.stripe.service.EventService;
 import com.stripe.service.PaymentIntentService;
 import com.stripe.service.RefundService;
 import io.seatkeeper.server.payment.Charge;
-import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.payment.processing.PaymentClock;
 import io.seatkeeper.server.payment.stripe.IdempotencyKeySequence.Duplicate;
 import io.seatkeeper.server.payment.stripe.StripePacing.Endpoint;
@@ -42,7 +42,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -53,9 +52,7 @@ final class StripeApiClient {
   static final String PAYMENT = "seatkeeper_payment";
   static final String DIFFERENCE = "seatkeeper_difference";
   private static final String KIND = "seatkeeper_kind";
-  private static final String CARD = "card";
   private static final String METHOD = "payment_method";
-  private static final Map<String, String> MANUAL = Map.of("capture_method", "manual");
 
   /** One deadline over all calls that a step takes. */
   static final Duration STEP_TIMEOUT = Duration.ofSeconds(25);
@@ -175,31 +172,66 @@ final class StripeApiClient {
   }
 
   /**
-   * Returns the order's payment, created by this call or an earlier one. The request depends only
-   * on the order and must never change between releases: Stripe rejects a different body under the
-   * same key. A payment that a failed call created has no card, so nobody can pay it.
+   * Returns the order's only payment, created by this call or an earlier one, whose options it then
+   * has. A payment that a failed call created has no card, so nobody can pay it.
    */
-  PaymentIntent createPayment(Charge charge) throws StripeException, InterruptedException {
+  PaymentIntent createPayment(Charge charge, PaymentIntentOptions options)
+      throws StripeException, InterruptedException {
+    PaymentIntent intent =
+        keys.sendOnce(
+            charge.idempotencyId() + ":create",
+            Duplicate.HARMLESS,
+            key -> createOrReplay(charge, options, key));
+    boolean repeated = IdempotencyKeySequence.isReplayed(intent.getLastResponse());
+    // A repeated answer is the first one, whatever has become of the payment since.
+    return repeated ? fetchPayment(intent.getId()) : intent;
+  }
+
+  /**
+   * The key does not depend on the form, so that two forms cannot make two payments. If another
+   * form has used it, Stripe reveals the outcome only to the same request, so the other forms are
+   * tried. They have no effect under a used key. A search or a list might miss a new payment.
+   */
+  private PaymentIntent createOrReplay(
+      Charge charge, PaymentIntentOptions options, RequestOptions key)
+      throws StripeException, InterruptedException {
+    try {
+      return create(charge, options, key);
+    } catch (IdempotencyException clash) {
+      for (PaymentIntentOptions other : options.alternatives(charge)) {
+        try {
+          return create(charge, other, key);
+        } catch (IdempotencyException _) {
+          // It was not this form either.
+        }
+      }
+      throw clash;
+    }
+  }
+
+  /** The request for a form must never change, or a node could not repeat another release's. */
+  private PaymentIntent create(Charge charge, PaymentIntentOptions options, RequestOptions key)
+      throws StripeException, InterruptedException {
     PaymentIntentCreateParams.Builder params =
         PaymentIntentCreateParams.builder()
             .setAmount(StripeAmount.fromMinorUnits(charge.currency(), charge.amount()))
             .setCurrency(charge.currency().toLowerCase(Locale.ROOT))
-            .setCaptureMethod(CaptureMethod.MANUAL)
-            .addPaymentMethodType(CARD)
+            .putAllExtraParam(options.toParams())
             .putMetadata(EVENT, charge.name().event())
             .putMetadata(ORDER, charge.name().reference())
             .putMetadata(PAYMENT, charge.idempotencyId());
     if (!charge.name().difference().isEmpty()) {
       params.putMetadata(DIFFERENCE, charge.name().difference()).putMetadata(KIND, "difference");
     }
-    PaymentIntent intent =
-        keys.sendOnce(
-            charge.idempotencyId() + ":create",
-            Duplicate.HARMLESS,
-            key -> callWithRetry(Endpoint.CREATE, () -> intents.create(params.build(), key)));
-    boolean repeated = IdempotencyKeySequence.isReplayed(intent.getLastResponse());
-    // A repeated answer is the first one, whatever has become of the payment since.
-    return repeated ? fetchPayment(intent.getId()) : intent;
+    return callWithRetry(Endpoint.CREATE, () -> intents.create(params.build(), key));
+  }
+
+  /** Gives a payment that is not confirmed yet the options of another form. */
+  void update(String payment, PaymentIntentOptions options)
+      throws StripeException, InterruptedException {
+    PaymentIntentUpdateParams params =
+        PaymentIntentUpdateParams.builder().putAllExtraParam(options.toParams()).build();
+    var _ = callWithRetry(Endpoint.CREATE, () -> intents.update(payment, params));
   }
 
   PaymentIntent fetchPayment(String payment) throws StripeException, InterruptedException {
@@ -213,30 +245,13 @@ final class StripeApiClient {
     return callWithRetry(Endpoint.READ, () -> intents.retrieve(payment, params));
   }
 
-  /**
-   * Confirms a payment with the page's confirmation token, which includes the return URL. The
-   * methods are set here because the create request cannot vary; they must equal those of the
-   * page's form.
-   */
-  PaymentIntent confirm(String payment, String token, List<PaymentMethod> methods)
+  /** Confirms a payment with the page's confirmation token, which includes the return URL. */
+  PaymentIntent confirm(String payment, String token, PaymentIntentOptions options)
       throws StripeException, InterruptedException {
     PaymentIntentConfirmParams.Builder params =
         PaymentIntentConfirmParams.builder().setConfirmationToken(token);
-    if (!methods.isEmpty()) {
-      // Manual capture for the whole payment would exclude the immediate methods.
-      PaymentMethodOptions.Builder options =
-          PaymentMethodOptions.builder().putExtraParam(CARD, MANUAL);
-      params
-          .setCaptureMethod(PaymentIntentConfirmParams.CaptureMethod.AUTOMATIC)
-          .addPaymentMethodType(CARD)
-          .addExpand(METHOD);
-      for (PaymentMethod method : methods) {
-        params.addPaymentMethodType(method.apiName());
-        if (!method.isImmediate()) {
-          options.putExtraParam(method.apiName(), MANUAL);
-        }
-      }
-      params.setPaymentMethodOptions(options.build());
+    if (!options.isCardsOnly()) {
+      params.addExpand(METHOD);
     }
     return callWithRetry(Endpoint.CONFIRM, () -> intents.confirm(payment, params.build()));
   }

@@ -50,7 +50,9 @@ record StripePaymentIntents(
    */
   Standing authorise(Charge charge, String payment, Card card, List<PaymentMethod> methods)
       throws StripeException, InterruptedException {
-    PaymentIntent intent = payment.isEmpty() ? create(charge) : client.fetchPayment(payment);
+    PaymentIntentOptions options = new PaymentIntentOptions(methods);
+    PaymentIntent intent =
+        payment.isEmpty() ? create(charge, options) : client.fetchPayment(payment);
     cache.invalidate(charge.name(), intent.getId());
     boolean isUnattempted = isUnattempted(charge, intent);
     boolean mayEnd = charge.name().difference().isEmpty();
@@ -58,7 +60,7 @@ record StripePaymentIntents(
       throw NotDoneException.tooLate();
     }
     if (isUnattempted) {
-      return confirm(charge, intent.getId(), card, methods);
+      return confirm(charge, intent, card, options);
     }
     return resolve(charge, intent);
   }
@@ -66,7 +68,7 @@ record StripePaymentIntents(
   /** Caches the status and the method of a payment that may have been confirmed elsewhere. */
   Standing resolve(Charge charge, PaymentIntent intent)
       throws StripeException, InterruptedException {
-    if (intent.getPaymentMethodTypes().size() > 1
+    if ((intent.getPaymentMethodObject() != null || intent.getPaymentMethodTypes().size() > 1)
         && intent.getPaymentMethod() != null
         && charge.payment().isEmpty()
         && cache.attemptOf(charge.name()).isNone()) {
@@ -83,19 +85,25 @@ record StripePaymentIntents(
     return standing instanceof Declined ? cancelDeclined(charge, intent.getId()) : standing;
   }
 
-  private PaymentIntent create(Charge charge) throws StripeException, InterruptedException {
+  private PaymentIntent create(Charge charge, PaymentIntentOptions options)
+      throws StripeException, InterruptedException {
     try {
-      return client.createPayment(charge);
+      return client.createPayment(charge, options);
     } catch (InvalidRequestException e) {
-      counter.onPaymentRejected(e);
-      throw NotDoneException.refused();
+      throw rejection(e, options);
     }
   }
 
-  private Standing confirm(Charge charge, String payment, Card card, List<PaymentMethod> methods)
+  private Standing confirm(
+      Charge charge, PaymentIntent intent, Card card, PaymentIntentOptions options)
       throws StripeException, InterruptedException {
+    String payment = intent.getId();
     try {
-      PaymentIntent confirmedIntent = client.confirm(payment, card.number(), methods);
+      if (!options.matches(intent)) {
+        // An earlier attempt with another form has got no further than creating the payment.
+        client.update(payment, options);
+      }
+      PaymentIntent confirmedIntent = client.confirm(payment, card.number(), options);
       counter.onKnownToken();
       return resolve(charge, confirmedIntent);
     } catch (CardException e) {
@@ -110,7 +118,7 @@ record StripePaymentIntents(
       PaymentIntent reportedIntent = intentInError(e);
       PaymentIntent now = reportedIntent == null ? client.fetchPayment(payment) : reportedIntent;
       if (isUnattempted(charge, now)) {
-        throw rejection(e, methods);
+        throw rejection(e, options);
       }
       // Otherwise another node has used the same token a moment ago, or this attempt has failed.
       StripeError error = now.getLastPaymentError();
@@ -132,8 +140,8 @@ record StripePaymentIntents(
    * Counts a rejection that is no fault of the card. The order stays open, and nobody has the
    * payment's secret yet, so the buyer can try again.
    */
-  private NotDoneException rejection(InvalidRequestException e, List<PaymentMethod> methods) {
-    if (!methods.isEmpty() && String.valueOf(e.getParam()).startsWith("payment_method_types")) {
+  private NotDoneException rejection(InvalidRequestException e, PaymentIntentOptions options) {
+    if (!options.isCardsOnly() && String.valueOf(e.getParam()).startsWith("payment_method_types")) {
       counter.onMethodRejected(e);
       return NotDoneException.methodUnavailable();
     }
