@@ -7,7 +7,7 @@ import { money, when } from './office-words.js';
 import { textsOf } from './texts.js';
 
 /**
- * @typedef {{dispute: string, event: string, order: string, state: string, reason: string, amount: number, currency: string,
+ * @typedef {{dispute: string, event: string, order: string, state: string, kind?: string, reason: string, amount: number, currency: string,
  *   currencyDigits: number, answerBy: string | null, paymentMethod?: {name: string}}} Dispute
  */
 
@@ -22,6 +22,12 @@ const STATES = {
   answered: () => ({ word: text('disputes.answered'), sign: '…', tone: '' }),
   won: () => ({ word: text('disputes.won'), sign: '✓', tone: 'good' }),
   lost: () => ({ word: text('disputes.lost'), sign: '×', tone: '' }),
+};
+
+/** What the state alone does not say. @type {Record<string, (state: string) => string>} */
+const KINDS = {
+  inquiry: (state) => (state === 'won' ? text('disputes.inquiryClosed') : text('disputes.inquiry')),
+  prevented: (state) => (state === 'lost' ? text('disputes.preventedRepaid') : text('disputes.preventedKept')),
 };
 
 /** The reasons that are given most; others are shown in the provider's words. @type {Record<string, () => string>} */
@@ -64,11 +70,16 @@ export class OfficeDisputes extends OfficePart {
   }
 
   /** @param {Dispute} dispute */
-  renderDispute({ event, order, state, reason, amount, currency, currencyDigits, answerBy, paymentMethod }) {
+  renderDispute({ event, order, state, kind = '', reason, amount, currency, currencyDigits, answerBy, paymentMethod }) {
+    const note = KINDS[kind]?.(state);
+    const status = (STATES[state] ?? STATES.open)();
+    // Nobody wins or loses what never became a chargeback.
+    const closed = note && ['won', 'lost'].includes(state);
     return html`<tr><td><a href="#/event/${encodeURIComponent(event)}/orders/${encodeURIComponent(order)}"><code>${order}</code></a><br><small>${this.desk.names.evening(event)}</small></td>
       <td>${answerBy ? when(answerBy, ownZone()) : nothing}</td><td class="number">${money(amount, currency, currencyDigits)}
         ${paymentMethod ? html`<br><small>${paymentMethod.name}</small>` : nothing}</td>
-      <td>${pill((STATES[state] ?? STATES.open)())}</td><td>${REASONS[reason]?.() ?? reason.replaceAll('_', ' ')}</td></tr>`;
+      <td>${pill(closed ? { ...status, word: text('disputes.closed') } : status)}${note ? html`<br><small>${note}</small>` : nothing}</td>
+      <td>${REASONS[reason]?.() ?? reason.replaceAll('_', ' ')}</td></tr>`;
   }
 }
 

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param openedMillis wall-clock time
  * @param answerByMillis the wall-clock deadline for the organiser's response; null if there is
  *     nothing to respond to
+ * @param kind may change, as when an inquiry becomes a chargeback
  */
 public record Dispute(
     String id,
@@ -23,7 +24,41 @@ public record Dispute(
     long amount,
     String currency,
     long openedMillis,
-    @Nullable Long answerByMillis) {
+    @Nullable Long answerByMillis,
+    Kind kind) {
+  /** A chargeback. */
+  public Dispute(
+      String id,
+      String payment,
+      State state,
+      String reason,
+      long amount,
+      String currency,
+      long openedMillis,
+      @Nullable Long answerByMillis) {
+    this(
+        id,
+        payment,
+        state,
+        reason,
+        amount,
+        currency,
+        openedMillis,
+        answerByMillis,
+        Kind.CHARGEBACK);
+  }
+
+  /** How far the bank has gone. Only the {@link State} says who has the money. */
+  @ApiEnum
+  public enum Kind {
+    /** The bank has taken the money back, and the payment cannot be refunded meanwhile. */
+    CHARGEBACK,
+    /** The bank only asks about the payment, which can still be refunded. */
+    INQUIRY,
+    /** The card network has stopped a chargeback, by blocking it or by repaying the buyer. */
+    PREVENTED
+  }
+
   /** The status of a dispute. */
   @ApiEnum
   public enum State {

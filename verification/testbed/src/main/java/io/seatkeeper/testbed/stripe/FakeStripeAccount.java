@@ -284,7 +284,7 @@ final class FakeStripeAccount {
     intent.status = "succeeded";
     emitIntentEvent("succeeded", intent);
     if (intent.card == FakeStripeCard.DISPUTED) {
-      dispute(intent, "needs_response");
+      dispute(intent, FakeStripeDispute.CHARGEBACK);
     }
     return ok(intent.toJsonMap());
   }
@@ -315,26 +315,9 @@ final class FakeStripeAccount {
     return ok(intent.toJsonMap());
   }
 
-  private void dispute(FakePaymentIntent intent, String status) {
-    boolean over = List.of("won", "lost").contains(status);
-    intent.disputed = !status.equals("won");
-    Map<String, @Nullable Object> dispute = new LinkedHashMap<>();
-    dispute.put("id", "du_" + intent.id);
-    dispute.put("object", "dispute");
-    dispute.put("amount", intent.amount);
-    dispute.put("currency", intent.currency);
-    dispute.put("created", 1_790_000_000);
-    dispute.put("payment_intent", intent.id);
-    dispute.put("reason", "fraudulent");
-    dispute.put("status", status);
-    dispute.put("evidence_details", Map.of("due_by", 1_790_600_000));
-    dispute.put("metadata", Map.of());
-    events.emit(over ? "charge.dispute.closed" : "charge.dispute.created", dispute, null);
-  }
-
-  /** The bank has decided about the disputed payments of an order. */
-  synchronized void closeDisputes(String order, boolean won) {
-    paymentsOf(order).forEach(intent -> dispute(intent, won ? "won" : "lost"));
+  synchronized void dispute(FakePaymentIntent intent, FakeStripeDispute stage) {
+    intent.disputed = !stage.allowsRefund();
+    events.emit(stage.eventType(), stage.toJsonMap(intent), null);
   }
 
   List<FakePaymentIntent> paymentsOf(String order) {

@@ -223,7 +223,12 @@ public final class FakeStripeServer implements AutoCloseable {
 
   /** The bank has decided about the disputed payments of an order. */
   public void closeDispute(String order, boolean won) {
-    account.closeDisputes(order, won);
+    dispute(order, won ? FakeStripeDispute.WON : FakeStripeDispute.LOST);
+  }
+
+  /** Opens a dispute about each payment of an order, or takes it to another stage. */
+  public void dispute(String order, FakeStripeDispute stage) {
+    account.paymentsOf(order).forEach(intent -> account.dispute(intent, stage));
   }
 
   /** Somebody ends the payments of an order in Stripe's Dashboard, or they ran out. */

@@ -165,7 +165,8 @@ final class AudienceCommands {
             event.starts().toString(),
             null,
             null,
-            null));
+            null,
+            Dispute.Kind.CHARGEBACK));
   }
 
   /** Scans every ticket of the oldest round that has no scans yet. */

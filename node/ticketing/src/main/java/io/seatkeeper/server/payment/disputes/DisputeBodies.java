@@ -18,6 +18,7 @@ public final class DisputeBodies {
    * @param openedAt ISO 8601 in UTC
    * @param answerBy the organiser's deadline for responding; null if no response is needed
    * @param method the API name of the payment method; null for cards
+   * @param kind null if the release that stored it did not tell kinds apart
    */
   @Json
   public record KeptDispute(
@@ -31,12 +32,26 @@ public final class DisputeBodies {
       String openedAt,
       @Nullable String answerBy,
       @Nullable String method,
-      @Nullable String closedAt) {
+      @Nullable String closedAt,
+      Dispute.@Nullable Kind kind) {
     static final KeptDispute NONE =
-        new KeptDispute("", "", "", Dispute.State.OPEN, "", 0, "", "", null, null, null);
+        new KeptDispute("", "", "", Dispute.State.OPEN, "", 0, "", "", null, null, null, null);
 
     boolean isClosed() {
       return state.isOver();
+    }
+
+    Dispute.Kind kindOrChargeback() {
+      return kind == null ? Dispute.Kind.CHARGEBACK : kind;
+    }
+
+    /** Whether a report is older than this record. An inquiry precedes any other kind. */
+    boolean supersedes(Dispute report) {
+      boolean wasInquiry = kind == Dispute.Kind.INQUIRY;
+      if (kind != null && wasInquiry != (report.kind() == Dispute.Kind.INQUIRY)) {
+        return !wasInquiry;
+      }
+      return isClosed() && !report.state().isOver();
     }
   }
 
@@ -49,6 +64,10 @@ public final class DisputeBodies {
       String order,
       String payment,
       Dispute.State state,
+      @ApiDoc(
+              "An inquiry can still be refunded. A prevented dispute is lost if the buyer got the"
+                  + " money back, and otherwise won.")
+          Dispute.Kind kind,
       @ApiDoc("The reason, as given by the provider.") String reason,
       @ApiDoc("In minor units.") long amount,
       String currency,

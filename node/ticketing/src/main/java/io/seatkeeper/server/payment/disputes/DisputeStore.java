@@ -144,6 +144,7 @@ public final class DisputeStore implements DisputeSink {
         dispute.order(),
         dispute.payment(),
         dispute.state(),
+        dispute.kindOrChargeback(),
         dispute.reason(),
         dispute.amount(),
         dispute.currency(),
@@ -200,7 +201,8 @@ public final class DisputeStore implements DisputeSink {
             dispute.amount(),
             dispute.currency(),
             Instant.parse(dispute.openedAt()).toEpochMilli(),
-            answerBy == null ? null : Instant.parse(answerBy).toEpochMilli()));
+            answerBy == null ? null : Instant.parse(answerBy).toEpochMilli(),
+            dispute.kindOrChargeback()));
   }
 
   /** Counts the disputes that await a response, in all workspaces. */
@@ -225,8 +227,7 @@ public final class DisputeStore implements DisputeSink {
         before.record().isClosed() ? before.record().closedAt() : time.instant().toString();
     KeptDispute now =
         toStored(order, dispute, methodOf(workspace, order, dispute.payment()), closedAt);
-    boolean late = before.record().isClosed() && !dispute.state().isOver();
-    if (!late && !before.record().equals(now)) {
+    if (!before.record().supersedes(dispute) && !before.record().equals(now)) {
       documents.store(workspace, dispute.id(), before.revision(), now);
       purgeExpired(workspace);
     }
@@ -267,7 +268,8 @@ public final class DisputeStore implements DisputeSink {
         Instant.ofEpochMilli(dispute.openedMillis()).toString(),
         answerBy == null ? null : Instant.ofEpochMilli(answerBy).toString(),
         method,
-        dispute.state().isOver() ? closedAt : null);
+        dispute.state().isOver() ? closedAt : null,
+        dispute.kind());
   }
 
   /** An event's key may have passed to another workspace since the order was paid. */

@@ -206,7 +206,11 @@ final class StripeEvents {
       return;
     }
     String currency = dispute.text("currency").toUpperCase(Locale.ROOT);
-    Dispute.State state = disputeState(dispute.text("status"));
+    Dispute.Kind kind = disputeKind(dispute.text("status"));
+    Dispute.State state =
+        kind == Dispute.Kind.PREVENTED && hasRepaidBuyer(dispute, payment)
+            ? Dispute.State.LOST
+            : disputeState(dispute.text("status"));
     Long dueBy = dispute.object("evidence_details").number("due_by");
     Dispute parsedDispute =
         new Dispute(
@@ -217,10 +221,34 @@ final class StripeEvents {
             StripeAmount.toMinorUnits(currency, orZero(dispute.number("amount"))),
             currency,
             TimeUnit.SECONDS.toMillis(orZero(dispute.number("created"))),
-            dueBy == null || state != Dispute.State.OPEN ? null : TimeUnit.SECONDS.toMillis(dueBy));
+            dueBy == null || state != Dispute.State.OPEN ? null : TimeUnit.SECONDS.toMillis(dueBy),
+            kind);
     for (PaymentNews listener : listeners) {
       listener.dispute(order, parsedDispute);
     }
+  }
+
+  private static Dispute.Kind disputeKind(String status) {
+    if (status.equals("prevented")) {
+      return Dispute.Kind.PREVENTED;
+    }
+    return status.startsWith("warning_") ? Dispute.Kind.INQUIRY : Dispute.Kind.CHARGEBACK;
+  }
+
+  /**
+   * Whether a prevented dispute has itself taken the money: a resolution does, and a block does
+   * not. Its withdrawal may not be listed yet. Money that went back as a refund must not count
+   * twice.
+   */
+  private boolean hasRepaidBuyer(StripeFields dispute, String payment)
+      throws StripeException, InterruptedException {
+    List<StripeFields> movements = dispute.objects("balance_transactions");
+    if (!movements.isEmpty()) {
+      return movements.stream().mapToLong(movement -> orZero(movement.number("amount"))).sum() < 0;
+    }
+    String caseType = dispute.object("payment_method_details").object("card").text("case_type");
+    return caseType.equals("resolution")
+        && StripeRefunds.liveAmount(client.listRefunds(payment)) < orZero(dispute.number("amount"));
   }
 
   private static long orZero(@Nullable Long number) {

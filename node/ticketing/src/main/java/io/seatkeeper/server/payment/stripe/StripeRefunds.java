@@ -29,7 +29,7 @@ record StripeRefunds(StripeApiClient client) {
                 .filter(candidate -> !hasStatus(candidate, "failed", "canceled"))
                 .toList());
     // Somebody may have returned a part in Stripe's Dashboard.
-    if (liveRefunds.stream().mapToLong(Refund::getAmount).sum() < intent.getAmount()) {
+    if (liveAmount(refunds) < intent.getAmount()) {
       int failedCount = refunds.size() - liveRefunds.size();
       String key = charge.idempotencyId() + ":refund:" + failedCount;
       liveRefunds.addFirst(client.refund(intent.getId(), key));
@@ -37,6 +37,14 @@ record StripeRefunds(StripeApiClient client) {
     return liveRefunds.stream().allMatch(refund -> hasStatus(refund, "succeeded"))
         ? liveRefunds.getFirst().getId()
         : null;
+  }
+
+  /** The sum of the refunds that have not failed, in Stripe's units. */
+  static long liveAmount(List<Refund> refunds) {
+    return refunds.stream()
+        .filter(refund -> !hasStatus(refund, "failed", "canceled"))
+        .mapToLong(Refund::getAmount)
+        .sum();
   }
 
   /** Refunds part of a payment, or returns an existing refund that the order does not know. */
