@@ -27,7 +27,7 @@ final class FakeStripeBrowserApi {
       case "/stripe.js" -> send(exchange, "text/javascript", readResource("stripe.js"));
       case "/card.html", "/bank.html" ->
           send(exchange, "text/html", readResource(path.substring(1)));
-      case "/token" -> send(exchange, "text/plain", createToken(FakeStripeServer.parseForm(body)));
+      case "/token" -> send(exchange, "text/plain", createToken(FakeStripeCall.parseForm(body)));
       case "/return-url" -> {
         FakePaymentIntent intent = account.withSecret(body);
         FakeConfirmationToken token = intent == null ? null : intent.token;

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.URLDecoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -17,7 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -53,6 +52,7 @@ public final class FakeStripeServer implements AutoCloseable {
   private final FakeStripeIdempotency idempotency = new FakeStripeIdempotency();
   private final Queue<FailureMode> queuedFailures = new ConcurrentLinkedQueue<>();
   private volatile Supplier<Optional<FailureMode>> failureSource = Optional::empty;
+  private volatile Consumer<FakeStripeCall> recorder = _ -> {};
   private final FakeStripeBrowserApi api;
   private final AtomicInteger rejections = new AtomicInteger();
   private volatile FakeStripeRateLimit limit =
@@ -299,6 +299,11 @@ public final class FakeStripeServer implements AutoCloseable {
     return List.copyOf(calls);
   }
 
+  /** Reports each future call that gets past authentication and the rate limit. */
+  public void setRecorder(Consumer<FakeStripeCall> other) {
+    recorder = other;
+  }
+
   /** Returns the number of rate-limited calls. */
   public int rateLimitedCount() {
     return rejections.get();
@@ -350,10 +355,12 @@ public final class FakeStripeServer implements AutoCloseable {
       return;
     }
     Map<String, String> form =
-        parseForm(method.equals("GET") ? exchange.getRequestURI().getRawQuery() : body);
+        FakeStripeCall.parseForm(
+            method.equals("GET") ? exchange.getRequestURI().getRawQuery() : body);
     // A node's background checks must not use up the failures that a test has queued for payments.
     FakeStripeResponse interception = dashboard.intercept(method, path, form);
     if (interception != null) {
+      recorder.accept(new FakeStripeCall(method, path, form, interception.body()));
       send(exchange, interception, false);
       return;
     }
@@ -376,6 +383,7 @@ public final class FakeStripeServer implements AutoCloseable {
             method.equals("POST") ? key : null,
             path + "?" + body,
             () -> execute(method, path, form, mood));
+    recorder.accept(new FakeStripeCall(method, path, form, result.response().body()));
     if (mood == FailureMode.CUT_LINE) {
       exchange.close();
     } else {
@@ -430,17 +438,6 @@ public final class FakeStripeServer implements AutoCloseable {
               : account.listPage(true, form);
       default -> FakeStripeResponse.error(404, "invalid_request_error", "url_invalid", null);
     };
-  }
-
-  static Map<String, String> parseForm(@Nullable String text) {
-    Map<String, String> form = new LinkedHashMap<>();
-    for (String field : text == null || text.isEmpty() ? new String[0] : text.split("&", -1)) {
-      int equals = field.indexOf('=');
-      form.put(
-          URLDecoder.decode(field.substring(0, equals), UTF_8),
-          URLDecoder.decode(field.substring(equals + 1), UTF_8));
-    }
-    return form;
   }
 
   private void travel() {
