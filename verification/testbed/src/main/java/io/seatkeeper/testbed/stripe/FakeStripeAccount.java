@@ -29,22 +29,25 @@ final class FakeStripeAccount {
   private static final Pattern NOTED = Pattern.compile("metadata\\['(\\w+)']:'([^']*)'");
   private static final String ID = "pi_";
   private static final String METADATA = "metadata[";
-  private static final Set<String> FOR_CREATION =
-      Set.of("amount", "currency", "capture_method", "payment_method_types[0]");
+  private static final Set<String> FOR_CREATION = Set.of("amount", "currency");
 
   private static final Executor LATER =
       CompletableFuture.delayedExecutor(30, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
 
   private final boolean live;
   private final String url;
+  private final FakeStripeDashboard dashboard;
   private final Map<String, FakePaymentIntent> payments = new LinkedHashMap<>();
   private final Map<String, FakeConfirmationToken> tokens = new HashMap<>();
   private final Set<String> usedTokens = new HashSet<>();
   private final FakeStripeEvents events;
   private int lastId;
   private long minAmount = 1;
+  private boolean balanceEmpty;
+  private boolean takesOptionsAtConfirmation;
 
-  FakeStripeAccount(boolean live, String url) {
+  FakeStripeAccount(boolean live, String url, FakeStripeDashboard dashboard) {
+    this.dashboard = dashboard;
     this.url = url;
     this.live = live;
     this.events = new FakeStripeEvents(live);
@@ -100,13 +103,17 @@ final class FakeStripeAccount {
     minAmount = amount;
   }
 
+  synchronized void setBalanceEmpty(boolean empty) {
+    balanceEmpty = empty;
+  }
+
   synchronized FakeStripeResponse createIntent(Map<String, String> form) {
     Map<String, String> metadata = new TreeMap<>();
     for (Map.Entry<String, String> field : form.entrySet()) {
       String name = field.getKey();
       if (name.startsWith(METADATA)) {
         metadata.put(name.substring(METADATA.length(), name.length() - 1), field.getValue());
-      } else if (!FOR_CREATION.contains(name)) {
+      } else if (!FOR_CREATION.contains(name) && !FakePaymentOptions.isParameter(name)) {
         return invalidRequest("parameter_unknown");
       }
     }
@@ -118,15 +125,42 @@ final class FakeStripeAccount {
     if (Long.parseLong(amount) < minAmount) {
       return invalidRequest("amount_too_small");
     }
-    if (!"manual".equals(form.get("capture_method"))) {
-      return invalidRequest("parameter_missing");
+    String currency = form.getOrDefault("currency", "");
+    FakePaymentOptions options = FakePaymentOptions.DEFAULT.changedBy(form);
+    FakeStripeResponse rejection = options.rejection(currency, Long.parseLong(amount), dashboard);
+    if (rejection != null) {
+      return rejection;
     }
     String id = ID + ++lastId;
     FakePaymentIntent intent =
-        new FakePaymentIntent(
-            id, Long.parseLong(amount), String.valueOf(form.get("currency")), metadata, live);
+        new FakePaymentIntent(id, Long.parseLong(amount), currency, metadata, live);
+    intent.options = options;
     payments.put(id, intent);
     return ok(intent.toJsonMap());
+  }
+
+  synchronized FakeStripeResponse updateIntent(String id, Map<String, String> form) {
+    FakePaymentIntent intent = payments.get(id);
+    if (intent == null) {
+      return notFound();
+    }
+    if (!form.keySet().stream().allMatch(FakePaymentOptions::isParameter)) {
+      return invalidRequest("parameter_unknown");
+    }
+    if (!intent.isOneOf("requires_payment_method")) {
+      return unexpectedState(intent);
+    }
+    FakePaymentOptions options = intent.options.changedBy(form);
+    FakeStripeResponse rejection = options.rejection(intent.currency, intent.amount, dashboard);
+    if (rejection != null) {
+      return rejection;
+    }
+    intent.options = options;
+    return ok(intent.toJsonMap());
+  }
+
+  synchronized void allowOptionsAtConfirmation() {
+    takesOptionsAtConfirmation = true;
   }
 
   synchronized FakeStripeResponse retrieveIntent(String id, Map<String, String> form) {
@@ -151,13 +185,21 @@ final class FakeStripeAccount {
     if (!intent.isOneOf("requires_payment_method")) {
       return unexpectedState(intent);
     }
+    if (!takesOptionsAtConfirmation
+        && form.keySet().stream().anyMatch(FakePaymentOptions::isParameter)) {
+      return invalidRequest("parameter_unknown");
+    }
     String token = form.getOrDefault("confirmation_token", "");
     FakeConfirmationToken confirmationToken = tokens.get(token);
     if (confirmationToken == null) {
       return invalidRequest("resource_missing");
     }
-    confirmationToken = confirmationToken.usedFor(intent, form);
-    String mismatch = confirmationToken.mismatch(intent, form);
+    FakePaymentOptions options = intent.options.changedBy(form);
+    FakeStripeResponse rejection = options.rejection(intent.currency, intent.amount, dashboard);
+    if (rejection != null) {
+      return rejection;
+    }
+    String mismatch = confirmationToken.mismatch(options);
     if (mismatch != null) {
       return invalidRequest(mismatch);
     }
@@ -167,9 +209,8 @@ final class FakeStripeAccount {
     FakeStripeCard card = confirmationToken.card();
     intent.card = card;
     intent.token = confirmationToken;
-    intent.types = confirmationToken.types();
-    intent.captureMethod = confirmationToken.captureMethod();
-    intent.needsCapture = confirmationToken.isManual(confirmationToken.method(), form);
+    intent.options = options;
+    intent.needsCapture = options.isManual(confirmationToken.method());
     intent.declined = card == FakeStripeCard.DECLINED;
     if (intent.declined) {
       emitIntentEvent("payment_failed", intent);
@@ -211,6 +252,17 @@ final class FakeStripeAccount {
     return true;
   }
 
+  synchronized boolean giveUp(String secret) {
+    FakePaymentIntent intent = withSecret(secret);
+    if (intent == null || !intent.isOneOf("requires_action")) {
+      return false;
+    }
+    intent.status = "requires_payment_method";
+    intent.card = null;
+    intent.token = null;
+    return true;
+  }
+
   synchronized boolean startProcessing(String secret) {
     FakePaymentIntent intent = withSecret(secret);
     if (intent == null || !intent.isOneOf("requires_action")) {
@@ -232,7 +284,7 @@ final class FakeStripeAccount {
     intent.status = "succeeded";
     emitIntentEvent("succeeded", intent);
     if (intent.card == FakeStripeCard.DISPUTED) {
-      dispute(intent, "needs_response");
+      dispute(intent, FakeStripeDispute.CHARGEBACK);
     }
     return ok(intent.toJsonMap());
   }
@@ -263,26 +315,9 @@ final class FakeStripeAccount {
     return ok(intent.toJsonMap());
   }
 
-  private void dispute(FakePaymentIntent intent, String status) {
-    boolean over = List.of("won", "lost").contains(status);
-    intent.disputed = !status.equals("won");
-    Map<String, @Nullable Object> dispute = new LinkedHashMap<>();
-    dispute.put("id", "du_" + intent.id);
-    dispute.put("object", "dispute");
-    dispute.put("amount", intent.amount);
-    dispute.put("currency", intent.currency);
-    dispute.put("created", 1_790_000_000);
-    dispute.put("payment_intent", intent.id);
-    dispute.put("reason", "fraudulent");
-    dispute.put("status", status);
-    dispute.put("evidence_details", Map.of("due_by", 1_790_600_000));
-    dispute.put("metadata", Map.of());
-    events.emit(over ? "charge.dispute.closed" : "charge.dispute.created", dispute, null);
-  }
-
-  /** The bank has decided about the disputed payments of an order. */
-  synchronized void closeDisputes(String order, boolean won) {
-    paymentsOf(order).forEach(intent -> dispute(intent, won ? "won" : "lost"));
+  synchronized void dispute(FakePaymentIntent intent, FakeStripeDispute stage) {
+    intent.disputed = !stage.allowsRefund();
+    events.emit(stage.eventType(), stage.toJsonMap(intent), null);
   }
 
   List<FakePaymentIntent> paymentsOf(String order) {
@@ -343,6 +378,9 @@ final class FakeStripeAccount {
     }
     if (amount < 1 || amount > left) {
       return invalidRequest("parameter_invalid_integer");
+    }
+    if (balanceEmpty) {
+      return invalidRequest("balance_insufficient");
     }
     Map<String, @Nullable Object> refund = new LinkedHashMap<>();
     refund.put("id", "re_" + ++lastId);

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.URLDecoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -17,8 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -51,9 +49,10 @@ public final class FakeStripeServer implements AutoCloseable {
   private volatile boolean restricted;
   private volatile Duration latency = Duration.ZERO;
   private volatile String secretKey;
-  private final Map<String, StoredResponse> storedResponses = new HashMap<>();
+  private final FakeStripeIdempotency idempotency = new FakeStripeIdempotency();
   private final Queue<FailureMode> queuedFailures = new ConcurrentLinkedQueue<>();
   private volatile Supplier<Optional<FailureMode>> failureSource = Optional::empty;
+  private volatile Consumer<FakeStripeCall> recorder = _ -> {};
   private final FakeStripeBrowserApi api;
   private final AtomicInteger rejections = new AtomicInteger();
   private volatile FakeStripeRateLimit limit =
@@ -93,15 +92,12 @@ public final class FakeStripeServer implements AutoCloseable {
     HELD
   }
 
-  /** The request and response stored under an idempotency key. */
-  private record StoredResponse(String question, FakeStripeResponse answer) {}
-
   /** Listens on a free port. */
   public FakeStripeServer(String secretKey) throws IOException {
     this.secretKey = secretKey;
     this.server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), BACKLOG);
-    this.account = new FakeStripeAccount(secretKey.contains("_live_"), url());
+    this.account = new FakeStripeAccount(secretKey.contains("_live_"), url(), dashboard);
     this.api = new FakeStripeBrowserApi(account);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.createContext("/", this::handle);
@@ -114,6 +110,10 @@ public final class FakeStripeServer implements AutoCloseable {
 
   public FakeStripeDashboard dashboard() {
     return dashboard;
+  }
+
+  public FakeStripeIdempotency idempotency() {
+    return idempotency;
   }
 
   /** The account's payments and refunds, as the API lists them. */
@@ -162,6 +162,11 @@ public final class FakeStripeServer implements AutoCloseable {
    */
   public boolean startProcessing(String secret) {
     return account.startProcessing(secret);
+  }
+
+  /** The buyer cancels at the bank before it records an attempt: no error, and no event. */
+  public boolean giveUp(String secret) {
+    return account.giveUp(secret);
   }
 
   /** Completes the bank's challenge for the payment with this client secret. */
@@ -218,7 +223,12 @@ public final class FakeStripeServer implements AutoCloseable {
 
   /** The bank has decided about the disputed payments of an order. */
   public void closeDispute(String order, boolean won) {
-    account.closeDisputes(order, won);
+    dispute(order, won ? FakeStripeDispute.WON : FakeStripeDispute.LOST);
+  }
+
+  /** Opens a dispute about each payment of an order, or takes it to another stage. */
+  public void dispute(String order, FakeStripeDispute stage) {
+    account.paymentsOf(order).forEach(intent -> account.dispute(intent, stage));
   }
 
   /** Somebody ends the payments of an order in Stripe's Dashboard, or they ran out. */
@@ -258,6 +268,11 @@ public final class FakeStripeServer implements AutoCloseable {
     account.setMinAmount(amount);
   }
 
+  /** Whether the balance is too low for any refund. */
+  public void setBalanceEmpty(boolean empty) {
+    account.setBalanceEmpty(empty);
+  }
+
   /** Sets the rate limit for each kind of call. All kinds together get four times as many. */
   public void limit(int callsPerSecond) {
     limit(callsPerSecond, System::nanoTime);
@@ -282,6 +297,11 @@ public final class FakeStripeServer implements AutoCloseable {
   /** All calls so far, such as {@code POST /v1/payment_intents}. */
   public List<String> calls() {
     return List.copyOf(calls);
+  }
+
+  /** Reports each future call that gets past authentication and the rate limit. */
+  public void setRecorder(Consumer<FakeStripeCall> other) {
+    recorder = other;
   }
 
   /** Returns the number of rate-limited calls. */
@@ -335,10 +355,12 @@ public final class FakeStripeServer implements AutoCloseable {
       return;
     }
     Map<String, String> form =
-        parseForm(method.equals("GET") ? exchange.getRequestURI().getRawQuery() : body);
+        FakeStripeCall.parseForm(
+            method.equals("GET") ? exchange.getRequestURI().getRawQuery() : body);
     // A node's background checks must not use up the failures that a test has queued for payments.
     FakeStripeResponse interception = dashboard.intercept(method, path, form);
     if (interception != null) {
+      recorder.accept(new FakeStripeCall(method, path, form, interception.body()));
       send(exchange, interception, false);
       return;
     }
@@ -356,37 +378,27 @@ public final class FakeStripeServer implements AutoCloseable {
       LockSupport.parkNanos(SLOW_NANOS);
     }
     String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
-    String question = path + "?" + body;
-    FakeStripeResponse answer;
-    boolean again;
-    synchronized (storedResponses) {
-      StoredResponse before = key == null ? null : storedResponses.get(key);
-      again = before != null;
-      if (before != null && !before.question.equals(question)) {
-        answer = FakeStripeResponse.error(400, "idempotency_error", "idempotency_key_reused", null);
-      } else if (before != null) {
-        answer = before.answer;
-      } else if (mood == FailureMode.NO_CAPTURE && path.endsWith("/capture")) {
-        answer = account.declineCapture(path.split("/", -1)[3]);
-      } else {
-        answer =
-            mood == FailureMode.FAULTY
-                ? FakeStripeResponse.error(500, "api_error", "broken", null)
-                : route(method, path, form);
-        if (mood == FailureMode.BROKEN) {
-          answer = FakeStripeResponse.error(500, "api_error", "broken", null);
-        }
-        // What was rejected before anything happened may be asked for again.
-        if (key != null && method.equals("POST") && answer.status() != 400) {
-          storedResponses.put(key, new StoredResponse(question, answer));
-        }
-      }
-    }
+    FakeStripeIdempotency.Result result =
+        idempotency.execute(
+            method.equals("POST") ? key : null,
+            path + "?" + body,
+            () -> execute(method, path, form, mood));
+    recorder.accept(new FakeStripeCall(method, path, form, result.response().body()));
     if (mood == FailureMode.CUT_LINE) {
       exchange.close();
     } else {
-      send(exchange, answer, again);
+      send(exchange, result.response(), result.replayed());
     }
+  }
+
+  private FakeStripeResponse execute(
+      String method, String path, Map<String, String> form, @Nullable FailureMode mood) {
+    if (mood == FailureMode.NO_CAPTURE && path.endsWith("/capture")) {
+      return account.declineCapture(path.split("/", -1)[3]);
+    }
+    FakeStripeResponse broken = FakeStripeResponse.error(500, "api_error", "", null);
+    FakeStripeResponse response = mood == FailureMode.FAULTY ? broken : route(method, path, form);
+    return mood == FailureMode.BROKEN ? broken : response;
   }
 
   private @Nullable FailureMode nextFailure() {
@@ -403,7 +415,8 @@ public final class FakeStripeServer implements AutoCloseable {
     String id = parts.length > 2 ? parts[2] : "";
     String step = parts.length > 3 ? parts[3] : "";
     return switch (method + " " + (path.startsWith(INTENTS) ? "intent " + step : path)) {
-      case "POST intent " -> account.createIntent(form);
+      case "POST intent " ->
+          id.isEmpty() ? account.createIntent(form) : account.updateIntent(id, form);
       case "GET intent " ->
           switch (id) {
             case "" -> account.listPage(false, form);
@@ -425,17 +438,6 @@ public final class FakeStripeServer implements AutoCloseable {
               : account.listPage(true, form);
       default -> FakeStripeResponse.error(404, "invalid_request_error", "url_invalid", null);
     };
-  }
-
-  static Map<String, String> parseForm(@Nullable String text) {
-    Map<String, String> form = new LinkedHashMap<>();
-    for (String field : text == null || text.isEmpty() ? new String[0] : text.split("&", -1)) {
-      int equals = field.indexOf('=');
-      form.put(
-          URLDecoder.decode(field.substring(0, equals), UTF_8),
-          URLDecoder.decode(field.substring(equals + 1), UTF_8));
-    }
-    return form;
   }
 
   private void travel() {
@@ -464,6 +466,14 @@ public final class FakeStripeServer implements AutoCloseable {
     exchange.sendResponseHeaders(response.status(), body.length);
     exchange.getResponseBody().write(body);
     exchange.close();
+  }
+
+  /**
+   * Lets a confirmation change the payment's methods, which release {@code 19c300ae} needs. Nobody
+   * has verified that Stripe accepts this with a browser's token.
+   */
+  public void allowOptionsAtConfirmation() {
+    account.allowOptionsAtConfirmation();
   }
 
   /** Makes it an account in a country without the Search API. */

@@ -39,6 +39,7 @@ record StripePaymentIntents(
   private static final long MIN_REMAINING_MILLIS = 8_000;
 
   private static final String MISSING = "resource_missing";
+  private static final String CARD_ERROR = "card_error";
   private static final String UNPAID = "requires_payment_method";
   private static final String UNEXPECTED = "payment_intent_unexpected_state";
 
@@ -49,16 +50,17 @@ record StripePaymentIntents(
    */
   Standing authorise(Charge charge, String payment, Card card, List<PaymentMethod> methods)
       throws StripeException, InterruptedException {
-    PaymentIntent intent = payment.isEmpty() ? create(charge) : client.fetchPayment(payment);
+    PaymentIntentOptions options = new PaymentIntentOptions(methods);
+    PaymentIntent intent =
+        payment.isEmpty() ? create(charge, options) : client.fetchPayment(payment);
     cache.invalidate(charge.name(), intent.getId());
-    boolean isUnattempted =
-        intent.getStatus().equals(UNPAID) && intent.getLastPaymentError() == null;
+    boolean isUnattempted = isUnattempted(charge, intent);
     boolean mayEnd = charge.name().difference().isEmpty();
     if (isUnattempted && mayEnd && charge.remainingMillis() < MIN_REMAINING_MILLIS) {
       throw NotDoneException.tooLate();
     }
     if (isUnattempted) {
-      return confirm(charge, intent.getId(), card, methods);
+      return confirm(charge, intent, card, options);
     }
     return resolve(charge, intent);
   }
@@ -66,7 +68,7 @@ record StripePaymentIntents(
   /** Caches the status and the method of a payment that may have been confirmed elsewhere. */
   Standing resolve(Charge charge, PaymentIntent intent)
       throws StripeException, InterruptedException {
-    if (intent.getPaymentMethodTypes().size() > 1
+    if ((intent.getPaymentMethodObject() != null || intent.getPaymentMethodTypes().size() > 1)
         && intent.getPaymentMethod() != null
         && charge.payment().isEmpty()
         && cache.attemptOf(charge.name()).isNone()) {
@@ -83,18 +85,25 @@ record StripePaymentIntents(
     return standing instanceof Declined ? cancelDeclined(charge, intent.getId()) : standing;
   }
 
-  private PaymentIntent create(Charge charge) throws StripeException, InterruptedException {
+  private PaymentIntent create(Charge charge, PaymentIntentOptions options)
+      throws StripeException, InterruptedException {
     try {
-      return client.createPayment(charge);
-    } catch (InvalidRequestException _) {
-      throw NotDoneException.refused();
+      return client.createPayment(charge, options);
+    } catch (InvalidRequestException e) {
+      throw rejection(e, options);
     }
   }
 
-  private Standing confirm(Charge charge, String payment, Card card, List<PaymentMethod> methods)
+  private Standing confirm(
+      Charge charge, PaymentIntent intent, Card card, PaymentIntentOptions options)
       throws StripeException, InterruptedException {
+    String payment = intent.getId();
     try {
-      PaymentIntent confirmedIntent = client.confirm(payment, card.number(), methods);
+      if (!options.matches(intent)) {
+        // An earlier attempt with another form has got no further than creating the payment.
+        client.update(payment, options);
+      }
+      PaymentIntent confirmedIntent = client.confirm(payment, card.number(), options);
       counter.onKnownToken();
       return resolve(charge, confirmedIntent);
     } catch (CardException e) {
@@ -107,18 +116,37 @@ record StripePaymentIntents(
         throw NotDoneException.unknownToken();
       }
       PaymentIntent reportedIntent = intentInError(e);
-      // Another node may have paid with the same token a moment ago.
       PaymentIntent now = reportedIntent == null ? client.fetchPayment(payment) : reportedIntent;
-      if (reportedIntent != null || !now.getStatus().equals(UNPAID)) {
-        return resolve(charge, now);
+      if (isUnattempted(charge, now)) {
+        throw rejection(e, options);
       }
-      LOG.error(
-          "Stripe rejects card payment requests as invalid ({}, request {}); this may affect every"
-              + " buyer",
-          e.getCode(),
-          e.getRequestId());
-      return cancelDeclined(charge, payment);
+      // Otherwise another node has used the same token a moment ago, or this attempt has failed.
+      StripeError error = now.getLastPaymentError();
+      if (error != null && !CARD_ERROR.equals(error.getType()) && reportedIntent == null) {
+        counter.onPaymentRejected(e);
+      }
+      return resolve(charge, now);
     }
+  }
+
+  /** A payment whose buyer has given up at the bank can look like a new one, without any error. */
+  private boolean isUnattempted(Charge charge, PaymentIntent intent) {
+    return intent.getStatus().equals(UNPAID)
+        && intent.getLastPaymentError() == null
+        && !cache.hasReachedBank(charge.name(), intent.getId());
+  }
+
+  /**
+   * Counts a rejection that is no fault of the card. The order stays open, and nobody has the
+   * payment's secret yet, so the buyer can try again.
+   */
+  private NotDoneException rejection(InvalidRequestException e, PaymentIntentOptions options) {
+    if (!options.isCardsOnly() && String.valueOf(e.getParam()).startsWith("payment_method_types")) {
+      counter.onMethodRejected(e);
+      return NotDoneException.methodUnavailable();
+    }
+    counter.onPaymentRejected(e);
+    return NotDoneException.refused();
   }
 
   /** Cancels a declined payment: anyone with its secret could otherwise pay it hours later. */
@@ -190,7 +218,7 @@ record StripePaymentIntents(
     return standing;
   }
 
-  private static Standing statusOf(Charge charge, PaymentIntent intent) {
+  private Standing statusOf(Charge charge, PaymentIntent intent) {
     String payment = intent.getId();
     return switch (intent.getStatus()) {
       case "requires_capture" -> new Authorised(payment);
@@ -198,7 +226,7 @@ record StripePaymentIntents(
       case "canceled" -> new GivenUp(payment);
       case "requires_action" -> new AwaitsBuyer(intent.getClientSecret());
       case UNPAID ->
-          intent.getLastPaymentError() == null
+          isUnattempted(charge, intent)
               ? new Pending()
               : payment.equals(charge.payment()) ? new GivenUp(payment) : new Declined();
       // Also words that Stripe may have one day.
