@@ -30,6 +30,7 @@ import io.seatkeeper.server.payment.method.OrderPayment;
 import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.payment.method.PaymentMethodName;
 import io.seatkeeper.server.payment.processing.ProviderEventHandler.DisputeSink;
+import io.seatkeeper.server.payment.processing.ProviderEventHandler.Verdict;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.requests.ApiResponse;
 import io.seatkeeper.server.requests.CellRouting;
@@ -58,7 +59,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores payment disputes (chargebacks). They outlive a deleted event, because some begin months
- * after it. A dispute never releases seats automatically.
+ * after it.
  */
 public final class DisputeStore implements DisputeSink {
 
@@ -230,6 +231,19 @@ public final class DisputeStore implements DisputeSink {
       documents.store(workspace, dispute.id(), before.revision(), now);
       purgeExpired(workspace);
     }
+  }
+
+  @Override
+  public Verdict verdictOf(OrderName order, String dispute) {
+    String workspace = workspaceOf(order);
+    KeptDispute stored =
+        workspace == null ? KeptDispute.NONE : documents.get(workspace, dispute).record();
+    return switch (stored.state()) {
+      case OPEN, ANSWERED -> Verdict.UNDECIDED;
+      case WON -> Verdict.WON;
+      // Releases up to 19c300ae did not store when a dispute was closed.
+      case LOST -> stored.closedAt() == null ? Verdict.LOST_IN_EARLIER_RELEASE : Verdict.LOST;
+    };
   }
 
   /** Null for cards. The order may be one of a deleted event. */

@@ -44,6 +44,20 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
      * @throws ProblemException if that is not possible at the moment
      */
     void saveDispute(OrderName order, Dispute dispute) throws InterruptedException;
+
+    /** What is stored about a dispute's outcome. */
+    default Verdict verdictOf(OrderName order, String dispute) {
+      return Verdict.UNDECIDED;
+    }
+  }
+
+  /** The stored outcome of a dispute. */
+  public enum Verdict {
+    UNDECIDED,
+    WON,
+    LOST,
+    /** Stored by a release in which a lost dispute left the tickets valid. */
+    LOST_IN_EARLIER_RELEASE
   }
 
   /**
