@@ -22,6 +22,7 @@ import io.seatkeeper.server.orders.OrderBodies.Line;
 import io.seatkeeper.server.orders.OrderBodies.Order;
 import io.seatkeeper.server.orders.OrderBodies.Refund;
 import io.seatkeeper.server.orders.OrderBodies.UsedPaymentMethod;
+import io.seatkeeper.server.payment.method.Chargebacks;
 import io.seatkeeper.server.payment.method.OfflinePayment;
 import io.seatkeeper.server.payment.method.OrderPayment;
 import io.seatkeeper.server.payment.method.PaymentMethod;
@@ -165,8 +166,8 @@ public final class OrderMapper {
         awaitedPayment(order),
         null,
         order.isCorrected() ? mapCorrections(order) : null,
-        secret && !order.annotations().failedRefunds().isEmpty()
-            ? order.annotations().failedRefunds()
+        secret && !Chargebacks.failedRefundsOf(order).isEmpty()
+            ? Chargebacks.failedRefundsOf(order)
             : null,
         !ExternallyPaidOrders.hasPromoCode(order) || !Secret.PRICE_CODE.isVisible()
             ? null

@@ -108,6 +108,10 @@ public final class EmailTexts {
     return text("mail.cancelled").replace("{order}", order);
   }
 
+  public String chargedBackNotice(String order) {
+    return text("mail.chargedBack").replace("{order}", order);
+  }
+
   public String discardedNotice(String order) {
     return text("mail.discarded").replace("{order}", order);
   }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.testbed.stripe.FakeStripeCard;
+import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,7 +68,7 @@ class DisputeRestoreTest {
     cluster.decideLaterSales("discard");
 
     awaitChargeback();
-    assertThat(shop().status("Stalls-A-1")).isEqualTo("booked");
+    Until.holds("the seat is free", () -> shop().status("Stalls-A-1").equals("free"));
   }
 
   private void awaitChargeback() {

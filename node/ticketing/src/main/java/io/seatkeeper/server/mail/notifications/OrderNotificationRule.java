@@ -4,8 +4,8 @@ import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.payment.method.Chargebacks;
 import io.seatkeeper.server.payment.method.OfflinePayment;
-import io.seatkeeper.server.payment.processing.LostDisputes;
 import io.seatkeeper.server.personaldata.store.Buyer;
 import io.seatkeeper.server.personaldata.store.BuyerMail;
 import io.seatkeeper.server.personaldata.store.MailState;
@@ -201,7 +201,7 @@ final class OrderNotificationRule {
 
   /** Excludes chargebacks. */
   private static long refundedAmount(OrderView order) {
-    return order.refunded() - LostDisputes.chargedBackAmount(order);
+    return order.refunded() - Chargebacks.amountOf(order);
   }
 
   /** The notified state to store once a mail about the order is sent. */

@@ -12,6 +12,7 @@ import io.seatkeeper.server.orders.OrderBodies.Line;
 import io.seatkeeper.server.orders.OrderBodies.Order;
 import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.payment.method.Chargebacks;
 import io.seatkeeper.server.payment.method.OfflinePayment;
 import io.seatkeeper.server.payment.method.OrderPayment;
 import io.seatkeeper.server.payment.method.PaymentMethod;
@@ -180,6 +181,8 @@ record UnticketedEmails(
       body.paragraph(texts.expiredNotice(order.reference()));
     } else if (payment != null) {
       body.paragraph(texts.reservationCancelled(order.reference()));
+    } else if (order.total() == 0 && Chargebacks.amountOf(order) > 0) {
+      body.paragraph(texts.chargedBackNotice(order.reference()));
     } else {
       body.paragraph(texts.cancelledNotice(order.reference()));
     }

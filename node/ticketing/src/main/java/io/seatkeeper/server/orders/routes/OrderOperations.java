@@ -27,8 +27,8 @@ import io.seatkeeper.server.orders.OrderMapper;
 import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.orders.TicketPlace;
-import io.seatkeeper.server.payment.MadeRefund;
 import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.method.Chargebacks;
 import io.seatkeeper.server.payment.method.OfflinePayment;
 import io.seatkeeper.server.payment.method.OrderPayment;
 import io.seatkeeper.server.payment.method.RefundProgress;
@@ -165,7 +165,7 @@ public final class OrderOperations {
 
   /** A refund that bounced would do so again, so staff return that money by other means. */
   public static boolean isRefundable(OrderView order) {
-    return order.refundDue() > 0 && order.annotations().failedRefunds().isEmpty();
+    return order.refundDue() > 0 && Chargebacks.failedRefundsOf(order).isEmpty();
   }
 
   RefundProgress refundProgress(LoadedOrder order) throws InterruptedException {
@@ -242,21 +242,7 @@ public final class OrderOperations {
    * not count towards a later refund.
    */
   public void recordGoodwill(LoadedOrder order) throws InterruptedException {
-    for (MadeRefund refund :
-        payments.listRefunds(new OrderName(order.event().key(), order.order().reference()))) {
-      OrderView view = orderService.findLatest(order.event(), order.order().reference()).order();
-      long goodwill = refund.amount() - view.refundDueOf(view.payment());
-      if (refund.state() == MadeRefund.State.RETURNED
-          && view.refunds().stream().noneMatch(other -> other.refund().equals(refund.refund()))) {
-        if (goodwill > 0) {
-          correct(
-              order,
-              new CorrectionSpec(view.corrections().count(), List.of(), List.of(), 0, goodwill),
-              null);
-        }
-        refund(order, refund.refund(), view.payment(), refund.amount(), null);
-      }
-    }
+    payments.recordProviderRefunds(new OrderName(order.event().key(), order.order().reference()));
   }
 
   /** Whether the engine has applied a command with this key. */

@@ -21,6 +21,7 @@ import io.seatkeeper.server.orders.OrderBodies.Shown;
 import io.seatkeeper.server.orders.OrderBodies.TakenPayment;
 import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.payment.method.Chargebacks;
 import io.seatkeeper.server.payment.method.RefundObstacle;
 import io.seatkeeper.server.payment.method.RefundProgress;
 import io.seatkeeper.server.requests.ApiResponse;
@@ -155,7 +156,7 @@ public final class OrderStepEndpoints {
     return ApiResponse.json(
         200,
         new RefundStatus(
-            obstacle == null && progress.order().annotations().failedRefunds().isEmpty(),
+            obstacle == null && Chargebacks.failedRefundsOf(progress.order()).isEmpty(),
             obstacle == null ? null : obstacle.code().name(),
             progress.order().refundDue(),
             progress.underWay()));

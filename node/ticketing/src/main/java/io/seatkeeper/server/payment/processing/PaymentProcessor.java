@@ -10,7 +10,6 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.payment.Card;
 import io.seatkeeper.server.payment.Charge;
-import io.seatkeeper.server.payment.MadeRefund;
 import io.seatkeeper.server.payment.NotDoneException;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentProvider;
@@ -437,9 +436,9 @@ public final class PaymentProcessor implements AutoCloseable {
     pendingChecks.close();
   }
 
-  /** The refunds of an order's payment at its provider; none if that cannot tell now. */
-  public List<MadeRefund> listRefunds(OrderName name) throws InterruptedException {
-    return refunds.listAtProvider(name);
+  /** Records refunds made at the provider without waiting for their notification, if it answers. */
+  public void recordProviderRefunds(OrderName name) throws InterruptedException {
+    refunds.recordProviderRefunds(name);
   }
 
   /** Whether the provider can refund an order, and what it is refunding. Not for event loops. */

@@ -32,7 +32,7 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
   private final Consumer<OrderName> reconcileLater;
   private final DisputeSink disputes;
   private final RefundCheck refunds;
-  private final LostDisputes lostDisputes;
+  private final ExternalRefunds external;
   private final List<PaymentProvider.Listening> listening = new ArrayList<>();
 
   /** Stores disputes for the organiser. */
@@ -76,7 +76,7 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
     this.reconcileLater = reconcileLater;
     this.disputes = disputes;
     this.refunds = new RefundCheck(orders, settings);
-    this.lostDisputes = new LostDisputes(orders);
+    this.external = new ExternalRefunds(orders);
     listening.addAll(settings.providers().listen(provider -> provider.listen(this)));
   }
 
@@ -123,6 +123,10 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
     if (orders.isInAnotherCell(order)) {
       return;
     }
+    if (orders.isOnHold(order)) {
+      // The provider then reports the refund again.
+      throw new IllegalStateException("order " + order + " is on hold, so its refund has to wait");
+    }
     refunds.check(order, payment);
   }
 
@@ -132,7 +136,14 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
       return;
     }
     if (dispute.state() == Dispute.State.LOST) {
-      lostDisputes.recordLoss(order, dispute);
+      Verdict verdict = disputes.verdictOf(order, dispute.id());
+      if (verdict == Verdict.WON) {
+        // A loss can turn into a win, but not the other way round: this report is out of date.
+        return;
+      }
+      external.recordLoss(order, dispute, verdict == Verdict.LOST_IN_EARLIER_RELEASE);
+    } else if (dispute.state() == Dispute.State.WON) {
+      external.recordWin(order, dispute);
     }
     disputes.saveDispute(order, dispute);
   }

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.payment.processing;
 
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
-import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
+import io.seatkeeper.core.order.OrderLedger.Refund;
 import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.payment.Charge;
@@ -11,6 +11,8 @@ import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentProvider;
 import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.payment.Providers;
+import io.seatkeeper.server.payment.method.Chargebacks;
+import io.seatkeeper.server.payment.method.OfflinePayment;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess.Step;
 import io.seatkeeper.server.problem.Problem;
@@ -20,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the outcome of an order's refunds. A refund can fail weeks after it succeeded, and the
- * money is then owed again. It is not retried automatically, because the same card would fail
- * again.
+ * Records the outcome of an order's refunds, whoever made them. A refund can fail weeks after it
+ * succeeded, and the money is then owed again. It is not retried automatically, because the same
+ * card would fail again.
  */
 final class RefundCheck {
   private static final Logger LOG = LoggerFactory.getLogger(RefundCheck.class);
@@ -30,11 +32,13 @@ final class RefundCheck {
   private final PaymentOrderAccess orders;
   private final Providers providers;
   private final ProviderCalls calls;
+  private final ExternalRefunds external;
 
   RefundCheck(PaymentOrderAccess orders, PaymentSettings settings) {
     this.orders = orders;
     this.providers = settings.providers();
     this.calls = new ProviderCalls(settings);
+    this.external = new ExternalRefunds(orders);
   }
 
   /** Compares a payment's refunds with those that its order knows. */
@@ -61,24 +65,72 @@ final class RefundCheck {
       throws InterruptedException {
     for (MadeRefund refund : refunds) {
       OrderContext now = orders.find(name);
-      Step step = now == null ? null : stepFor(now.order(), payment, refund);
-      if (step != null && orders.submit(name, step) instanceof Rejected rejection) {
+      if (now == null) {
+        return;
+      }
+      Rejected rejection =
+          switch (refund.state()) {
+            case UNDER_WAY -> null;
+            case FAILED -> recordFailure(name, now.order(), payment, refund);
+            case RETURNED ->
+                external.recordRefund(
+                    name, refund.refund(), payment, newAmount(name, now, payment, refund));
+          };
+      if (rejection != null) {
         throw Problem.of(rejection).toException();
       }
     }
   }
 
-  /** The step that records a refund's status on the order; null if none is needed. */
-  private static @Nullable Step stepFor(OrderView order, String payment, MadeRefund refund) {
-    boolean counted = isRecorded(order, refund.refund());
-    return switch (refund.state()) {
-      case UNDER_WAY -> null;
-      case FAILED ->
-          counted || failedWhilePending(order, payment, refund)
-              ? failureStep(order, refund)
-              : duplicatePaymentStep(order, payment);
-      case RETURNED -> counted ? null : refundStep(order, payment, refund);
-    };
+  private @Nullable Rejected recordFailure(
+      OrderName name, OrderView order, String payment, MadeRefund refund)
+      throws InterruptedException {
+    Step step =
+        isRecorded(order, refund.refund()) || failedWhilePending(order, payment, refund)
+            ? failureStep(order, refund)
+            : duplicatePaymentStep(order, payment);
+    return step != null && orders.submit(name, step) instanceof Rejected rejection
+        ? rejection
+        : null;
+  }
+
+  /**
+   * The amount of a refund, without what staff have recorded under a reference of their own. That
+   * may be the same money, and counting it twice could cancel tickets that are paid for.
+   */
+  private long newAmount(OrderName name, OrderContext context, String payment, MadeRefund refund)
+      throws InterruptedException {
+    OrderView order = context.order();
+    long due = order.refundDueOf(payment);
+    List<String> payments = ExternalRefunds.payments(order);
+    List<Refund> records =
+        order.refunds().stream()
+            .filter(other -> payments.contains(other.payment()) && mayBeAtProvider(other))
+            .toList();
+    PaymentProvider provider = providers.of(context.mode());
+    if (refund.amount() <= due
+        || isRecorded(order, refund.refund())
+        || records.isEmpty()
+        || provider == null) {
+      return refund.amount();
+    }
+    long unexplained = -records.stream().mapToLong(Refund::amount).sum();
+    for (String each : payments) {
+      if (OfflinePayment.of(each, order.reference()) == null) {
+        for (MadeRefund made : calls.call(() -> provider.refunds(context.toCharge(name), each))) {
+          boolean counts =
+              made.state() == MadeRefund.State.RETURNED || isRecorded(order, made.refund());
+          unexplained += counts ? made.amount() : 0;
+        }
+      }
+    }
+    return Math.clamp(unexplained, due, refund.amount());
+  }
+
+  /** The reference of a refund at a till begins with the way in which it was paid out. */
+  private static boolean mayBeAtProvider(Refund refund) {
+    return !Chargebacks.isChargeback(refund.refund())
+        && OfflinePayment.Way.fromApiName(refund.refund().split("/", 2)[0]) == null;
   }
 
   static boolean isRecorded(OrderView order, String refund) {
@@ -109,24 +161,5 @@ final class RefundCheck {
     return unknown
         ? (event, reference) -> new RecordPayment(event, reference, payment, true)
         : null;
-  }
-
-  /** Records a refund that was pending, or was made directly at the provider. */
-  private static @Nullable Step refundStep(OrderView order, String payment, MadeRefund refund) {
-    long amountDue = order.refundDueOf(payment);
-    if (amountDue == 0) {
-      boolean known = payment.equals(order.payment()) || order.extraPaymentAmount(payment) > 0;
-      if (known && order.state().isBooked()) {
-        LOG.warn(
-            "The provider made refund {} for order {}, where none is due; the order keeps its"
-                + " tickets until it is cancelled",
-            refund.refund(),
-            order.reference());
-      }
-      return null;
-    }
-    return (event, reference) ->
-        new RecordRefund(
-            event, reference, refund.refund(), payment, Math.min(amountDue, refund.amount()));
   }
 }

@@ -42,9 +42,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Refunds orders through the provider that took the payment. */
 final class Refunds {
+  private static final Logger LOG = LoggerFactory.getLogger(Refunds.class);
+
   /** The maximum number of partial refunds of one payment that a request finds or makes. */
   private static final int MAX_PARTS = 32;
 
@@ -212,20 +216,15 @@ final class Refunds {
         .sum();
   }
 
-  /** The refunds of an order's own payment at its provider; none if that cannot tell now. */
-  List<MadeRefund> listAtProvider(OrderName name) throws InterruptedException {
+  /** Records the refunds that were made of a paid order at its provider, if that can tell now. */
+  void recordProviderRefunds(OrderName name) throws InterruptedException {
     OrderContext context = orders.find(name);
-    PaymentProvider provider = context == null ? null : providers.of(context.mode());
-    if (context == null
-        || provider == null
-        || !context.order().isPaid()
-        || OfflinePayment.of(context.order()) != null) {
-      return List.of();
-    }
-    try {
-      return calls.call(() -> provider.refunds(context.toCharge(name), context.order().payment()));
-    } catch (NotDoneException | UnansweredException _) {
-      return List.of();
+    if (context != null && context.order().isPaid() && OfflinePayment.of(context.order()) == null) {
+      try {
+        check.check(name, context.order().payment());
+      } catch (NotDoneException | UnansweredException e) {
+        LOG.debug("Could not list the refunds of {}: {}", name, e.getMessage());
+      }
     }
   }
 
@@ -249,11 +248,10 @@ final class Refunds {
       if (shortfall <= 0) {
         return amountDue == 0;
       }
+      // A refund that staff made of one payment may be recorded against an earlier one.
       Set<String> knownRefunds =
           Stream.concat(
-                  context.order().refunds().stream()
-                      .filter(refund -> refund.payment().equals(payment))
-                      .map(OrderLedger.Refund::refund),
+                  context.order().refunds().stream().map(OrderLedger.Refund::refund),
                   pendingRefunds.stream().map(MadeRefund::refund))
               .collect(Collectors.toUnmodifiableSet());
       Charge charge = chargeFor(payment, context.toCharge(name));
@@ -263,10 +261,15 @@ final class Refunds {
             ? RefundObstacle.UNSUPPORTED.toException()
             : refundPendingProblem();
       }
-      if (part.finished()) {
-        long amount = Math.min(part.amount(), amountDue);
+      if (part.finished() && part.amount() > amountDue) {
+        // Staff made it at the provider, and its notification has not arrived yet.
+        MadeRefund made = new MadeRefund(part.refund(), part.amount(), MadeRefund.State.RETURNED);
+        check.recordOutcomes(name, payment, List.of(made));
+      } else if (part.finished()) {
         recordRefund(
-            name, (event, order) -> new RecordRefund(event, order, part.refund(), payment, amount));
+            name,
+            (event, order) ->
+                new RecordRefund(event, order, part.refund(), payment, part.amount()));
       } else {
         pendingRefunds.add(
             new MadeRefund(part.refund(), part.amount(), MadeRefund.State.UNDER_WAY));

@@ -8,6 +8,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.payment.disputes.DisputeStore;
+import io.seatkeeper.server.payment.method.Chargebacks;
 import io.seatkeeper.server.payment.processing.PaymentProcessor;
 import io.seatkeeper.server.payment.processing.PaymentReconciler;
 
@@ -71,6 +72,6 @@ public final class PaymentMetrics {
 
   /** Whether a refund is due and has bounced, so that staff must return it by other means. */
   static boolean hasFailedRefund(OrderView order) {
-    return order.refundDue() > 0 && !order.annotations().failedRefunds().isEmpty();
+    return order.refundDue() > 0 && !Chargebacks.failedRefundsOf(order).isEmpty();
   }
 }

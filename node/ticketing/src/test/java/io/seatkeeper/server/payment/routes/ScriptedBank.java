@@ -83,9 +83,26 @@ public final class ScriptedBank implements PaymentProvider {
   }
 
   void dispute(OrderName order, String id, Dispute.State state) throws InterruptedException {
+    dispute(order, id, state, 100);
+  }
+
+  void dispute(OrderName order, String id, Dispute.State state, long amount)
+      throws InterruptedException {
     for (PaymentNews listener : listeners) {
       listener.dispute(
-          order, new Dispute(id, paymentOf(order), state, "fraudulent", 100, "EUR", 0, null));
+          order, new Dispute(id, paymentOf(order), state, "fraudulent", amount, "EUR", 0, null));
+    }
+  }
+
+  /** Staff refund at the provider; {@link #reportRefunds} sends the notification. */
+  synchronized void refundInDashboard(OrderName order, long amount) {
+    List<MadeRefund> all = refundsOf(paymentOf(order));
+    all.add(new MadeRefund("re_dashboard" + all.size(), amount, MadeRefund.State.RETURNED));
+  }
+
+  void reportRefunds(OrderName order) throws InterruptedException {
+    for (PaymentNews listener : listeners) {
+      listener.refund(order, paymentOf(order));
     }
   }
 

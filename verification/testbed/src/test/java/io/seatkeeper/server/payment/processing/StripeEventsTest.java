@@ -280,7 +280,7 @@ class StripeEventsTest {
   }
 
   @Test
-  void shouldReportADisputeAndKeepThePlaces() {
+  void shouldKeepThePlacesUntilADisputeIsLost() {
     OrderName order = fixture.open(1);
     paid(order, FakeStripeCard.DISPUTED);
 
@@ -289,6 +289,7 @@ class StripeEventsTest {
     assertThat(open.state()).isEqualTo(Dispute.State.OPEN);
     assertThat(open.amount()).isEqualTo(5000);
     assertThat(open.answerByMillis()).isNotNull();
+    assertThat(state(order)).isEqualTo(OrderState.CAPTURED);
 
     fakeStripeServer.closeDispute(order.reference(), false);
 
@@ -296,7 +297,20 @@ class StripeEventsTest {
         "it is lost",
         () ->
             Objects.requireNonNull(disputes.get(order.reference())).state() == Dispute.State.LOST);
-    assertThat(state(order)).isEqualTo(OrderState.CAPTURED);
+    assertThat(state(order)).isEqualTo(OrderState.REFUNDED);
+  }
+
+  @Test
+  void shouldCancelAnOrderThatIsRefundedInTheDashboard() {
+    OrderName order = fixture.open(1);
+    paid(order, FakeStripeCard.GOOD);
+    fakeStripeServer.setDeliveryMode(Delivery.TWICE);
+
+    fakeStripeServer.refund(order.reference(), 1500);
+    fakeStripeServer.refund(order.reference(), 3500);
+
+    Until.holds("the order has ended", () -> state(order) == OrderState.REFUNDED);
+    assertThat(fixture.order(order).refunded()).isEqualTo(5000);
   }
 
   @Test
