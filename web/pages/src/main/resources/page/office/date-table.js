@@ -29,7 +29,7 @@ export const dateTable = css`
  * @param {unknown} rows
  */
 export function renderTable(heading, rows) {
-  return html`<table><thead><tr><th>${heading}</th><th>${text('state')}</th><th>${text('sold')}</th><th class="number">${text('paid')}</th></tr></thead>
+  return html`<table><thead><tr><th>${heading}</th><th>${text('state')}</th><th>${text('sold')}</th><th class="number">${text('overview.revenue')}</th></tr></thead>
     <tbody>${rows}</tbody></table>`;
 }
 

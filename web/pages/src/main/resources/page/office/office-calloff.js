@@ -27,7 +27,7 @@ export class OfficeCallOff extends OfficePart {
     this.event = '';
     this.evening = '';
     this.zone = 'UTC';
-    /** @type {{booked: number} | null} */
+    /** @type {{sold: number} | null} */
     this.figures = null;
     /** @type {Progress | null} */
     this.progress = null;
@@ -85,7 +85,7 @@ export class OfficeCallOff extends OfficePart {
     return html`<section class="card line ends"><div><h2>${text('callOff')}</h2><p class="hint">${text('callOffHint')}</p></div>
       <button class="stop" id="call-off" ?disabled=${this.busy || !this.progress} @click=${() => this.dialog.showModal()}>${text('callOffAsk')}</button></section>
       <dialog aria-labelledby="calling"><form class="stack" @submit=${this.callOff}><h2 id="calling">${text('callOffSure', { event: this.evening })}</h2>
-        <p>${text('soldSeats', { count: this.figures?.booked ?? 0 })} ${text('callOffMeans')}</p>
+        <p>${text('soldSeats', { count: this.figures?.sold ?? 0 })} ${text('callOffMeans')}</p>
         <label>${text('callOffNote')} <small>${text('callOffNoteHint')}</small><textarea name="note" rows="3" maxlength="1000"></textarea></label>
         <label class="check"><input type="checkbox" name="return" checked> ${text('callOffReturn')}</label>
         <div class="line"><button class="stop" id="call-off-now">${text('callOffNow')}</button>

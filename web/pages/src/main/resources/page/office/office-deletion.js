@@ -49,7 +49,7 @@ export class OfficeDeletion extends OfficePart {
         <p class="hint">${text('deleteHint')}</p></div>
       <button class="stop" id="delete" ?disabled=${this.busy || !this.figures} @click=${() => this.dialog.showModal()}>${text('deleteAsk')}</button></section>
       <dialog aria-labelledby="deleting"><div class="stack"><h2 id="deleting">${text('deleteSure', { event: this.evening })}</h2>
-        <p id="inside">${text('soldSeats', { count: this.figures?.booked ?? 0 })} ${paid ? text('paidByBuyers', { money: paid }) : text('noMoney')}</p>
+        <p id="inside">${text('soldSeats', { count: this.figures?.sold ?? 0 })} ${paid ? text('paidByBuyers', { money: paid }) : text('noMoney')}</p>
         ${due ? html`<p class="notice warn">${text('unsettled')}</p>` : nothing}
         ${selling && !due ? html`<p class="notice warn">${text('deleteSelling')}</p>` : nothing}
         ${paid && !due ? html`<p>${text('deletePaid')}</p>` : nothing}

@@ -78,7 +78,7 @@ export class OfficeOverview extends OfficePart {
   /** Reads the orders again only after the totals have changed. */
   async load() {
     const { desk, event, zone, figures } = this;
-    const totals = JSON.stringify([zone, figures?.booked, figures && totalsOf(figures)]);
+    const totals = JSON.stringify([zone, figures?.sold, figures && totalsOf(figures)]);
     if (totals !== this.loadedFor) {
       const [sales, recent] = await Promise.all([readSales(desk, event, zone), desk.pages(`${eventPath(event, 'orders')}?direction=newest&limit=${RECENT_ORDERS}`, 1)]);
       await desk.names.learnOf(recent.items);
@@ -93,7 +93,7 @@ export class OfficeOverview extends OfficePart {
     if (!figures || !sales) {
       return failure ?? html`<p class="hint">${text('moment')}</p>`;
     }
-    const started = figures.booked > 0 || this.recent.items.length > 0;
+    const started = figures.sold > 0 || this.recent.items.length > 0;
     return html`<div class="stack">${failure}
       <overview-attention .desk=${desk} .event=${event} .figures=${figures}></overview-attention>
       ${started ? this.renderTiles(figures, sales) : nothing}
@@ -109,12 +109,12 @@ export class OfficeOverview extends OfficePart {
    * @param {Figures} figures
    * @param {Sales} sales
    */
-  renderChecklist({ booked }, { items }) {
+  renderChecklist({ sold }, { items }) {
     const { desk, priced } = this;
     // Complimentary tickets are no sale. Seats without an order were sold by the venue's own shop.
     const complimentary = items.reduce((sum, { tickets, amount }) => sum + (priced && amount === 0 ? tickets : 0), 0);
-    const sold = desk.session?.mode === 'live' && booked > complimentary;
-    return sold || this.ended || desk.session?.role !== 'owner' ? nothing
+    const selling = desk.session?.mode === 'live' && sold > complimentary;
+    return selling || this.ended || desk.session?.role !== 'owner' ? nothing
       : html`<overview-checklist .desk=${desk} .event=${this.event} .dated=${Boolean(this.show?.startsAt)} .priced=${priced} .draft=${this.draft}></overview-checklist>`;
   }
 
@@ -134,8 +134,8 @@ export class OfficeOverview extends OfficePart {
       return totals ? tile(id, 'reports', name, amount || zero, count) : tile(id, 'reports', name, count);
     };
     return html`<div class="tiles">
-      ${totals ? tile('revenue', 'reports', text('overview.revenue'), formatTotal(figures, 'captured') || zero, awaited ? text('overview.awaited', { money: awaited }) : text('overview.afterRefunds')) : nothing}
-      ${tile('tickets-sold', 'map', text('overview.sold'), number(figures.booked), html`${text('overview.ofCapacity', { count: figures.seats })}${renderMeter(figures.booked, figures.seats)}`)}
+      ${totals ? tile('revenue', 'reports', text('overview.revenue'), formatTotal(figures, 'revenue') || zero, awaited ? text('overview.awaited', { money: awaited }) : text('overview.afterRefunds')) : nothing}
+      ${tile('tickets-sold', 'map', text('overview.sold'), number(figures.sold), html`${text('overview.ofCapacity', { count: figures.seats })}${renderMeter(figures.sold, figures.seats)}`)}
       ${dayTile('today', text('overview.today'), 0)}${dayTile('yesterday', text('overview.yesterday'), 1)}
       ${this.waiting > 0 ? tile('waiting', 'resale', text('overview.waiting'), number(this.waiting)) : nothing}</div>`;
   }

@@ -40,11 +40,11 @@ export class OfficeReports extends OfficePart {
 }
 
 /** @param {import('./overview-sales.js').Totals} totals */
-function renderTotals({ currency, currencyDigits, open, authorised, captured, refundDue, refunded, kept = 0, owed = 0 }) {
+function renderTotals({ currency, currencyDigits, open, authorised, revenue, refundDue, refunded, kept = 0, owed = 0 }) {
   const tile = (/** @type {string} */ name, /** @type {number} */ amount, /** @type {string} */ note, warn = false) => html`
     <div class="card tile ${warn ? 'warn' : ''}"><p class="kicker">${name}</p><b>${money(amount, currency, currencyDigits)}</b><small>${note}</small></div>`;
   return html`<section class="tiles money" aria-label=${text('moneyIn', { currency })}>
-    ${tile(text('paid'), captured, text('paidMeans'))} ${tile(text('confirmed'), authorised, text('confirmedMeans'))} ${tile(text('open'), open, text('openMeans'))}
+    ${tile(text('overview.revenue'), revenue, text('overview.afterRefunds'))} ${tile(text('confirmed'), authorised, text('confirmedMeans'))} ${tile(text('open'), open, text('openMeans'))}
     ${tile(text('refundDue'), refundDue, refundDue > 0 ? `! ${text('toReturn')}` : text('nothingToReturn'), refundDue > 0)} ${tile(text('refunded'), refunded, text('refundedMeans'))}
     ${kept > 0 ? tile(text('kept'), kept, text('keptMeans')) : nothing} ${owed > 0 ? tile(text('owed'), owed, text('owedMeans')) : nothing}</section>`;
 }

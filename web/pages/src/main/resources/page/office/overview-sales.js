@@ -19,8 +19,9 @@ const TREND_DAYS = 28;
  * @typedef {Amount & {name: string, tickets: number}} TypeSales
  * @typedef {Amount & {kind: string, source: string, tickets: number}} SourceSales
  * @typedef {{items: Day[], ticketTypes?: TypeSales[], sources?: SourceSales[]}} Sales
- * @typedef {{currency: string, currencyDigits: number, open: number, authorised: number, captured: number, refundDue: number, refunded: number, kept?: number, owed?: number}} Totals
- * @typedef {{seats: number, booked: number, soldTwice: number, money: Totals, otherMoney?: Totals[]}} Figures
+ * @typedef {{currency: string, currencyDigits: number, open: number, authorised: number, captured: number, refundDue: number, refunded: number, kept?: number, owed?: number,
+ *   revenue: number}} Totals
+ * @typedef {{seats: number, booked: number, sold: number, soldTwice: number, money: Totals, otherMoney?: Totals[]}} Figures
  */
 
 export const salesStyle = css`
@@ -63,7 +64,7 @@ export function formatAmounts(amounts) {
 
 /**
  * @param {Figures} figures
- * @param {'captured' | 'authorised' | 'refundDue'} field
+ * @param {'revenue' | 'authorised' | 'refundDue'} field
  */
 export function formatTotal(figures, field) {
   return formatAmounts(totalsOf(figures).map((totals) => ({ ...totals, amount: totals[field] })));

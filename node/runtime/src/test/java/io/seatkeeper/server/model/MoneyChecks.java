@@ -29,7 +29,8 @@ final class MoneyChecks {
     Map<String, Long> shown = new HashMap<>();
     for (Event event : run.ledger.events) {
       JsonObject money = read(run, event, "/figures").getJsonObject("money");
-      for (String name : List.of("authorised", "captured", "refundDue", "refunded", "owed")) {
+      for (String name :
+          List.of("authorised", "captured", "refundDue", "refunded", "owed", "revenue")) {
         shown.merge(name, money.getLong(name, 0L), Long::sum);
       }
     }
@@ -48,7 +49,9 @@ final class MoneyChecks {
             "refunded",
             refunded,
             "owed",
-            sum(run, Order::owed)));
+            sum(run, Order::owed),
+            "revenue",
+            sum(run, order -> order.taken) - refunded));
   }
 
   static void refundsDue(Run run) {

@@ -44,6 +44,10 @@ final class ExpectedDifferences {
     allowTimeToPass();
     // Links have their key in the fragment since feature version 31.
     allow(".*/(link|url)", d -> withKeyInFragment(d).equals(now(d)));
+    // Releases up to 19c300ae left retained fees, refunds due and offered tickets out of a run.
+    allow(
+        "/v1/(runs|events/[^/]+/run)#.*/(paid/\\d+/amount|booked)",
+        d -> number(d.now()) > number(d.then()));
     if (history != History.OPENED) {
       allowRestore();
     }

@@ -52,7 +52,7 @@ public final class EventResponses {
       @ApiDoc("The event version that this response reflects.") long version,
       @ApiDoc("The total number of places.") long seats,
       @ApiDoc("Held places.") long held,
-      @ApiDoc("Sold places.") long booked,
+      @ApiDoc("Booked places.") long booked,
       @ApiDoc("Places with a custom status.") long other,
       @ApiDoc("Places that would be available but are blocked.") long blocked,
       @ApiDoc("Places that would be available but are not for sale.") long notForSale,
@@ -75,7 +75,11 @@ public final class EventResponses {
       @ApiDoc(
               "Totals for orders placed in a currency that the event used earlier. Absent if there"
                   + " are none.")
-          @Nullable List<Money> otherMoney) {}
+          @Nullable List<Money> otherMoney,
+      @ApiDoc(
+              "Sold places: the booked ones, and those whose ticket is offered for return. The"
+                  + " latter also count as available or held.")
+          long sold) {}
 
   @Json
   @ResponseSchema
@@ -91,7 +95,9 @@ public final class EventResponses {
       @ApiDoc("The amount retained for returned tickets; absent if there is none.")
           @Nullable Long kept,
       @ApiDoc("The amount still owed on changed orders; absent if there is none.")
-          @Nullable Long owed) {}
+          @Nullable Long owed,
+      @ApiDoc("The money received, less refunds made: captured, kept and refundDue together.")
+          long revenue) {}
 
   /** Counts per interval, oldest first. */
   @Json

@@ -86,6 +86,11 @@ public final class EventRevenue {
     return byCurrency;
   }
 
+  /** The money received, less refunds. A refund that is due counts until it is made. */
+  public static long netOf(EventRevenueView money) {
+    return money.captured() + money.retained() + money.refundDue();
+  }
+
   private static Money toMoney(String currency, EventRevenueView money) {
     return new Money(
         currency,
@@ -96,7 +101,8 @@ public final class EventRevenue {
         money.refundDue(),
         money.refunded(),
         nullIfZero(money.retained()),
-        nullIfZero(money.owed()));
+        nullIfZero(money.owed()),
+        netOf(money));
   }
 
   private static @Nullable Long nullIfZero(long amount) {

@@ -9,6 +9,7 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.state.EventRevenueView;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.events.reports.EventResponses.Figures;
 import io.seatkeeper.server.events.reports.EventResponses.Money;
@@ -70,7 +71,7 @@ public final class EventStatisticsEndpoint {
     EventMetadata event =
         events.findIncludingDeleted(WorkspaceScope.of(exchange), exchange.param("event"));
     PlaceCounts count =
-        event.read((view, state) -> new PlaceCounts(state, view.revenue(event.number())));
+        event.read(PlaceCounts::new);
     EventRates.Series series = metricRegistry.eventRates().series(event.number());
     Figures figures =
         count.toFigures(
@@ -107,6 +108,7 @@ public final class EventStatisticsEndpoint {
     private final String currency;
     private final EventRevenueView money;
     private final PublicSaleInventory onSale;
+    private final long sold;
     private long seats;
     private long held;
     private long booked;
@@ -115,10 +117,11 @@ public final class EventStatisticsEndpoint {
     private long notForSale;
     private long free;
 
-    private PlaceCounts(EventView event, EventRevenueView money) {
+    private PlaceCounts(ShardView view, EventView event) {
       this.version = event.version();
       this.currency = event.prices().currency();
-      this.money = money;
+      this.money = view.revenue(event.event());
+      this.sold = SoldPlaces.count(view, event);
       this.onSale = PublicSaleInventory.of(event);
       Venue venue = event.venue();
       for (int object = 0; object < venue.objectCount(); object++) {
@@ -180,7 +183,8 @@ public final class EventStatisticsEndpoint {
           series,
           onSale.free(),
           onSale.hasSignificantStock(booked) ? standstillMillis : 0,
-          moneys.size() > 1 ? moneys.subList(1, moneys.size()) : null);
+          moneys.size() > 1 ? moneys.subList(1, moneys.size()) : null,
+          sold);
     }
   }
 }

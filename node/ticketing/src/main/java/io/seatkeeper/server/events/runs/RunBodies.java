@@ -39,7 +39,7 @@ public final class RunBodies {
       @ApiDoc("The places of all dates. Of a cancelled date, only those still sold count.")
           long seats,
       @ApiDoc("The sold places of all dates.") long booked,
-      @ApiDoc("The captured payments of all dates, by currency.") List<PaidAmount> paid,
+      @ApiDoc("The money received for all dates, less refunds, by currency.") List<PaidAmount> paid,
       @ApiDoc(DATES) List<RunDate> dates,
       @ApiDoc("Pass it as after to continue the list after this run.") String cursor) {}
 
@@ -60,10 +60,10 @@ public final class RunBodies {
       @ApiDoc("Whether it stopped selling because an invariant was violated.") boolean fenced,
       @ApiDoc("Why changes to the run skip it; absent if they do not.") @Nullable DateLock locked,
       @ApiDoc("The number of places.") long seats,
-      @ApiDoc("Sold places.") long booked,
+      @ApiDoc("Sold places, including tickets that are offered for return.") long booked,
       @ApiDoc("Held places.") long held,
       @ApiDoc("Places that anyone can buy now.") long onSale,
-      @ApiDoc("Captured payments, by currency.") List<PaidAmount> paid,
+      @ApiDoc("The money received, less refunds, by currency.") List<PaidAmount> paid,
       @ApiDoc("Absent for a free event.") @Nullable PriceRange priceRange,
       @ApiDoc(
               "The settings that a change from the requested event would replace. Absent in lists"

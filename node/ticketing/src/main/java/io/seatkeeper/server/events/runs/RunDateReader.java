@@ -3,7 +3,6 @@ package io.seatkeeper.server.events.runs;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.InventoryCounts;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.events.cancellation.store.EventCancellationStore;
@@ -12,6 +11,7 @@ import io.seatkeeper.server.events.details.EventDetailsStore;
 import io.seatkeeper.server.events.details.EventSchedule;
 import io.seatkeeper.server.events.details.ShowTimeParser;
 import io.seatkeeper.server.events.reports.EventRevenue;
+import io.seatkeeper.server.events.reports.SoldPlaces;
 import io.seatkeeper.server.events.runs.RunBodies.DateLock;
 import io.seatkeeper.server.events.runs.RunBodies.PaidAmount;
 import io.seatkeeper.server.events.runs.RunBodies.PriceRange;
@@ -57,7 +57,7 @@ final class RunDateReader {
   /**
    * The part of an event's state that is cheap to read. Its figures change only with it.
    *
-   * @param payments the captured total or, for an archived event, the hash of its group's orders
+   * @param payments the revenue or, for an archived event, the hash of its group's orders
    */
   private record Header(long version, long payments, String name, EventSale sale, boolean fenced) {
     static Header of(ShardView view, EventView event) {
@@ -65,7 +65,7 @@ final class RunDateReader {
           event.version(),
           event.archived()
               ? view.indexes().hashOfOrders(event.group())
-              : view.revenue(event.event()).captured(),
+              : EventRevenue.netOf(view.revenue(event.event())),
           event.name(),
           event.sale(),
           event.fenced());
@@ -75,7 +75,8 @@ final class RunDateReader {
   private record Figures(
       Header header,
       long seats,
-      InventoryCounts counts,
+      long sold,
+      long held,
       long onSale,
       List<PaidAmount> paid,
       @Nullable PriceRange priceRange) {}
@@ -134,8 +135,8 @@ final class RunDateReader {
         header.fenced,
         lock,
         figures.seats,
-        figures.counts.booked(),
-        figures.counts.held(),
+        figures.sold,
+        figures.held,
         figures.onSale,
         figures.paid,
         figures.priceRange,
@@ -151,14 +152,15 @@ final class RunDateReader {
     }
     if (header.payments != 0) {
       EventRevenue.sumByCurrency(event.shard(), event.number())
-          .forEach((currency, revenue) -> totals.put(currency, revenue.captured()));
+          .forEach((currency, revenue) -> totals.put(currency, EventRevenue.netOf(revenue)));
     }
     List<PaidAmount> amounts = totals.entrySet().stream().map(PaidAmount::of).toList();
-    return event.read((_, view) ->
+    return event.read((shard, view) ->
         new Figures(
             header,
             view.venue().seatCount(),
-            view.counts(),
+            SoldPlaces.count(shard, view),
+            view.counts().held(),
             PublicSaleInventory.of(view).free(),
             amounts,
             PriceRange.of(prices)));

@@ -112,8 +112,7 @@ public final class OrderLists {
         newest ? OrderLists::newestFirstCursor : OrderView::reference;
     Predicate<OrderView> filter =
         order ->
-            (state == null || order.state() == state)
-                && (after == null || place.apply(order).compareTo(after) > 0);
+            matches(order, state) && (after == null || place.apply(order).compareTo(after) > 0);
     Stream<OrderView> candidates =
         archive.read(exchange.param("event"), exchange.credential(), (_, orders) -> orders.get());
     Stream<OrderView> left = candidates.filter(filter);
@@ -204,6 +203,16 @@ public final class OrderLists {
   /** Returns an order's sort key and cursor in the workspace's list. */
   private static String cursorOf(OrderView order) {
     return order.group() + "/" + order.reference();
+  }
+
+  /**
+   * Whether an order passes the filter by state. A refund can be due in any state, such as after a
+   * partial return, and whoever asks for refunds due needs them all.
+   */
+  static boolean matches(OrderView order, @Nullable OrderState state) {
+    return state == null
+        || order.state() == state
+        || (state == OrderState.REFUND_DUE && order.refundDue() > 0);
   }
 
   static int parseLimit(Exchange exchange) {

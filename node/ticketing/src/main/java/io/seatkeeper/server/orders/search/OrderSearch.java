@@ -45,9 +45,11 @@ public final class OrderSearch implements OrderProjection {
       """
       CREATE TABLE order_changes (
         order_id INTEGER PRIMARY KEY REFERENCES orders ON DELETE CASCADE,
-        workspace TEXT, position TEXT, changed_at INTEGER, state TEXT, shop_reference TEXT);
+        workspace TEXT, position TEXT, changed_at INTEGER, state TEXT, shop_reference TEXT,
+        refund_due INTEGER);
       CREATE INDEX by_change ON order_changes (workspace, position);
       CREATE INDEX by_state ON order_changes (workspace, state, position);
+      CREATE INDEX by_refund_due ON order_changes (workspace, position) WHERE refund_due;
       CREATE INDEX by_shop_reference ON order_changes (workspace, shop_reference, position)
         WHERE shop_reference <> '';
       CREATE INDEX by_reference ON orders (reference);
@@ -87,13 +89,14 @@ public final class OrderSearch implements OrderProjection {
     String position = sortKey(order);
     ShopNote note = order.annotations().note();
     sql.update(
-        "INSERT INTO order_changes VALUES (?, ?, ?, ?, ?, ?)",
+        "INSERT INTO order_changes VALUES (?, ?, ?, ?, ?, ?, ?)",
         id,
         order.workspace(),
         position,
         order.changedWallMillis(),
         order.state().name(),
-        note.reference());
+        note.reference(),
+        OrderLists.matches(order, OrderState.REFUND_DUE) ? 1 : 0);
     for (int event : order.events()) {
       sql.update("INSERT INTO order_events VALUES (?, ?, ?)", id, event, position);
     }
@@ -180,6 +183,9 @@ public final class OrderSearch implements OrderProjection {
       if (!events.isEmpty()) {
         return "order_events INDEXED BY by_event WHERE event IN (SELECT value FROM json_each(?8))";
       }
+      if (state == OrderState.REFUND_DUE) {
+        return "order_changes INDEXED BY by_refund_due WHERE workspace = ?1 AND refund_due";
+      }
       return state == null
           ? "order_changes INDEXED BY by_change WHERE workspace = ?1"
           : "order_changes INDEXED BY by_state WHERE workspace = ?1 AND state = ?4";
@@ -202,7 +208,7 @@ public final class OrderSearch implements OrderProjection {
         exchange,
         selectRows(filter, after, limit + 1),
         limit,
-        order -> state == null || order.state() == state ? sortKey(order) : null);
+        order -> OrderLists.matches(order, state) ? sortKey(order) : null);
   }
 
   /** The event with a key, and the deleted events that had it. */
@@ -253,7 +259,8 @@ public final class OrderSearch implements OrderProjection {
     CROSS JOIN orders ON id = walked.order_id
     CROSS JOIN order_changes changes ON changes.order_id = id
     WHERE orders.workspace = ?1 AND walked.position > ?2 AND changed_at >= ?3
-      AND (?4 IS NULL OR state = ?4) AND (?5 IS NULL OR shop_reference = ?5)
+      AND (?4 IS NULL OR state = ?4 OR (?4 = 'REFUND_DUE' AND refund_due))
+      AND (?5 IS NULL OR shop_reference = ?5)
       AND (?6 IS NULL OR orders.id IN matching OR EXISTS (
         SELECT 1 FROM order_metadata WHERE order_id = orders.id AND name = ?6 AND value = ?7))
       AND (?8 = '[]' OR EXISTS (

@@ -73,7 +73,8 @@ class FiguresTest {
                 "authorised", 0L,
                 "captured", 0L,
                 "refundDue", 0L,
-                "refunded", 0L));
+                "refunded", 0L,
+                "revenue", 0L));
   }
 
   /** The organiser changes the currency after somebody has ordered. */
@@ -99,7 +100,8 @@ class FiguresTest {
         "authorised", 0L,
         "captured", 0L,
         "refundDue", 0L,
-        "refunded", 0L);
+        "refunded", 0L,
+        "revenue", 0L);
   }
 
   @Test
