@@ -65,6 +65,7 @@ export class OverviewAttention extends OfficePart {
     const item = (/** @type {string} */ words, /** @type {string} */ href) => html`<a href=${href}><span>${words}</span> <b>${text('attention.review')}</b></a>`;
     const items = [
       figures?.soldTwice && item(`${text('soldTwice')}: ${text('stopTheSale')}`, eventPlace(event, 'monitor')),
+      figures?.providerDown && item(text('attention.providerDown'), eventPlace(event, 'monitor')),
       this.mailsWait && item(text('attention.mailsWait'), '#/connections'),
       this.noSeller && figures?.money.captured && item(text('attention.noSeller'), '#/profile'),
       disputes.length > 0 && item(text('attention.disputes', { count: disputes.length }), '#/refunds'),

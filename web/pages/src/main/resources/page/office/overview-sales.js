@@ -21,7 +21,7 @@ const TREND_DAYS = 28;
  * @typedef {{items: Day[], ticketTypes?: TypeSales[], sources?: SourceSales[]}} Sales
  * @typedef {{currency: string, currencyDigits: number, open: number, authorised: number, captured: number, refundDue: number, refunded: number, kept?: number, owed?: number,
  *   revenue: number}} Totals
- * @typedef {{seats: number, booked: number, sold: number, soldTwice: number, money: Totals, otherMoney?: Totals[]}} Figures
+ * @typedef {{seats: number, booked: number, sold: number, soldTwice: number, providerDown: boolean, money: Totals, otherMoney?: Totals[]}} Figures
  */
 
 export const salesStyle = css`

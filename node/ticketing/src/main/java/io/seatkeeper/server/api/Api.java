@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api;
 
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.api.feature.ApiContext;
@@ -160,6 +161,10 @@ public final class Api implements AutoCloseable {
 
   public CellMover cellMover() {
     return features.moves.mover();
+  }
+
+  public boolean isPaymentProviderDown(Mode mode) {
+    return features.orders.paymentProcessor().isProviderDown(mode);
   }
 
   public EventDirectory events() {

@@ -66,6 +66,7 @@ final class FeatureGraph {
   final MovesFeature moves;
   final CellsFeature cells;
   final CustomTextsFeature texts;
+  final OrdersFeature orders;
   final PaymentsFeature payments;
   final PersonalFields personalFields;
   final SetupFeature setup;
@@ -102,7 +103,7 @@ final class FeatureGraph {
         new WaitingRoomFeature(
             context, prices, details, texts, appearance, fileSettings.webhooks()));
 
-    var orders = register(new OrdersFeature(context, prices, seats, details));
+    orders = register(new OrdersFeature(context, prices, seats, details));
     var baskets = register(new BasketsFeature(context, orders));
     personalFields = new PersonalFields(orders.service(), baskets::ordersOf);
     var receipts = register(new ReceiptsFeature(context, details, texts, orders));

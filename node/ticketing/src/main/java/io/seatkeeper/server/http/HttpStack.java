@@ -119,7 +119,9 @@ final class HttpStack implements AutoCloseable {
     node.router().subscribe(_ -> metricRegistry.eventRates());
     node.router().subscribe(_ -> metricRegistry.doubleSaleDetector());
     routes.addAll(
-        new EventStatisticsEndpoint(api.events(), metricRegistry, feed::watchers, time).routes());
+        new EventStatisticsEndpoint(
+                api.events(), metricRegistry, feed::watchers, api::isPaymentProviderDown, time)
+            .routes());
     this.warmUp = new WarmUpEndpoints(node, api.events(), context.cells(), metricRegistry, time);
     this.providerLimits =
         new ProviderLimitExchange(

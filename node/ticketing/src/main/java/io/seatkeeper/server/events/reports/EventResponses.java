@@ -79,7 +79,11 @@ public final class EventResponses {
       @ApiDoc(
               "Sold places: the booked ones, and those whose ticket is offered for return. The"
                   + " latter also count as available or held.")
-          long sold) {}
+          long sold,
+      @ApiDoc(
+              "Whether the payment provider has not responded to the latest payments on this node."
+                  + " Always false for a free event.")
+          boolean providerDown) {}
 
   @Json
   @ResponseSchema

@@ -7,6 +7,7 @@ import static io.seatkeeper.server.route.RouteScope.EVENT;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.EventRevenueView;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 
 /**
  * Serves an event's live statistics: places, revenue, watchers, and activity over the last few
@@ -40,21 +42,25 @@ public final class EventStatisticsEndpoint {
   private final EventDirectory events;
   private final MetricRegistry metricRegistry;
   private final IntUnaryOperator watchers;
+  private final Predicate<Mode> providerDown;
   private final EventRevenue eventRevenue;
 
   /**
    * Creates the endpoint.
    *
    * @param watchers maps an event's number to its number of watchers on this node
+   * @param providerDown whether a mode's payment provider does not respond
    */
   public EventStatisticsEndpoint(
       EventDirectory events,
       MetricRegistry metricRegistry,
       IntUnaryOperator watchers,
+      Predicate<Mode> providerDown,
       TimeSource time) {
     this.events = events;
     this.metricRegistry = metricRegistry;
     this.watchers = watchers;
+    this.providerDown = providerDown;
     this.time = time;
     this.eventRevenue = new EventRevenue(time);
   }
@@ -70,8 +76,7 @@ public final class EventStatisticsEndpoint {
   private ApiResponse readStatistics(Exchange exchange) {
     EventMetadata event =
         events.findIncludingDeleted(WorkspaceScope.of(exchange), exchange.param("event"));
-    PlaceCounts count =
-        event.read(PlaceCounts::new);
+    PlaceCounts count = event.read(PlaceCounts::new);
     EventRates.Series series = metricRegistry.eventRates().series(event.number());
     Figures figures =
         count.toFigures(
@@ -88,7 +93,8 @@ public final class EventStatisticsEndpoint {
                 series.held(),
                 series.expired(),
                 series.throttled()),
-            Duration.ofSeconds(series.stallSeconds()).toMillis());
+            Duration.ofSeconds(series.stallSeconds()).toMillis(),
+            !count.currency.isEmpty() && providerDown.test(event.mode()));
     return ApiResponse.json(200, figures);
   }
 
@@ -167,7 +173,12 @@ public final class EventStatisticsEndpoint {
     }
 
     Figures toFigures(
-        List<Money> moneys, long soldTwice, int watchers, Series series, long standstillMillis) {
+        List<Money> moneys,
+        long soldTwice,
+        int watchers,
+        Series series,
+        long standstillMillis,
+        boolean providerDown) {
       return new Figures(
           version,
           seats,
@@ -184,7 +195,8 @@ public final class EventStatisticsEndpoint {
           onSale.free(),
           onSale.hasSignificantStock(booked) ? standstillMillis : 0,
           moneys.size() > 1 ? moneys.subList(1, moneys.size()) : null,
-          sold);
+          sold,
+          providerDown);
     }
   }
 }

@@ -1,4 +1,7 @@
-/** Divides a provider's rate limit among the nodes, and sizes concurrency to match it. */
+/**
+ * Divides a provider's rate limit among the nodes, sizes concurrency to match it, and notices
+ * outages.
+ */
 @NullMarked
 package io.seatkeeper.server.payment.pacing;
 

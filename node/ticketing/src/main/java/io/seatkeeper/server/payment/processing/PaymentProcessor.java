@@ -1,5 +1,6 @@
 package io.seatkeeper.server.payment.processing;
 
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.RequestKey;
@@ -22,6 +23,7 @@ import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.payment.method.RefundProgress;
 import io.seatkeeper.server.payment.pacing.CheckSlots;
 import io.seatkeeper.server.payment.pacing.PaymentSlots;
+import io.seatkeeper.server.payment.pacing.ProviderOutages;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess.KeyedStep;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.problem.Problem;
@@ -69,6 +71,7 @@ public final class PaymentProcessor implements AutoCloseable {
   private final Refunds refunds;
   private final RefundCheck refundCheck;
   private final CheckSlots checkSlots;
+  private final ProviderOutages outages;
   private final PaymentScheduler scheduler;
   private final PendingPaymentChecks pendingChecks;
   private final InFlightPayments payments;
@@ -105,8 +108,10 @@ public final class PaymentProcessor implements AutoCloseable {
     this.refundCheck = new RefundCheck(orders, settings);
     this.checkSlots =
         new CheckSlots(() -> providers.ownReadsPerSecond().orElse(UNLIMITED_READS_PER_SECOND));
+    this.outages = new ProviderOutages(time);
     this.scheduler =
-        new PaymentScheduler(orders, providers, settings.mostUnderWay(), checkSlots, clock);
+        new PaymentScheduler(
+            orders, providers, settings.mostUnderWay(), checkSlots, clock, outages, time);
     this.payments = new InFlightPayments(scheduler);
     this.pendingChecks = new PendingPaymentChecks(this::tryReconcile, checkSlots.awaited());
     listening.addAll(providers.listen(provider -> provider.listen(this::reconcileLater)));
@@ -143,6 +148,11 @@ public final class PaymentProcessor implements AutoCloseable {
   /** The number of provider calls that got no response in time. */
   public long unansweredCalls() {
     return unanswered.get();
+  }
+
+  /** Whether the latest payments that buyers attempted on this node got no response. */
+  public boolean isProviderDown(Mode mode) {
+    return outages.isDown(mode);
   }
 
   /** The number of provider calls rejected because the shop's keys or prices are wrong. */
@@ -318,9 +328,26 @@ public final class PaymentProcessor implements AutoCloseable {
     }
     Standing standing =
         attempt != null && card != null && state == OrderState.OPEN
-            ? calls.call(() -> provider.authorise(charge, card, attempt.offered))
+            ? authorise(provider, charge, card, attempt.offered)
             : calls.call(() -> provider.find(charge));
     return steps.run(name, context, provider, standing, key);
+  }
+
+  private Standing authorise(
+      PaymentProvider provider, Charge charge, Card card, List<PaymentMethod> offered)
+      throws InterruptedException {
+    try {
+      Standing standing = calls.call(() -> provider.authorise(charge, card, offered));
+      // A provider's client may put a buyer off without having called it.
+      if (!(standing instanceof Standing.Pending)) {
+        outages.onAnswer(charge.mode());
+      }
+      return standing;
+    } catch (UnansweredException e) {
+      outages.onNoAnswer(charge.mode());
+      scheduler.extendDuringOutage(charge.name());
+      throw e;
+    }
   }
 
   /**

@@ -2,26 +2,30 @@ package io.seatkeeper.server.payment.processing;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Card;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentProvider;
 import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.server.payment.pacing.CheckSlots;
 import io.seatkeeper.server.payment.pacing.PaymentSlots;
+import io.seatkeeper.server.payment.pacing.ProviderOutages;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.processing.PaymentQueue.Entry;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when payments start. If a provider limits payments per second, buyers queue, and their
- * orders are extended once if necessary.
+ * orders are extended once if necessary. So are those whose payment the provider does not answer.
  */
 final class PaymentScheduler implements AutoCloseable {
   /** The time that a buyer must have left for the bank's approval after a long wait. */
@@ -29,6 +33,9 @@ final class PaymentScheduler implements AutoCloseable {
 
   /** The single extension that an order gets, if its events allow it. */
   private static final long EXTENSION_MILLIS = 600_000;
+
+  /** Outages outlast queues, but the seats of buyers who give up stay held for this long. */
+  static final long OUTAGE_EXTENSION_MILLIS = 1_800_000;
 
   /** An order is extended when at most this much time is left, before its buyer is warned. */
   private static final long THRESHOLD_MILLIS = 90_000;
@@ -47,6 +54,9 @@ final class PaymentScheduler implements AutoCloseable {
   private final CheckSlots checks;
   private final PaymentClock clock;
   private final PaymentSlots slots;
+  private final ProviderOutages outages;
+  private final TimeSource time;
+  private final Set<OrderName> unanswered = ConcurrentHashMap.newKeySet();
   private final Map<Mode, PaymentQueue> queues = new ConcurrentHashMap<>();
   private final Map<OrderName, Entry> entries = new ConcurrentHashMap<>();
   private volatile boolean closed;
@@ -56,7 +66,11 @@ final class PaymentScheduler implements AutoCloseable {
       Providers providers,
       int maxInFlight,
       CheckSlots checks,
-      PaymentClock clock) {
+      PaymentClock clock,
+      ProviderOutages outages,
+      TimeSource time) {
+    this.outages = outages;
+    this.time = time;
     this.checks = checks;
     this.orders = orders;
     this.providers = providers;
@@ -242,6 +256,35 @@ final class PaymentScheduler implements AutoCloseable {
       }
     }
     return false;
+  }
+
+  /**
+   * Keeps the seats of a buyer whose payment got no answer. The single extension waits until the
+   * order is about to expire, and is saved if the provider is back by then.
+   */
+  void extendDuringOutage(OrderName name) throws InterruptedException {
+    OrderContext context = closed ? null : orders.find(name);
+    if (context == null || context.remainingMillis() == 0 || extensionMillis(context) == 0) {
+      return;
+    }
+    long spareMillis = context.remainingMillis() - extendThresholdMillis(context);
+    if (spareMillis <= 0) {
+      long millis = Math.min(OUTAGE_EXTENSION_MILLIS, context.maxHoldMillis());
+      PaymentApprovalOrderExtender.extend(orders, name, context, millis);
+    } else if (unanswered.add(name)) {
+      PeriodicTask.after(time, spareMillis, () -> extendIfStillDown(name, context.mode()));
+    }
+  }
+
+  private void extendIfStillDown(OrderName name, Mode mode) {
+    unanswered.remove(name);
+    try {
+      if (outages.wasLastUnanswered(mode)) {
+        PeriodicTask.runLoggingFailure("payment-outage", () -> extendDuringOutage(name));
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Whether an order's payment is queued. It may be reconciled in the meantime. */

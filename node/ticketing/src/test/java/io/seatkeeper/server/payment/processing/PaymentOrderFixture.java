@@ -53,7 +53,7 @@ final class PaymentOrderFixture implements PaymentOrderAccess {
   static final long PAY_MILLIS = 30_000;
 
   /** After that an order has ended, also one that got more time. */
-  static final long MAX_MILLIS = PAY_MILLIS + PaymentApprovalOrderExtender.MAX_MILLIS + 1;
+  static final long MAX_MILLIS = PAY_MILLIS + PaymentScheduler.OUTAGE_EXTENSION_MILLIS + 1;
 
   private static final String WORKSPACE = "acme";
 

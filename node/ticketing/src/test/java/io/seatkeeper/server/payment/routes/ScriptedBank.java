@@ -34,6 +34,9 @@ public final class ScriptedBank implements PaymentProvider {
   /** The token of a payment that succeeds at once. */
   public static final String QUICK = "quick-payment";
 
+  /** The token of a payment that gets no answer. */
+  public static final String SILENT = "silent-payment";
+
   private final Map<OrderName, Standing> payments = new HashMap<>();
   private final Map<String, List<MadeRefund>> refunds = new HashMap<>();
   private final Map<OrderName, Integer> lookups = new HashMap<>();
@@ -117,6 +120,9 @@ public final class ScriptedBank implements PaymentProvider {
 
   @Override
   public synchronized Standing authorise(Charge charge, Card card) {
+    if (card.number().equals(SILENT)) {
+      throw new UnansweredException("The bank is down.");
+    }
     return payments.computeIfAbsent(
         charge.name(),
         order ->

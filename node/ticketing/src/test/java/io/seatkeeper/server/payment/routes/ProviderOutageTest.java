@@ -1,0 +1,122 @@
+package io.seatkeeper.server.payment.routes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Until;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Orders have ten minutes, and the provider does not answer. */
+class ProviderOutageTest {
+  private static final Duration UNTIL_LAST_MINUTE = Duration.ofMinutes(9);
+
+  @TempDir private static Path directory;
+  @AutoClose private static TestServer server;
+  private static int events;
+
+  private TestShop shop;
+  private Opened order;
+
+  @BeforeAll
+  static void start() {
+    server =
+        TestServer.start(TestServer.adjustableConfig(directory), new ScriptedBank().settings());
+  }
+
+  @BeforeEach
+  void openOrderWhileTheProviderAnswers() {
+    shop = TestShop.open(server, "show" + ++events);
+    pay(shop.order("Stalls-A-5"), ScriptedBank.QUICK);
+    order = shop.order("Stalls-A-1");
+  }
+
+  private void pay(Opened unpaid, String token) {
+    JsonObject card = JsonObject.of("number", token);
+    assertThat(shop.step(unpaid, "payment", JsonObject.of("card", card).encode()).status())
+        .isEqualTo(token.equals(ScriptedBank.SILENT) ? 202 : 200);
+  }
+
+  private void payInVain(int times) {
+    for (int attempt = 0; attempt < times; attempt++) {
+      pay(order, ScriptedBank.SILENT);
+    }
+  }
+
+  private Object isProviderDown() {
+    return server.get(shop.path("/figures")).json("providerDown");
+  }
+
+  private long minutesLeft() {
+    return Math.round(shop.getAsShop(order).number("remainingMillis") / 60_000.0);
+  }
+
+  @Test
+  void shouldReportAnOutageAfterThreePaymentsWithoutAnAnswer() {
+    payInVain(2);
+    assertThat(isProviderDown()).isEqualTo(false);
+
+    payInVain(1);
+
+    assertThat(isProviderDown()).isEqualTo(true);
+  }
+
+  @Test
+  void shouldEndTheOutageWithTheFirstAnswer() {
+    payInVain(3);
+
+    pay(order, ScriptedBank.QUICK);
+
+    assertThat(isProviderDown()).isEqualTo(false);
+  }
+
+  @Test
+  void shouldForgetAnOutageWhileNobodyPays() {
+    payInVain(3);
+
+    server.advance(Duration.ofMinutes(10));
+
+    assertThat(isProviderDown()).isEqualTo(false);
+  }
+
+  @Test
+  void shouldLetAWaitingBuyerPayAfterTheOriginalDeadline() {
+    payInVain(1);
+    server.advance(UNTIL_LAST_MINUTE);
+    Until.holds("the order is extended", () -> minutesLeft() == 30);
+    server.advance(Duration.ofMinutes(25));
+
+    pay(order, ScriptedBank.QUICK);
+
+    assertThat(shop.state(order)).isEqualTo("captured");
+  }
+
+  @Test
+  void shouldExtendAnOrderAtOnceInItsLastMinute() {
+    server.advance(UNTIL_LAST_MINUTE);
+
+    payInVain(1);
+
+    assertThat(minutesLeft()).isEqualTo(30);
+  }
+
+  @Test
+  void shouldLetTheOrderExpireIfTheProviderIsBackInTime() {
+    payInVain(1);
+    pay(shop.order("Stalls-A-2"), ScriptedBank.QUICK);
+
+    for (int step = 0; step < 22; step++) {
+      server.advance(Duration.ofSeconds(30));
+    }
+
+    Until.holds("it has expired", () -> shop.state(order).equals("expired"));
+  }
+}
