@@ -55,6 +55,7 @@ final class Operations {
           new Operation("pay earlier total", 3, Payments::payEarlierTotal),
           new Operation("end", 6, Payments::end),
           new Operation("refund", 6, Payments::refund),
+          new Operation("refund at provider", 3, Payments::refundAtProvider),
           new Operation("return seat", 6, Corrections::returnSeat),
           new Operation("exchange seat", 5, Corrections::exchangeSeat),
           new Operation("pay at till", 5, Payments::payAtTill),

@@ -7,6 +7,8 @@ import io.seatkeeper.server.model.Ledger.Basket;
 import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.seatkeeper.server.model.Ledger.Till;
+import io.seatkeeper.server.payment.MadeRefund;
+import io.seatkeeper.server.payment.OrderName;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
@@ -180,6 +182,24 @@ final class Payments {
               run.step(order, "refunds", due.put("refund", run.unique("refund")));
             }
           }
+          order.refund();
+        });
+  }
+
+  /** Staff refund the whole of an order's only payment in the provider's dashboard. */
+  static void refundAtProvider(Run run) {
+    run.order(order ->
+            order.is(Stage.BOOKED)
+                && order.byCard
+                && order.taken == order.charged
+                && order.refunded == 0
+                && order.worth() > 0)
+        .ifPresent(order -> {
+          run.node.provider.report(
+              new OrderName(order.event.key, order.reference),
+              run.read(order, "").getString("payment"),
+              new MadeRefund(run.unique("refund"), order.taken, MadeRefund.State.RETURNED));
+          order.end();
           order.refund();
         });
   }

@@ -4,8 +4,10 @@ import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Card;
 import io.seatkeeper.server.payment.Charge;
+import io.seatkeeper.server.payment.MadeRefund;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PartRefund;
+import io.seatkeeper.server.payment.PaymentNews;
 import io.seatkeeper.server.payment.PaymentProvider;
 import io.seatkeeper.server.payment.Standing;
 import io.seatkeeper.server.payment.TestProvider;
@@ -15,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The test provider, whose buyers go to a bank first if their form offers another method. */
@@ -28,12 +32,37 @@ final class RedirectingProvider implements PaymentProvider, MerchantAccount {
   /** The status of the attempts that have not been approved, by idempotency id. */
   private final Map<String, Standing> unapproved = new ConcurrentHashMap<>();
 
+  private final List<PaymentNews> listeners = new CopyOnWriteArrayList<>();
+
+  /** The refund that is being reported, by payment. A restore may take it back afterwards. */
+  private final Map<String, MadeRefund> reported = new ConcurrentHashMap<>();
+
   RedirectingProvider(TimeSource time) {
     this.cards = new TestProvider(time);
   }
 
   void approve(String secret) {
     unapproved.remove(secret);
+  }
+
+  /** Reports twice that staff have made a refund here, and returns once the node has handled it. */
+  void report(OrderName order, String payment, MadeRefund refund) {
+    reported.put(payment, refund);
+    try {
+      for (PaymentNews listener : listeners) {
+        listener.refund(order, payment);
+        listener.refund(order, payment);
+      }
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    } finally {
+      reported.remove(payment);
+    }
+  }
+
+  @Override
+  public List<MadeRefund> refunds(Charge charge, String payment) {
+    return Stream.ofNullable(reported.get(payment)).toList();
   }
 
   @Override
@@ -104,6 +133,12 @@ final class RedirectingProvider implements PaymentProvider, MerchantAccount {
   @Override
   public Listening listen(Consumer<OrderName> listener) {
     return cards.listen(listener);
+  }
+
+  @Override
+  public Listening listen(PaymentNews news) {
+    listeners.add(news);
+    return () -> listeners.remove(news);
   }
 
   @Override
