@@ -7,8 +7,10 @@ import static io.seatkeeper.server.route.RouteScope.EVENT;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.EventRevenueView;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.events.reports.EventResponses.Figures;
 import io.seatkeeper.server.events.reports.EventResponses.Money;
@@ -27,6 +29,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 
 /**
  * Serves an event's live statistics: places, revenue, watchers, and activity over the last few
@@ -39,21 +42,25 @@ public final class EventStatisticsEndpoint {
   private final EventDirectory events;
   private final MetricRegistry metricRegistry;
   private final IntUnaryOperator watchers;
+  private final Predicate<Mode> providerDown;
   private final EventRevenue eventRevenue;
 
   /**
    * Creates the endpoint.
    *
    * @param watchers maps an event's number to its number of watchers on this node
+   * @param providerDown whether a mode's payment provider does not respond
    */
   public EventStatisticsEndpoint(
       EventDirectory events,
       MetricRegistry metricRegistry,
       IntUnaryOperator watchers,
+      Predicate<Mode> providerDown,
       TimeSource time) {
     this.events = events;
     this.metricRegistry = metricRegistry;
     this.watchers = watchers;
+    this.providerDown = providerDown;
     this.time = time;
     this.eventRevenue = new EventRevenue(time);
   }
@@ -69,8 +76,7 @@ public final class EventStatisticsEndpoint {
   private ApiResponse readStatistics(Exchange exchange) {
     EventMetadata event =
         events.findIncludingDeleted(WorkspaceScope.of(exchange), exchange.param("event"));
-    PlaceCounts count =
-        event.read((view, state) -> new PlaceCounts(state, view.revenue(event.number())));
+    PlaceCounts count = event.read(PlaceCounts::new);
     EventRates.Series series = metricRegistry.eventRates().series(event.number());
     Figures figures =
         count.toFigures(
@@ -87,7 +93,8 @@ public final class EventStatisticsEndpoint {
                 series.held(),
                 series.expired(),
                 series.throttled()),
-            Duration.ofSeconds(series.stallSeconds()).toMillis());
+            Duration.ofSeconds(series.stallSeconds()).toMillis(),
+            !count.currency.isEmpty() && providerDown.test(event.mode()));
     return ApiResponse.json(200, figures);
   }
 
@@ -107,6 +114,7 @@ public final class EventStatisticsEndpoint {
     private final String currency;
     private final EventRevenueView money;
     private final PublicSaleInventory onSale;
+    private final long sold;
     private long seats;
     private long held;
     private long booked;
@@ -115,10 +123,11 @@ public final class EventStatisticsEndpoint {
     private long notForSale;
     private long free;
 
-    private PlaceCounts(EventView event, EventRevenueView money) {
+    private PlaceCounts(ShardView view, EventView event) {
       this.version = event.version();
       this.currency = event.prices().currency();
-      this.money = money;
+      this.money = view.revenue(event.event());
+      this.sold = SoldPlaces.count(view, event);
       this.onSale = PublicSaleInventory.of(event);
       Venue venue = event.venue();
       for (int object = 0; object < venue.objectCount(); object++) {
@@ -164,7 +173,12 @@ public final class EventStatisticsEndpoint {
     }
 
     Figures toFigures(
-        List<Money> moneys, long soldTwice, int watchers, Series series, long standstillMillis) {
+        List<Money> moneys,
+        long soldTwice,
+        int watchers,
+        Series series,
+        long standstillMillis,
+        boolean providerDown) {
       return new Figures(
           version,
           seats,
@@ -180,7 +194,9 @@ public final class EventStatisticsEndpoint {
           series,
           onSale.free(),
           onSale.hasSignificantStock(booked) ? standstillMillis : 0,
-          moneys.size() > 1 ? moneys.subList(1, moneys.size()) : null);
+          moneys.size() > 1 ? moneys.subList(1, moneys.size()) : null,
+          sold,
+          providerDown);
     }
   }
 }

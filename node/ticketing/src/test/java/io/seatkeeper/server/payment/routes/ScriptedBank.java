@@ -34,6 +34,9 @@ public final class ScriptedBank implements PaymentProvider {
   /** The token of a payment that succeeds at once. */
   public static final String QUICK = "quick-payment";
 
+  /** The token of a payment that gets no answer. */
+  public static final String SILENT = "silent-payment";
+
   private final Map<OrderName, Standing> payments = new HashMap<>();
   private final Map<String, List<MadeRefund>> refunds = new HashMap<>();
   private final Map<OrderName, Integer> lookups = new HashMap<>();
@@ -83,9 +86,26 @@ public final class ScriptedBank implements PaymentProvider {
   }
 
   void dispute(OrderName order, String id, Dispute.State state) throws InterruptedException {
+    dispute(order, id, state, 100);
+  }
+
+  void dispute(OrderName order, String id, Dispute.State state, long amount)
+      throws InterruptedException {
     for (PaymentNews listener : listeners) {
       listener.dispute(
-          order, new Dispute(id, paymentOf(order), state, "fraudulent", 100, "EUR", 0, null));
+          order, new Dispute(id, paymentOf(order), state, "fraudulent", amount, "EUR", 0, null));
+    }
+  }
+
+  /** Staff refund at the provider; {@link #reportRefunds} sends the notification. */
+  synchronized void refundInDashboard(OrderName order, long amount) {
+    List<MadeRefund> all = refundsOf(paymentOf(order));
+    all.add(new MadeRefund("re_dashboard" + all.size(), amount, MadeRefund.State.RETURNED));
+  }
+
+  void reportRefunds(OrderName order) throws InterruptedException {
+    for (PaymentNews listener : listeners) {
+      listener.refund(order, paymentOf(order));
     }
   }
 
@@ -100,6 +120,9 @@ public final class ScriptedBank implements PaymentProvider {
 
   @Override
   public synchronized Standing authorise(Charge charge, Card card) {
+    if (card.number().equals(SILENT)) {
+      throw new UnansweredException("The bank is down.");
+    }
     return payments.computeIfAbsent(
         charge.name(),
         order ->
