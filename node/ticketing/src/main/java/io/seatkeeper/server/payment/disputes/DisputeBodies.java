@@ -47,6 +47,10 @@ public final class DisputeBodies {
 
     /** Whether a report is older than this record. An inquiry precedes any other kind. */
     boolean supersedes(Dispute report) {
+      if (state == Dispute.State.LOST && report.kind() != Dispute.Kind.CHARGEBACK) {
+        // Only winning the chargeback brings lost money back.
+        return true;
+      }
       boolean wasInquiry = kind == Dispute.Kind.INQUIRY;
       if (kind != null && wasInquiry != (report.kind() == Dispute.Kind.INQUIRY)) {
         return !wasInquiry;

@@ -241,7 +241,8 @@ public final class DisputeStore implements DisputeSink {
         workspace == null ? KeptDispute.NONE : documents.get(workspace, dispute).record();
     return switch (stored.state()) {
       case OPEN, ANSWERED -> Verdict.UNDECIDED;
-      case WON -> Verdict.WON;
+      case WON ->
+          stored.kindOrChargeback() == Dispute.Kind.CHARGEBACK ? Verdict.WON : Verdict.UNDECIDED;
       // Releases up to 19c300ae did not store when a dispute was closed.
       case LOST -> stored.closedAt() == null ? Verdict.LOST_IN_EARLIER_RELEASE : Verdict.LOST;
     };

@@ -54,6 +54,7 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
   /** The stored outcome of a dispute. */
   public enum Verdict {
     UNDECIDED,
+    /** Won as a chargeback, which is final. */
     WON,
     LOST,
     /** Stored by a release in which a lost dispute left the tickets valid. */
@@ -135,14 +136,16 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
     if (orders.isInAnotherCell(order)) {
       return;
     }
+    // Only a chargeback can be won after it was lost. A closed inquiry is an earlier stage.
+    boolean chargeback = dispute.kind() == Dispute.Kind.CHARGEBACK;
     if (dispute.state() == Dispute.State.LOST) {
       Verdict verdict = disputes.verdictOf(order, dispute.id());
-      if (verdict == Verdict.WON) {
+      if (verdict == Verdict.WON && chargeback) {
         // A loss can turn into a win, but not the other way round: this report is out of date.
         return;
       }
       external.recordLoss(order, dispute, verdict == Verdict.LOST_IN_EARLIER_RELEASE);
-    } else if (dispute.state() == Dispute.State.WON) {
+    } else if (dispute.state() == Dispute.State.WON && chargeback) {
       external.recordWin(order, dispute);
     }
     disputes.saveDispute(order, dispute);

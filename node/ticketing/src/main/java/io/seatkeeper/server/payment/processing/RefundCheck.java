@@ -16,6 +16,7 @@ import io.seatkeeper.server.payment.method.OfflinePayment;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess.Step;
 import io.seatkeeper.server.problem.Problem;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -63,7 +64,12 @@ final class RefundCheck {
   /** Records those of a payment's refunds that have succeeded or failed. */
   void recordOutcomes(OrderName name, String payment, List<MadeRefund> refunds)
       throws InterruptedException {
-    for (MadeRefund refund : refunds) {
+    // A replacement that was counted beside the refund that failed could use up the order's money.
+    List<MadeRefund> failuresFirst =
+        refunds.stream()
+            .sorted(Comparator.comparing(refund -> refund.state() != MadeRefund.State.FAILED))
+            .toList();
+    for (MadeRefund refund : failuresFirst) {
       OrderContext now = orders.find(name);
       if (now == null) {
         return;

@@ -17,6 +17,8 @@ class KeptDisputeTest {
     "CHARGEBACK, OPEN, INQUIRY, OPEN, true",
     "CHARGEBACK, OPEN, INQUIRY, WON, true",
     "PREVENTED, LOST, INQUIRY, WON, true",
+    "PREVENTED, LOST, PREVENTED, WON, true",
+    ", LOST, INQUIRY, WON, true",
     "INQUIRY, WON, INQUIRY, OPEN, true",
     "CHARGEBACK, LOST, CHARGEBACK, OPEN, true",
     "CHARGEBACK, LOST, CHARGEBACK, WON, false",

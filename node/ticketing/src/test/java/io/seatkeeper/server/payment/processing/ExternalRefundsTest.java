@@ -428,6 +428,31 @@ class ExternalRefundsTest {
   }
 
   @Test
+  void shouldNotTakeAClosedInquiryForALateWin() throws InterruptedException {
+    OrderName order = paid();
+    report(order, lost("paid", 5000));
+
+    report(
+        order,
+        new Dispute(
+            "dp_1", "paid", Dispute.State.WON, "", 5000, "EUR", 1, null, Dispute.Kind.INQUIRY));
+
+    assertThat(fixture.order(order).refundDue()).isZero();
+  }
+
+  @Test
+  void shouldCountAReplacementOnceWhateverTheOrderOfTheReports() throws InterruptedException {
+    OrderName order = paid();
+    report(order, returned("re_1", 3000));
+
+    report(order, returned("re_2", 3000), new MadeRefund("re_1", 3000, MadeRefund.State.FAILED));
+
+    assertThat(fixture.order(order).isPaid()).isTrue();
+    assertThat(fixture.order(order).refunded()).isEqualTo(3000);
+    assertThat(fixture.order(order).refundDue()).isZero();
+  }
+
+  @Test
   void shouldIgnoreALossThatIsReportedAfterTheWin() throws InterruptedException {
     OrderName order = paid();
     report(order, won(5000));
