@@ -97,6 +97,7 @@ export class OfficeCorrection extends OfficePart {
       // The node might choose another ticket than the one whose button was pressed.
       this.returned = new ReturnedTickets(null);
     }
+    this.returned.unavailable = !holders;
     this.loading = false;
   }
 
@@ -205,7 +206,8 @@ export class OfficeCorrection extends OfficePart {
     const price = (/** @type {number} */ amount) => money(amount, order.currency, order.currencyDigits);
     const clear = Number.isFinite(wish.kept) && Number.isFinite(wish.allowance);
     const { status } = this.refund;
-    const nothingYet = !status || this.loading || wish.mixed || (wish.returned.length === 0 && wish.taken.length === 0 && !(wish.allowance > 0)) || (this.moving && wish.taken.length === 0);
+    const nothingYet = !status || this.loading || wish.mixed || this.returned.hasUnknownAmount(this.kinds)
+      || (wish.returned.length === 0 && wish.taken.length === 0 && !(wish.allowance > 0)) || (this.moving && wish.taken.length === 0);
     return html`<form class="stack" id="correction" @submit=${this.change} @input=${() => this.requestUpdate()}>
       <h2 tabindex="-1">${text('changeTitle')}: ${this.desk.names.evening(this.event, order.eventName)}</h2>
       ${this.deleted ? html`<p class="notice">${text('restoreFirst')}</p>` : this.renderPlaces(price)}
@@ -225,6 +227,7 @@ export class OfficeCorrection extends OfficePart {
   renderPlaces(price) {
     return html`<fieldset class="seats"><legend class="label">${text('giveBack')}</legend>
         ${this.kinds.map(([kind, lines]) => [this.renderKind(kind, lines, price), this.renderAffected(kind), this.renderTicketChoice(kind)])}
+        ${this.returned.hasUnknownAmount(this.kinds) ? html`<p class="notice warn" role="status">${text('ticketsUnavailable')}</p>` : nothing}
         ${this.returned.named && this.kinds.some(([, lines]) => ticketCount(lines) > 1) ? html`<p class="hint">${text('standingOrder')}</p>` : nothing}</fieldset>
       <label class="check"><input id="moving" type="checkbox" .checked=${this.moving} @change=${this.move}> ${text('otherSeats')}</label>
       ${this.moving ? this.renderMap() : nothing}`;

@@ -16,6 +16,7 @@ export class ReturnedTickets {
     this.queues = new Map();
     /** Whether the request can name the tickets. Otherwise it has only their quantities, and the node chooses. */
     this.named = false;
+    this.unavailable = false;
   }
 
   /** @param {import('./order-state.js').Holders} holders */
@@ -39,6 +40,15 @@ export class ReturnedTickets {
   /** @param {string} kind */
   chosen(kind) {
     return this.queue(kind).slice(0, this.count(kind));
+  }
+
+  /**
+   * Whether the node would choose among tickets of different prices that the page could not load.
+   * @param {[string, Line[]][]} kinds the order's lines
+   */
+  hasUnknownAmount(kinds) {
+    return kinds.some(([kind, lines]) => this.unavailable && new Set(lines.map(({ price, fee }) => price + fee)).size > 1
+      && this.count(kind) > 0 && this.count(kind) < lines.reduce((sum, { quantity }) => sum + quantity, 0));
   }
 
   /** @param {Ticket} ticket */

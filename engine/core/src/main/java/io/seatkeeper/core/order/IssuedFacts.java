@@ -1,8 +1,12 @@
 package io.seatkeeper.core.order;
 
 import io.seatkeeper.core.order.IssuedTicket.State;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -65,30 +69,38 @@ public record IssuedFacts(
 
   /** The earlier places of the order's tickets. */
   public List<FormerTicket> formerTickets() {
-    return tickets.stream().flatMap(this::formerTicketsOf).toList();
+    Set<TicketPlace> current = currentCodes();
+    return tickets.stream().flatMap(ticket -> formerTicketsOf(ticket, current)).toList();
   }
 
-  /** A ticket's place and its earlier ones in the same event: a scan of any counts for it. */
-  public List<TicketPlace> placesOf(IssuedTicket ticket) {
-    return Stream.concat(
-            Stream.of(ticket.place()),
-            formerTicketsOf(ticket)
-                .map(FormerTicket::ticket)
-                .filter(place -> place.event() == ticket.line().event()))
-        .toList();
+  /** Gives a ticket's place and its earlier ones in the same event: a scan of any counts for it. */
+  public Function<IssuedTicket, List<TicketPlace>> scannedPlaces() {
+    Set<TicketPlace> current = currentCodes();
+    return ticket ->
+        Stream.concat(
+                Stream.of(ticket.place()),
+                formerTicketsOf(ticket, current)
+                    .map(FormerTicket::ticket)
+                    .filter(place -> place.event() == ticket.line().event()))
+            .toList();
+  }
+
+  private Set<TicketPlace> currentCodes() {
+    Set<TicketPlace> places =
+        new TreeSet<>(
+            Comparator.comparingInt(TicketPlace::event)
+                .thenComparingInt(TicketPlace::object)
+                .thenComparingInt(TicketPlace::ordinal));
+    tickets.forEach(ticket -> places.add(ticket.place()));
+    return places;
   }
 
   /** A seat's code belongs to whichever of the order's tickets has that seat now. */
-  private Stream<FormerTicket> formerTicketsOf(IssuedTicket ticket) {
+  private static Stream<FormerTicket> formerTicketsOf(
+      IssuedTicket ticket, Set<TicketPlace> current) {
     return ticket.formerPlaces().stream()
-        .filter(former -> tickets.stream().noneMatch(other -> isAt(other, former.place())))
+        .filter(former -> !current.contains(former.place()))
         .map(former -> new FormerTicket(former.place(), ticket.place(), former.reusedWallMillis()));
-  }
-
-  private static boolean isAt(IssuedTicket ticket, TicketPlace place) {
-    return ticket.ordinal() == place.ordinal()
-        && ticket.line().object() == place.object()
-        && ticket.line().event() == place.event();
   }
 
   /** The last time at which a correction returned a ticket of an event; empty if none did. */

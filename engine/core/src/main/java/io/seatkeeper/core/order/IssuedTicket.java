@@ -63,10 +63,16 @@ public record IssuedTicket(
     return new IssuedTicket(number, newLine, ordinal, state, formerPlaces);
   }
 
-  /** The same ticket with another place or ordinal, and therefore another code. */
+  /**
+   * The same ticket with another place or ordinal, and therefore another code. A reused name admits
+   * its bearer, so it ends with the code that it stood for.
+   */
   public IssuedTicket movedTo(OrderLine newLine, int newOrdinal) {
     List<FormerPlace> former =
-        Stream.concat(formerPlaces.stream(), Stream.of(new FormerPlace(place(), 0))).toList();
+        Stream.concat(
+                formerPlaces.stream().filter(place -> place.reusedWallMillis == 0),
+                Stream.of(new FormerPlace(place(), 0)))
+            .toList();
     return new IssuedTicket(number, newLine, newOrdinal, state, former);
   }
 

@@ -14,6 +14,7 @@ import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.issuing.OrderConversion;
 import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.IssuedTicket;
+import io.seatkeeper.core.order.IssuedTicket.FormerPlace;
 import io.seatkeeper.core.order.IssuedTicket.State;
 import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.order.TicketHistory;
@@ -156,9 +157,19 @@ final class IssuedFactsTest {
 
     IssuedTicket moved = tickets().getLast();
     assertThat(moved.number()).isEqualTo(1);
-    assertThat(facts("three").placesOf(moved))
+    assertThat(facts("three").scannedPlaces().apply(moved))
         .containsExactly(
             new TicketPlace(event, 2, 0, "adult"), new TicketPlace(event, AREA, 0, "adult"));
+  }
+
+  @Test
+  void shouldEndAReusedNameWhenItsTicketMoves() {
+    IssuedTicket ticket = tickets().getLast();
+    FormerPlace reused = new FormerPlace(ticket.place().withOrdinal(9), 5000);
+    IssuedTicket converted = new IssuedTicket(3, ticket.line(), 2, State.VALID, List.of(reused));
+
+    assertThat(converted.movedTo(ticket.line(), TicketHistory.MAX_ORDINAL).formerPlaces())
+        .containsExactly(new FormerPlace(ticket.place(), 0));
   }
 
   @Test

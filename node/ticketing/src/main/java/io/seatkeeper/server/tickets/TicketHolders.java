@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -73,6 +74,7 @@ public final class TicketHolders {
             .add(record);
       }
     }
+    Function<IssuedTicket, List<TicketPlace>> scannedPlaces = facts.scannedPlaces();
     List<HeldTicket> tickets = new ArrayList<>();
     for (IssuedTicket ticket : facts.ticketsOr(order.lines())) {
       TicketPlace place = ticket.place();
@@ -81,7 +83,7 @@ public final class TicketHolders {
               place,
               ticket.number(),
               ticket.line(),
-              facts.placesOf(ticket),
+              scannedPlaces.apply(ticket),
               history.offerOf(place.event(), place.object(), place.ordinal()) != null,
               history.isTransferOrdinal(place.ordinal()),
               byOrdinal.get(place.ordinal()),

@@ -100,6 +100,7 @@ public final class IssuingRules {
 
   static IssuedTicket moved(IssuedTicket ticket, OrderLine line, int ordinal) {
     List<FormerPlace> former = new ArrayList<>(ticket.formerPlaces());
+    former.removeIf(place -> place.reusedWallMillis() > 0);
     former.add(new FormerPlace(ticket.place(), 0));
     return new IssuedTicket(ticket.number(), line, ordinal, State.VALID, former);
   }

@@ -56,6 +56,8 @@ public final class IssuedFactsLookup {
   }
 
   /**
+   * The facts of one order.
+   *
    * @param home the shard of the order's events; null if unknown
    */
   public IssuedFacts factsOf(@Nullable Shard home, OrderView order) {

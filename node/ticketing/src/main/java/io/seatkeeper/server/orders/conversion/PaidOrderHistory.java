@@ -1,6 +1,8 @@
 package io.seatkeeper.server.orders.conversion;
 
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
@@ -17,6 +19,7 @@ import io.seatkeeper.server.state.auditlog.Timeline;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -139,7 +142,28 @@ record PaidOrderHistory(EventAuditLog auditLog, Timeline timeline) {
                     && change.state() == OrderState.OPEN);
     boolean current =
         records.stream().anyMatch(record -> record.wallMillis() >= order.changedWallMillis());
-    return new History(buildRevisions(order, records), opened && current);
+    List<OrderRevision> revisions = buildRevisions(order, records);
+    return new History(revisions, opened && current && hasNoGap(order, records, revisions));
+  }
+
+  /** A missing record would show as an event without a booking, or as an unexplained amount. */
+  private static boolean hasNoGap(
+      OrderView order, List<AuditRecord> records, List<OrderRevision> revisions) {
+    if (revisions.isEmpty()) {
+      return true;
+    }
+    Set<Integer> bookedEvents = new HashSet<>();
+    for (AuditRecord record : records) {
+      if (record.change() instanceof ObjectChanged object && object.reason() == Reason.BOOKED) {
+        bookedEvents.add(object.event());
+      }
+    }
+    List<Statement> statements = OrderRevisions.statementsOf(order, revisions);
+    long returned =
+        statements.stream().mapToLong(statement -> OrderLine.sum(statement.returned())).sum();
+    return bookedEvents.containsAll(order.events())
+        && statements.getFirst().adjustment() == order.orderFee()
+        && returned == OrderLine.sum(order.corrections().returned());
   }
 
   private static List<OrderRevision> buildRevisions(OrderView order, List<AuditRecord> records) {

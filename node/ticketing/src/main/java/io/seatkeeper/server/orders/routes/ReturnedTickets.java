@@ -14,6 +14,7 @@ import io.seatkeeper.server.problem.Problems;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -54,7 +55,6 @@ record ReturnedTickets(OrderService orders, IssuedFactsLookup issued, OrderConve
     named.forEach(ticket -> numbers.add(ticket.number()));
     if (!items.isEmpty()) {
       List<IssuedTicket> ranked = orders.hooks().rankForReturn(home, order, facts);
-      // An item of any type must not use up the tickets that another asks for by their type.
       for (OrderItem item : typedFirst(items)) {
         numbers.addAll(
             ranked.stream()
@@ -65,13 +65,24 @@ record ReturnedTickets(OrderService orders, IssuedFactsLookup issued, OrderConve
       }
     }
     List<OrderItem> allItems = new ArrayList<>(itemsOf(named));
-    allItems.addAll(typedFirst(items));
-    return new Choice(allItems, List.copyOf(numbers));
+    allItems.addAll(items);
+    return new Choice(typedFirst(allItems), List.copyOf(numbers));
   }
 
+  /**
+   * An item of any type must not use up the tickets that another asks for by their type. All others
+   * keep their sequence, by which new places inherit their prices.
+   */
   private static List<OrderItem> typedFirst(List<OrderItem> items) {
+    Set<OrderItem> competing = new HashSet<>();
+    items.stream()
+        .filter(item -> !item.ticketType().isEmpty())
+        .forEach(item -> competing.add(new OrderItem(item.event(), item.object(), 1, "")));
     return items.stream()
-        .sorted(Comparator.comparing(item -> item.ticketType().isEmpty()))
+        .sorted(
+            Comparator.comparing(item ->
+                competing.contains(
+                    new OrderItem(item.event(), item.object(), 1, item.ticketType()))))
         .toList();
   }
 

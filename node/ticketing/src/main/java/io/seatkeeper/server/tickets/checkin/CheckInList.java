@@ -229,7 +229,7 @@ record CheckInList(
   /**
    * Builds the list.
    *
-   * @param changedPlaces the places of orders with corrections or transfers, by reference
+   * @param changedFacts the tickets of orders with corrections or transfers, by reference
    */
   static CheckInList of(
       Snapshot snapshot,

@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +76,7 @@ record TicketHolderEndpoint(
     private final Shard home;
     private final OrderView order;
     private final IssuedFacts facts;
+    private final Function<IssuedTicket, List<TicketPlace>> scannedPlaces;
     private final Map<Integer, Optional<TicketEventDetails>> details = new HashMap<>();
     private final Map<String, Map<PhoneScans.Ticket, List<TicketScan>>> scansByEvent =
         new HashMap<>();
@@ -84,6 +86,7 @@ record TicketHolderEndpoint(
       home = loadedOrder.event().shard();
       order = loadedOrder.order();
       facts = issued.factsOf(home, order);
+      scannedPlaces = facts.scannedPlaces();
       orderNumber = TicketCode.orderNumber(order.reference());
     }
 
@@ -166,7 +169,7 @@ record TicketHolderEndpoint(
     private List<TicketScan> scansOf(String event, IssuedTicket issuedTicket) {
       Map<PhoneScans.Ticket, List<TicketScan>> byTicket =
           scansByEvent.computeIfAbsent(event, this::readScans);
-      return facts.placesOf(issuedTicket).stream()
+      return scannedPlaces.apply(issuedTicket).stream()
           .map(scan -> new PhoneScans.Ticket(scan.object(), scan.ordinal(), orderNumber))
           .distinct()
           .flatMap(ticket -> byTicket.getOrDefault(ticket, List.of()).stream())
