@@ -1,8 +1,6 @@
 package io.seatkeeper.server.orders.conversion;
 
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
-import io.seatkeeper.core.order.OrderLine;
-import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
@@ -146,24 +144,28 @@ record PaidOrderHistory(EventAuditLog auditLog, Timeline timeline) {
     return new History(revisions, opened && current && hasNoGap(order, records, revisions));
   }
 
-  /** A missing record would show as an event without a booking, or as an unexplained amount. */
+  /** A missing record would show as an event without a booking, or as too few corrections. */
   private static boolean hasNoGap(
       OrderView order, List<AuditRecord> records, List<OrderRevision> revisions) {
-    if (revisions.isEmpty()) {
+    // Only corrections are replayed from the records of places.
+    if (revisions.isEmpty() || !order.isCorrected()) {
       return true;
     }
     Set<Integer> bookedEvents = new HashSet<>();
+    int confirmations = 0;
     for (AuditRecord record : records) {
       if (record.change() instanceof ObjectChanged object && object.reason() == Reason.BOOKED) {
         bookedEvents.add(object.event());
+      } else if (record.change() instanceof OrderChanged change
+          && change.state() == OrderState.CONFIRMED) {
+        confirmations++;
       }
     }
-    List<Statement> statements = OrderRevisions.statementsOf(order, revisions);
-    long returned =
-        statements.stream().mapToLong(statement -> OrderLine.sum(statement.returned())).sum();
+    // Neither a reservation's corrections nor the one that ends an order has a statement.
+    int withoutStatement = Math.max(0, confirmations - 1) + (order.hasTickets() ? 0 : 1);
+    int withStatement = OrderRevisions.statementsOf(order, revisions).size() - 1;
     return bookedEvents.containsAll(order.events())
-        && statements.getFirst().adjustment() == order.orderFee()
-        && returned == OrderLine.sum(order.corrections().returned());
+        && withStatement + withoutStatement >= order.corrections().count();
   }
 
   private static List<OrderRevision> buildRevisions(OrderView order, List<AuditRecord> records) {
