@@ -92,6 +92,9 @@ final class EncodingRanking {
    */
   private static final Pattern ONLY_SIGNS = Pattern.compile("[\\p{ASCII}\\h€£´]*");
 
+  /** Tika takes Estonian in the western encoding for Hungarian or Latvian in another. */
+  private static final Pattern ESTONIAN = Pattern.compile("(?iu)[\\p{ASCII}\\hõäöüšž]*");
+
   private static final Pattern CELL = Pattern.compile("[^;,\t\r\n]{1,200}");
   private static final int SAMPLE_CELLS = 500;
 
@@ -136,13 +139,15 @@ final class EncodingRanking {
     boolean isClear =
         readings.size() == 1
             || (readings.getFirst().score() - readings.get(1).score() > margin()
-                && readings.stream().skip(1).noneMatch(EncodingRanking::hasOnlySigns));
+                && readings.stream().skip(1).noneMatch(this::isUnderrated));
     return withExamples(isClear ? readings.subList(0, 1) : readings);
   }
 
-  private static boolean hasOnlySigns(Reading reading) {
+  private boolean isUnderrated(Reading reading) {
+    boolean bestIsWindows = readings.getFirst().charset().name().startsWith("windows-125");
     return reading.charset().equals(WESTERN)
-        && reading.words().stream().allMatch(ONLY_SIGNS.asMatchPredicate());
+        && (reading.words().stream().allMatch(ONLY_SIGNS.asMatchPredicate())
+            || (bestIsWindows && reading.words().stream().allMatch(ESTONIAN.asMatchPredicate())));
   }
 
   private double margin() {
