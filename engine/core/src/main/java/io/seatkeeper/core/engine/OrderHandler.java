@@ -98,7 +98,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       case RecordPayment payment -> checkPayment(payment, order);
       case RecordRefund refund -> checkRefund(refund, order);
       case CorrectOrder correct -> corrections.check(correct, order);
-      case ConvertOrder convert -> OrderConversion.check(convert, order);
+      case ConvertOrder convert -> TicketHandler.check(convert, order);
       case ChangeTicket ticket -> tickets.check(ticket, order);
       case ProlongOrder prolong -> prolonging.check(prolong, order);
       case RecordPaymentAttempt attempt -> attempts.check(attempt, order);

@@ -1,10 +1,13 @@
 package io.seatkeeper.core.engine;
 
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
 import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
+import io.seatkeeper.core.command.OrderCommand.ConvertOrder;
 import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.issuing.OrderConversion;
 import io.seatkeeper.core.issuing.OrderIssuer;
 import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.IssuedTicket;
@@ -16,6 +19,8 @@ import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.InvariantBrokenException;
+import io.seatkeeper.core.state.OrderInvariants;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -108,6 +113,21 @@ final class TicketHandler {
     }
     rejection = checkTicketCurrent(command, order);
     return rejection == null ? checkLimits(command, order, event) : rejection;
+  }
+
+  static @Nullable Outcome check(ConvertOrder command, OrderView order) {
+    if (!order.awaitsConversion()) {
+      return new Outcome.OrderConfirmed(order.reference(), 0);
+    }
+    if (!OrderConversion.isCurrent(command, order)) {
+      return new Rejected(Rejection.ORDER_CORRECTED, order.reference());
+    }
+    try {
+      OrderInvariants.checkAmounts(OrderConversion.convert(command, order));
+      return null;
+    } catch (UnreadableException | InvariantBrokenException _) {
+      return new Rejected(Rejection.MALFORMED_COMMAND, "facts");
+    }
   }
 
   /** The caller has worked out the ordinal from the corrections, but may have missed a transfer. */

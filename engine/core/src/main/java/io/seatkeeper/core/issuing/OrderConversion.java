@@ -1,16 +1,9 @@
 package io.seatkeeper.core.issuing;
 
 import io.seatkeeper.core.codec.OrderCodec;
-import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.command.OrderCommand.ConvertOrder;
 import io.seatkeeper.core.order.IssuedFacts;
-import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Rejected;
-import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.InvariantBrokenException;
-import io.seatkeeper.core.state.OrderInvariants;
 import io.seatkeeper.core.state.OrderView;
-import org.jspecify.annotations.Nullable;
 
 /** Gives an order that changed before feature version 33 its issued facts, once. */
 public final class OrderConversion {
@@ -27,22 +20,11 @@ public final class OrderConversion {
         OrderCodec.encodeFacts(facts));
   }
 
-  /** Null if the command is to be applied. */
-  public static @Nullable Outcome check(ConvertOrder command, OrderView order) {
-    if (!order.awaitsConversion()) {
-      return new Outcome.OrderConfirmed(order.reference(), 0);
-    }
-    if (command.changedWallMillis() != order.changedWallMillis()
-        || command.corrections() != order.corrections().count()
-        || command.transfers() != order.annotations().tickets().transfers().size()) {
-      return new Rejected(Rejection.ORDER_CORRECTED, order.reference());
-    }
-    try {
-      OrderInvariants.checkAmounts(convert(command, order));
-      return null;
-    } catch (UnreadableException | InvariantBrokenException _) {
-      return new Rejected(Rejection.MALFORMED_COMMAND, "facts");
-    }
+  /** Whether the order is still as it was when the command's facts were worked out. */
+  public static boolean isCurrent(ConvertOrder command, OrderView order) {
+    return command.changedWallMillis() == order.changedWallMillis()
+        && command.corrections() == order.corrections().count()
+        && command.transfers() == order.annotations().tickets().transfers().size();
   }
 
   public static OrderView convert(ConvertOrder command, OrderView order) {

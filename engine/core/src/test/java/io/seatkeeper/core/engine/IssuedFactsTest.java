@@ -20,7 +20,9 @@ import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.order.TicketPlace;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ImageVariants;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardStateSnapshot;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.io.IOException;
 import java.util.List;
@@ -252,6 +254,21 @@ final class IssuedFactsTest {
 
     assertThat(OrderCodec.encodeFacts(thousand).length()).isLessThan(120);
     assertThat(OrderCodec.decodeFacts(OrderCodec.encodeFacts(thousand))).isEqualTo(thousand);
+  }
+
+  @Test
+  void shouldHashEveryValueOfTheFacts() {
+    shard.done(resale.change(TicketAction.TRANSFER, "three", AREA, 2, 77));
+    shard.done(returning(1, 1));
+    ShardStateSnapshot image = shard.engine.image();
+
+    assertThat(ImageVariants.of(image))
+        .filteredOn(variant -> variant.place().contains(".issued."))
+        .hasSizeGreaterThan(40)
+        .allSatisfy(variant ->
+            assertThat(OrderHashTest.hashOf(variant.image()))
+                .as(variant.place())
+                .isNotEqualTo(image.stateHash()));
   }
 
   @Test

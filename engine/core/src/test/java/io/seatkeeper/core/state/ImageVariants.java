@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.WaitingListCommand;
+import io.seatkeeper.core.order.IssuedTicket;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import java.lang.reflect.Array;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Copies of an image that differ from it in one value each: every value there is, found by type.
@@ -45,8 +47,8 @@ public final class ImageVariants {
     return List.copyOf(all.variants);
   }
 
-  private void walk(String place, Object value, UnaryOperator<Object> rebuild) {
-    if (value instanceof StoredVenue) {
+  private void walk(String place, @Nullable Object value, UnaryOperator<Object> rebuild) {
+    if (value == null || value instanceof StoredVenue) {
       return;
     }
     if (value instanceof Selection selection) {
@@ -146,6 +148,10 @@ public final class ImageVariants {
       case Status status -> status == Status.LEFT ? Status.EXPIRED : Status.LEFT;
       case TicketAction action ->
           action == TicketAction.RESELL ? TicketAction.TRANSFER : TicketAction.RESELL;
+      case IssuedTicket.State state ->
+          state == IssuedTicket.State.RESOLD
+              ? IssuedTicket.State.CANCELLED
+              : IssuedTicket.State.RESOLD;
       case Bytes bytes -> {
         byte[] changed = Arrays.copyOf(bytes.toArray(), Math.max(1, bytes.length()));
         changed[changed.length - 1]++;
