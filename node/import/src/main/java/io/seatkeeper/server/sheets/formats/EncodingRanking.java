@@ -92,6 +92,13 @@ final class EncodingRanking {
    */
   private static final Pattern ONLY_SIGNS = Pattern.compile("[\\p{ASCII}\\h€£´]*");
 
+  /**
+   * No list has these, whatever Tika's score: ÿ or ž after a digit, an accented capital after a
+   * small letter, or a full-width letter before a plain one. The others are how the western
+   * encoding shows the N° of IBM850, and a name that begins with Â in MacRoman.
+   */
+  private static final Pattern GARBLED = Pattern.compile("\\d[ÿž]|\\p{Ll}[À-Þ]|[Ａ-Ｚ][a-z]|^Nø$|^å");
+
   /** Tika takes Estonian in the western encoding for Hungarian or Latvian in another. */
   private static final Pattern ESTONIAN = Pattern.compile("(?iu)[\\p{ASCII}\\hõäöüšž]*");
 
@@ -139,6 +146,7 @@ final class EncodingRanking {
     boolean isClear =
         readings.size() == 1
             || (readings.getFirst().score() - readings.get(1).score() > margin()
+                && readings.getFirst().words().stream().noneMatch(GARBLED.asPredicate())
                 && readings.stream().skip(1).noneMatch(this::isUnderrated));
     return withExamples(isClear ? readings.subList(0, 1) : readings);
   }

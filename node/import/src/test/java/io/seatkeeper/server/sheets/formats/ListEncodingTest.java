@@ -110,6 +110,11 @@ class ListEncodingTest {
           windows-1252; 25,00\u00A0€|Row\u00A0A
           windows-1252; Ann\u00A0Smith|Smith\u00A0Jr
           windows-1252; Tõnu|Štšerbakov|Väli|Nadežda
+          IBM850; N°
+          IBM850; 1\u00A0200|50¢
+          IBM850; Éléonore|Pénélope
+          x-MacRoman; Ângelo Brito
+          x-MacRoman; VIP®|Smith\u00A0
           windows-1250; FÖLDSZINT|ELSŐ EMELET
           IBM850; Mosè Papaleo|Cherubino Franzè
           Big5; 盧曉博|於靖琪|程楷瑞|鄒健雄|崔嘉懿
