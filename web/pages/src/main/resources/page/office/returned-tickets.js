@@ -1,6 +1,7 @@
 // @ts-check
 import { groupBy } from './group-by.js';
 import { kindOf } from './order-state.js';
+import { ticketCount } from './seat-words.js';
 
 /** @typedef {import('./order-state.js').Ticket} Ticket */
 /** @typedef {import('./correction-money.js').Line} Line */
@@ -48,7 +49,7 @@ export class ReturnedTickets {
    */
   hasUnknownAmount(kinds) {
     return kinds.some(([kind, lines]) => this.unavailable && new Set(lines.map(({ price, fee }) => price + fee)).size > 1
-      && this.count(kind) > 0 && this.count(kind) < lines.reduce((sum, { quantity }) => sum + quantity, 0));
+      && this.count(kind) > 0 && this.count(kind) < ticketCount(lines));
   }
 
   /** @param {Ticket} ticket */

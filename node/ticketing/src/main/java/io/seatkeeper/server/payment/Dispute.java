@@ -48,7 +48,7 @@ public record Dispute(
         Kind.CHARGEBACK);
   }
 
-  /** How far the bank has gone. Only the {@link State} says who has the money. */
+  /** The type of a dispute. Its outcome is its {@link State}. */
   @ApiEnum
   public enum Kind {
     /** The bank has taken the money back, and the payment cannot be refunded meanwhile. */

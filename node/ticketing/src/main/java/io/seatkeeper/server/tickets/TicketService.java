@@ -254,7 +254,7 @@ public final class TicketService {
       OrderService.LoadedOrder loadedOrder = orders.find(event, reference);
       OrderView order = loadedOrder.order();
       TicketsState state =
-          TicketEligibility.hasTickets(order)
+          order.hasTickets()
               ? TicketsState.VALID
               : TicketEligibility.awaitsPayment(order)
                   ? TicketsState.UNPAID

@@ -27,7 +27,7 @@ public final class IssuingRules {
         || (order.state() == OrderState.CONFIRMED && order.payment().isEmpty());
   }
 
-  /** What an order has issued, if its other fields tell; otherwise null. */
+  /** The issued facts that an order's other fields imply; null if they imply none. */
   private static @Nullable IssuedFacts implied(OrderView order) {
     if (hasTickets(order)) {
       boolean changed =

@@ -50,7 +50,7 @@ record FakePaymentOptions(List<String> types, String captureMethod, Set<String> 
             .collect(Collectors.toSet()));
   }
 
-  /** How Stripe would reject these options for a payment; null if it accepts them. */
+  /** Stripe's rejection of these options for a payment; null if it accepts them. */
   @Nullable FakeStripeResponse rejection(
       String currency, long amount, FakeStripeDashboard dashboard) {
     if (!dashboard.takesAll(types)) {

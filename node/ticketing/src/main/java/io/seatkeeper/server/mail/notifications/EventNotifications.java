@@ -12,7 +12,6 @@ import io.seatkeeper.server.personaldata.store.PersonalDataStore;
 import io.seatkeeper.server.personaldata.store.PersonalDataStore.StoredBuyer;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.events.EventMetadata;
-import io.seatkeeper.server.tickets.TicketEligibility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -123,8 +122,7 @@ public record EventNotifications(
   /** A buyer who was moved to another date no longer attends the first. */
   static boolean attendsEvent(OrderView order, int event, boolean withReservations) {
     return order.lines().stream().anyMatch(line -> line.event() == event)
-        && (TicketEligibility.hasTickets(order)
-            || (withReservations && OrderNotificationRule.isReserved(order)));
+        && (order.hasTickets() || (withReservations && OrderNotificationRule.isReserved(order)));
   }
 
   private List<StoredBuyer> buyersOf(EventMetadata event) {

@@ -23,7 +23,6 @@ import io.seatkeeper.server.requests.ApiResponse;
 import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.state.events.EventMetadata;
-import io.seatkeeper.server.tickets.TicketEligibility;
 import java.util.List;
 
 /** Endpoints for emails to buyers that the organiser requests. */
@@ -74,7 +73,7 @@ public record MailEndpoints(
     notifications.requireMailServer();
     EventMetadata metadata = orders.events().find(exchange);
     LoadedOrder loadedOrder = orders.find(metadata, OrderAccess.pathReference(exchange));
-    if (!TicketEligibility.hasTickets(loadedOrder.order())) {
+    if (!loadedOrder.order().hasTickets()) {
       throw Problem.of(
               ProblemCode.TICKETS_NOT_READY,
               "Order %s has no tickets: it is not paid yet, or it was cancelled."

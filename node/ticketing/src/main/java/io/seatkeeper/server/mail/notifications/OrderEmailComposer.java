@@ -303,8 +303,7 @@ public final class OrderEmailComposer {
   private @Nullable EmailDraft draftConfirmation(
       OrderService.LoadedOrder loadedOrder, Buyer buyer, EmailTexts emailTexts) {
     OrderView order = loadedOrder.order();
-    if (!TicketEligibility.hasTickets(order)
-        || !OrderNotificationRule.awaitsConfirmation(order, buyer)) {
+    if (!order.hasTickets() || !OrderNotificationRule.awaitsConfirmation(order, buyer)) {
       return null;
     }
     Order document = loadedOrder.toBody(settings.pages());

@@ -36,7 +36,7 @@ final class OrderNotificationRule {
       return null;
     }
     NotifiedState notifiedState = buyer.told();
-    if (TicketEligibility.hasTickets(order)) {
+    if (order.hasTickets()) {
       DueMail mail = dueTicketMail(order, buyer);
       mail = mail == null ? dueNotice(order, buyer, MailKinds.TRANSFERRED) : mail;
       return mail == null ? dueNotice(order, buyer, MailKinds.NOT_RESOLD) : mail;
@@ -100,7 +100,7 @@ final class OrderNotificationRule {
 
   /** Whether an order has tickets or is reserved, which {@link #dueMail} then reports. */
   static boolean stands(OrderView order) {
-    return TicketEligibility.hasTickets(order) || isReserved(order);
+    return order.hasTickets() || isReserved(order);
   }
 
   private static boolean wasSent(Buyer buyer, String kind) {

@@ -39,7 +39,7 @@ public final class OrderConverter {
   private static final Duration RETRY = Duration.ofMinutes(1);
   private static final Duration RETRY_WITHOUT_HISTORY = Duration.ofHours(1);
 
-  /** What the log is assumed to spend on one order. */
+  /** The estimated cost of one command, which counts towards the background budget. */
   private static final Duration COMMAND_COST = Duration.ofMillis(1);
 
   private final ShardRouter shards;

@@ -45,7 +45,7 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
      */
     void saveDispute(OrderName order, Dispute dispute) throws InterruptedException;
 
-    /** What is stored about a dispute's outcome. */
+    /** The stored outcome of a dispute. */
     default Verdict verdictOf(OrderName order, String dispute) {
       return Verdict.UNDECIDED;
     }

@@ -40,7 +40,7 @@ final class IdempotencyKeySequence {
   private final Map<String, Long> unknownSinceNanos =
       Collections.synchronizedMap(BoundedMap.fifo(MAX_REMEMBERED));
 
-  /** What it would cost if a request took effect under two keys. */
+  /** The consequence of executing a request twice, under different keys. */
   enum Duplicate {
     /** Nothing: Stripe rejects the second, or the first is a payment whose ID nobody got. */
     HARMLESS,

@@ -16,7 +16,6 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.tickets.HeldTicket;
 import io.seatkeeper.server.tickets.TicketCode;
-import io.seatkeeper.server.tickets.TicketEligibility;
 import io.seatkeeper.server.tickets.checkin.CheckInBodies.FormerTicket;
 import io.seatkeeper.server.tickets.checkin.CheckInBodies.ImportedBarcode;
 import io.seatkeeper.server.tickets.checkin.CheckInBodies.PlacePart;
@@ -121,7 +120,7 @@ record CheckInList(
                     TicketCode.orderNumber(order.reference()), resale.object(), resale.ordinal()));
           }
         }
-        if (TicketEligibility.hasTickets(order)) {
+        if (order.hasTickets()) {
           if (order.link().codesFromSeconds() > 0) {
             reissuedOrders.add(
                 new ReissuedOrder(

@@ -25,6 +25,11 @@ public record ReturnRanking(TicketHolders holders, ScanStore scans) {
 
   /** The tickets, the most harmless first. */
   public List<IssuedTicket> rank(Shard home, OrderView order, IssuedFacts facts) {
+    // Most orders have only seats, and reading an event's scans would decide nothing.
+    if (facts.tickets().stream().map(ticket -> ticket.line().objectKey()).distinct().count()
+        == facts.tickets().size()) {
+      return facts.tickets();
+    }
     Map<Integer, Set<PhoneScans.Ticket>> scansByEvent = new HashMap<>();
     Map<Integer, Harm> harmByNumber = new HashMap<>();
     for (HeldTicket ticket : holders.ticketsBestEffort(home, order)) {

@@ -9,7 +9,6 @@ import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.state.events.EventMetadata;
 import io.seatkeeper.server.state.pending.PendingDecisions;
 import io.seatkeeper.server.tickets.HeldTicket;
-import io.seatkeeper.server.tickets.TicketEligibility;
 import io.seatkeeper.server.tickets.TicketHolders;
 import io.seatkeeper.server.tickets.checkin.PhoneScans;
 import io.seatkeeper.server.tickets.checkin.ScanStore;
@@ -24,7 +23,7 @@ record OrderTicket(LoadedOrder order, HeldTicket held) {
   static @Nullable OrderTicket find(
       LoadedOrder order, TicketHolders holders, Predicate<HeldTicket> filter) {
     Shard home = order.event().shard();
-    return !TicketEligibility.hasTickets(order.order())
+    return !order.order().hasTickets()
         ? null
         : holders.ticketsOf(home, order.order()).stream()
             .filter(filter)

@@ -29,7 +29,6 @@ import io.seatkeeper.server.tickets.TicketBodies.TicketHolderList;
 import io.seatkeeper.server.tickets.TicketBodies.TicketResale;
 import io.seatkeeper.server.tickets.TicketBodies.TicketScan;
 import io.seatkeeper.server.tickets.TicketCode;
-import io.seatkeeper.server.tickets.TicketEligibility;
 import io.seatkeeper.server.tickets.TicketEventDetails;
 import io.seatkeeper.server.tickets.TicketHolders;
 import io.seatkeeper.server.tickets.checkin.PhoneScans;
@@ -139,7 +138,7 @@ record TicketHolderEndpoint(
         return Optional.empty();
       }
       TicketResale resale =
-          heldTicket != null && TicketEligibility.hasTickets(order)
+          heldTicket != null && order.hasTickets()
               ? access.resaleStatus(order, event.key(), heldTicket, TicketAccess.Holder.STAFF)
               : null;
       TicketChange transfer = TicketAccess.transferOf(order, place);

@@ -8,13 +8,17 @@ import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.order.TicketPlace;
+import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
 import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.http.UnswitchedServer;
+import io.seatkeeper.server.state.auditlog.EventAuditLog;
+import io.seatkeeper.server.state.auditlog.Timeline;
 import io.seatkeeper.testsupport.TestSeed;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
@@ -24,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -80,6 +85,55 @@ class OrderConverterTest {
     assertThat(resale.tickets(order))
         .extracting(ticket -> ticket.getString("number"))
         .containsExactly(order.order() + "-2");
+  }
+
+  @Test
+  void shouldNotTrustAHistoryThatLacksACorrection() {
+    Opened order = resale.sellStanding("buyer@example.org", 3);
+    correct(order, JsonObject.of("allowance", 100));
+    correct(order, JsonObject.of("allowance", 200));
+    OrderView view = unconverted().getFirst();
+
+    assertThat(historyWithout(_ -> false).historyOf(view).complete()).isTrue();
+    assertThat(
+            historyWithout(change -> change.total() == view.total() + 200)
+                .historyOf(view)
+                .complete())
+        .isFalse();
+  }
+
+  private PaidOrderHistory historyWithout(Predicate<OrderChanged> isLost) {
+    return new PaidOrderHistory(
+        new EventAuditLog(server.router()),
+        new Timeline() {
+          @Override
+          public List<AuditRecord> historyOf(OrderView order, List<AuditRecord> records) {
+            return records.stream()
+                .filter(record ->
+                    !(record.change() instanceof OrderChanged change && isLost.test(change)))
+                .toList();
+          }
+
+          @Override
+          public boolean hasBreak() {
+            return false;
+          }
+
+          @Override
+          public boolean predatesLastBreak(long wallMillis) {
+            return false;
+          }
+
+          @Override
+          public boolean isAbandoned(long wallMillis) {
+            return false;
+          }
+
+          @Override
+          public int seriesAt(long wallMillis) {
+            return 0;
+          }
+        });
   }
 
   /** Many of these are rejected, such as any change of an order that has ended. */

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What buyers and staff see once money has gone back at the provider. */
+/** Orders and emails after external refunds and lost disputes. */
 class MoneyBackTest {
   private static final long PRICE = 6750;
   private static final ScriptedBank BANK = new ScriptedBank();

@@ -114,6 +114,17 @@ class StandingRefundTest {
   }
 
   @Test
+  void shouldLeaveATypedItemItsTicketWhenAnUntypedOneComesFirst() {
+    JsonObject child = JsonObject.of("label", "Floor", "ticketType", "child");
+    succeeded(correct(JsonObject.of("taken", List.of(child))));
+    JsonObject adults = JsonObject.of("label", "Floor", "ticketType", "adult", "quantity", 3);
+
+    succeeded(correct(JsonObject.of("returned", List.of(JsonObject.of("label", "Floor"), adults))));
+
+    assertThat(validNumbers()).isEmpty();
+  }
+
+  @Test
   void shouldRejectATicketThatWasAlreadyReturned() {
     succeeded(correct(naming(1)));
 
