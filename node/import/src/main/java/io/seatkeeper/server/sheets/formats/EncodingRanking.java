@@ -93,11 +93,12 @@ final class EncodingRanking {
   private static final Pattern ONLY_SIGNS = Pattern.compile("[\\p{ASCII}\\h€£´]*");
 
   /**
-   * No list has these, whatever Tika's score: ÿ or ž after a digit, an accented capital after a
-   * small letter, or a full-width letter before a plain one. The others are how the western
-   * encoding shows the N° of IBM850, and a name that begins with Â in MacRoman.
+   * Signs of a wrong reading, whatever Tika's score: ÿ or ž after a digit, an accented capital
+   * after more small letters than an Irish prefix has, or a full-width letter before a plain one.
+   * The others are how the western encoding shows the N° of IBM850, and Ângela in MacRoman.
    */
-  private static final Pattern GARBLED = Pattern.compile("\\d[ÿž]|\\p{Ll}[À-Þ]|[Ａ-Ｚ][a-z]|^Nø$|^å");
+  private static final Pattern GARBLED =
+      Pattern.compile("\\d[ÿž]|\\p{Ll}{3}[À-Þ]|[Ａ-Ｚ][a-z]|^[Nn]ø(\\d|$)|^ångel");
 
   /** Tika takes Estonian in the western encoding for Hungarian or Latvian in another. */
   private static final Pattern ESTONIAN = Pattern.compile("(?iu)[\\p{ASCII}\\hõäöüšž]*");

@@ -111,6 +111,7 @@ class ListEncodingTest {
           windows-1252; Ann\u00A0Smith|Smith\u00A0Jr
           windows-1252; Tõnu|Štšerbakov|Väli|Nadežda
           IBM850; N°
+          IBM850; N°3
           IBM850; 1\u00A0200|50¢
           IBM850; Éléonore|Pénélope
           x-MacRoman; Ângelo Brito
