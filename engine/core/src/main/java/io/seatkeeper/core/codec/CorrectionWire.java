@@ -9,7 +9,6 @@ import io.seatkeeper.core.codec.wire.AdjustmentMessage;
 import io.seatkeeper.core.codec.wire.ConvertOrderMessage;
 import io.seatkeeper.core.codec.wire.CorrectOrderMessage;
 import io.seatkeeper.core.codec.wire.FormerPlaceMessage;
-import io.seatkeeper.core.codec.wire.FurtherPaymentMessage;
 import io.seatkeeper.core.codec.wire.IssuedFactsMessage;
 import io.seatkeeper.core.codec.wire.NewPlaceMessage;
 import io.seatkeeper.core.codec.wire.OrderCorrectionsMessage;
@@ -24,7 +23,6 @@ import io.seatkeeper.core.order.IssuedTicket;
 import io.seatkeeper.core.order.IssuedTicket.FormerPlace;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderCorrectionHistory.Adjustment;
-import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.order.TicketPlace;
@@ -115,12 +113,6 @@ final class CorrectionWire {
               .setEvent(adjustment.event())
               .setAmount(adjustment.amount()));
     }
-    for (FurtherPayment payment : corrections.payments()) {
-      message.addPayments(
-          FurtherPaymentMessage.newBuilder()
-              .setPayment(payment.payment())
-              .setAmount(payment.amount()));
-    }
     return message.build();
   }
 
@@ -130,19 +122,13 @@ final class CorrectionWire {
       requireKnown(adjustment);
       adjustments.add(new Adjustment(adjustment.getEvent(), adjustment.getAmount()));
     }
-    List<FurtherPayment> payments = new ArrayList<>(message.getPaymentsCount());
-    for (FurtherPaymentMessage payment : message.getPaymentsList()) {
-      requireKnown(payment);
-      payments.add(new FurtherPayment(payment.getPayment(), payment.getAmount()));
-    }
     return new OrderCorrectionHistory(
         message.getCount(),
         message.getFirstEvent(),
         message.getCharged(),
         OrderWire.readLines(message.getReturnedList()),
         adjustments,
-        message.getKeptAtEnd(),
-        payments);
+        message.getKeptAtEnd());
   }
 
   static IssuedFactsMessage write(IssuedFacts facts) {

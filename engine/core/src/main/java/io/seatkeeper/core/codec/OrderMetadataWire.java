@@ -137,6 +137,9 @@ final class OrderMetadataWire {
     if (!marks.note().isNone()) {
       message.setNote(write(marks.note()));
     }
+    if (marks.paid() != null) {
+      message.setPaid(LedgerWire.write(marks.paid()));
+    }
     if (marks.issued() != null) {
       message.setIssued(CorrectionWire.write(marks.issued()));
     }
@@ -147,7 +150,6 @@ final class OrderMetadataWire {
         .setProlonged(marks.prolonged())
         .setReceipt(marks.receipt())
         .setReceiptSeries(marks.receiptSeries())
-        .addAllFailedRefunds(marks.failedRefunds())
         .setAttemptPayment(marks.attempt().payment())
         .setAttemptMethod(marks.attempt().method())
         .setLinkGeneration(marks.link().generation())
@@ -168,7 +170,7 @@ final class OrderMetadataWire {
         message.getProlonged(),
         message.getReceipt(),
         message.getReceiptSeries(),
-        message.getFailedRefundsList(),
+        message.hasPaid() ? LedgerWire.read(message.getPaid()) : null,
         read(message.getNote()),
         message.getExtendedUntilWallMillis(),
         message.getTicketsCount() == 0

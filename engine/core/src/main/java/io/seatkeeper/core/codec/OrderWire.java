@@ -9,7 +9,6 @@ import io.seatkeeper.core.codec.wire.OpenOrderMessage;
 import io.seatkeeper.core.codec.wire.OrderItemMessage;
 import io.seatkeeper.core.codec.wire.OrderLineMessage;
 import io.seatkeeper.core.codec.wire.OrderMessage;
-import io.seatkeeper.core.codec.wire.OrderRefundMessage;
 import io.seatkeeper.core.codec.wire.OrderStateWire;
 import io.seatkeeper.core.codec.wire.OrderStepMessage;
 import io.seatkeeper.core.codec.wire.RequestMessage;
@@ -20,8 +19,6 @@ import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.order.OrderAnnotations;
-import io.seatkeeper.core.order.OrderCorrectionHistory;
-import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
@@ -52,6 +49,10 @@ final class OrderWire {
               convertStep(payment, payment.payment()).toBuilder()
                   .setEvenSecond(payment.evenSecond())
                   .setTaken(payment.taken()));
+      case OrderCommand.RecordPartPayment payment ->
+          request.setRecordPartPayment(LedgerWire.write(payment));
+      case OrderCommand.RecordProviderRefund refund ->
+          request.setRecordProviderRefund(LedgerWire.write(refund));
       case OrderCommand.CorrectOrder correct ->
           request.setCorrectOrder(CorrectionWire.write(correct));
       case OrderCommand.ConvertOrder convert ->
@@ -128,6 +129,8 @@ final class OrderWire {
       }
       case RECORD_PAYMENT -> readPayment(requireKnown(request.getRecordPayment()));
       case RECORD_REFUND -> readRefund(requireKnown(request.getRecordRefund()));
+      case RECORD_PART_PAYMENT -> LedgerWire.read(request.getRecordPartPayment());
+      case RECORD_PROVIDER_REFUND -> LedgerWire.read(request.getRecordProviderRefund());
       case RECORD_PAYMENT_ATTEMPT -> OrderMetadataWire.read(request.getRecordPaymentAttempt());
       case CONFIRM_EXPIRED_ORDER -> OrderMetadataWire.read(request.getConfirmExpiredOrder());
       case ADVANCE_ORDER_LINK -> OrderMetadataWire.read(request.getAdvanceOrderLink());
@@ -253,22 +256,12 @@ final class OrderWire {
             .setChangedWallMillis(order.changedWallMillis())
             .setIdempotencyId(order.idempotencyId())
             .setPayment(order.payment())
-            .setRefund(order.refund())
-            .addAllSecondPayments(order.ledger().secondPayments());
-    for (OrderLedger.Refund refund : order.ledger().refunds()) {
-      message.addRefunds(
-          OrderRefundMessage.newBuilder()
-              .setRefund(refund.refund())
-              .setPayment(refund.payment())
-              .setAmount(refund.amount()));
-    }
+            .setRefund(order.refund());
     order.lines().forEach(line -> message.addLines(write(line)));
-    if (order.isCorrected()) {
-      message.setCorrections(CorrectionWire.write(order.corrections()));
-    }
     if (!order.annotations().isNone()) {
       message.setMarks(OrderMetadataWire.write(order.annotations()));
     }
+    LedgerWire.write(order, message);
     return message.build();
   }
 
@@ -331,27 +324,8 @@ final class OrderWire {
         message.getIdempotencyId(),
         message.getPayment(),
         message.getRefund(),
-        readLedger(message),
+        LedgerWire.read(message),
         message.hasMarks() ? OrderMetadataWire.read(message.getMarks()) : OrderAnnotations.NONE);
-  }
-
-  private static OrderLedger readLedger(OrderMessage message) {
-    boolean plain = message.getSecondPaymentsCount() == 0 && message.getRefundsCount() == 0;
-    if (plain && !message.hasCorrections()) {
-      return OrderLedger.EMPTY;
-    }
-    List<OrderLedger.Refund> refunds = new ArrayList<>(message.getRefundsCount());
-    for (OrderRefundMessage refund : message.getRefundsList()) {
-      requireKnown(refund);
-      refunds.add(
-          new OrderLedger.Refund(refund.getRefund(), refund.getPayment(), refund.getAmount()));
-    }
-    return new OrderLedger(
-        message.getSecondPaymentsList(),
-        refunds,
-        message.hasCorrections()
-            ? CorrectionWire.read(requireKnown(message.getCorrections()))
-            : OrderCorrectionHistory.NONE);
   }
 
   static OrderStateWire write(OrderState state) {

@@ -183,6 +183,20 @@ public sealed interface OrderCommand extends Command {
   }
 
   /**
+   * Records a captured payment of any amount, which counts towards the order's total. A reservation
+   * gets its tickets once its payments cover that, and any surplus is due for refund.
+   *
+   * @param payment the payment's reference, 1 to 128 characters
+   * @param amount in minor units
+   * @param outstanding what the order must still cost before it, so that two clerks cannot take the
+   *     same money; {@link #ANY} if the money has arrived anyway
+   */
+  record RecordPartPayment(int event, String order, String payment, long amount, long outstanding)
+      implements OrderCommand {
+    public static final long ANY = 0;
+  }
+
+  /**
    * Corrects a paid order: returns places, adds places or lowers the total. A surplus is then due
    * for refund; a shortfall is owed, while the order keeps its places. From feature version 16 on,
    * a confirmed order can change its places before it is paid.
@@ -267,8 +281,23 @@ public sealed interface OrderCommand extends Command {
   }
 
   /**
+   * Records a refund or chargeback that the provider has made, whether it was due or not. The part
+   * that was not due lowers the order's total, or the fees that it retains. If that part is the
+   * last of the order's money, the order is cancelled.
+   *
+   * @param refund its reference, 1 to 128 characters
+   * @param payment the refunded payment
+   * @param amount in minor units
+   * @param keepsTickets whether the order stays valid even without money
+   */
+  record RecordProviderRefund(
+      int event, String order, String refund, String payment, long amount, boolean keepsTickets)
+      implements OrderCommand {}
+
+  /**
    * Records that a refund failed, possibly weeks after it succeeded: its amount is due again. The
-   * reference is kept, so that a late retry of its {@link RecordRefund} changes nothing.
+   * reference is kept, so that a late retry of its {@link RecordRefund} changes nothing. From
+   * feature version 34 on, the reversal of a chargeback also restores what that had waived.
    *
    * @param refund the provider's reference of the refund, 1 to 128 characters
    */

@@ -23,6 +23,10 @@ final class ChangeLog {
     caller = key;
   }
 
+  String caller() {
+    return caller;
+  }
+
   void addObjectChange(
       EventState event,
       int object,

@@ -7,10 +7,13 @@ import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.issuing.OrderIssuer;
 import io.seatkeeper.core.issuing.ReturnSelection;
 import io.seatkeeper.core.issuing.TicketExchange;
+import io.seatkeeper.core.ledger.PaymentRecords;
 import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.IssuedTicket;
 import io.seatkeeper.core.order.IssuedTicket.State;
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.Stamp;
 import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.outcome.OrderState;
@@ -104,7 +107,8 @@ final class CorrectionHandler {
     if (rejection != null) {
       throw new IllegalStateException("the correction was checked");
     }
-    OrderView correctedOrder = correction.withTickets(State.CANCELLED);
+    OrderView correctedOrder =
+        PaymentRecords.countDeposits(correction.withTickets(State.CANCELLED));
     transitions.correct(order, correction.returnedLines(), correction.addedLines(), correctedOrder);
     return new OrderCorrected(
         order.reference(),
@@ -189,7 +193,7 @@ final class CorrectionHandler {
     return VersionedFeature.UNPAID_CORRECTIONS.isEnabledAt(state.featureVersion())
         && command.kept() == 0
         && command.allowance() == 0
-        && order.ledger().secondPayments().isEmpty();
+        && order.ledger().duplicatePayments().isEmpty();
   }
 
   private @Nullable Rejected checkNewPlace(CorrectOrder command, int at, OrderView order) {
@@ -355,7 +359,7 @@ final class CorrectionHandler {
      * @param ending the state of the returned tickets that get no other place
      */
     OrderView withTickets(State ending) {
-      OrderView after = correctedOrder(state.wallMillis());
+      OrderView after = withRetainedFee(correctedOrder(state.wallMillis()));
       if (facts == null || selection == null) {
         return after;
       }
@@ -373,6 +377,14 @@ final class CorrectionHandler {
               order.annotations().tickets(),
               line -> selectionCheck.checkedEvent(line.event()).objects().isArea(line.object()));
       return after.withIssued(exchange.apply(statement, tickets, ending));
+    }
+
+    private OrderView withRetainedFee(OrderView after) {
+      Stamp stamp = transitions.stamp();
+      return stamp == null || command.kept() == 0
+          ? after
+          : after.withLedger(
+              after.ledger().with(Movement.retainedFee(command.kept(), stamp)), stamp.wallMillis());
     }
 
     private OrderView correctedOrder(long wallMillis) {

@@ -12,24 +12,23 @@ import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.FailOrder;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordPartPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
+import io.seatkeeper.core.command.OrderCommand.RecordProviderRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.issuing.OrderConversion;
-import io.seatkeeper.core.order.OrderLedger.Refund;
+import io.seatkeeper.core.ledger.PaymentRecords;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.OrderCancelled;
 import io.seatkeeper.core.outcome.Outcome.OrderConfirmed;
 import io.seatkeeper.core.outcome.Outcome.OrderFailed;
 import io.seatkeeper.core.outcome.Outcome.OrderVoided;
-import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
-import io.seatkeeper.core.outcome.Outcome.RefundFailureRecorded;
-import io.seatkeeper.core.outcome.Outcome.RefundRecorded;
 import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
@@ -37,7 +36,6 @@ import io.seatkeeper.core.state.OrderAccounting;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.version.VersionedFeature;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +55,8 @@ final class OrderHandler implements Handler<OrderCommand> {
   private final OrderTransitions transitions;
   private final TicketHandler tickets;
   private final PaymentAttemptHandler attempts;
+  private final PaymentHandler payments;
+  private final RefundHandler refunds;
 
   OrderHandler(
       ShardState state,
@@ -71,6 +71,8 @@ final class OrderHandler implements Handler<OrderCommand> {
     this.corrections = corrections;
     this.transitions = transitions;
     this.attempts = attempts;
+    this.payments = new PaymentHandler(state, transitions);
+    this.refunds = new RefundHandler(state, transitions);
     this.prolonging = new ProlongOrderHandler(state, selectionCheck, transitions);
   }
 
@@ -95,8 +97,10 @@ final class OrderHandler implements Handler<OrderCommand> {
       case FailOrder fail -> checkFail(order);
       case CancelOrder cancel -> checkCancel(order);
       case VoidOrder voiding -> checkVoid(order);
-      case RecordPayment payment -> checkPayment(payment, order);
-      case RecordRefund refund -> checkRefund(refund, order);
+      case RecordPayment payment -> payments.check(payment, order);
+      case RecordPartPayment payment -> payments.check(payment, order);
+      case RecordRefund refund -> refunds.check(refund, order);
+      case RecordProviderRefund refund -> refunds.check(refund, order);
       case CorrectOrder correct -> corrections.check(correct, order);
       case ConvertOrder convert -> TicketHandler.check(convert, order);
       case ChangeTicket ticket -> tickets.check(ticket, order);
@@ -106,7 +110,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       case ExtendReservation extend -> prolonging.check(extend, order);
       case AdvanceOrderLink advance ->
           advance.link().supersedes(order.link()) ? null : new OrderConfirmed(order.reference(), 0);
-      case RecordRefundFailure failure -> checkRefundFailure(failure, order);
+      case RecordRefundFailure failure -> refunds.check(failure, order);
       case OpenOrder _, StartPurchase _ ->
           throw new IllegalStateException("it has its own handler");
     };
@@ -126,6 +130,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       case CorrectOrder correct ->
           correct.tickets().isEmpty() ? VersionedFeature.CORRECTING : VersionedFeature.ISSUED_FACTS;
       case ConvertOrder _ -> VersionedFeature.ISSUED_FACTS;
+      case RecordPartPayment _, RecordProviderRefund _ -> VersionedFeature.LEDGER;
       case RecordPayment payment when payment.taken() != 0 -> VersionedFeature.CORRECTING;
       case RecordPayment payment when payment.evenSecond() -> VersionedFeature.ORDER_LEDGERS;
       case RecordRefund refund when refund.isPartial() -> VersionedFeature.ORDER_LEDGERS;
@@ -145,11 +150,11 @@ final class OrderHandler implements Handler<OrderCommand> {
         yield new OrderFailed(reference);
       }
       case CancelOrder cancel -> {
-        OrderState next = OrderAccounting.stateAfterRelease(order);
-        yield new OrderCancelled(reference, next, transitions.releasePlaces(order, next));
+        OrderView next = ended(order, OrderAccounting.stateAfterRelease(order));
+        yield new OrderCancelled(reference, next.state(), transitions.end(order, next));
       }
       case VoidOrder voiding ->
-          new OrderVoided(reference, transitions.releasePlaces(order, OrderState.VOIDED));
+          new OrderVoided(reference, transitions.end(order, ended(order, OrderState.VOIDED)));
       case CorrectOrder correct -> corrections.apply(correct, order);
       case ConvertOrder convert -> {
         state.orders().put(OrderConversion.convert(convert, order));
@@ -161,98 +166,20 @@ final class OrderHandler implements Handler<OrderCommand> {
       case ConfirmExpiredOrder _ -> attempts.confirmLate(order);
       case ExtendReservation extend -> prolonging.apply(extend, order);
       case AdvanceOrderLink advance -> tickets.apply(advance, order);
-      case RecordRefundFailure failure -> {
-        OrderView result = OrderAccounting.failRefund(order, failure.refund(), state.wallMillis());
-        transitions.storeAndPublish(result);
-        yield new RefundFailureRecorded(reference, result.state());
-      }
-      case RecordPayment payment when isExtraPayment(payment, order) -> {
-        long now = state.wallMillis();
-        transitions.storeAndPublish(
-            countsTowardsTotal(payment, order)
-                ? OrderAccounting.addPayment(order, payment.payment(), payment.taken(), now)
-                : order.withLedger(order.ledger().with(payment.payment()), now));
-        yield new PaymentRecorded(reference, order.state());
-      }
-      case RecordPayment payment when order.state() == OrderState.CONFIRMED -> {
-        transitions.capture(withCapturedAmount(payment, order), payment.payment());
-        yield new PaymentRecorded(reference, OrderState.CAPTURED);
-      }
-      case RecordPayment payment -> {
-        transitions.setState(
-            withCapturedAmount(payment, order), OrderState.REFUND_DUE, payment.payment(), "");
-        yield new PaymentRecorded(reference, OrderState.REFUND_DUE);
-      }
-      case RecordRefund refund -> {
-        applyRefund(refund, order);
-        yield new RefundRecorded(reference);
-      }
+      case RecordPayment payment -> payments.apply(payment, order);
+      case RecordPartPayment payment -> payments.apply(payment, order);
+      case RecordRefund refund -> refunds.apply(refund, order);
+      case RecordProviderRefund refund -> refunds.apply(refund, order);
+      case RecordRefundFailure failure -> refunds.apply(failure, order);
       case OpenOrder _, StartPurchase _ ->
           throw new IllegalStateException("it has its own handler");
     };
   }
 
-  private void applyRefund(RecordRefund command, OrderView order) {
-    String payment = paymentOf(command, order);
-    long amountDue = order.refundDueOf(payment);
-    long amount = command.amount() == 0 ? amountDue : command.amount();
-    if (payment.equals(order.payment()) && amount == amountDue && !order.isCorrected()) {
-      transitions.setState(order, OrderState.REFUNDED, payment, command.refund());
-    } else {
-      Refund refund = new Refund(command.refund(), payment, amount);
-      transitions.storeAndPublish(OrderAccounting.addRefund(order, refund, state.wallMillis()));
-    }
-  }
-
-  /** The payment that a refund returns; empty when nothing is due. */
-  private static String paymentOf(RecordRefund command, OrderView order) {
-    List<String> payments = order.paymentsToRefund();
-    return !command.payment().isEmpty() || payments.isEmpty()
-        ? command.payment()
-        : payments.getFirst();
-  }
-
-  private boolean isExtraPayment(RecordPayment command, OrderView order) {
-    return !order.payment().isEmpty()
-        && !order.payment().equals(command.payment())
-        && !isCapture(command, order);
-  }
-
-  /**
-   * Whether it is the order's own payment under another reference: many providers give a capture a
-   * different one than its authorisation. An uncaptured order has no duplicate payment.
-   */
-  private boolean isCapture(RecordPayment command, OrderView order) {
-    return VersionedFeature.CAPTURING.isEnabledAt(state.featureVersion())
-        && command.evenSecond()
-        && !order.wasCaptured()
-        && order.extraPaymentAmount(command.payment()) == 0
-        && matchesPrice(command, order);
-  }
-
-  /**
-   * Whether an amount can be the order's own payment. The buyer of an order that was corrected
-   * before it was paid may have sent the earlier total.
-   */
-  private static boolean matchesPrice(RecordPayment command, OrderView order) {
-    return command.taken() == 0
-        || command.taken() == order.charged()
-        || (order.isCorrected() && !order.wasCaptured());
-  }
-
-  private static OrderView withCapturedAmount(RecordPayment command, OrderView order) {
-    return order.isCorrected() && command.taken() > 0
-        ? OrderAccounting.withCharge(order, command.taken())
-        : order;
-  }
-
-  /** Whether an additional payment counts towards the total of an already captured order. */
-  private static boolean countsTowardsTotal(RecordPayment command, OrderView order) {
-    return command.taken() > 0
-        && switch (order.state()) {
-          case CAPTURED, REFUND_DUE, REFUNDED -> true;
-          case OPEN, CONFIRMED, FAILED, EXPIRED, CANCELLED, VOIDED -> false;
-        };
+  /** A reservation's deposits become due for refund when it ends. */
+  private OrderView ended(OrderView order, OrderState next) {
+    return PaymentRecords.countDeposits(
+        order.withPayment(next, state.wallMillis(), order.payment(), ""));
   }
 
   private static @Nullable Rejected checkShape(OrderCommand command) {
@@ -264,6 +191,11 @@ final class OrderHandler implements Handler<OrderCommand> {
         yield rejection == null && !possible
             ? new Rejected(Rejection.MALFORMED_COMMAND, "taken")
             : rejection;
+      }
+      case RecordPartPayment payment -> checkMovement(payment.payment(), payment.amount());
+      case RecordProviderRefund refund -> {
+        Rejected rejection = checkReference(refund.refund(), false, "refund");
+        yield rejection == null ? checkMovement(refund.payment(), refund.amount()) : rejection;
       }
       case CorrectOrder correct -> CorrectionHandler.checkShape(correct);
       case RecordRefundFailure failure -> checkReference(failure.refund(), false, "refund");
@@ -291,6 +223,13 @@ final class OrderHandler implements Handler<OrderCommand> {
       case CancelOrder cancel -> null;
       case VoidOrder voiding -> null;
     };
+  }
+
+  private static @Nullable Rejected checkMovement(String payment, long amount) {
+    Rejected rejection = checkReference(payment, false, "payment");
+    return rejection == null && (amount < 1 || amount > Limits.AMOUNT)
+        ? new Rejected(Rejection.MALFORMED_COMMAND, "amount")
+        : rejection;
   }
 
   private static @Nullable Rejected checkReference(
@@ -361,89 +300,5 @@ final class OrderHandler implements Handler<OrderCommand> {
       case FAILED, EXPIRED, CANCELLED, REFUND_DUE, REFUNDED ->
           new Rejected(Rejection.ORDER_ENDED, order.state().name());
     };
-  }
-
-  private @Nullable Outcome checkPayment(RecordPayment command, OrderView order) {
-    if (order.isFree()) {
-      return new Rejected(Rejection.PAYMENT_NOT_NEEDED, order.reference());
-    }
-    if (order.state() == OrderState.OPEN) {
-      return new Rejected(Rejection.ORDER_NOT_CONFIRMED, order.reference());
-    }
-    if (isExtraPayment(command, order)) {
-      if (!command.evenSecond()) {
-        return new Rejected(Rejection.PAYMENT_DIFFERS, order.reference());
-      }
-      return checkExtraPayment(command, order);
-    }
-    if (!matchesPrice(command, order)) {
-      return new Rejected(Rejection.PAYMENT_DIFFERS, order.reference());
-    }
-    return switch (order.state()) {
-      case CAPTURED, REFUND_DUE, REFUNDED -> new PaymentRecorded(order.reference(), order.state());
-      case OPEN, CONFIRMED, FAILED, EXPIRED, CANCELLED, VOIDED -> null;
-    };
-  }
-
-  private static @Nullable Outcome checkExtraPayment(RecordPayment command, OrderView order) {
-    long knownAmount = order.extraPaymentAmount(command.payment());
-    if (knownAmount > 0) {
-      return command.taken() == 0 || command.taken() == knownAmount
-          ? new PaymentRecorded(order.reference(), order.state())
-          : new Rejected(Rejection.PAYMENT_DIFFERS, order.reference());
-    }
-    if (!matchesPrice(command, order) && !countsTowardsTotal(command, order)) {
-      return new Rejected(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
-    }
-    Rejected rejection = checkLedgerLimit(order.ledger().secondPayments());
-    return rejection == null ? checkLedgerLimit(order.corrections().payments()) : rejection;
-  }
-
-  private static @Nullable Outcome checkRefund(RecordRefund command, OrderView order) {
-    if (order.annotations().failedRefunds().contains(command.refund())) {
-      return new RefundRecorded(order.reference());
-    }
-    for (Refund refund : order.refunds()) {
-      boolean same = command.payment().isEmpty() || command.payment().equals(refund.payment());
-      if (same && refund.refund().equals(command.refund())) {
-        return command.amount() == 0 || command.amount() == refund.amount()
-            ? new RefundRecorded(order.reference())
-            : new Rejected(Rejection.PAYMENT_DIFFERS, order.reference());
-      }
-    }
-    long amountDue = order.refundDueOf(paymentOf(command, order));
-    if (amountDue == 0) {
-      boolean returned = order.state() == OrderState.REFUNDED;
-      return new Rejected(
-          returned ? Rejection.PAYMENT_DIFFERS : Rejection.REFUND_NOT_DUE, order.reference());
-    }
-    return command.amount() > amountDue
-        ? new Rejected(Rejection.REFUND_TOO_LARGE, order.reference())
-        : checkLedgerLimit(order.ledger().refunds());
-  }
-
-  private static @Nullable Rejected checkLedgerLimit(List<?> entries) {
-    return entries.size() < Limits.LEDGER_ENTRIES
-        ? null
-        : new Rejected(Rejection.TOO_MUCH_STATE, "payments of an order");
-  }
-
-  /**
-   * An unrecorded refund may fail while a refund is due: the report of its success may still
-   * arrive, and must then be ignored.
-   */
-  private static @Nullable Outcome checkRefundFailure(
-      RecordRefundFailure command, OrderView order) {
-    if (order.annotations().failedRefunds().contains(command.refund())) {
-      return new RefundFailureRecorded(order.reference(), order.state());
-    }
-    boolean known =
-        order.refunds().stream().anyMatch(refund -> refund.refund().equals(command.refund()));
-    if (!known && order.refundDue() == 0) {
-      return new Rejected(Rejection.REFUND_NOT_DUE, order.reference());
-    }
-    return order.annotations().failedRefunds().size() < Limits.LEDGER_ENTRIES
-        ? null
-        : new Rejected(Rejection.TOO_MUCH_STATE, "refunds of an order");
   }
 }

@@ -3,6 +3,7 @@ package io.seatkeeper.core.engine;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.issuing.OrderIssuer;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.Stamp;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventState;
@@ -13,6 +14,7 @@ import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Transfers an order's objects and determines its resulting state. Callers must validate first. */
 final class OrderTransitions {
@@ -74,14 +76,15 @@ final class OrderTransitions {
   /**
    * Releases an order's places, except in fenced events.
    *
+   * @param endedOrder the order afterwards
    * @return the number of released lines
    */
-  int releasePlaces(OrderView order, OrderState next) {
+  int end(OrderView order, OrderView endedOrder) {
     int freedCount =
         order.state() == OrderState.OPEN
             ? releaseHeld(order, Reason.RELEASED)
             : releaseBooked(order);
-    setState(order, next, order.payment(), "");
+    storeAndPublish(endedOrder);
     return freedCount;
   }
 
@@ -90,13 +93,11 @@ final class OrderTransitions {
     storeAndPublish(order.withPayment(next, state.wallMillis(), payment, refund));
   }
 
-  /** Marks a confirmed order as captured, and assigns the next receipt number. */
-  void capture(OrderView order, String payment) {
-    OrderView paidOrder = order.withPayment(OrderState.CAPTURED, state.wallMillis(), payment, "");
-    boolean numbered = VersionedFeature.ORDER_ANNOTATIONS.isEnabledAt(state.featureVersion());
-    int series = state.receiptSeries();
-    int last = state.orders().receipts().lastNumber(order.event(), series);
-    storeAndPublish(numbered ? paidOrder.withReceipt(series, last + 1) : paidOrder);
+  /** The stamp of money that moves now; null before feature version 34. */
+  @Nullable Stamp stamp() {
+    return VersionedFeature.LEDGER.isEnabledAt(state.featureVersion())
+        ? new Stamp(state.wallMillis(), changes.caller())
+        : null;
   }
 
   /**
@@ -134,7 +135,17 @@ final class OrderTransitions {
   void storeAndPublish(OrderView order, TicketAction action) {
     OrderView before =
         Objects.requireNonNull(state.orders().find(order.group(), order.reference()));
-    put(OrderIssuer.afterChange(before, order, state.featureVersion()), action);
+    OrderView next = order.isPaid() && !before.isPaid() ? withNextReceipt(order) : order;
+    put(OrderIssuer.afterChange(before, next, state.featureVersion()), action);
+  }
+
+  private OrderView withNextReceipt(OrderView order) {
+    if (!VersionedFeature.ORDER_ANNOTATIONS.isEnabledAt(state.featureVersion())) {
+      return order;
+    }
+    int series = state.receiptSeries();
+    return order.withReceipt(
+        series, state.orders().receipts().lastNumber(order.event(), series) + 1);
   }
 
   /** Stores an order as it was before a restore, with the tickets that it had then. */

@@ -135,6 +135,12 @@ public record IssuedFacts(
         endedWallMillis);
   }
 
+  /** Adds a correction that changes no ticket. */
+  public IssuedFacts with(Statement statement) {
+    List<Statement> all = Stream.concat(statements.stream(), Stream.of(statement)).toList();
+    return new IssuedFacts(tickets, removedTickets, all, endedWallMillis);
+  }
+
   /** Cancels the tickets that are still valid. */
   public IssuedFacts ended(long wallMillis) {
     return new IssuedFacts(

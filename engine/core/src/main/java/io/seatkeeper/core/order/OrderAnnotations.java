@@ -2,8 +2,6 @@ package io.seatkeeper.core.order;
 
 import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param prolonged whether its payment deadline was extended
  * @param receipt the number of its receipt, counted in the first of its events; 0 for none
  * @param receiptSeries the series of that number; 0 unless it was issued after a restore
- * @param failedRefunds the providers' references of failed refunds
+ * @param paid of its own payment; null until that is captured, and if it was before feature version
+ *     34
  * @param extendedUntilWallMillis a reservation's payment deadline if it was moved; otherwise 0
  * @param tickets its returned and transferred tickets
  * @param issued null while the order's other fields imply what it has issued, and until an order
@@ -29,7 +28,7 @@ public record OrderAnnotations(
     boolean prolonged,
     int receipt,
     int receiptSeries,
-    List<String> failedRefunds,
+    @Nullable Stamp paid,
     ShopNote note,
     long extendedUntilWallMillis,
     TicketHistory tickets,
@@ -44,17 +43,13 @@ public record OrderAnnotations(
           false,
           0,
           0,
-          List.of(),
+          null,
           ShopNote.NONE,
           0,
           TicketHistory.NONE,
           PaymentAttempt.NONE,
           OrderLink.ORIGINAL,
           null);
-
-  public OrderAnnotations {
-    failedRefunds = List.copyOf(failedRefunds);
-  }
 
   public static OrderAnnotations ofCode(String code, int event, long discount) {
     return NONE.copyWith(copy -> {
@@ -87,10 +82,8 @@ public record OrderAnnotations(
     });
   }
 
-  public OrderAnnotations withFailedRefund(String refund) {
-    List<String> refunds = new ArrayList<>(failedRefunds);
-    refunds.add(refund);
-    return copyWith(copy -> copy.failedRefunds = refunds);
+  public OrderAnnotations withPaid(@Nullable Stamp stamp) {
+    return copyWith(copy -> copy.paid = stamp);
   }
 
   public OrderAnnotations extendedUntil(long wallMillis) {
@@ -123,7 +116,7 @@ public record OrderAnnotations(
         copy.prolonged,
         copy.receipt,
         copy.receiptSeries,
-        copy.failedRefunds,
+        copy.paid,
         copy.note,
         copy.extendedUntilWallMillis,
         copy.tickets,
@@ -139,7 +132,7 @@ public record OrderAnnotations(
     boolean prolonged = prolonged();
     int receipt = receipt();
     int receiptSeries = receiptSeries();
-    List<String> failedRefunds = failedRefunds();
+    @Nullable Stamp paid = paid();
     ShopNote note = note();
     long extendedUntilWallMillis = extendedUntilWallMillis();
     TicketHistory tickets = tickets();

@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The changes to an order since it was confirmed: returned tickets, amounts retained or refunded as
- * goodwill, and additional payments.
+ * The changes to an order since it was confirmed: returned tickets, and amounts retained or
+ * refunded as goodwill. An order with several payments has one too, because its own is not its
+ * total.
  *
  * @param count the number of corrections
  * @param firstEvent the first of its events when it was paid, to which its fee belongs
  * @param charged the amount of its own payment, captured or not, in minor units
  * @param returned returned lines, at the prices paid
  * @param retainedAtEnd the amount retained when its last places were returned
- * @param payments additional payments that count towards its total
  */
 public record OrderCorrectionHistory(
     int count,
@@ -20,15 +20,13 @@ public record OrderCorrectionHistory(
     long charged,
     List<OrderLine> returned,
     List<Adjustment> adjustments,
-    long retainedAtEnd,
-    List<FurtherPayment> payments) {
+    long retainedAtEnd) {
   public static final OrderCorrectionHistory NONE =
-      new OrderCorrectionHistory(0, 0, 0, List.of(), List.of(), 0, List.of());
+      new OrderCorrectionHistory(0, 0, 0, List.of(), List.of(), 0);
 
   public OrderCorrectionHistory {
     returned = List.copyOf(returned);
     adjustments = List.copyOf(adjustments);
-    payments = List.copyOf(payments);
   }
 
   /**
@@ -38,23 +36,13 @@ public record OrderCorrectionHistory(
    */
   public record Adjustment(int event, long amount) {}
 
-  /** A payment in addition to the order's own. */
-  public record FurtherPayment(String payment, long amount) {}
-
   public boolean isNone() {
     return equals(NONE);
   }
 
   public OrderCorrectionHistory withCharge(long amount) {
     return new OrderCorrectionHistory(
-        count, firstEvent, amount, returned, adjustments, retainedAtEnd, payments);
-  }
-
-  public OrderCorrectionHistory withPayment(FurtherPayment payment) {
-    List<FurtherPayment> newPayments = new ArrayList<>(payments);
-    newPayments.add(payment);
-    return new OrderCorrectionHistory(
-        count, firstEvent, charged, returned, adjustments, retainedAtEnd, newPayments);
+        count, firstEvent, amount, returned, adjustments, retainedAtEnd);
   }
 
   /** Adds a correction that returned lines and retained part of their price. */
@@ -63,7 +51,7 @@ public record OrderCorrectionHistory(
     returnedLines.addAll(lines);
     OrderCorrectionHistory history =
         new OrderCorrectionHistory(
-            count + 1, firstEvent, charged, returnedLines, adjustments, retainedAtEnd, payments);
+            count + 1, firstEvent, charged, returnedLines, adjustments, retainedAtEnd);
     long left = keptAmount;
     for (OrderLine line : lines) {
       long ofLine = Math.min(left, line.amount());
@@ -80,13 +68,28 @@ public record OrderCorrectionHistory(
     List<Adjustment> newAdjustments = new ArrayList<>(adjustments);
     newAdjustments.add(new Adjustment(event, amount));
     return new OrderCorrectionHistory(
-        count, firstEvent, charged, returned, newAdjustments, retainedAtEnd, payments);
+        count, firstEvent, charged, returned, newAdjustments, retainedAtEnd);
   }
 
   /** Adds the correction that returned the last places. */
   public OrderCorrectionHistory withFinalReturn(long keptAmount) {
     return new OrderCorrectionHistory(
-        count + 1, firstEvent, charged, returned, adjustments, keptAmount, payments);
+        count + 1, firstEvent, charged, returned, adjustments, keptAmount);
+  }
+
+  /** Adds a correction that takes back goodwill, the latest first. */
+  public OrderCorrectionHistory withoutGoodwill(long amount) {
+    List<Adjustment> left = new ArrayList<>();
+    long rest = amount;
+    for (Adjustment adjustment : adjustments.reversed()) {
+      long share = Math.clamp(-adjustment.amount(), 0, rest);
+      rest -= share;
+      if (adjustment.amount() + share != 0) {
+        left.addFirst(new Adjustment(adjustment.event(), adjustment.amount() + share));
+      }
+    }
+    return new OrderCorrectionHistory(
+        count + 1, firstEvent, charged, returned, left, retainedAtEnd);
   }
 
   /** The sum of goodwill refunds. */

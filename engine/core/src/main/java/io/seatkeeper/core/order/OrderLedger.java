@@ -1,66 +1,104 @@
 package io.seatkeeper.core.order;
 
+import io.seatkeeper.core.order.Movement.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
- * An order's payment records beyond a single payment that is refunded in full: duplicate payments,
- * partial refunds of any payment, and corrections.
+ * What an order stores about its money beyond its own payment, which its state implies. {@code
+ * OrderView.movements} gives the whole ledger.
  *
- * @param secondPayments the providers' references of duplicate payments, each of the order's total
- * @param refunds in the order in which they were recorded
+ * @param movements in the order in which they were recorded; those without a stamp come first
  */
-public record OrderLedger(
-    List<String> secondPayments, List<Refund> refunds, OrderCorrectionHistory corrections) {
-  public static final OrderLedger EMPTY =
-      new OrderLedger(List.of(), List.of(), OrderCorrectionHistory.NONE);
+public record OrderLedger(List<Movement> movements, OrderCorrectionHistory corrections) {
+  public static final OrderLedger EMPTY = new OrderLedger(List.of(), OrderCorrectionHistory.NONE);
 
   public OrderLedger {
-    secondPayments = List.copyOf(secondPayments);
-    refunds = List.copyOf(refunds);
+    movements = List.copyOf(movements);
   }
 
-  /**
-   * A recorded refund.
-   *
-   * @param refund the provider's reference
-   * @param payment the reference of the refunded payment
-   * @param amount in minor units
-   */
-  public record Refund(String refund, String payment, long amount) {}
-
   public boolean isEmpty() {
-    return secondPayments.isEmpty() && refunds.isEmpty() && corrections.isNone();
+    return movements.isEmpty() && corrections.isNone();
+  }
+
+  /** The payments that count towards the total, apart from the order's own. */
+  public List<Movement> furtherPayments() {
+    return select(Movement::countsTowardsTotal);
+  }
+
+  public List<Movement> deposits() {
+    return select(movement -> movement.kind() == Kind.DEPOSIT);
+  }
+
+  /** The references of the duplicate payments. */
+  public List<String> duplicatePayments() {
+    return referencesOf(Kind.DUPLICATE_PAYMENT);
+  }
+
+  /** The references of the refunds that failed, and of the chargebacks that were won. */
+  public List<String> reversals() {
+    return referencesOf(Kind.REVERSAL);
+  }
+
+  /** The refunds and chargebacks that have not been reversed. */
+  public List<Movement> refunds() {
+    List<String> reversals = reversals();
+    return select(movement -> movement.returnsMoney() && !reversals.contains(movement.reference()));
   }
 
   public long refundedOf(String payment) {
     long total = 0;
-    for (Refund refund : refunds) {
-      total += refund.payment().equals(payment) ? refund.amount() : 0;
+    for (Movement movement : movements) {
+      total -= !movement.isPayment() && movement.payment().equals(payment) ? movement.net() : 0;
     }
     return total;
   }
 
-  public OrderLedger with(String secondPayment) {
-    return new OrderLedger(append(secondPayments, secondPayment), refunds, corrections);
+  /** The retained fees that went back to the buyer after the order had ended. */
+  public long waivedFees() {
+    return movements.stream().mapToLong(movement -> movement.waiver().fee()).sum();
   }
 
-  public OrderLedger with(Refund refund) {
-    return new OrderLedger(secondPayments, append(refunds, refund), corrections);
+  /**
+   * Adds a movement. Before feature version 34, each kind was stored in a list of its own, so a
+   * movement without a stamp takes the place that it has after a snapshot.
+   */
+  public OrderLedger with(Movement movement) {
+    int at = movement.stamp() == null ? 0 : movements.size();
+    while (at < movements.size()
+        && movements.get(at).stamp() == null
+        && legacyRank(movements.get(at)) <= legacyRank(movement)) {
+      at++;
+    }
+    List<Movement> copy = new ArrayList<>(movements);
+    copy.add(at, movement);
+    return new OrderLedger(copy, corrections);
   }
 
-  public OrderLedger withoutRefund(String id) {
-    List<Refund> left = refunds.stream().filter(refund -> !refund.refund().equals(id)).toList();
-    return new OrderLedger(secondPayments, left, corrections);
+  public OrderLedger without(Predicate<Movement> removed) {
+    return new OrderLedger(select(removed.negate()), corrections);
   }
 
   public OrderLedger with(OrderCorrectionHistory newCorrections) {
-    return new OrderLedger(secondPayments, refunds, newCorrections);
+    return new OrderLedger(movements, newCorrections);
   }
 
-  private static <T> List<T> append(List<T> list, T last) {
-    List<T> copy = new ArrayList<>(list);
-    copy.add(last);
-    return copy;
+  private static int legacyRank(Movement movement) {
+    return (movement.returnsMoney() ? Kind.REFUND : movement.kind()).ordinal();
+  }
+
+  private List<String> referencesOf(Kind kind) {
+    return movements.isEmpty()
+        ? List.of()
+        : movements.stream()
+            .filter(movement -> movement.kind() == kind)
+            .map(Movement::reference)
+            .distinct()
+            .toList();
+  }
+
+  private List<Movement> select(Predicate<Movement> filter) {
+    return movements.isEmpty() ? movements : movements.stream().filter(filter).toList();
   }
 }

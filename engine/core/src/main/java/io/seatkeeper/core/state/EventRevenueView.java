@@ -1,11 +1,13 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.outcome.OrderState;
+
 /**
  * The monetary totals of an event's orders, in minor units of its currency. An order for several
  * events contributes its share to each.
  *
  * @param open of open orders
- * @param authorised of confirmed orders that are not captured yet
+ * @param authorised of confirmed orders, as far as they are not paid yet
  * @param retained retained from returned places
  * @param owed still to be paid for corrected orders
  */
@@ -44,54 +46,24 @@ public record EventRevenueView(
         owed + sign * other.owed);
   }
 
-  private static EventRevenueView of(OrderView order, int event) {
-    if (order.isCorrected() && order.wasCaptured()) {
-      return ofCorrected(order, event);
-    }
-    long amount = order.amountIn(event);
-    EventRevenueView money =
-        switch (order.state()) {
-          case OPEN -> new EventRevenueView(amount, 0, 0, 0, 0);
-          case CONFIRMED -> new EventRevenueView(0, amount, 0, 0, 0);
-          case CAPTURED -> new EventRevenueView(0, 0, amount, 0, 0);
-          case REFUND_DUE -> refundSplit(order, event, order.payment());
-          case REFUNDED -> new EventRevenueView(0, 0, 0, 0, amount);
-          case FAILED, EXPIRED, CANCELLED, VOIDED -> NONE;
-        };
-    for (String payment : order.ledger().secondPayments()) {
-      money = money.plus(refundSplit(order, event, payment), 1);
-    }
-    return money;
-  }
-
   /** Duplicate payments are attributed to the order's first event. */
-  private static EventRevenueView ofCorrected(OrderView order, int event) {
-    EventRevenueView money = new CorrectedOrderBalance(order).revenueIn(event);
+  private static EventRevenueView of(OrderView order, int event) {
+    if (order.state() == OrderState.OPEN) {
+      return new EventRevenueView(order.amountIn(event), 0, 0, 0, 0);
+    }
+    if (order.state().isBooked() && order.ledger().isEmpty()) {
+      // Every purchase passes here several times, so it is spared the sums.
+      long amount = order.amountIn(event);
+      return new EventRevenueView(
+          0, order.isPaid() ? 0 : amount, order.isPaid() ? amount : 0, 0, 0);
+    }
+    EventRevenueView money = new OrderBalance(order).revenueIn(event);
     if (event == order.event()) {
-      for (String payment : order.ledger().secondPayments()) {
-        long returned = order.ledger().refundedOf(payment);
-        money = money.plus(new EventRevenueView(0, 0, 0, order.charged() - returned, returned), 1);
+      for (String payment : order.ledger().duplicatePayments()) {
+        long left = order.leftOf(payment);
+        money = money.plus(new EventRevenueView(0, 0, 0, left, order.amountOf(payment) - left), 1);
       }
     }
     return money;
-  }
-
-  /** Splits a payment into its refund due and its refunded amount. */
-  private static EventRevenueView refundSplit(OrderView order, int event, String payment) {
-    long returned = shareIn(order, event, order.ledger().refundedOf(payment));
-    return new EventRevenueView(0, 0, 0, order.amountIn(event) - returned, returned);
-  }
-
-  /** An event's share of a refunded amount; earlier events are refunded first. */
-  private static long shareIn(OrderView order, int event, long amount) {
-    long left = amount;
-    for (int eventNumber : order.events()) {
-      long share = Math.min(left, order.amountIn(eventNumber));
-      if (eventNumber == event) {
-        return share;
-      }
-      left -= share;
-    }
-    return 0;
   }
 }

@@ -6,13 +6,16 @@ import io.seatkeeper.core.hash.OutcomeHash;
 import io.seatkeeper.core.hash.StateHash;
 import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.IssuedTicket;
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.Stamp;
 import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.order.TicketPlace;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The term that an order adds to the {@link StateHash}. */
 final class OrderHashTerms {
@@ -20,6 +23,7 @@ final class OrderHashTerms {
   private static final long ORDER_MARKS = 0x71;
   private static final long SHOP_NOTE = 0x73;
   private static final long ISSUED_FACTS = 0x86;
+  private static final long MOVEMENTS = 0x87;
 
   private OrderHashTerms() {}
 
@@ -39,12 +43,42 @@ final class OrderHashTerms {
     term = StateHash.fold(term, StateHash.of(order.idempotencyId()));
     term = StateHash.fold(term, StateHash.of(order.payment()));
     term = StateHash.fold(term, StateHash.of(order.refund()));
-    term = order.ledger().isEmpty() ? term : foldLedger(term, order.ledger());
+    OrderLedger ledger = order.ledger();
+    if (order.hasStamps()) {
+      term = foldAnnotations(term, order.annotations(), List.of());
+      return StateHash.mix(foldMovements(term, order.annotations().paid(), ledger));
+    }
+    List<String> reversals = ledger.reversals();
+    if (!ledger.corrections().isNone() || ledger.movements().size() > reversals.size()) {
+      term = foldUnstampedLedger(term, ledger);
+    }
     return StateHash.mix(
-        order.annotations().isNone() ? term : foldAnnotations(term, order.annotations()));
+        order.annotations().isNone() && reversals.isEmpty()
+            ? term
+            : foldAnnotations(term, order.annotations(), reversals));
   }
 
-  private static long foldAnnotations(long before, OrderAnnotations marks) {
+  private static long foldMovements(long before, @Nullable Stamp paid, OrderLedger ledger) {
+    long term = foldStamp(before ^ MOVEMENTS, paid);
+    for (Movement movement : ledger.movements()) {
+      term = StateHash.fold(term, StateHash.of(movement.kind().name()));
+      term = StateHash.fold(term, StateHash.of(movement.reference()));
+      term =
+          StateHash.fold(StateHash.fold(term, StateHash.of(movement.payment())), movement.amount());
+      term =
+          StateHash.fold(StateHash.fold(term, movement.waiver().price()), movement.waiver().fee());
+      term = foldStamp(term, movement.stamp());
+    }
+    return ledger.corrections().isNone() ? term : foldCorrections(term, ledger.corrections());
+  }
+
+  private static long foldStamp(long term, @Nullable Stamp stamp) {
+    return stamp == null
+        ? ~term
+        : StateHash.fold(StateHash.fold(term, stamp.wallMillis()), StateHash.of(stamp.actor()));
+  }
+
+  private static long foldAnnotations(long before, OrderAnnotations marks, List<String> reversals) {
     long term = StateHash.fold(before ^ ORDER_MARKS, StateHash.of(marks.code()));
     term = StateHash.fold(StateHash.fold(term, marks.codeEvent()), marks.discount());
     term = StateHash.fold(term, 2L * marks.receipt() + (marks.prolonged() ? 1 : 0));
@@ -54,7 +88,7 @@ final class OrderHashTerms {
     if (marks.extendedUntilWallMillis() != 0) {
       term = StateHash.fold(~term, marks.extendedUntilWallMillis());
     }
-    for (String refund : marks.failedRefunds()) {
+    for (String refund : reversals) {
       term = StateHash.fold(term, StateHash.of(refund));
     }
     ShopNote note = marks.note();
@@ -107,17 +141,23 @@ final class OrderHashTerms {
     return term;
   }
 
-  private static long foldLedger(long before, OrderLedger ledger) {
-    long term = StateHash.fold(before, ledger.secondPayments().size());
-    for (String payment : ledger.secondPayments()) {
+  /** Folds the movements kind by kind, as feature versions before 34 did. */
+  private static long foldUnstampedLedger(long before, OrderLedger ledger) {
+    long term = StateHash.fold(before, ledger.duplicatePayments().size());
+    for (String payment : ledger.duplicatePayments()) {
       term = StateHash.fold(term, StateHash.of(payment));
     }
-    for (OrderLedger.Refund refund : ledger.refunds()) {
-      term = StateHash.fold(term, StateHash.of(refund.refund()));
+    for (Movement refund : ledger.refunds()) {
+      term = StateHash.fold(term, StateHash.of(refund.reference()));
       term = StateHash.fold(term, StateHash.of(refund.payment()));
       term = StateHash.fold(term, refund.amount());
     }
-    return ledger.corrections().isNone() ? term : foldCorrections(term, ledger.corrections());
+    term = ledger.corrections().isNone() ? term : foldCorrections(term, ledger.corrections());
+    for (Movement payment : ledger.furtherPayments()) {
+      term =
+          StateHash.fold(StateHash.fold(term, StateHash.of(payment.payment())), payment.amount());
+    }
+    return term;
   }
 
   private static long foldCorrections(long before, OrderCorrectionHistory corrections) {
@@ -126,10 +166,6 @@ final class OrderHashTerms {
     term = StateHash.fold(foldLines(term, corrections.returned()), corrections.retainedAtEnd());
     for (OrderCorrectionHistory.Adjustment adjustment : corrections.adjustments()) {
       term = StateHash.fold(StateHash.fold(term, adjustment.event()), adjustment.amount());
-    }
-    for (OrderCorrectionHistory.FurtherPayment payment : corrections.payments()) {
-      term =
-          StateHash.fold(StateHash.fold(term, StateHash.of(payment.payment())), payment.amount());
     }
     return term;
   }

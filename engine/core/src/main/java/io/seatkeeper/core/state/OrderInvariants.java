@@ -5,6 +5,7 @@ import static io.seatkeeper.core.order.IssuedTicket.State.VALID;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.IssuedTicket;
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.outcome.OrderState;
@@ -108,6 +109,14 @@ public final class OrderInvariants {
     require(
         order.isCorrected() || (order.state() == OrderState.REFUNDED) != order.refund().isEmpty(),
         "orders know their refund");
+    for (Movement movement : order.movements()) {
+      require(order.leftOf(movement.payment()) >= 0, "no payment is refunded twice");
+    }
+    require(
+        order.wasCaptured()
+            || order.ledger().deposits().isEmpty()
+            || (order.awaitsPayment() && order.netPaid() + order.charged() == order.total()),
+        "a reservation is charged what its deposits leave");
     IssuedFacts facts = order.annotations().issued();
     if (facts != null) {
       checkIssued(order, facts);

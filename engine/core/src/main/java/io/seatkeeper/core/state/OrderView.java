@@ -2,11 +2,13 @@ package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.order.IssuedFacts;
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -179,7 +181,7 @@ public record OrderView(
     return !corrections().isNone();
   }
 
-  /** The amount of its own payment, captured or not. */
+  /** The amount of its own payment, captured or not: its price, less any deposits. */
   public long charged() {
     return isCorrected() ? corrections().charged() : total;
   }
@@ -196,23 +198,69 @@ public record OrderView(
         || state == OrderState.REFUNDED;
   }
 
+  /** Its whole ledger, in the order in which the money moved. */
+  public List<Movement> movements() {
+    List<Movement> stored = explicitLedger().movements();
+    if (!wasCaptured()) {
+      return stored;
+    }
+    List<Movement> deposits = ledger.deposits();
+    List<Movement> all = new ArrayList<>(stored);
+    all.add(
+        deposits.isEmpty() ? 0 : stored.indexOf(deposits.getLast()) + 1,
+        Movement.payment(Movement.Kind.PAYMENT, payment, charged(), annotations.paid()));
+    return all;
+  }
+
+  /** Whether it has a movement with a stamp, which feature versions before 34 cannot store. */
+  public boolean hasStamps() {
+    return annotations.paid() != null
+        || (!ledger.movements().isEmpty() && ledger.movements().getLast().stamp() != null);
+  }
+
+  /**
+   * Its ledger with all its refunds. Before feature version 34, an uncorrected order's state
+   * implied the refund that settled it.
+   */
+  public OrderLedger explicitLedger() {
+    long last =
+        state == OrderState.REFUNDED && !isCorrected() ? total - ledger.refundedOf(payment) : 0;
+    return last == 0 ? ledger : ledger.with(Movement.refund(refund, payment, last, null));
+  }
+
+  /** The captured payments that count towards its total, earliest first. */
+  public List<Movement> payments() {
+    return movements().stream().filter(Movement::countsTowardsTotal).toList();
+  }
+
   /** The sum of all captured payments before refunds, in minor units. */
   public long totalPaid() {
-    long total = charged() * (ledger.secondPayments().size() + (wasCaptured() ? 1 : 0));
-    for (OrderCorrectionHistory.FurtherPayment further : corrections().payments()) {
-      total += further.amount();
-    }
-    return total;
+    return movements().stream().filter(Movement::isPayment).mapToLong(Movement::amount).sum();
+  }
+
+  /** What is left of its {@link #payments} after refunds, in minor units. */
+  public long netPaid() {
+    return new OrderBalance(this).left();
+  }
+
+  /** The part of {@link #netPaid} that is due for refund. */
+  public long surplus() {
+    return new OrderBalance(this).refundDue();
   }
 
   /** The amount still to be paid after corrections, in minor units. */
   public long owed() {
-    return isCorrected() ? new CorrectedOrderBalance(this).owed() : 0;
+    return isCorrected() ? new OrderBalance(this).owed() : 0;
+  }
+
+  /** The amount still to be paid of a booked order, whether it has its tickets or not. */
+  public long outstanding() {
+    return awaitsPayment() ? charged() : owed();
   }
 
   /** The amount retained from returned places. */
   public long retained() {
-    return isCorrected() ? new CorrectedOrderBalance(this).retained() : 0;
+    return isCorrected() ? new OrderBalance(this).retained() : 0;
   }
 
   /** Whether a payment, capture or refund is pending. */
@@ -220,34 +268,39 @@ public record OrderView(
     return state.isUnsettled(isFree()) || refundDue() > 0 || owed() > 0;
   }
 
+  /** The amount of a captured payment; 0 if the order does not have it. */
+  public long amountOf(String ofPayment) {
+    return wasCaptured() && ofPayment.equals(payment) ? charged() : extraPaymentAmount(ofPayment);
+  }
+
   /** The amount of a payment other than the order's own; 0 if it is unknown. */
   public long extraPaymentAmount(String extraPayment) {
-    for (OrderCorrectionHistory.FurtherPayment furtherPayment : corrections().payments()) {
-      if (furtherPayment.payment().equals(extraPayment)) {
-        return furtherPayment.amount();
+    for (Movement movement : ledger.movements()) {
+      if (movement.isPayment() && movement.payment().equals(extraPayment)) {
+        return movement.amount();
       }
     }
-    return ledger.secondPayments().contains(extraPayment) ? charged() : 0;
+    return 0;
+  }
+
+  /** What is left of a payment after its refunds. */
+  public long leftOf(String ofPayment) {
+    return amountOf(ofPayment) - explicitLedger().refundedOf(ofPayment);
   }
 
   public long refundDueOf(String ofPayment) {
-    if (ledger.secondPayments().contains(ofPayment)) {
-      return charged() - ledger.refundedOf(ofPayment);
-    }
-    if (isCorrected()) {
-      return new CorrectedOrderBalance(this).refundDueOf(ofPayment);
-    }
-    boolean due = ofPayment.equals(payment) && state == OrderState.REFUND_DUE;
-    return due ? total - ledger.refundedOf(ofPayment) : 0;
+    return ledger.duplicatePayments().contains(ofPayment)
+        ? leftOf(ofPayment)
+        : new OrderBalance(this).refundDueOf(ofPayment);
   }
 
-  /** The payments with a refund due, the order's own first. */
+  /** The payments with a refund due, earliest first, and duplicates last. */
   public List<String> paymentsToRefund() {
-    Stream<String> payments =
-        Stream.concat(
-            Stream.of(payment),
-            corrections().payments().stream().map(OrderCorrectionHistory.FurtherPayment::payment));
-    return Stream.concat(payments, ledger.secondPayments().stream())
+    if (refundDue() == 0) {
+      return List.of();
+    }
+    return Stream.concat(
+            payments().stream().map(Movement::payment), ledger.duplicatePayments().stream())
         .filter(candidate -> refundDueOf(candidate) > 0)
         .toList();
   }
@@ -257,21 +310,17 @@ public record OrderView(
     if (ledger.isEmpty()) {
       return state == OrderState.REFUND_DUE ? total : 0;
     }
-    return paymentsToRefund().stream().mapToLong(this::refundDueOf).sum();
+    return surplus() + ledger.duplicatePayments().stream().mapToLong(this::leftOf).sum();
   }
 
-  /** All refunds, including the one that settled the order. */
-  public List<OrderLedger.Refund> refunds() {
-    if (state != OrderState.REFUNDED || isCorrected()) {
-      return ledger.refunds();
-    }
-    long last = total - ledger.refundedOf(payment);
-    return ledger.with(new OrderLedger.Refund(refund, payment, last)).refunds();
+  /** The refunds and chargebacks that have not been reversed. */
+  public List<Movement> refunds() {
+    return explicitLedger().refunds();
   }
 
-  /** The sum of all refunds, in minor units. */
+  /** The sum of {@link #refunds}, in minor units. */
   public long refunded() {
-    return refunds().stream().mapToLong(OrderLedger.Refund::amount).sum();
+    return refunds().stream().mapToLong(Movement::amount).sum();
   }
 
   /** Whether it is booked and captured. */

@@ -74,7 +74,8 @@ public record PlacementGroupContent(
 
   /** Whether any order has a promo code, receipt, extension, failed refund or other annotation. */
   public boolean hasAnnotations() {
-    return orders.stream().anyMatch(order -> !order.annotations().isNone());
+    return orders.stream()
+        .anyMatch(order -> !order.annotations().isNone() || !order.ledger().reversals().isEmpty());
   }
 
   /** Whether any order has duplicate payments, partial refunds or corrections. */

@@ -9,6 +9,7 @@ import static io.seatkeeper.core.version.VersionedFeature.DOCUMENT_RESERVE;
 import static io.seatkeeper.core.version.VersionedFeature.FAIR_WAITING;
 import static io.seatkeeper.core.version.VersionedFeature.ISSUED_FACTS;
 import static io.seatkeeper.core.version.VersionedFeature.KEYS;
+import static io.seatkeeper.core.version.VersionedFeature.LEDGER;
 import static io.seatkeeper.core.version.VersionedFeature.LONE_SEATS;
 import static io.seatkeeper.core.version.VersionedFeature.ORDER_ANNOTATIONS;
 import static io.seatkeeper.core.version.VersionedFeature.ORDER_LEDGERS;
@@ -250,6 +251,8 @@ public final class RequiredFeatureVersion {
               : evenSecond ? ORDER_LEDGERS.sinceVersion() : SELLING.sinceVersion();
       case CorrectOrder(_, _, _, _, _, _, _, List<Integer> tickets) ->
           tickets.isEmpty() ? CORRECTING.sinceVersion() : ISSUED_FACTS.sinceVersion();
+      case OrderCommand.RecordPartPayment(_, _, _, _, _) -> LEDGER.sinceVersion();
+      case OrderCommand.RecordProviderRefund(_, _, _, _, _, _) -> LEDGER.sinceVersion();
       case OrderCommand.ConvertOrder(_, _, _, _, _, _) -> ISSUED_FACTS.sinceVersion();
       case RecordRefund(_, _, _, String payment, long amount) ->
           payment.isEmpty() && amount == 0 ? SELLING.sinceVersion() : ORDER_LEDGERS.sinceVersion();

@@ -184,7 +184,13 @@ public enum VersionedFeature {
   SAFE_CHANGES(32),
 
   /** Changed orders store their tickets and receipts, and a correction can name its tickets. */
-  ISSUED_FACTS(33);
+  ISSUED_FACTS(33),
+
+  /**
+   * An order's money movements have a time and an actor. It can be paid in parts, and a provider's
+   * refund is recorded in one step.
+   */
+  LEDGER(34);
 
   private final int since;
 

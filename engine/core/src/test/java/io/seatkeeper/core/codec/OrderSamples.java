@@ -66,6 +66,21 @@ final class OrderSamples {
                         text(random),
                         random.nextBoolean() ? "" : text(random))));
     kinds.put(
+        OrderCommand.RecordPartPayment.class,
+        random ->
+            new OrderCommand.RecordPartPayment(
+                number(random), text(random), text(random), random.nextLong(), random.nextLong()));
+    kinds.put(
+        OrderCommand.RecordProviderRefund.class,
+        random ->
+            new OrderCommand.RecordProviderRefund(
+                number(random),
+                text(random),
+                text(random),
+                text(random),
+                random.nextLong(),
+                random.nextBoolean()));
+    kinds.put(
         OrderCommand.RecordPaymentAttempt.class,
         random ->
             new OrderCommand.RecordPaymentAttempt(

@@ -5,6 +5,7 @@ import io.avaje.json.JsonDataException;
 import io.avaje.json.JsonReader;
 import io.avaje.json.JsonWriter;
 import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.TierStatus;
 import io.seatkeeper.core.outcome.OrderState;
 import java.lang.reflect.Type;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class ApiNames {
   /** The engine cannot use {@link ApiEnum}, because it does not depend on this module. */
   private static final Set<Class<?>> ENGINE_ENUMS =
-      Set.of(OrderState.class, SaleState.class, TierStatus.class);
+      Set.of(OrderState.class, SaleState.class, TierStatus.class, Movement.Kind.class);
 
   private ApiNames() {}
 

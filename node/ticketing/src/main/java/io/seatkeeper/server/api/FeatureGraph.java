@@ -113,7 +113,7 @@ final class FeatureGraph {
             new CheckoutFeature(context, details, texts, appearance, orders, receipts, tickets));
     payments =
         register(new PaymentsFeature(context, seats, details, orders, receipts, tickets, checkout));
-    register(new SettlementsFeature(context, texts, appearance, receipts, payments));
+    register(new SettlementsFeature(context, texts, appearance, orders, receipts, payments));
     var changes = register(new ChangesFeature(context, fileSettings.webhooks()));
 
     var mailHolds = new AbandonedMails(restores, undecided, context.personalData(), context.time());

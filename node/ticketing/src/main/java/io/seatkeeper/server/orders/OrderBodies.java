@@ -208,7 +208,9 @@ public final class OrderBodies {
       @ApiDoc(
               value = "The payment deadline, after which the places are released for sale.",
               format = "date-time")
-          String until) {}
+          String until,
+      @ApiDoc("What is still to be paid: the total less any deposits, in minor units.")
+          long amount) {}
 
   @Json
   @ResponseSchema
@@ -371,7 +373,11 @@ public final class OrderBodies {
               "The amount captured, in minor units. It counts towards the total of a changed order,"
                   + " and any excess is due for refund. Defaults to the order's original total.")
           @FieldLimits(min = 1, max = 1_000_000_000_000L)
-          @Nullable Long amount) {}
+          @Nullable Long amount,
+      @ApiDoc(
+              "Whether the amount may be just a part of a reservation's price. The order gets its"
+                  + " tickets once its payments cover the total. Needs feature version 34.")
+          @Nullable Boolean part) {}
 
   /** A refund that the shop has made itself. */
   @Json

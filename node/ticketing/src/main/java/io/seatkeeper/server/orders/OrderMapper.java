@@ -158,7 +158,7 @@ public final class OrderMapper {
             : null,
         secret
             ? order.refunds().stream()
-                .map(refund -> new Refund(refund.refund(), refund.payment(), refund.amount()))
+                .map(refund -> new Refund(refund.reference(), refund.payment(), refund.amount()))
                 .toList()
             : null,
         secret ? order.buyer() : null,
@@ -214,7 +214,10 @@ public final class OrderMapper {
         order.state() == OrderState.CONFIRMED ? OfflinePayment.of(order) : null;
     return payment == null || !payment.method().isDeferred()
         ? null
-        : new AwaitedPayment(payment.method().apiName(), formatTime(payment.deadlineMillis(order)));
+        : new AwaitedPayment(
+            payment.method().apiName(),
+            formatTime(payment.deadlineMillis(order)),
+            order.outstanding());
   }
 
   public List<Line> mapLines(OrderView order) {

@@ -5,6 +5,7 @@ import static io.seatkeeper.server.state.commands.CommandDispatcher.allowRejecti
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordPartPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Request;
@@ -16,6 +17,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
@@ -310,6 +312,21 @@ public final class OrderService {
 
   /** Whether a command confirms an order or records its payment. */
   static boolean isPayment(OrderCommand command) {
-    return command instanceof ConfirmOrder || command instanceof RecordPayment;
+    return command instanceof ConfirmOrder
+        || command instanceof RecordPayment
+        || command instanceof RecordPartPayment;
+  }
+
+  /** Whether an event's shard has switched to the feature version of the ledger. */
+  public static boolean hasLedger(EventMetadata event) {
+    return VersionedFeature.LEDGER.isEnabledAt(event.shard().read(ShardView::featureVersion));
+  }
+
+  /** Rejects, as the engine would, the first of several steps that need the ledger. */
+  public static void requireLedger(EventMetadata event) {
+    if (!hasLedger(event)) {
+      String version = Integer.toString(VersionedFeature.LEDGER.sinceVersion());
+      throw Problem.of(Rejection.BEHAVIOUR_TOO_OLD, version).toException();
+    }
   }
 }

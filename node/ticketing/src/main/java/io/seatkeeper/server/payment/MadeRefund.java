@@ -5,8 +5,14 @@ package io.seatkeeper.server.payment;
  *
  * @param refund the provider's reference
  * @param amount in minor units
+ * @param createdMillis when it was made, in milliseconds since the epoch
  */
-public record MadeRefund(String refund, long amount, State state) {
+public record MadeRefund(String refund, long amount, State state, long createdMillis) {
+  /** For a provider that does not say when it was made. It then counts as made just now. */
+  public MadeRefund(String refund, long amount, State state) {
+    this(refund, amount, state, Long.MAX_VALUE);
+  }
+
   /** The status of a refund. */
   public enum State {
     /** The refund is pending. */

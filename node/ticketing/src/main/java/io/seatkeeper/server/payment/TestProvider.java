@@ -187,7 +187,7 @@ public final class TestProvider implements PaymentProvider {
 
   @Override
   public Standing refund(Charge charge) {
-    String refund = REFUND + charge.idempotencyId();
+    String refund = REFUND + idOf(charge);
     return updateStatus(
         charge,
         standing ->
@@ -262,7 +262,9 @@ public final class TestProvider implements PaymentProvider {
 
   /** The id under which a payment was made, taken from its reference. */
   private static String idOf(Charge charge) {
-    boolean further = !charge.name().difference().isEmpty() && charge.payment().startsWith(PAYMENT);
+    // A reservation's own payment is made like a difference, under an id that extends the order's.
+    String prefix = charge.name().difference().isEmpty() ? charge.idempotencyId() + ":" : "";
+    boolean further = charge.payment().startsWith(PAYMENT + prefix);
     return further ? charge.payment().substring(PAYMENT.length()) : charge.idempotencyId();
   }
 

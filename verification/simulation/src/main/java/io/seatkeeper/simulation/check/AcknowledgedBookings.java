@@ -74,6 +74,9 @@ final class AcknowledgedBookings {
           }
         }
         case CancelOrder cancel -> recordOrderEnd(cancel, result, view);
+        case OrderCommand.RecordProviderRefund refund
+            when result.outcome() instanceof Outcome.OrderCancelled ->
+            recordOrderEnd(refund, result, view);
         case VoidOrder voidOrder -> recordOrderEnd(voidOrder, result, view);
         case CorrectOrder correct -> {
           correct.returned().forEach(item -> add(item, correct, -1));

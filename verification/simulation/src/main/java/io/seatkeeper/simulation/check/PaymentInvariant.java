@@ -5,12 +5,14 @@ import io.seatkeeper.core.codec.OrderCodec;
 import io.seatkeeper.core.command.Command.RestoreBookings;
 import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.OrderCommand.RecordPartPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.OrderCommand.RecordProviderRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
-import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
@@ -148,14 +150,26 @@ final class PaymentInvariant {
         }
       }
       case Outcome.PaymentRecorded paymentRecord -> {
-        if (command instanceof RecordPayment payment) {
-          Set<String> payments = withReference(before.payments(), payment.payment());
+        String payment =
+            switch (command) {
+              case RecordPayment whole -> whole.payment();
+              case RecordPartPayment part -> part.payment();
+              default -> null;
+            };
+        if (payment != null) {
+          Set<String> payments = withReference(before.payments(), payment);
           entries.put(reference, new Entry(before.total(), payments, before.refunds()));
         }
       }
-      case Outcome.RefundRecorded refundRecord -> {
-        if (command instanceof RecordRefund refund) {
-          Set<String> refunds = withReference(before.refunds(), refund.refund());
+      case Outcome.RefundRecorded _, Outcome.OrderCancelled _ -> {
+        String refund =
+            switch (command) {
+              case RecordRefund due -> due.refund();
+              case RecordProviderRefund made -> made.refund();
+              default -> null;
+            };
+        if (refund != null) {
+          Set<String> refunds = withReference(before.refunds(), refund);
           entries.put(reference, new Entry(before.total(), before.payments(), refunds));
         }
       }
@@ -168,7 +182,10 @@ final class PaymentInvariant {
   /** Only a correction before the payment changes an order's price, and then the payment itself. */
   private void recordNewPrice(OrderCommand command, Outcome.Done success, OrderView order) {
     long price;
-    if (success instanceof Outcome.OrderCorrected correction
+    if (command instanceof RecordPartPayment || hasDeposits(order)) {
+      // The reference model checks how deposits divide the price.
+      price = -1;
+    } else if (success instanceof Outcome.OrderCorrected correction
         && correction.state() == OrderState.CONFIRMED) {
       price = correction.total();
     } else if (command instanceof RecordPayment payment
@@ -184,6 +201,10 @@ final class PaymentInvariant {
           new Reference(event, order.reference()),
           (_, before) -> new Entry(price, before.payments(), before.refunds()));
     }
+  }
+
+  private static boolean hasDeposits(OrderView order) {
+    return !order.ledger().deposits().isEmpty();
   }
 
   private static void checkEntry(
@@ -203,8 +224,8 @@ final class PaymentInvariant {
       }
     }
     for (String refund : entry.refunds()) {
-      if (order.refunds().stream().noneMatch(other -> other.refund().equals(refund))
-          && !order.annotations().failedRefunds().contains(refund)) {
+      if (order.refunds().stream().noneMatch(other -> other.reference().equals(refund))
+          && !order.ledger().reversals().contains(refund)) {
         faults.add("money: refund " + refund + " was forgotten: " + order);
       }
     }
@@ -236,11 +257,13 @@ final class PaymentInvariant {
   /** Every amount captured for an order is accounted for exactly once. */
   private static void checkSums(OrderView order, List<String> faults) {
     long takenAmount = MONEY_TAKEN.contains(order.state()) ? order.charged() : 0;
-    takenAmount += order.charged() * order.ledger().secondPayments().size();
-    for (OrderCorrectionHistory.FurtherPayment payment : order.corrections().payments()) {
-      takenAmount += payment.amount();
+    for (Movement movement : order.ledger().movements()) {
+      takenAmount += movement.isPayment() ? movement.amount() : 0;
     }
-    long returnedAmount = order.refunds().stream().mapToLong(OrderLedger.Refund::amount).sum();
+    long returnedAmount = order.refunds().stream().mapToLong(Movement::amount).sum();
+    if (order.movements().stream().mapToLong(Movement::net).sum() != takenAmount - returnedAmount) {
+      faults.add("money: the ledger does not add up: " + order);
+    }
     EventRevenueView sum = EventRevenueView.NONE;
     for (int event : order.events()) {
       EventRevenueView part = EventRevenueView.NONE.plus(order, event);

@@ -12,10 +12,12 @@ import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.IssuedTicket;
 import io.seatkeeper.core.order.IssuedTicket.State;
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderCorrectionHistory.Adjustment;
-import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.Stamp;
+import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.OrderState;
@@ -30,6 +32,7 @@ import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Model rules for correcting paid orders: partial returns, exchanges and price reductions. */
 final class CorrectionRules {
@@ -129,9 +132,18 @@ final class CorrectionRules {
         Rejection.ORDER_WAS_FREE,
         reference);
     return new Correction(
-        returns.applyTo(correctedOrder, takenLines, this::isArea, State.CANCELLED),
+        returns.applyTo(
+            withRetainedFee(correctedOrder, command), takenLines, this::isArea, State.CANCELLED),
         returnedLines,
         takenLines);
+  }
+
+  private OrderView withRetainedFee(OrderView order, CorrectOrder command) {
+    Stamp stamp = shard.stamp();
+    return stamp == null || command.kept() == 0
+        ? order
+        : order.withLedger(
+            order.ledger().with(Movement.retainedFee(command.kept(), stamp)), shard.wallMillis);
   }
 
   private boolean isArea(OrderLine line) {
@@ -156,7 +168,7 @@ final class CorrectionRules {
         left.isEmpty()
             ? fullyReturnedOrder(command, order)
             : correctedOrder(command, order, left, returns, List.of());
-    return resale.applyTo(after, List.of(), this::isArea, State.RESOLD);
+    return resale.applyTo(withRetainedFee(after, command), List.of(), this::isArea, State.RESOLD);
   }
 
   private static boolean isUnpaid(OrderView order) {
@@ -170,7 +182,7 @@ final class CorrectionRules {
     boolean booked = state == OrderState.CONFIRMED || state == OrderState.CAPTURED;
     ModelRejection.throwIf(!booked, Rejection.ORDER_ENDED, state);
     boolean onlyPlaces =
-        command.kept() + command.allowance() == 0 && order.ledger().secondPayments().isEmpty();
+        command.kept() + command.allowance() == 0 && order.ledger().duplicatePayments().isEmpty();
     boolean numbered = !isUnpaid(order) && IssuingRules.known(order, shard.featureVersion) != null;
     ModelRejection.throwIf(
         (isUnpaid(order) && !(shard.featureVersion >= 16 && onlyPlaces))
@@ -306,8 +318,7 @@ final class CorrectionRules {
             isUnpaid(order) ? total : before.charged(),
             allReturned,
             adjustments,
-            before.retainedAtEnd(),
-            before.payments());
+            before.retainedAtEnd());
     OrderView newOrder =
         copyOrder(
             shard.ticketRules.withTicketNumbers(order), order.state(), lines, total, corrections);
@@ -341,8 +352,7 @@ final class CorrectionRules {
             before.charged(),
             before.returned(),
             before.adjustments(),
-            command.kept(),
-            before.payments());
+            command.kept());
     OrderState next =
         order.state() == OrderState.CAPTURED ? OrderState.REFUND_DUE : OrderState.CANCELLED;
     OrderView endedOrder = copyOrder(order, next, order.lines(), order.total(), corrections);
@@ -361,33 +371,60 @@ final class CorrectionRules {
             amount,
             before.returned(),
             before.adjustments(),
-            before.retainedAtEnd(),
-            before.payments());
+            before.retainedAtEnd());
     return copyOrder(order, order.state(), order.lines(), order.total(), corrections);
   }
 
   /** An order with a payment that counts for what it costs. */
-  OrderView withFurtherPayment(OrderView order, String payment, long amount) {
+  OrderView withFurtherPayment(OrderView order, Movement payment) {
+    OrderView copy =
+        copyOrder(order, order.state(), order.lines(), order.total(), historyOf(order));
+    return copy.withLedger(copy.ledger().with(payment), shard.wallMillis);
+  }
+
+  /** An order with tickets, after a provider's refund or its reversal has changed its total. */
+  OrderView withTotalChangedBy(OrderView order, @Nullable IssuedFacts facts, long change) {
     OrderCorrectionHistory before = historyOf(order);
-    List<OrderCorrectionHistory.FurtherPayment> payments = new ArrayList<>(before.payments());
-    payments.add(new OrderCorrectionHistory.FurtherPayment(payment, amount));
-    OrderCorrectionHistory corrections =
-        new OrderCorrectionHistory(
-            before.count(),
-            before.firstEvent(),
-            before.charged(),
-            before.returned(),
-            before.adjustments(),
-            before.retainedAtEnd(),
-            payments);
-    return copyOrder(order, order.state(), order.lines(), order.total(), corrections);
+    List<Adjustment> adjustments = new ArrayList<>(before.adjustments());
+    long rest = change;
+    for (int event : order.events()) {
+      long share = Math.min(-rest, costInEvent(withChargedAmount(order, before.charged()), event));
+      if (share > 0) {
+        adjustments.add(new Adjustment(event, -share));
+        rest += share;
+      }
+    }
+    for (int at = adjustments.size() - 1; rest > 0; at--) {
+      Adjustment goodwill = adjustments.get(at);
+      if (goodwill.amount() < -rest) {
+        adjustments.set(at, new Adjustment(goodwill.event(), goodwill.amount() + rest));
+        rest = 0;
+      } else if (goodwill.amount() < 0) {
+        rest += adjustments.remove(at).amount();
+      }
+    }
+    OrderView after =
+        copyOrder(
+            order,
+            order.state(),
+            order.lines(),
+            order.total() + change,
+            new OrderCorrectionHistory(
+                before.count() + 1,
+                before.firstEvent(),
+                before.charged(),
+                before.returned(),
+                adjustments,
+                0));
+    Statement statement = new Statement(shard.wallMillis, List.of(), List.of(), change);
+    return facts == null ? after : after.withIssued(facts.with(statement));
   }
 
   private static OrderCorrectionHistory historyOf(OrderView order) {
     OrderCorrectionHistory history = order.ledger().corrections();
     return history.equals(OrderCorrectionHistory.NONE)
         ? new OrderCorrectionHistory(
-            0, order.lines().getFirst().event(), order.total(), List.of(), List.of(), 0, List.of())
+            0, order.lines().getFirst().event(), order.total(), List.of(), List.of(), 0)
         : history;
   }
 
@@ -414,7 +451,7 @@ final class CorrectionRules {
         order.idempotencyId(),
         corrections.charged() == 0 ? "" : order.payment(),
         order.refund(),
-        new OrderLedger(order.ledger().secondPayments(), order.refunds(), corrections),
+        order.explicitLedger().with(corrections),
         order.annotations());
   }
 

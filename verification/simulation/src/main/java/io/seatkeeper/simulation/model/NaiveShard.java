@@ -32,6 +32,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.WaitingListCommand;
+import io.seatkeeper.core.order.Stamp;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Outcome;
@@ -316,6 +317,11 @@ public final class NaiveShard extends NaiveView {
       throw ModelRejection.of(Rejection.ORDER_UNKNOWN, command.order());
     }
     return order;
+  }
+
+  /** The stamp of money that moves now; null before feature version 34. */
+  @Nullable Stamp stamp() {
+    return featureVersion < 34 ? null : new Stamp(wallMillis, actor);
   }
 
   /** Replaces an order, and publishes that in the first of its events that is left. */

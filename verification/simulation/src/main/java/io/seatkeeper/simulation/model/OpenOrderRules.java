@@ -123,7 +123,7 @@ final class OpenOrderRules {
                   false,
                   0,
                   0,
-                  List.of(),
+                  null,
                   ShopNote.NONE,
                   0,
                   TicketHistory.NONE,

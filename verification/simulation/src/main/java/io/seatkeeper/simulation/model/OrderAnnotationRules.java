@@ -8,11 +8,8 @@ import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
-import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.OrderAnnotations;
-import io.seatkeeper.core.order.OrderLedger;
-import io.seatkeeper.core.order.OrderLedger.Refund;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.core.order.PromoCodeUsage;
@@ -28,7 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Model rules for promo codes, payment deadline extensions, receipts and bounced refunds. */
+/** Model rules for promo codes, payment deadline extensions and receipts. */
 final class OrderAnnotationRules {
   private static final long MAX_MONEY = 1_000_000_000_000L;
 
@@ -138,7 +135,7 @@ final class OrderAnnotationRules {
             true,
             0,
             0,
-            List.of(),
+            null,
             marks.note(),
             0,
             marks.tickets(),
@@ -264,69 +261,13 @@ final class OrderAnnotationRules {
             marks.prolonged(),
             receipts + 1,
             shard.receiptSeries,
-            marks.failedRefunds(),
+            marks.paid(),
             marks.note(),
             marks.extendedUntilWallMillis(),
             marks.tickets(),
             marks.attempt(),
             marks.link(),
             marks.issued()));
-  }
-
-  /** An order after a refund came back; the same one when that is known. */
-  OrderView withFailedRefund(RecordRefundFailure command, OrderView order) {
-    String refundId = command.refund();
-    OrderAnnotations marks = order.annotations();
-    if (marks.failedRefunds().contains(refundId)) {
-      return order;
-    }
-    boolean known = order.refunds().stream().anyMatch(refund -> refund.refund().equals(refundId));
-    ModelRejection.throwIf(
-        !known && BalanceRules.refundDue(order) == 0, Rejection.REFUND_NOT_DUE, order.reference());
-    ModelRejection.throwIf(
-        marks.failedRefunds().size() >= 50, Rejection.TOO_MUCH_STATE, "refunds of an order");
-    List<String> refundIds = new ArrayList<>(marks.failedRefunds());
-    refundIds.add(refundId);
-    OrderView markedOrder =
-        withAnnotations(
-            order,
-            new OrderAnnotations(
-                marks.code(),
-                marks.codeEvent(),
-                marks.discount(),
-                marks.prolonged(),
-                marks.receipt(),
-                marks.receiptSeries(),
-                refundIds,
-                marks.note(),
-                marks.extendedUntilWallMillis(),
-                marks.tickets(),
-                marks.attempt(),
-                marks.link(),
-                marks.issued()));
-
-    OrderView openOrder =
-        markedOrder
-            .withPayment(OrderState.REFUND_DUE, shard.wallMillis, order.payment(), "")
-            .withLedger(ledgerWithoutRefund(refundId, order.refunds(), order), shard.wallMillis);
-    long amountDue = openOrder.total();
-    for (Refund refund : openOrder.ledger().refunds()) {
-      amountDue -= refund.payment().equals(order.payment()) ? refund.amount() : 0;
-    }
-    amountDue = BalanceRules.isCorrected(order) ? BalanceRules.netBalance(openOrder) : amountDue;
-    if (order.state() == OrderState.REFUNDED && amountDue > 0) {
-      return openOrder;
-    }
-    String settledBy = order.refund().equals(refundId) ? "" : order.refund();
-    return markedOrder
-        .withLedger(
-            ledgerWithoutRefund(refundId, order.ledger().refunds(), order), shard.wallMillis)
-        .withPayment(order.state(), shard.wallMillis, order.payment(), settledBy);
-  }
-
-  private static OrderLedger ledgerWithoutRefund(String id, List<Refund> refunds, OrderView order) {
-    List<Refund> left = refunds.stream().filter(refund -> !refund.refund().equals(id)).toList();
-    return new OrderLedger(order.ledger().secondPayments(), left, order.ledger().corrections());
   }
 
   static OrderView withAnnotations(OrderView order, OrderAnnotations marks) {

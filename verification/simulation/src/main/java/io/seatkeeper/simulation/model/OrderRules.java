@@ -18,9 +18,6 @@ import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
-import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
-import io.seatkeeper.core.order.OrderLedger;
-import io.seatkeeper.core.order.OrderLedger.Refund;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.OrderState;
@@ -46,6 +43,8 @@ final class OrderRules {
   private final OpenOrderRules openRules;
   final CorrectionRules correctionRules;
   private final OrderAnnotationRules annotationRules;
+  private final PaymentRules paymentRules;
+  private final RefundRules refundRules;
 
   OrderRules(NaiveShard shard, ReleaseRules releaseRules, SaleRules saleRules) {
     this.shard = shard;
@@ -53,6 +52,13 @@ final class OrderRules {
     this.openRules = new OpenOrderRules(shard, saleRules);
     this.correctionRules = new CorrectionRules(shard, saleRules, openRules);
     this.annotationRules = new OrderAnnotationRules(shard);
+    this.paymentRules = new PaymentRules(shard, correctionRules, annotationRules);
+    this.refundRules =
+        new RefundRules(
+            shard,
+            correctionRules,
+            paymentRules,
+            order -> releasePlaces(order, Change.Reason.RELEASED));
   }
 
   Outcome apply(OrderCommand command) {
@@ -68,6 +74,7 @@ final class OrderRules {
           case OrderCommand.AdvanceOrderLink _ -> 31;
           case CorrectOrder correct -> correct.tickets().isEmpty() ? 9 : 33;
           case OrderCommand.ConvertOrder _ -> 33;
+          case OrderCommand.RecordPartPayment _, OrderCommand.RecordProviderRefund _ -> 34;
           case RecordPayment payment -> payment.taken() != 0 ? 9 : payment.evenSecond() ? 5 : 3;
           case RecordRefund refund -> refund.payment().isEmpty() && refund.amount() == 0 ? 3 : 5;
           default -> 3;
@@ -80,8 +87,10 @@ final class OrderRules {
       case FailOrder fail -> fail(fail);
       case CancelOrder cancel -> cancel(cancel);
       case VoidOrder voiding -> voidOrder(voiding);
-      case RecordPayment payment -> recordPayment(payment);
-      case RecordRefund refund -> refund(refund);
+      case RecordPayment payment -> paymentRules.record(payment);
+      case OrderCommand.RecordPartPayment payment -> paymentRules.record(payment);
+      case RecordRefund refund -> refundRules.record(refund);
+      case OrderCommand.RecordProviderRefund refund -> refundRules.record(refund);
       case CorrectOrder correct -> correct(correct);
       case OrderCommand.ConvertOrder convert -> annotationRules.convert(convert);
       case ProlongOrder prolong -> prolong(prolong);
@@ -92,7 +101,7 @@ final class OrderRules {
       case RecordPaymentAttempt attempt -> recordAttempt(attempt);
       case OrderCommand.AdvanceOrderLink advance -> annotationRules.advanceLink(advance, this);
       case ConfirmExpiredOrder confirmation -> shard.bookingRules.confirmExpired(confirmation);
-      case RecordRefundFailure failure -> recordRefundFailure(failure);
+      case RecordRefundFailure failure -> refundRules.record(failure);
     };
   }
 
@@ -100,12 +109,6 @@ final class OrderRules {
     OrderView updatedOrder = update(command, annotationRules::prolongOrder);
     annotationRules.extendTokenPastOrder(updatedOrder);
     return OpenOrderRules.toOutcome(updatedOrder);
-  }
-
-  private Outcome recordRefundFailure(RecordRefundFailure command) {
-    checkText(command.refund(), 1, "refund");
-    OrderView updatedOrder = update(command, annotationRules::withFailedRefund);
-    return new Outcome.RefundFailureRecorded(updatedOrder.reference(), updatedOrder.state());
   }
 
   private Outcome recordAttempt(RecordPaymentAttempt command) {
@@ -196,8 +199,7 @@ final class OrderRules {
       next = OrderState.REFUNDED;
     }
     int freedCount = releasePlaces(order, Change.Reason.RELEASED);
-    transition(order, next, order.payment(), "");
-    return new Outcome.OrderCancelled(order.reference(), next, freedCount);
+    return new Outcome.OrderCancelled(order.reference(), end(order, next), freedCount);
   }
 
   private Outcome correct(CorrectOrder command) {
@@ -212,7 +214,7 @@ final class OrderRules {
     for (OrderLine line : correction.taken()) {
       correctionRules.book(line, order);
     }
-    OrderView newOrder = correction.order();
+    OrderView newOrder = paymentRules.afterDeposits(correction.order());
     replace(order, newOrder);
     long left = BalanceRules.netBalance(newOrder);
     return new Outcome.OrderCorrected(
@@ -237,144 +239,8 @@ final class OrderRules {
 
     shard.beginChange();
     int freedCount = releasePlaces(order, Change.Reason.RELEASED);
-    transition(order, OrderState.VOIDED, order.payment(), "");
+    end(order, OrderState.VOIDED);
     return new Outcome.OrderVoided(order.reference(), freedCount);
-  }
-
-  private Outcome recordPayment(RecordPayment command) {
-    checkText(command.payment(), 1, "payment");
-    boolean possible = command.taken() >= 0 && command.taken() <= 1_000_000_000_000L;
-    ModelRejection.throwIf(!possible, Rejection.MALFORMED_COMMAND, "taken");
-    OrderView order = requireOrder(command);
-    ModelRejection.throwIf(
-        BalanceRules.chargedAmount(order) == 0, Rejection.PAYMENT_NOT_NEEDED, order.reference());
-    ModelRejection.throwIf(
-        order.state() == OrderState.OPEN, Rejection.ORDER_NOT_CONFIRMED, order.reference());
-    boolean another = !order.payment().isEmpty() && !order.payment().equals(command.payment());
-    if (another && !isFirstPayment(command, order)) {
-      ModelRejection.throwIf(!command.evenSecond(), Rejection.PAYMENT_DIFFERS, order.reference());
-      recordSecondPayment(command, order);
-      return new Outcome.PaymentRecorded(order.reference(), order.state());
-    }
-    ModelRejection.throwIf(
-        command.taken() != 0
-            && command.taken() != BalanceRules.chargedAmount(order)
-            && !BalanceRules.takesAnyAmount(order),
-        Rejection.PAYMENT_DIFFERS,
-        order.reference());
-    OrderState next =
-        switch (order.state()) {
-          case CONFIRMED -> OrderState.CAPTURED;
-          case CAPTURED, REFUND_DUE, REFUNDED -> order.state();
-          default -> OrderState.REFUND_DUE;
-        };
-    if (next != order.state()) {
-      shard.beginChange();
-      boolean ofAmount = command.taken() != 0 && BalanceRules.takesAnyAmount(order);
-      OrderView chargedOrder =
-          ofAmount ? correctionRules.withChargedAmount(order, command.taken()) : order;
-      OrderView paid = chargedOrder.withPayment(next, shard.wallMillis, command.payment(), "");
-      replace(order, next == OrderState.CAPTURED ? annotationRules.withReceiptNumber(paid) : paid);
-    }
-    return new Outcome.PaymentRecorded(order.reference(), next);
-  }
-
-  /** Whether this is the order's first captured payment, and covers its price. */
-  private boolean isFirstPayment(RecordPayment command, OrderView order) {
-    boolean full =
-        command.taken() == 0
-            || command.taken() == BalanceRules.chargedAmount(order)
-            || BalanceRules.takesAnyAmount(order);
-    boolean known = order.wasCaptured() || BalanceRules.isSecondPayment(order, command.payment());
-    return shard.featureVersion >= 12 && command.evenSecond() && full && !known;
-  }
-
-  private void recordSecondPayment(RecordPayment command, OrderView order) {
-    long knownAmount =
-        BalanceRules.isSecondPayment(order, command.payment())
-            ? BalanceRules.chargedAmount(order)
-            : 0;
-    for (FurtherPayment payment : order.ledger().corrections().payments()) {
-      knownAmount = payment.payment().equals(command.payment()) ? payment.amount() : knownAmount;
-    }
-    if (knownAmount > 0) {
-      ModelRejection.throwIf(
-          command.taken() != 0 && command.taken() != knownAmount,
-          Rejection.PAYMENT_DIFFERS,
-          order.reference());
-      return;
-    }
-    boolean taken = order.wasCaptured();
-    ModelRejection.throwIf(
-        !taken && command.taken() != 0 && command.taken() != BalanceRules.chargedAmount(order),
-        Rejection.ORDER_STEP_NOT_POSSIBLE,
-        order.state());
-    if (taken && command.taken() > 0) {
-      shard.beginChange();
-      replace(order, correctionRules.withFurtherPayment(order, command.payment(), command.taken()));
-    } else {
-      updateLedger(order, order.ledger().with(command.payment()));
-    }
-  }
-
-  private Outcome refund(RecordRefund command) {
-    checkText(command.refund(), 1, "refund");
-    checkText(command.payment(), 0, "payment");
-    ModelRejection.throwIf(command.amount() < 0, Rejection.MALFORMED_COMMAND, "amount");
-    OrderView order = requireOrder(command);
-    if (order.annotations().failedRefunds().contains(command.refund())) {
-      return new Outcome.RefundRecorded(order.reference());
-    }
-    for (Refund refund : order.refunds()) {
-      if (refund.refund().equals(command.refund())
-          && (command.payment().isEmpty() || command.payment().equals(refund.payment()))) {
-        ModelRejection.throwIf(
-            command.amount() != 0 && command.amount() != refund.amount(),
-            Rejection.PAYMENT_DIFFERS,
-            order.reference());
-        return new Outcome.RefundRecorded(order.reference());
-      }
-    }
-    String payment = command.payment();
-    if (payment.isEmpty()) {
-      payment = order.payment();
-      for (FurtherPayment furtherPayment : order.ledger().corrections().payments()) {
-        payment = BalanceRules.refundDue(order, payment) > 0 ? payment : furtherPayment.payment();
-      }
-      for (String second : order.ledger().secondPayments()) {
-        payment = BalanceRules.refundDue(order, payment) > 0 ? payment : second;
-      }
-    }
-    long due = BalanceRules.refundDue(order, payment);
-    ModelRejection.throwIf(
-        due == 0 && order.state() == OrderState.REFUNDED,
-        Rejection.PAYMENT_DIFFERS,
-        order.reference());
-    ModelRejection.throwIf(due == 0, Rejection.REFUND_NOT_DUE, order.reference());
-    ModelRejection.throwIf(command.amount() > due, Rejection.REFUND_TOO_LARGE, order.reference());
-
-    long amount = command.amount() == 0 ? due : command.amount();
-    if (BalanceRules.isCorrected(order)) {
-      refundCorrected(order, new Refund(command.refund(), payment, amount));
-    } else if (payment.equals(order.payment()) && amount == due) {
-      shard.beginChange();
-      transition(order, OrderState.REFUNDED, order.payment(), command.refund());
-    } else {
-      updateLedger(order, order.ledger().with(new Refund(command.refund(), payment, amount)));
-    }
-    return new Outcome.RefundRecorded(order.reference());
-  }
-
-  private void refundCorrected(OrderView order, Refund refund) {
-    shard.beginChange();
-    OrderView noted = order.withLedger(order.ledger().with(refund), shard.wallMillis);
-    boolean settled = order.state() == OrderState.REFUND_DUE && BalanceRules.netBalance(noted) == 0;
-    replace(
-        order,
-        settled
-            ? noted.withPayment(
-                OrderState.REFUNDED, shard.wallMillis, order.payment(), refund.refund())
-            : noted);
   }
 
   /** The open order that ends next, at this time or before; null when there is none. */
@@ -430,13 +296,15 @@ final class OrderRules {
         open ? "" : order.reference());
   }
 
-  private void transition(OrderView order, OrderState next, String payment, String refund) {
-    replace(order, order.withPayment(next, shard.wallMillis, payment, refund));
+  private OrderState end(OrderView order, OrderState next) {
+    OrderView ended =
+        paymentRules.afterDeposits(order.withPayment(next, shard.wallMillis, order.payment(), ""));
+    replace(order, ended);
+    return ended.state();
   }
 
-  private void updateLedger(OrderView order, OrderLedger ledger) {
-    shard.beginChange();
-    replace(order, order.withLedger(ledger, shard.wallMillis));
+  private void transition(OrderView order, OrderState next, String payment, String refund) {
+    replace(order, order.withPayment(next, shard.wallMillis, payment, refund));
   }
 
   private void replace(OrderView order, OrderView newOrder) {
@@ -462,7 +330,7 @@ final class OrderRules {
     return shard.requireOrder(command);
   }
 
-  private static void checkText(String text, int minLength, String subject) {
+  static void checkText(String text, int minLength, String subject) {
     ModelRejection.throwIf(
         text.length() < minLength || text.length() > 128, Rejection.MALFORMED_COMMAND, subject);
   }

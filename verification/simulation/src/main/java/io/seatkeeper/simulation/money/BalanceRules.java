@@ -1,12 +1,12 @@
 package io.seatkeeper.simulation.money;
 
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderCorrectionHistory.Adjustment;
-import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
-import io.seatkeeper.core.order.OrderLedger;
-import io.seatkeeper.core.order.OrderLedger.Refund;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /** Model rules for the amounts that an order was charged, owes and is due. */
 public final class BalanceRules {
@@ -25,89 +25,81 @@ public final class BalanceRules {
     return !order.ledger().corrections().equals(OrderCorrectionHistory.NONE);
   }
 
-  /**
-   * The refund that a corrected order is due, without duplicate payments; negative if it owes
-   * money.
-   */
+  /** The refund that an order is due, without duplicate payments; negative if it owes money. */
   public static long netBalance(OrderView order) {
     if (!order.wasCaptured()) {
       return 0;
     }
     OrderCorrectionHistory corrections = order.ledger().corrections();
-    long left = corrections.charged();
-    for (OrderCorrectionHistory.FurtherPayment payment : corrections.payments()) {
-      left += payment.amount() - refundedAmount(order, payment.payment());
-    }
-    left -= order.payment().isEmpty() ? 0 : refundedAmount(order, order.payment());
+    long left = netPaid(order);
     if (order.state() == OrderState.CAPTURED || order.state() == OrderState.CONFIRMED) {
       return left - order.total();
     }
     long keptAmount = corrections.retainedAtEnd();
+    for (Movement movement : order.ledger().movements()) {
+      keptAmount -= movement.waiver().fee();
+    }
     for (Adjustment adjustment : corrections.adjustments()) {
       keptAmount += Math.max(0, adjustment.amount());
     }
     return Math.max(0, left - keptAmount);
   }
 
-  /** The refund due of one payment. Earlier payments are refunded first. */
-  private static long dueAfterCorrection(OrderView order, String payment) {
-    OrderCorrectionHistory corrections = order.ledger().corrections();
-    long amountDue = Math.max(0, netBalance(order));
-    long ofOwn =
-        Math.min(amountDue, corrections.charged() - refundedAmount(order, order.payment()));
-    if (payment.equals(order.payment())) {
-      return ofOwn;
+  /** The payments that count towards the total, earliest first, each with what is left of it. */
+  public static Map<String, Long> leftByPayment(OrderView order) {
+    Map<String, Long> left = new LinkedHashMap<>();
+    order.ledger().deposits().forEach(deposit -> left.put(deposit.payment(), deposit.amount()));
+    if (order.wasCaptured()) {
+      left.put(order.payment(), chargedAmount(order));
     }
-    amountDue -= ofOwn;
-    for (OrderCorrectionHistory.FurtherPayment furtherPayment : corrections.payments()) {
-      long share =
-          Math.min(
-              amountDue, furtherPayment.amount() - refundedAmount(order, furtherPayment.payment()));
-      if (furtherPayment.payment().equals(payment)) {
-        return share;
-      }
-      amountDue -= share;
-    }
-    return 0;
+    order.ledger().furtherPayments().forEach(other -> left.put(other.payment(), other.amount()));
+    left.replaceAll((payment, amount) -> amount - refundedAmount(order, payment));
+    return left;
+  }
+
+  public static long netPaid(OrderView order) {
+    return leftByPayment(order).values().stream().mapToLong(Long::longValue).sum();
   }
 
   private static long refundedAmount(OrderView order, String payment) {
     long total = 0;
-    for (OrderLedger.Refund refund : order.ledger().refunds()) {
+    for (Movement refund : order.refunds()) {
       total += refund.payment().equals(payment) ? refund.amount() : 0;
     }
     return total;
   }
 
-  /** The refund due of one payment. */
+  /** The amount of a payment other than the order's own; 0 if there is none. */
+  public static long extraAmount(OrderView order, String payment) {
+    return order.ledger().movements().stream()
+        .filter(movement -> movement.isPayment() && movement.reference().equals(payment))
+        .mapToLong(Movement::amount)
+        .sum();
+  }
+
+  /** The refund due of one payment. Earlier payments are refunded first. */
   public static long refundDue(OrderView order, String payment) {
-    if (isCorrected(order)) {
-      return isSecondPayment(order, payment)
-          ? chargedAmount(order) - refundedAmount(order, payment)
-          : dueAfterCorrection(order, payment);
+    if (isSecondPayment(order, payment)) {
+      return extraAmount(order, payment) - refundedAmount(order, payment);
     }
-    boolean own = payment.equals(order.payment());
-    if (own ? order.state() != OrderState.REFUND_DUE : !isSecondPayment(order, payment)) {
-      return 0;
+    long amountDue = Math.max(0, netBalance(order));
+    for (Map.Entry<String, Long> left : leftByPayment(order).entrySet()) {
+      if (left.getKey().equals(payment)) {
+        return Math.min(amountDue, left.getValue());
+      }
+      amountDue = Math.max(0, amountDue - left.getValue());
     }
-    long amountDue = order.total();
-    for (Refund refund : order.ledger().refunds()) {
-      amountDue -= refund.payment().equals(payment) ? refund.amount() : 0;
-    }
-    return amountDue;
+    return 0;
   }
 
   public static boolean isSecondPayment(OrderView order, String payment) {
-    return order.ledger().secondPayments().contains(payment);
+    return order.ledger().duplicatePayments().contains(payment);
   }
 
   /** The refund due of all payments. */
   public static long refundDue(OrderView order) {
-    long amountDue = refundDue(order, order.payment());
-    for (FurtherPayment payment : order.ledger().corrections().payments()) {
-      amountDue += refundDue(order, payment.payment());
-    }
-    for (String payment : order.ledger().secondPayments()) {
+    long amountDue = Math.max(0, netBalance(order));
+    for (String payment : order.ledger().duplicatePayments()) {
       amountDue += refundDue(order, payment);
     }
     return amountDue;

@@ -62,7 +62,7 @@ final class OrderAnnotationCommandGenerator {
     String refund =
         order.refunds().isEmpty() || random.onceIn(12)
             ? random.oneOf("refund-" + order.reference(), "part-1", "")
-            : random.oneOf(order.refunds()).refund();
+            : random.oneOf(order.refunds()).reference();
     return new RecordRefundFailure(event, order.reference(), refund);
   }
 

@@ -37,6 +37,7 @@ final class OrderCommandGenerator {
   private final GeneratorClock clock;
   private final CorrectionCommandGenerator corrections;
   private final OrderAnnotationCommandGenerator annotations;
+  private final LedgerCommandGenerator ledgers;
   private final List<OpenOrder> opened = new ArrayList<>();
   private @Nullable StartPurchase lastPurchase;
   private int orders;
@@ -52,6 +53,7 @@ final class OrderCommandGenerator {
     this.clock = clock;
     this.corrections = new CorrectionCommandGenerator(random, context);
     this.annotations = new OrderAnnotationCommandGenerator(random);
+    this.ledgers = new LedgerCommandGenerator(random);
   }
 
   /** A command about an order or a token's life; the shard must have an event. */
@@ -246,6 +248,10 @@ final class OrderCommandGenerator {
     if (corrections.storesFacts() && random.chance(order.awaitsConversion() ? 40 : 1)) {
       return corrections.conversion(event, order);
     }
+    if (VersionedFeature.LEDGER.isEnabledAt(context.featureVersion())
+        && random.chance(LedgerCommandGenerator.percentFor(order))) {
+      return ledgers.nextCommand(event, order);
+    }
     boolean isStable = order.state() == OrderState.CAPTURED || order.isFree();
     if (random.chance(isStable || order.isCorrected() ? 45 : order.awaitsPayment() ? 12 : 4)) {
       return corrections.nextCommand(event, order);
@@ -282,7 +288,7 @@ final class OrderCommandGenerator {
     } else if (kind <= 84) {
       return new VoidOrder(event, reference);
     }
-    int failedCount = random.chance(80) ? order.annotations().failedRefunds().size() : 0;
+    int failedCount = random.chance(80) ? order.ledger().reversals().size() : 0;
     String refund = "refund-" + order.reference() + (failedCount == 0 ? "" : "-" + failedCount);
     if (random.chance(60)) {
       return new RecordRefund(

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.accounting.receipts;
 
 import io.seatkeeper.core.order.IssuedFacts;
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.state.OrderView;
@@ -69,6 +70,7 @@ public final class OrderChargeReplay {
     facts.statements().stream().skip(1).forEach(replay::replayCorrection);
     if (facts.endedWallMillis() != 0) {
       replay.replayCancellation(facts.endedWallMillis());
+      order.ledger().movements().forEach(replay::replayFeeWaiver);
     }
     return replay.statements;
   }
@@ -90,7 +92,9 @@ public final class OrderChargeReplay {
     List<TaxedPriceComponent> changes = new ArrayList<>();
     chargesForLines(correction.returned()).forEach(charge -> changes.add(charge.negate()));
     changes.addAll(chargesForLines(correction.added()));
-    if (correction.adjustment() > 0) {
+    if (isAllowanceTakenBack(correction)) {
+      changes.addAll(allowanceReversal(correction.adjustment()));
+    } else if (correction.adjustment() > 0) {
       changes.addAll(retainedCharges(correction.returned(), correction.adjustment()));
     } else if (correction.adjustment() < 0) {
       changes.addAll(allowanceCharges(changes, -correction.adjustment()));
@@ -112,6 +116,36 @@ public final class OrderChargeReplay {
     long remainder = retainedInAll() - keptAmount;
     changes.addAll(remainder == 0 ? List.of() : retainedCharges(order.lines(), remainder));
     addStatement(wallMillis, changes);
+  }
+
+  /**
+   * A retained fee that goes back to the buyer after the cancellation gets a receipt of its own.
+   */
+  private void replayFeeWaiver(Movement movement) {
+    long fee = movement.waiver().fee();
+    if (fee != 0 && movement.stamp() != null) {
+      addStatement(
+          movement.stamp().wallMillis(),
+          fee > 0 ? allowanceCharges(List.of(), fee) : allowanceReversal(-fee));
+    }
+  }
+
+  /** Only the reversal of a chargeback raises the total without touching a ticket. */
+  private boolean isAllowanceTakenBack(Statement correction) {
+    return correction.adjustment() > 0
+        && correction.returned().isEmpty()
+        && correction.adjustment() <= sum(allowancesGiven());
+  }
+
+  private List<TaxedPriceComponent> allowancesGiven() {
+    return charges.stream()
+        .filter(charge -> charge.kind() == Kind.ALLOWANCE)
+        .map(TaxedPriceComponent::negate)
+        .toList();
+  }
+
+  private List<TaxedPriceComponent> allowanceReversal(long amount) {
+    return chargesByRate(Kind.ALLOWANCE, divideByRate(allowancesGiven(), amount), 1);
   }
 
   /** The amount that the organiser retains of an ended order. */
@@ -173,8 +207,12 @@ public final class OrderChargeReplay {
       List<TaxedPriceComponent> changes, long amount) {
     List<TaxedPriceComponent> now = new ArrayList<>(charges);
     now.addAll(changes);
+    return chargesByRate(Kind.ALLOWANCE, divideByRate(now, amount), -1);
+  }
+
+  private Map<TaxRate, Long> divideByRate(List<TaxedPriceComponent> weights, long amount) {
     List<TaxSum> sums =
-        TaxSum.sumByRate(now, included).stream().filter(sum -> sum.gross() > 0).toList();
+        TaxSum.sumByRate(weights, included).stream().filter(sum -> sum.gross() > 0).toList();
     long left = amount;
     long total = sums.stream().mapToLong(TaxSum::gross).sum();
     Map<TaxRate, Long> parts = new LinkedHashMap<>();
@@ -185,7 +223,7 @@ public final class OrderChargeReplay {
       total -= sum.gross();
     }
     parts.merge(feeRate(order.event()), left, Long::sum);
-    return chargesByRate(Kind.ALLOWANCE, parts, -1);
+    return parts;
   }
 
   private static List<TaxedPriceComponent> chargesByRate(

@@ -63,7 +63,7 @@ public final class PaidOrders {
   /**
    * An order with its full history of charges.
    *
-   * @param changes the amounts of its receipts, oldest first
+   * @param changes the amounts of its receipts, oldest first; none if it never had tickets
    * @param shows looks up its events by number
    * @param lines maps its lines to their API form
    * @param receiptDates the date on its receipt of a wall time
@@ -81,7 +81,7 @@ public final class PaidOrders {
   }
 
   /**
-   * Visits each order that has or had tickets for an event.
+   * Visits each order that has or had tickets or money for an event.
    *
    * @param listener returns the visitor, given the event's number
    */
@@ -145,24 +145,36 @@ public final class PaidOrders {
             .toList();
     ReceiptBuilder builder = service.newBuilder(workspace, source.home());
     OrderMapper mapper = new OrderMapper(archive, source.home());
-    IntFunction<ReceiptEventDetails> shows = builder::eventDetails;
     Map<String, IssuedFacts> issued = service.issued().factsOf(source.home(), orders);
     for (OrderView order : orders) {
       IssuedFacts facts = issued.getOrDefault(order.reference(), IssuedFacts.NOTHING);
-      if (!facts.statements().isEmpty()) {
-        listener.accept(
-            new Account(
-                order,
-                builder.chargeHistory(order, facts),
-                shows,
-                line -> mapper.mapLines(List.of(line)).getFirst(),
-                wallMillis -> builder.receiptDate(order, wallMillis)));
+      if (!facts.statements().isEmpty() || order.totalPaid() > 0) {
+        listener.accept(toAccount(order, facts, builder, mapper));
       }
     }
   }
 
+  public Account accountOf(EventMetadata event, OrderView order) {
+    return toAccount(
+        order,
+        service.issued().factsOf(event.shard(), order),
+        service.newBuilder(event.workspace(), event.shard()),
+        new OrderMapper(archive, event.shard()));
+  }
+
+  private static Account toAccount(
+      OrderView order, IssuedFacts facts, ReceiptBuilder builder, OrderMapper mapper) {
+    return new Account(
+        order,
+        facts.statements().isEmpty() ? List.of() : builder.chargeHistory(order, facts),
+        builder::eventDetails,
+        line -> mapper.mapLines(List.of(line)).getFirst(),
+        wallMillis -> builder.receiptDate(order, wallMillis));
+  }
+
   static boolean mayCountAsSale(OrderView order) {
     return order.wasCaptured()
+        || !order.ledger().deposits().isEmpty()
         || (order.isFree() && (order.state().isBooked() || order.state() == OrderState.CANCELLED));
   }
 

@@ -110,7 +110,7 @@ public final class ReceiptService {
         order.reference(),
         event.key(),
         unpaid ? ReceiptState.UNPAID : receipts.isEmpty() ? ReceiptState.NONE : paidState,
-        unpaid ? order.total() : order.owed(),
+        unpaid ? order.charged() : order.owed(),
         order.currency(),
         Currencies.decimals(order.currency()),
         archive.workspaceMode(authorisedOrder.workspace()) == Mode.TEST,

@@ -92,7 +92,11 @@ public final class SettlementBodies {
               "For a single event: the amount paid through orders for other dates; negative if this"
                   + " event's orders paid for other dates.")
           long otherDates,
-      @ApiDoc("Totals by event, earliest first.") List<BooksEvening> evenings) {}
+      @ApiDoc("Totals by event, earliest first.") List<BooksEvening> evenings,
+      @ApiDoc(
+              "Received for reservations that are not paid in full yet; absent for none. It is not"
+                  + " part of money or the total until the tickets are issued.")
+          @Nullable Long deposits) {}
 
   /** Identical tickets, or one kind of order-level amount. */
   @Json

@@ -79,7 +79,7 @@ final class SettlementEndpoints {
             .handle(exchange ->
                 workbookResponse(exchange, eventSettlement(exchange), "", exchange.param("event"))),
         Route.read(OF_DAYS, WORKSPACE, SECRET)
-            .routedTo(CellRouting.merging(Books.class, SettlementEndpoints::merge))
+            .routedTo(CellRouting.merging(Books.class, this::merge))
             .allowing(READER, BOX_OFFICE)
             .with(BACKGROUND)
             .requiredQuery(FROM, UNTIL)
@@ -205,8 +205,9 @@ final class SettlementEndpoints {
       LongPredicate days,
       IntPredicate events) {
     counts
-        .computeIfAbsent(account.order().currency(), SettlementTotals::new)
-        .add(account, tills.paymentMethodOf(account.order()), days, events);
+        .computeIfAbsent(
+            account.order().currency(), currency -> new SettlementTotals(currency, tills))
+        .add(account, days, events);
   }
 
   private static List<BooksSheet> toSheets(Map<String, SettlementTotals> counts) {
@@ -234,12 +235,15 @@ final class SettlementEndpoints {
     }
   }
 
-  private static Books merge(List<Books> parts) {
+  private Books merge(List<Books> parts) {
     Map<String, SettlementTotals> counts = new TreeMap<>();
     parts.stream()
         .flatMap(part -> part.sheets().stream())
         .forEach(sheet ->
-            counts.computeIfAbsent(sheet.currency(), SettlementTotals::new).addSheet(sheet));
+            counts
+                .computeIfAbsent(
+                    sheet.currency(), currency -> new SettlementTotals(currency, tills))
+                .addSheet(sheet));
     return new Books(
         toSheets(counts), parts.stream().flatMap(part -> part.tills().stream()).toList());
   }

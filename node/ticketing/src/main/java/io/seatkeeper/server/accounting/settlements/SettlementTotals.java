@@ -1,11 +1,13 @@
 package io.seatkeeper.server.accounting.settlements;
 
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.Stamp;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.accounting.ledger.OrderCashFlow;
+import io.seatkeeper.server.accounting.ledger.OrderCashFlow.Share;
 import io.seatkeeper.server.accounting.receipts.PaidOrders.Account;
 import io.seatkeeper.server.accounting.receipts.ReceiptAmounts;
 import io.seatkeeper.server.accounting.receipts.ReceiptEventDetails;
-import io.seatkeeper.server.accounting.settlements.OrderCashFlow.Movement;
 import io.seatkeeper.server.accounting.settlements.SettlementBodies.BooksEvening;
 import io.seatkeeper.server.accounting.settlements.SettlementBodies.BooksMoney;
 import io.seatkeeper.server.accounting.settlements.SettlementBodies.BooksRow;
@@ -16,6 +18,7 @@ import io.seatkeeper.server.accounting.taxes.TaxedPriceComponent;
 import io.seatkeeper.server.api.bodies.Currencies;
 import io.seatkeeper.server.orders.OrderBodies.Line;
 import io.seatkeeper.server.payment.method.PaymentMethodName;
+import io.seatkeeper.server.payment.tills.TillStore;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -24,6 +27,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
@@ -47,6 +51,7 @@ final class SettlementTotals {
           .thenComparing(RowKey::paidBy, METHOD_ORDER);
 
   private final String currency;
+  private final TillStore tills;
   private final Map<RowKey, BooksSums> rows = new TreeMap<>(ROW_ORDER);
   private final Map<BigDecimal, BooksSums> taxes = new TreeMap<>(Comparator.reverseOrder());
   private final Map<String, BooksMoney> money = new TreeMap<>(METHOD_ORDER);
@@ -54,8 +59,10 @@ final class SettlementTotals {
   private final List<BooksEvening> eventsOfSheets = new ArrayList<>();
   private long toPay;
   private long toReturn;
+  private long deposits;
 
-  SettlementTotals(String currency) {
+  SettlementTotals(String currency, TillStore tills) {
+    this.tills = tills;
     this.currency = currency;
   }
 
@@ -88,19 +95,39 @@ final class SettlementTotals {
    * @param times selects changes by wall time
    * @param events selects tickets by event
    */
-  void add(Account account, String paidBy, LongPredicate times, IntPredicate events) {
+  void add(Account account, LongPredicate times, IntPredicate events) {
     OrderView order = account.order();
-    List<List<Movement>> moves = OrderCashFlow.movementsByChange(order, account.changes(), paidBy);
+    if (account.changes().isEmpty()) {
+      addWithoutReceipts(order, times, events);
+      return;
+    }
+    String paidBy = order.isFree() ? "" : tills.paymentMethodOf(order);
+    List<List<Share>> shares = OrderCashFlow.sharesByChange(order, account.changes());
     long openAmount = 0;
-    for (int i = 0; i < moves.size(); i++) {
+    for (int i = 0; i < shares.size(); i++) {
       ReceiptAmounts change = account.changes().get(i);
       if (times.test(change.wallMillis())) {
-        add(account, change, order.isFree() ? "" : paidBy, events);
-        openAmount += events.test(order.event()) ? change.gross() - addMovements(moves.get(i)) : 0;
+        add(account, change, paidBy, events);
+        openAmount +=
+            events.test(order.event()) ? change.gross() - addShares(order, shares.get(i)) : 0;
       }
     }
     toPay += Math.max(0, openAmount);
     toReturn += Math.max(0, -openAmount);
+  }
+
+  /** The money of an order that never got tickets belongs to the time of its first payment. */
+  private void addWithoutReceipts(OrderView order, LongPredicate times, IntPredicate events) {
+    Stamp first = order.movements().getFirst().stamp();
+    if (!events.test(order.event())
+        || !times.test(first == null ? order.openedWallMillis() : first.wallMillis())) {
+      return;
+    }
+    if (order.awaitsPayment()) {
+      deposits += order.netPaid();
+    } else {
+      toReturn += addShares(order, OrderCashFlow.effectiveShares(order));
+    }
   }
 
   /**
@@ -146,18 +173,17 @@ final class SettlementTotals {
   }
 
   /** Returns their net amount. */
-  private long addMovements(List<Movement> moves) {
+  private long addShares(OrderView order, List<Share> shares) {
     long sum = 0;
-    for (Movement move : moves) {
-      if (move.amount() != 0) {
-        addMoney(
-            new BooksMoney(
-                PaymentMethodName.wayOf(move.method()),
-                Math.max(0, move.amount()),
-                Math.max(0, -move.amount()),
-                PaymentMethodName.detailOf(move.method())));
-      }
-      sum += move.amount();
+    for (Share share : shares) {
+      String method = tills.methodOf(order, share.movement()).name();
+      addMoney(
+          new BooksMoney(
+              PaymentMethodName.wayOf(method),
+              Math.max(0, share.amount()),
+              Math.max(0, -share.amount()),
+              PaymentMethodName.detailOf(method)));
+      sum += share.amount();
     }
     return sum;
   }
@@ -197,10 +223,11 @@ final class SettlementTotals {
     eventsOfSheets.addAll(sheet.evenings());
     toPay += sheet.toPay();
     toReturn += sheet.toReturn();
+    deposits += Objects.requireNonNullElse(sheet.deposits(), 0L);
   }
 
   boolean isEmpty() {
-    return rows.isEmpty() && money.isEmpty();
+    return rows.isEmpty() && money.isEmpty() && deposits == 0;
   }
 
   BooksSheet toSheet() {
@@ -228,7 +255,8 @@ final class SettlementTotals {
                     .map(evening -> toEventRow(evening.getKey(), evening.getValue())))
             .sorted(
                 Comparator.comparing(SettlementTotals::startOf).thenComparing(BooksEvening::event))
-            .toList());
+            .toList(),
+        deposits == 0 ? null : deposits);
   }
 
   private static BooksRow toRow(RowKey key, BooksSums sums) {

@@ -149,6 +149,7 @@ final class SettlementWorkbook {
     writeBalanceRow("otherDates", sheet.otherDates(), sheet);
     table.cell(texts.text("total")).cell("").cell("");
     endRowWithAmounts(sheet.currencyDigits(), sheet.sums().total());
+    writeBalanceRow("deposits", Objects.requireNonNullElse(sheet.deposits(), 0L), sheet);
   }
 
   private void writeBalanceRow(String name, long amount, BooksSheet sheet) {

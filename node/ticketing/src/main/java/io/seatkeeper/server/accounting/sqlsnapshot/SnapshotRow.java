@@ -42,7 +42,8 @@ record SnapshotRow(int event, Table table, List<@Nullable Object> values) {
         "UPDATE orders SET (utm_source, utm_medium, utm_campaign, utm_term, utm_content, ref) = (?,"
             + " ?, ?, ?, ?, ?) WHERE id = (SELECT max(id) FROM orders)"),
     ORDER_LINES(
-        "INSERT INTO order_lines VALUES ((SELECT max(id) FROM orders), ?, ?, ?, ?, ?, ?, ?, ?)");
+        "INSERT INTO order_lines VALUES ((SELECT max(id) FROM orders), ?, ?, ?, ?, ?, ?, ?, ?)"),
+    MOVEMENTS("INSERT INTO movements VALUES ((SELECT max(id) FROM orders), ?, ?, ?, ?, ?, ?)");
 
     private final String insert;
 

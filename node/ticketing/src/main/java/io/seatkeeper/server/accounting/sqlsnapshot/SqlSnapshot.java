@@ -1,8 +1,11 @@
 package io.seatkeeper.server.accounting.sqlsnapshot;
 
 import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
@@ -15,6 +18,7 @@ import io.seatkeeper.server.json.ApiNames;
 import io.seatkeeper.server.orders.ExternallyPaidOrders;
 import io.seatkeeper.server.orders.OrderBodies.Line;
 import io.seatkeeper.server.orders.OrderMapper;
+import io.seatkeeper.server.payment.method.MovementMethod;
 import io.seatkeeper.server.payment.tills.TillStore;
 import io.seatkeeper.server.state.events.EventArchive;
 import io.seatkeeper.server.state.purged.LatestOrders;
@@ -68,6 +72,9 @@ record SqlSnapshot(
         seat TEXT NOT NULL, section TEXT NOT NULL, category TEXT NOT NULL,
         ticket_type TEXT NOT NULL, quantity INTEGER NOT NULL, price INTEGER NOT NULL,
         fee INTEGER NOT NULL);
+      CREATE TABLE movements (
+        order_id INTEGER NOT NULL REFERENCES orders, kind TEXT NOT NULL, amount INTEGER NOT NULL,
+        net INTEGER NOT NULL, payment_method TEXT, till TEXT, recorded_at TEXT);
       CREATE TABLE scans (
         event_id INTEGER NOT NULL REFERENCES events, seat TEXT, action TEXT NOT NULL,
         entrance TEXT NOT NULL, scanned_at TEXT NOT NULL);
@@ -127,11 +134,14 @@ record SqlSnapshot(
       return Collections.emptyIterator();
     }
     OrderMapper mapper = new OrderMapper(archive, null);
+    // Until the switch, a node of the previous release may be the one that reads these rows.
+    boolean withLedger =
+        VersionedFeature.LEDGER.isEnabledAt(shards.catalogue().read(ShardView::featureVersion));
     // An order for several dates is written with its first one.
     Stream<OrderView> orders = eventOrders.orders.filter(order -> order.event() == number);
     return Stream.concat(
             Stream.of(eventRows(workspace, eventOrders.event)),
-            orders.map(order -> orderRows(order, mapper)))
+            orders.map(order -> orderRows(order, mapper, withLedger)))
         .iterator();
   }
 
@@ -211,7 +221,7 @@ record SqlSnapshot(
     return rows;
   }
 
-  private List<SnapshotRow> orderRows(OrderView order, OrderMapper mapper) {
+  private List<SnapshotRow> orderRows(OrderView order, OrderMapper mapper, boolean withLedger) {
     List<SnapshotRow> rows = new ArrayList<>();
     boolean hasCode = ExternallyPaidOrders.hasPromoCode(order);
     String shopReference = order.annotations().note().reference();
@@ -260,7 +270,25 @@ record SqlSnapshot(
               line.price(),
               line.fee()));
     }
+    for (Movement movement : order.movements()) {
+      if (withLedger && movement.amount() > 0) {
+        rows.add(movementRow(order, movement));
+      }
+    }
     return rows;
+  }
+
+  private SnapshotRow movementRow(OrderView order, Movement movement) {
+    MovementMethod method = tills.methodOf(order, movement);
+    return SnapshotRow.of(
+        order.event(),
+        Table.MOVEMENTS,
+        ApiNames.of(movement.kind()),
+        movement.amount(),
+        movement.net(),
+        method.name().isEmpty() ? null : method.name(),
+        method.till(),
+        movement.stamp() == null ? null : formatTime(movement.stamp().wallMillis()));
   }
 
   private static String lowerCaseName(Enum<?> value) {

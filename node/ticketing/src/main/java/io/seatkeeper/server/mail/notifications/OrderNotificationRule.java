@@ -213,7 +213,7 @@ final class OrderNotificationRule {
             .collect(Collectors.joining(" "));
     long deadline = order.annotations().extendedUntilWallMillis();
     String terms =
-        isReserved(order) ? " " + order.total() + (deadline == 0 ? "" : " " + deadline) : "";
+        isReserved(order) ? " " + order.outstanding() + (deadline == 0 ? "" : " " + deadline) : "";
     return new NotifiedState((places + terms).hashCode(), totalRefund(order));
   }
 }

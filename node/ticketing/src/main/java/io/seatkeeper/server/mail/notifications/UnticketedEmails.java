@@ -1,6 +1,6 @@
 package io.seatkeeper.server.mail.notifications;
 
-import io.seatkeeper.core.order.OrderLedger;
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.bodies.Currencies;
@@ -181,7 +181,7 @@ record UnticketedEmails(
       body.paragraph(texts.expiredNotice(order.reference()));
     } else if (payment != null) {
       body.paragraph(texts.reservationCancelled(order.reference()));
-    } else if (order.total() == 0 && Chargebacks.amountOf(order) > 0) {
+    } else if (Chargebacks.tookLastMoneyOf(order)) {
       body.paragraph(texts.chargedBackNotice(order.reference()));
     } else {
       body.paragraph(texts.cancelledNotice(order.reference()));
@@ -258,8 +258,8 @@ record UnticketedEmails(
     // The provider may have been quicker than this mail: the last refund is still on its way.
     long last =
         order.refunds().stream()
-            .filter(refund -> refund.refund().equals(order.refund()))
-            .mapToLong(OrderLedger.Refund::amount)
+            .filter(refund -> refund.reference().equals(order.refund()))
+            .mapToLong(Movement::amount)
             .sum();
     long coming = Math.min(untold, order.refundDue() > 0 ? order.refundDue() : last);
     int digits = Currencies.decimals(order.currency());

@@ -7,6 +7,7 @@ import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.FailOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
+import io.seatkeeper.core.command.OrderCommand.RecordPartPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
@@ -96,15 +97,41 @@ public final class OrderOperations {
       CommandDispatcher.tryRun(
           () -> confirm(order, payment, null), Rejection.ORDER_ENDED, Rejection.PAYMENT_DIFFERS);
     }
-    Reply reply =
-        submitStep(
-            order,
-            key,
-            (event, reference) -> new RecordPayment(event, reference, payment, true, amount));
+    return submitPayment(
+        order,
+        key,
+        (event, reference) -> new RecordPayment(event, reference, payment, true, amount));
+  }
+
+  /**
+   * Records a payment of any amount for a reservation or a paid order.
+   *
+   * @param payment a part under the reference that the reservation waits for gets one of its own,
+   *     with the same method
+   * @param outstanding as in {@link RecordPartPayment}
+   */
+  public Reply payPart(
+      LoadedOrder order, String payment, long amount, long outstanding, RequestKey key)
+      throws InterruptedException {
+    requireChangeableAmount(order.order());
+    OfflinePayment offline = OfflinePayment.of(payment, order.order().reference());
+    boolean awaited =
+        offline != null && offline.method().isDeferred() && offline.reference().equals(payment);
+    String name = offline != null && awaited ? offline.referenceOfPart(key) : payment;
+    return submitPayment(
+        order,
+        key,
+        (event, reference) -> new RecordPartPayment(event, reference, name, amount, outstanding));
+  }
+
+  private Reply submitPayment(
+      LoadedOrder order, @Nullable RequestKey key, PaymentOrderAccess.Step step)
+      throws InterruptedException {
+    Reply reply = submitStep(order, key, step);
     if (reply.outcome() instanceof PaymentRecorded outcome
         && outcome.state() == OrderState.CAPTURED) {
       // The buyer may have begun a card payment too, and nobody polls captured orders.
-      payments.reconcileLater(new OrderName(order.event().key(), view.reference()));
+      payments.reconcileLater(new OrderName(order.event().key(), order.order().reference()));
     }
     return reply;
   }
@@ -301,12 +328,7 @@ public final class OrderOperations {
   Reply correct(LoadedOrder order, CorrectionSpec change, @Nullable RequestKey key)
       throws InterruptedException {
     OrderView view = order.order();
-    if (hasFixedAmount(view)) {
-      throw (view.state() == OrderState.OPEN
-              ? Problem.of(Rejection.ORDER_NOT_CONFIRMED, view.reference())
-              : Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, view.state().name()))
-          .toException();
-    }
+    requireChangeableAmount(view);
     if (view.refundDue() > 0
         && !change.taken.isEmpty()
         && (key == null || !wasApplied(order, key))) {
@@ -344,6 +366,15 @@ public final class OrderOperations {
               ProblemCode.REFUND_UNDER_WAY,
               "A refund of this order is pending. Add or exchange places once the provider has"
                   + " completed it.")
+          .toException();
+    }
+  }
+
+  private static void requireChangeableAmount(OrderView order) {
+    if (hasFixedAmount(order)) {
+      throw (order.state() == OrderState.OPEN
+              ? Problem.of(Rejection.ORDER_NOT_CONFIRMED, order.reference())
+              : Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()))
           .toException();
     }
   }

@@ -7,6 +7,7 @@ import static io.seatkeeper.server.route.RouteScope.ORDER;
 import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.core.command.OrderCommand.RecordPartPayment;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.bodies.ApiTimes;
@@ -24,6 +25,7 @@ import io.seatkeeper.server.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.payment.method.Chargebacks;
 import io.seatkeeper.server.payment.method.RefundObstacle;
 import io.seatkeeper.server.payment.method.RefundProgress;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.requests.ApiResponse;
 import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.requests.Route;
@@ -91,13 +93,7 @@ public final class OrderStepEndpoints {
             Replay.BY_ENDPOINT,
             Shown.class,
             (order, _, key) -> operations.voidPayment(order, key)),
-        stepRoute(
-            "payments",
-            Replay.BY_ENDPOINT,
-            TakenPayment.class,
-            (order, body, key) ->
-                operations.capture(
-                    order, body.payment(), Objects.requireNonNullElse(body.amount(), 0L), key)),
+        stepRoute("payments", Replay.BY_ENDPOINT, TakenPayment.class, this::recordPayment),
         stepRoute(
             "extensions",
             Replay.CACHED,
@@ -116,6 +112,20 @@ public final class OrderStepEndpoints {
                     Objects.requireNonNullElse(body.payment(), ""),
                     Objects.requireNonNullElse(body.amount(), 0L),
                     key)));
+  }
+
+  private Reply recordPayment(LoadedOrder order, TakenPayment body, RequestKey key)
+      throws InterruptedException {
+    boolean part = Boolean.TRUE.equals(body.part());
+    if (body.amount() == null && part) {
+      throw Problems.missingField("/amount", "A part payment needs its amount.");
+    }
+    long amount = Objects.requireNonNullElse(body.amount(), 0L);
+    // After a deposit, too small a payment must not release the tickets.
+    boolean hasDeposit = order.order().awaitsPayment() && order.order().totalPaid() > 0;
+    return amount > 0 && (part || hasDeposit)
+        ? operations.payPart(order, body.payment(), amount, RecordPartPayment.ANY, key)
+        : operations.capture(order, body.payment(), amount, key);
   }
 
   private <T extends Record> Route stepRoute(

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.orders.search;
 
-import io.seatkeeper.core.order.OrderLedger;
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.bodies.Currencies;
 import io.seatkeeper.server.auth.Secret;
@@ -122,7 +122,7 @@ final class OrderRows {
         table
             .amountCell(order.refundDue(), digits)
             .amountCell(order.refunded(), digits)
-            .cell(String.join("; ", order.ledger().secondPayments()))
+            .cell(String.join("; ", order.ledger().duplicatePayments()))
             .amountCell(order.totalPaid(), digits)
             .amountCell(order.retained(), digits)
             .amountCell(order.corrections().goodwillTotal(), digits)
@@ -141,7 +141,7 @@ final class OrderRows {
           .cell(
               first
                   ? order.refunds().stream()
-                      .map(OrderLedger.Refund::refund)
+                      .map(Movement::reference)
                       .collect(Collectors.joining("; "))
                   : "");
       OrderSource.NAMES.forEach(name -> table.cell(source.parameters().getOrDefault(name, "")));

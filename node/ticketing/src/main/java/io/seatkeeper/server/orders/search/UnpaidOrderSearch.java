@@ -82,7 +82,9 @@ public final class UnpaidOrderSearch implements OrderProjection {
           awaitsPayment(order),
           normaliseReference(order.reference()),
           canonicalAmount(
-              BigDecimal.valueOf(order.total(), Currencies.decimals(order.currency()))));
+              BigDecimal.valueOf(
+                  order.awaitsPayment() ? order.outstanding() : order.total(),
+                  Currencies.decimals(order.currency()))));
     }
   }
 

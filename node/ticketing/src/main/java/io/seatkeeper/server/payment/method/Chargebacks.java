@@ -1,30 +1,26 @@
 package io.seatkeeper.server.payment.method;
 
-import io.seatkeeper.core.order.OrderLedger.Refund;
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.state.OrderView;
 import java.util.List;
 
-/** Tells lost disputes from the refunds among which an order records them. */
+/** Tells an order's chargebacks from its refunds. */
 public final class Chargebacks {
-  private static final String PREFIX = "dispute/";
-
   private Chargebacks() {}
-
-  /** The reference of the refund that stands for a lost dispute. */
-  public static String referenceOf(String dispute) {
-    return PREFIX + dispute;
-  }
-
-  public static boolean isChargeback(String refund) {
-    return refund.startsWith(PREFIX);
-  }
 
   /** The amount of an order that banks have charged back, in minor units. */
   public static long amountOf(OrderView order) {
     return order.refunds().stream()
-        .filter(refund -> isChargeback(refund.refund()))
-        .mapToLong(Refund::amount)
+        .filter(refund -> refund.kind() == Movement.Kind.CHARGEBACK)
+        .mapToLong(Movement::amount)
         .sum();
+  }
+
+  public static boolean tookLastMoneyOf(OrderView order) {
+    List<Movement> refunds = order.refunds();
+    return order.netPaid() == 0
+        && !refunds.isEmpty()
+        && refunds.getLast().kind() == Movement.Kind.CHARGEBACK;
   }
 
   /**
@@ -32,8 +28,8 @@ public final class Chargebacks {
    * nothing against refunding to the same card.
    */
   public static List<String> failedRefundsOf(OrderView order) {
-    return order.annotations().failedRefunds().stream()
-        .filter(refund -> !isChargeback(refund))
+    return order.ledger().reversals().stream()
+        .filter(refund -> !Movement.isChargeback(refund))
         .toList();
   }
 }

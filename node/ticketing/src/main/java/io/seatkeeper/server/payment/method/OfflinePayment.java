@@ -1,5 +1,6 @@
 package io.seatkeeper.server.payment.method;
 
+import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.state.OrderView;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -72,7 +73,7 @@ public record OfflinePayment(Way method, String deadlineOrTill, String order) {
   public static @Nullable OfflinePayment of(String payment, String order) {
     Matcher parts = FORM.matcher(payment);
     Way way = parts.matches() ? Way.fromApiName(parts.group(1)) : null;
-    if (way == null || !parts.group(3).equals(order)) {
+    if (way == null || !(parts.group(3) + "/").startsWith(order + "/")) {
       return null;
     }
     String detail = parts.group(2);
@@ -95,6 +96,11 @@ public record OfflinePayment(Way method, String deadlineOrTill, String order) {
       throw new IllegalStateException(this + " has been paid");
     }
     return Long.parseLong(deadlineOrTill) * 1000;
+  }
+
+  /** The reference of one of several payments or refunds, which its request's key tells apart. */
+  public String referenceOfPart(RequestKey key) {
+    return reference() + "/" + Long.toUnsignedString(key.identityLow(), Character.MAX_RADIX);
   }
 
   /** The reference stored in the order. */

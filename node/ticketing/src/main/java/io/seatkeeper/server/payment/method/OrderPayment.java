@@ -41,6 +41,11 @@ public final class OrderPayment {
     return until != null && wallMillis >= until.toEpochMilli();
   }
 
+  /** Whether it is booked, and waits for somebody to pay: a reservation, or a price difference. */
+  public static boolean hasBalance(OrderView order) {
+    return order.owed() > 0 || (order.awaitsPayment() && OfflinePayment.deferredOf(order) != null);
+  }
+
   /** Whether its money arrived after it had ended. Every order that was paid has a receipt. */
   public static boolean isLate(OrderView order) {
     return order.wasCaptured()

@@ -5,6 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The API's name for an order's payment method. */
 public final class PaymentMethodName {
+  /** Money that the organiser or a shop handled by its own means. */
+  public static final String SHOP = "shop";
+
   private PaymentMethodName() {}
 
   /**
@@ -12,20 +15,20 @@ public final class PaymentMethodName {
    * ideal}, or {@code shop}.
    */
   public static String of(OrderView order) {
-    OfflinePayment payment = OfflinePayment.of(order);
-    if (payment != null) {
-      return payment.method().apiName();
-    }
-    return ofOnlinePayment(order, order.payment());
+    return of(order, order.payment());
   }
 
-  /** The same for any of an order's payments that is not offline. */
-  public static String ofOnlinePayment(OrderView order, String payment) {
+  /** The same for any of an order's payments. */
+  static String of(OrderView order, String payment) {
+    OfflinePayment offline = OfflinePayment.of(payment, order.reference());
+    if (offline != null) {
+      return offline.method().apiName();
+    }
     PaymentMethod method = OrderPayment.methodOf(order, payment);
     if (method != null) {
       return method.apiName();
     }
-    return payment.startsWith("pi_") || payment.startsWith("test_") ? "card" : "shop";
+    return payment.startsWith("pi_") || payment.startsWith("test_") ? "card" : SHOP;
   }
 
   /** A name's value in the API's enums, where {@code card} covers all methods of the provider. */

@@ -257,7 +257,7 @@ public final class PaymentMethods {
         payment.method().apiName(),
         OrderMapper.formatTime(payment.deadlineMillis(order)),
         timeZone(metadata),
-        order.total(),
+        order.outstanding(),
         order.currency(),
         Currencies.decimals(order.currency()),
         order.reference(),
@@ -268,6 +268,7 @@ public final class PaymentMethods {
         to != null ? to.text() : payment.method() == Way.COUNTER ? counter : null,
         to == null
             ? null
-            : SepaQrCodes.forTransfer(to, order.currency(), order.total(), order.reference()));
+            : SepaQrCodes.forTransfer(
+                to, order.currency(), order.outstanding(), order.reference()));
   }
 }

@@ -102,7 +102,7 @@ final class NextPaymentStep {
 
   private static Step whenCaptured(OrderView order, String payment) {
     boolean own = isOwnPayment(order, payment);
-    if (order.ledger().secondPayments().contains(payment)) {
+    if (order.ledger().duplicatePayments().contains(payment)) {
       // A person returns it.
       return Step.NOTHING;
     }
@@ -110,7 +110,7 @@ final class NextPaymentStep {
     if (own
         && OrderPayment.isLate(order)
         && order.refunded() == 0
-        && order.annotations().failedRefunds().isEmpty()) {
+        && order.ledger().reversals().isEmpty()) {
       return Step.REFUND_LATE;
     }
     return switch (order.state()) {
@@ -134,9 +134,7 @@ final class NextPaymentStep {
       case CONFIRMED -> own ? Step.VOID : Step.NOTHING;
       // It may be one that came back: that money is due.
       case REFUND_DUE ->
-          own && !order.annotations().failedRefunds().contains(refund)
-              ? Step.RECORD_REFUND
-              : Step.NOTHING;
+          own && !order.ledger().reversals().contains(refund) ? Step.RECORD_REFUND : Step.NOTHING;
       case CAPTURED, FAILED, EXPIRED, CANCELLED, VOIDED, REFUNDED -> Step.NOTHING;
     };
   }

@@ -89,6 +89,13 @@ public interface PaymentOrderAccess {
    */
   Outcome submit(OrderName order, Step step) throws InterruptedException;
 
+  /**
+   * Checks that the order's shard has switched to feature version 34.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException if it has not
+   */
+  default void requireLedger(OrderName name) {}
+
   /** Whether another cell answers for an order. A provider reports those of all cells. */
   default boolean isInAnotherCell(OrderName name) {
     return false;

@@ -50,6 +50,11 @@ public record PaymentOrderAdapter(
   }
 
   @Override
+  public void requireLedger(OrderName name) {
+    OrderService.requireLedger(findEvent(name));
+  }
+
+  @Override
   public boolean hasPendingSale(OrderView order) {
     return decisions.isOnHold(order);
   }

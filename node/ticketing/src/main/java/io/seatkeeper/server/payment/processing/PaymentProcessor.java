@@ -19,6 +19,7 @@ import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.server.payment.Standing;
 import io.seatkeeper.server.payment.UnansweredException;
 import io.seatkeeper.server.payment.method.OfflinePayment;
+import io.seatkeeper.server.payment.method.OrderPayment;
 import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.payment.method.RefundProgress;
 import io.seatkeeper.server.payment.pacing.CheckSlots;
@@ -318,7 +319,7 @@ public final class PaymentProcessor implements AutoCloseable {
     if (!name.difference().isEmpty()) {
       return differences.resume(name, context, provider);
     }
-    if (card != null && context.order().owed() > 0) {
+    if (card != null && OrderPayment.hasBalance(context.order())) {
       return differences.pay(name, context, provider, card, key);
     }
     Charge charge = context.toCharge(name);

@@ -4,8 +4,8 @@ import io.seatkeeper.core.state.OrderView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An attempt to pay the price difference of a changed order. Its string form holds all its state,
- * so any node can resume it.
+ * An attempt to pay the price difference of a changed order, or the rest of a reservation. Its
+ * string form holds all its state, so any node can resume it.
  *
  * @param corrections the order's number of corrections
  * @param payments the order's number of payments besides the main one
@@ -18,7 +18,10 @@ record PriceDifferencePaymentAttempt(
 
   static PriceDifferencePaymentAttempt of(OrderView order, int attempt) {
     return new PriceDifferencePaymentAttempt(
-        order.corrections().count(), order.corrections().payments().size(), order.owed(), attempt);
+        order.corrections().count(),
+        order.ledger().furtherPayments().size(),
+        order.outstanding(),
+        attempt);
   }
 
   /** Returns null if the text is malformed. */

@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Charges the price difference of a changed order to a card. The order already has its seats, so
- * nothing is confirmed: the payment is authorised, captured if the order still owes it, and
- * recorded.
+ * Charges a card with the price difference of a changed order, or the rest of a reservation. The
+ * order already has its seats, so nothing is confirmed: the payment is authorised, captured if the
+ * order still owes it, and recorded.
  */
 record PriceDifferencePayments(
     PaymentOrderAccess orders, ProviderCalls calls, RetryingSubmitter log) {
@@ -130,7 +130,7 @@ record PriceDifferencePayments(
   /** Somebody may have changed the order again, or taken the money at the counter. */
   private boolean isStillOwed(OrderName name, PriceDifferencePaymentAttempt attempt) {
     OrderContext context = orders.findLatest(name);
-    return context != null && context.order().owed() == attempt.amount();
+    return context != null && context.order().outstanding() == attempt.amount();
   }
 
   /** Any amount that the order no longer owes becomes due for refund. */
@@ -138,7 +138,7 @@ record PriceDifferencePayments(
       throws InterruptedException {
     OrderContext context = orders.find(name);
     OrderView order = context == null ? null : context.order();
-    if (order == null || order.extraPaymentAmount(payment) > 0) {
+    if (order == null || order.amountOf(payment) > 0) {
       return;
     }
     Step step = (event, reference) -> new RecordPayment(event, reference, payment, true, amount);

@@ -1,8 +1,7 @@
 package io.seatkeeper.server.payment.processing;
 
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
-import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
-import io.seatkeeper.core.order.OrderLedger;
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
@@ -118,7 +117,7 @@ final class Refunds {
   /** The single rule for whether the provider can refund a payment; null if it can. */
   private @Nullable RefundObstacle obstacle(OrderContext context, String payment) {
     OrderView order = context.order();
-    if (order.ledger().secondPayments().contains(payment)) {
+    if (order.ledger().duplicatePayments().contains(payment)) {
       return RefundObstacle.UNSUPPORTED;
     }
     if (OfflinePayment.of(payment, order.reference()) != null) {
@@ -151,11 +150,9 @@ final class Refunds {
 
   /** Earlier payments are refunded first. */
   private static String nextPayment(OrderView order) {
-    return Stream.concat(
-            Stream.of(new FurtherPayment(order.payment(), order.charged())),
-            order.corrections().payments().stream())
-        .filter(payment -> payment.amount() > order.ledger().refundedOf(payment.payment()))
-        .map(FurtherPayment::payment)
+    return order.payments().stream()
+        .map(Movement::payment)
+        .filter(payment -> order.leftOf(payment) > 0)
         .findFirst()
         .orElse(order.payment());
   }
@@ -219,9 +216,13 @@ final class Refunds {
   /** Records the refunds that were made of a paid order at its provider, if that can tell now. */
   void recordProviderRefunds(OrderName name) throws InterruptedException {
     OrderContext context = orders.find(name);
-    if (context != null && context.order().isPaid() && OfflinePayment.of(context.order()) == null) {
+    if (context != null && context.order().isPaid()) {
       try {
-        check.check(name, context.order().payment());
+        for (Movement payment : context.order().payments()) {
+          if (OfflinePayment.of(payment.payment(), name.reference()) == null) {
+            check.check(name, payment.payment());
+          }
+        }
       } catch (NotDoneException | UnansweredException e) {
         LOG.debug("Could not list the refunds of {}: {}", name, e.getMessage());
       }
@@ -229,7 +230,15 @@ final class Refunds {
   }
 
   private void refundWhole(Charge charge, PaymentProvider provider) throws InterruptedException {
-    String refund = refundReference(charge, calls.call(() -> provider.refund(charge)));
+    Standing standing = calls.call(() -> provider.refund(charge));
+    if (standing instanceof GivenUp(String other) && !other.equals(charge.payment())) {
+      // The buyer gave up a first payment, reserved instead, and paid the reservation later.
+      if (!refundParts(charge.name(), charge.payment(), provider)) {
+        throw refundPendingProblem();
+      }
+      return;
+    }
+    String refund = refundReference(charge, standing);
     recordRefund(charge.name(), (event, order) -> new RecordRefund(event, order, refund));
   }
 
@@ -241,6 +250,7 @@ final class Refunds {
   private boolean refundParts(OrderName name, String payment, PaymentProvider provider)
       throws InterruptedException {
     List<MadeRefund> pendingRefunds = new ArrayList<>();
+    List<String> recordedByHand = check.recordedByHand(name, findLatest(name), payment);
     for (int parts = 0; parts < MAX_PARTS; parts++) {
       OrderContext context = findLatest(name);
       long amountDue = context.order().refundDueOf(payment);
@@ -250,9 +260,11 @@ final class Refunds {
       }
       // A refund that staff made of one payment may be recorded against an earlier one.
       Set<String> knownRefunds =
-          Stream.concat(
-                  context.order().refunds().stream().map(OrderLedger.Refund::refund),
-                  pendingRefunds.stream().map(MadeRefund::refund))
+          Stream.of(
+                  context.order().refunds().stream().map(Movement::reference),
+                  pendingRefunds.stream().map(MadeRefund::refund),
+                  recordedByHand.stream())
+              .flatMap(references -> references)
               .collect(Collectors.toUnmodifiableSet());
       Charge charge = chargeFor(payment, context.toCharge(name));
       PartRefund part = calls.call(() -> provider.refundPart(charge, shortfall, knownRefunds));

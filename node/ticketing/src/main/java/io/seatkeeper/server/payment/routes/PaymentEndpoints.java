@@ -29,6 +29,7 @@ import io.seatkeeper.server.payment.Standing;
 import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
 import io.seatkeeper.server.payment.Standing.Declined;
 import io.seatkeeper.server.payment.method.OfflinePayment.Way;
+import io.seatkeeper.server.payment.method.OrderPayment;
 import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.payment.paylater.PayLaterBooker;
 import io.seatkeeper.server.payment.paylater.PaymentMethods;
@@ -87,7 +88,8 @@ public final class PaymentEndpoints {
   /**
    * A payment in progress.
    *
-   * @param paysDifference whether it pays the additional cost of a corrected order
+   * @param paysDifference whether it pays a reservation, or the additional cost of a corrected
+   *     order
    */
   private record PendingPayment(
       String event,
@@ -111,7 +113,7 @@ public final class PaymentEndpoints {
   /** The order's total is paid online, or a free order is booked. */
   private record PayOrder(@Nullable Card card) implements PaymentRequest {}
 
-  /** A correction has made a paid order dearer, and the difference is paid online. */
+  /** A reservation, or the difference that a correction has added, is paid online. */
   private record PayBalance(Card card) implements PaymentRequest {}
 
   public List<Route> routes() {
@@ -177,7 +179,9 @@ public final class PaymentEndpoints {
     }
     Card card = body.card() == null ? null : new Card(body.card().number());
     // A retry of the request that paid the order must not pay for a later correction as well.
-    if (card != null && order.owed() > 0 && !OrderOperations.wasApplied(loadedOrder, key)) {
+    if (card != null
+        && OrderPayment.hasBalance(order)
+        && !OrderOperations.wasApplied(loadedOrder, key)) {
       return new PayBalance(card);
     }
     if (order.state() != OrderState.OPEN && order.state() != OrderState.CONFIRMED) {
@@ -216,7 +220,9 @@ public final class PaymentEndpoints {
       RequestKey key,
       boolean paysDifference) {
     OrderName name = new OrderName(loadedOrder.event().key(), loadedOrder.order().reference());
-    if (loadedOrder.order().state() == OrderState.CONFIRMED && payments.isQueued(name)) {
+    if (!paysDifference
+        && loadedOrder.order().state() == OrderState.CONFIRMED
+        && payments.isQueued(name)) {
       // The places are booked already, so the buyer need not wait for the queued capture.
       return completedPayment(loadedOrder);
     }
@@ -348,7 +354,7 @@ public final class PaymentEndpoints {
         orderService.find(WorkspaceScope.of(exchange), payment.event, payment.reference);
     boolean open =
         loadedOrder.order().state() == OrderState.OPEN
-            || (payment.paysDifference && loadedOrder.order().owed() > 0);
+            || (payment.paysDifference && OrderPayment.hasBalance(loadedOrder.order()));
     PaymentLine position = open ? queueStatus.positionOf(payment.event, payment.reference) : null;
     Order order =
         loadedOrder

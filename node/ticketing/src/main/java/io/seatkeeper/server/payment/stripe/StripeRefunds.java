@@ -11,6 +11,7 @@ import io.seatkeeper.server.payment.PartRefund;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Refunds payments with Stripe, always checking earlier refunds first. */
@@ -97,7 +98,10 @@ record StripeRefunds(StripeApiClient client) {
                 ? MadeRefund.State.FAILED
                 : MadeRefund.State.UNDER_WAY;
     return new MadeRefund(
-        refund.getId(), StripeAmount.toMinorUnits(currency, refund.getAmount()), state);
+        refund.getId(),
+        StripeAmount.toMinorUnits(currency, refund.getAmount()),
+        state,
+        TimeUnit.SECONDS.toMillis(refund.getCreated()));
   }
 
   private static boolean hasStatus(Refund refund, String... statuses) {

@@ -8,7 +8,6 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
@@ -20,6 +19,7 @@ import io.seatkeeper.server.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.orders.routes.OrderOperations;
 import io.seatkeeper.server.payment.method.OfflinePayment;
 import io.seatkeeper.server.payment.method.OfflinePayment.Way;
+import io.seatkeeper.server.payment.method.OrderPayment;
 import io.seatkeeper.server.payment.tills.TillRequests.NewTill;
 import io.seatkeeper.server.payment.tills.TillRequests.Till;
 import io.seatkeeper.server.payment.tills.TillRequests.TillClosing;
@@ -36,8 +36,10 @@ import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.events.EventMetadata;
 import io.seatkeeper.server.state.events.WorkspaceScope;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Endpoints that open a till with a float, record its payments, and close it with the counted cash.
@@ -48,6 +50,9 @@ public record TillEndpoints(
   private static final int ID = 8;
   private static final int PAGE = 100;
   private static final int MAX_PAGE_SIZE = 1000;
+
+  /** How long after its opening a sale that was paid in part keeps its seats. */
+  private static final Duration PAY_REST_WITHIN = Duration.ofHours(24);
 
   public List<Route> routes() {
     return List.of(
@@ -145,43 +150,50 @@ public record TillEndpoints(
     if (!OrderOperations.wasApplied(loadedOrder, key)) {
       tills.requireOpen(metadata.workspace(), till, loadedOrder.order().currency());
       Way way = Objects.requireNonNull(Way.fromApiName(body.way()));
-      takePayment(loadedOrder, new OfflinePayment(way, till, reference), key);
+      takePayment(loadedOrder, new OfflinePayment(way, till, reference), body.amount(), key);
     }
     return settleAndRespond(exchange, metadata, till, reference);
   }
 
-  private void takePayment(LoadedOrder loadedOrder, OfflinePayment newPayment, RequestKey key)
+  private void takePayment(
+      LoadedOrder loadedOrder, OfflinePayment payment, @Nullable Long part, RequestKey key)
       throws InterruptedException {
     OrderView order = loadedOrder.order();
-    if (order.state() == OrderState.OPEN && order.isFree()) {
+    boolean open = order.state() == OrderState.OPEN;
+    long due = open ? order.total() : order.outstanding();
+    long amount = Objects.requireNonNullElse(part, due);
+    if (amount > due && (open || due > 0)) {
+      throw Problems.invalidValue(
+          "/amount", "Enter at most the amount that is still to be paid, without any change.");
+    }
+    if (open && order.isFree()) {
       operations.confirm(loadedOrder, "", key);
-    } else if (order.state() == OrderState.OPEN) {
+    } else if (open && amount == due) {
       // Unlike a shop, a clerk can still decline the money: an order that has ended is rejected.
-      operations.confirm(loadedOrder, newPayment.reference(), null);
-      LoadedOrder confirmedOrder = orderService.find(loadedOrder.event(), order.reference());
-      operations.capture(confirmedOrder, newPayment.reference(), 0, key);
-    } else if (order.state() == OrderState.CONFIRMED && OfflinePayment.deferredOf(order) != null) {
-      tills.claimOrder(
-          order.workspace(),
-          TillTotals.claimName(order),
-          newPayment.deadlineOrTill(),
-          newPayment.method());
+      operations.confirm(loadedOrder, payment.reference(), null);
+      operations.capture(reload(loadedOrder), payment.reference(), 0, key);
+    } else if (open) {
+      OrderService.requireLedger(loadedOrder.event());
+      long deadline = order.openedWallMillis() + PAY_REST_WITHIN.toMillis();
+      operations.confirm(
+          loadedOrder,
+          OfflinePayment.dueBy(Way.COUNTER, deadline, order.reference()).reference(),
+          null);
+      operations.payPart(reload(loadedOrder), payment.referenceOfPart(key), amount, due, key);
+    } else if (payment.reference().equals(order.payment()) && !order.isCorrected()) {
+      // An earlier request has made this sale, and may have been interrupted.
       operations.capture(loadedOrder, order.payment(), 0, key);
-    } else if (order.owed() > 0) {
-      String payment = newPayment.reference() + "/" + (order.corrections().payments().size() + 1);
-      operations.capture(loadedOrder, payment, order.owed(), key);
-    } else if (newPayment.equals(OfflinePayment.of(order))) {
-      operations.capture(loadedOrder, order.payment(), 0, key);
-    } else if (!isLastPaidAt(order, newPayment)) {
+    } else if (!OrderPayment.hasBalance(order)) {
       throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).toException();
+    } else if (part != null || OrderService.hasLedger(loadedOrder.event())) {
+      operations.payPart(loadedOrder, payment.referenceOfPart(key), amount, due, key);
+    } else {
+      operations.capture(loadedOrder, payment.referenceOfPart(key), due, key);
     }
   }
 
-  /** Detects a repeated request to pay the difference. */
-  private static boolean isLastPaidAt(OrderView order, OfflinePayment payment) {
-    List<FurtherPayment> payments = order.corrections().payments();
-    return !payments.isEmpty()
-        && payments.getLast().payment().startsWith(payment.reference() + "/");
+  private LoadedOrder reload(LoadedOrder order) {
+    return orderService.find(order.event(), order.order().reference());
   }
 
   private ApiResponse refund(Exchange exchange) throws InterruptedException {
@@ -191,9 +203,11 @@ public record TillEndpoints(
     EventMetadata metadata = findEvent(exchange, body.event(), reference);
     LoadedOrder loadedOrder = orderService.findLatest(metadata, reference);
     OrderView order = loadedOrder.order();
-    String start = body.way() + "/" + till + "/" + reference + "/";
-    boolean done =
-        !order.refunds().isEmpty() && order.refunds().getLast().refund().startsWith(start);
+    OfflinePayment payout =
+        new OfflinePayment(Objects.requireNonNull(Way.fromApiName(body.way())), till, reference);
+    // Each request has its own references, so the log rejects the second of two clerks.
+    String name = payout.referenceOfPart(exchange.keys().commandKey(""));
+    boolean done = order.refunds().stream().anyMatch(refund -> refund.reference().equals(name));
     // The retry of a refund that raced with the closing must still correct the sums.
     if (order.refundDue() > 0 || !done) {
       tills.requireOpen(metadata.workspace(), till, order.currency());
@@ -201,10 +215,7 @@ public record TillEndpoints(
     if (order.refundDue() == 0 && !done) {
       throw Problem.of(Rejection.REFUND_NOT_DUE, reference).toException();
     }
-    operations.refundAll(
-        loadedOrder,
-        payment -> start + (order.refunds().size() + order.paymentsToRefund().indexOf(payment) + 1),
-        exchange.keys()::commandKey);
+    operations.refundAll(loadedOrder, _ -> name, exchange.keys()::commandKey);
     return settleAndRespond(exchange, metadata, till, reference);
   }
 

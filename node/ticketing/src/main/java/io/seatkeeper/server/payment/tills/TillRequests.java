@@ -31,7 +31,12 @@ public final class TillRequests {
       @ApiDoc("The order's reference.") @FieldLimits(min = 1, max = 20) String order,
       @ApiDoc("How it was paid: in cash, or with the till's own card terminal.")
           @FieldLimits(allowed = {"cash", "terminal"})
-          String way) {}
+          String way,
+      @ApiDoc(
+              "The amount taken, in minor units; defaults to all that is still to be paid. After a"
+                  + " part, the order is a reservation for the rest. Needs feature version 34.")
+          @FieldLimits(min = 1, max = MAX_CASH)
+          @Nullable Long amount) {}
 
   @Json
   @ApiDoc("Refunds the full amount due.")
@@ -71,7 +76,7 @@ public final class TillRequests {
     }
   }
 
-  /** A till's exclusive claim to collect the payment of an order placed elsewhere. */
+  /** The till that collected a reservation, as releases up to {@code 19c300ae} stored it. */
   @Json
   public record Collected(String till, String way) {
     static final Collected NONE = new Collected("", "");

@@ -1,12 +1,13 @@
 package io.seatkeeper.server.payment.tills;
 
-import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
-import io.seatkeeper.core.order.OrderLedger.Refund;
-import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.order.Movement;
+import io.seatkeeper.core.order.Movement.Kind;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
+import io.seatkeeper.server.payment.method.MovementMethod;
 import io.seatkeeper.server.payment.method.OfflinePayment;
 import io.seatkeeper.server.payment.method.OfflinePayment.Way;
+import io.seatkeeper.server.payment.method.PaymentMethodName;
 import io.seatkeeper.server.payment.tills.TillRequests.Collected;
 import io.seatkeeper.server.payment.tills.TillRequests.TillSums;
 import io.seatkeeper.server.state.documents.DocumentStore;
@@ -20,8 +21,6 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,10 +35,6 @@ final class TillTotals implements OrderProjection {
       UNION SELECT placement_group, reference FROM till_collections
       WHERE workspace = ?1 AND till = ?2
       """;
-
-  /** The states in which the payment of a till's own sale counts as taken. */
-  private static final Set<OrderState> TAKEN =
-      Set.of(OrderState.CONFIRMED, OrderState.CAPTURED, OrderState.REFUND_DUE, OrderState.REFUNDED);
 
   private final OrderIndex index;
   private final DocumentStore<Collected> collected;
@@ -108,7 +103,7 @@ final class TillTotals implements OrderProjection {
     return sums;
   }
 
-  /** Returns the claim on a pay-later order; null if no till collects it. */
+  /** The till at which a release up to {@code 19c300ae} collected a reservation; null for none. */
   @Nullable Collected claimOf(OrderView order) {
     Versioned<Collected> claim =
         OfflinePayment.deferredOf(order) == null
@@ -128,39 +123,37 @@ final class TillTotals implements OrderProjection {
     return new OrderKey(name.substring(0, dot), name.substring(dot + 1));
   }
 
+  /** The method of a movement, given the order's {@link #claimOf claim}. */
+  static MovementMethod methodOf(OrderView order, Movement movement, @Nullable Collected claim) {
+    MovementMethod method = MovementMethod.of(order, movement);
+    if (claim == null || method.till() != null || !movement.payment().equals(order.payment())) {
+      return method;
+    }
+    return movement.isPayment()
+        ? new MovementMethod(claim.way(), claim.till())
+        : new MovementMethod(PaymentMethodName.SHOP, null);
+  }
+
   private static void addOrder(
       OrderView order, @Nullable Collected claim, Map<String, TillSums> sums) {
-    OfflinePayment payment = OfflinePayment.of(order);
-    if (payment != null && !payment.method().isDeferred() && TAKEN.contains(order.state())) {
-      add(sums, payment.deadlineOrTill(), paymentSums(payment.method(), order.charged()));
-    } else if (claim != null && payment != null && isPaid(order.state())) {
-      Way way = Objects.requireNonNull(Way.fromApiName(claim.way()));
-      add(sums, claim.till(), paymentSums(way, order.charged()));
-    }
-    for (FurtherPayment furtherPayment : order.corrections().payments()) {
-      TillTransaction at = TillTransaction.parse(furtherPayment.payment());
-      if (at != null) {
-        add(sums, at.till(), paymentSums(at.way(), furtherPayment.amount()));
-      }
-    }
-    for (Refund refund : order.refunds()) {
-      TillTransaction at = TillTransaction.parse(refund.refund());
-      if (at != null) {
-        add(sums, at.till(), refundSums(at.way(), refund.amount()));
+    // A till has the money of its own sale from the moment that it confirms it.
+    List<Movement> movements =
+        order.awaitsPayment() && MovementMethod.atTill(order.payment()) != null
+            ? List.of(Movement.payment(Kind.PAYMENT, order.payment(), order.charged(), null))
+            : order.movements();
+    for (Movement movement : movements) {
+      MovementMethod method = methodOf(order, movement, claim);
+      if (method.till() != null) {
+        add(sums, method.till(), sumsOf(movement, method.name().equals(Way.CASH.apiName())));
       }
     }
   }
 
-  private static boolean isPaid(OrderState state) {
-    return TAKEN.contains(state) && state != OrderState.CONFIRMED;
-  }
-
-  private static TillSums paymentSums(Way way, long amount) {
-    return way == Way.CASH ? new TillSums(1, amount, 0, 0, 0) : new TillSums(1, 0, amount, 0, 0);
-  }
-
-  private static TillSums refundSums(Way way, long amount) {
-    return way == Way.CASH ? new TillSums(0, 0, 0, amount, 0) : new TillSums(0, 0, 0, 0, amount);
+  private static TillSums sumsOf(Movement movement, boolean cash) {
+    int orders = movement.kind() == Kind.PAYMENT ? 1 : 0;
+    long in = movement.isPayment() ? movement.net() : 0;
+    long out = in - movement.net();
+    return cash ? new TillSums(orders, in, 0, out, 0) : new TillSums(orders, 0, in, 0, out);
   }
 
   private static void add(Map<String, TillSums> sums, String till, TillSums delta) {

@@ -5,7 +5,7 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.avaje.json.JsonWriter;
 import io.avaje.jsonb.JsonType;
-import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.server.accounting.receipts.ReceiptService;
@@ -30,7 +30,6 @@ import io.seatkeeper.server.state.events.EventDirectory;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -146,17 +145,10 @@ public final class PersonalDataExportEndpoint {
   }
 
   private static List<MadePayment> capturedPayments(OrderView order) {
-    List<MadePayment> payments = new ArrayList<>();
-    if (order.wasCaptured() && !order.isFree()) {
-      payments.add(new MadePayment(order.payment(), order.charged()));
-    }
-    for (String second : order.ledger().secondPayments()) {
-      payments.add(new MadePayment(second, order.charged()));
-    }
-    for (FurtherPayment furtherPayment : order.corrections().payments()) {
-      payments.add(new MadePayment(furtherPayment.payment(), furtherPayment.amount()));
-    }
-    return payments;
+    return order.movements().stream()
+        .filter(Movement::isPayment)
+        .map(payment -> new MadePayment(payment.payment(), payment.amount()))
+        .toList();
   }
 
   private static ApiResponse mergeExports(CellResponses responses) {

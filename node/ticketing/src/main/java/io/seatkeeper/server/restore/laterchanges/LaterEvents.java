@@ -245,7 +245,7 @@ public final class LaterEvents {
             marks.prolonged(),
             marks.receipt(),
             marks.receiptSeries(),
-            marks.failedRefunds(),
+            marks.paid(),
             marks.note(),
             marks.extendedUntilWallMillis(),
             new TicketHistory(
@@ -266,8 +266,7 @@ public final class LaterEvents {
         corrections.adjustments().stream()
             .map(entry -> new Adjustment(restoredNumber(entry.event()), entry.amount()))
             .toList(),
-        corrections.retainedAtEnd(),
-        corrections.payments());
+        corrections.retainedAtEnd());
   }
 
   private List<OrderLine> renumberEvents(List<OrderLine> lines) {

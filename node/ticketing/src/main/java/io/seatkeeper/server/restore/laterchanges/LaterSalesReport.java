@@ -1,6 +1,6 @@
 package io.seatkeeper.server.restore.laterchanges;
 
-import io.seatkeeper.core.order.OrderLedger;
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
@@ -179,7 +179,7 @@ public final class LaterSalesReport {
             ? 0
             : order.refunds().stream()
                 .filter(refund -> refund.payment().equals(payment.payment()))
-                .mapToLong(OrderLedger.Refund::amount)
+                .mapToLong(Movement::amount)
                 .sum();
     if (recorded && refundSum >= payment.refunded()) {
       return;

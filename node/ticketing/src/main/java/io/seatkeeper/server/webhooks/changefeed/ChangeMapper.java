@@ -211,8 +211,7 @@ public final class ChangeMapper {
     return order.ledger().isEmpty()
         && !order.annotations().prolonged()
         && order.annotations().attempt().isNone()
-        && order.annotations().extendedUntilWallMillis() == 0
-        && order.annotations().failedRefunds().isEmpty();
+        && order.annotations().extendedUntilWallMillis() == 0;
   }
 
   private OrderStateHistory stateHistory(int event) {

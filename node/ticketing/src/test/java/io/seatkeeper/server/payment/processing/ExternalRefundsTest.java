@@ -24,8 +24,6 @@ import io.seatkeeper.server.payment.processing.ProviderEventHandler.DisputeSink;
 import io.seatkeeper.server.payment.processing.ProviderEventHandler.Verdict;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Money that went back at the provider is on its order once, and tickets do not outlive it. */
 class ExternalRefundsTest {
@@ -265,6 +263,19 @@ class ExternalRefundsTest {
   }
 
   @Test
+  void shouldNotSettleALaterRefundWithOneThatStaffRecordedByHand() throws InterruptedException {
+    OrderName order = paidForTwoEvents();
+    returnFirstTicket(order, 0);
+    recordByHand(order, "see Stripe");
+    long minuteAgo = fixture.order(order).changedWallMillis() - 60_000;
+    fixture.submit(order, CancelOrder::new);
+
+    report(order, new MadeRefund("re_1", 5000, MadeRefund.State.RETURNED, minuteAgo));
+
+    assertOrder(order, OrderState.REFUND_DUE, 5000, 5000);
+  }
+
+  @Test
   void shouldNotMistakeARefundAtATillForTheProviders() throws InterruptedException {
     OrderName order = paidForTwoEvents();
     returnFirstTicket(order, 0);
@@ -329,26 +340,24 @@ class ExternalRefundsTest {
     assertOrder(order, OrderState.CAPTURED, 0, 0);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {0, 1})
-  void shouldFinishARefundThatADyingNodeBegan(int commands) throws InterruptedException {
+  @Test
+  void shouldRecordARefundInOneStepWhenItIsReportedAgain() throws InterruptedException {
     OrderName order = paidForTwoEvents();
     provider.hasMade(returned("re_1", 10_000));
-    assertThatIllegalStateException().isThrownBy(() -> dyingAfter(commands).refund(order, "paid"));
+    assertThatIllegalStateException().isThrownBy(() -> dyingAfter(0).refund(order, "paid"));
 
-    news.refund(order, "paid");
+    dyingAfter(1).refund(order, "paid");
 
     assertOrder(order, OrderState.REFUNDED, 10_000, 0);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {0, 1, 2, 3})
-  void shouldFinishAChargebackThatADyingNodeBegan(int commands) throws InterruptedException {
+  @Test
+  void shouldRecordAChargebackInOneStepWhenItIsReportedAgain() throws InterruptedException {
     OrderName order = paidForTwoEvents();
     assertThatIllegalStateException()
-        .isThrownBy(() -> dyingAfter(commands).dispute(order, lost("paid", 10_000)));
+        .isThrownBy(() -> dyingAfter(0).dispute(order, lost("paid", 10_000)));
 
-    news.dispute(order, lost("paid", 10_000));
+    dyingAfter(1).dispute(order, lost("paid", 10_000));
 
     assertOrder(order, OrderState.REFUNDED, 10_000, 0);
   }
@@ -423,6 +432,8 @@ class ExternalRefundsTest {
     report(order, lost("paid", 2000));
 
     report(order, won(2000));
+    assertThat(fixture.order(order).total()).isEqualTo(5000);
+    assertThat(fixture.order(order).refunded()).isZero();
 
     assertThat(fixture.order(order).refundDue()).isZero();
   }

@@ -194,7 +194,7 @@ class OfflinePaymentWalkTest {
               || order.state() == OrderState.REFUND_DUE
               || order.state() == OrderState.REFUNDED;
       assertThat(known).as(name + " " + order).isEqualTo(told.contains(order.payment()));
-      assertThat(order.ledger().secondPayments()).as(name).isEmpty();
+      assertThat(order.ledger().duplicatePayments()).as(name).isEmpty();
     }
   }
 }

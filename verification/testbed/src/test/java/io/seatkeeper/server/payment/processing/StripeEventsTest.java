@@ -214,7 +214,7 @@ class StripeEventsTest {
     fakeStripeServer.failRefunds(order.reference());
 
     Until.holds("the money is due", () -> state(order) == OrderState.REFUND_DUE);
-    assertThat(fixture.order(order).annotations().failedRefunds()).containsExactly(first);
+    assertThat(fixture.order(order).ledger().reversals()).containsExactly(first);
     assertThat(fixture.order(order).refundDue()).isEqualTo(5000);
   }
 

@@ -125,8 +125,7 @@ class StripeWalkTest {
       ends.merge(state, 1, Integer::sum);
     }
     Until.holds("whatever came back is due", () -> returned.stream().allMatch(this::isOwned));
-    assertThat(returned)
-        .anyMatch(order -> !fixture.order(order).annotations().failedRefunds().isEmpty());
+    assertThat(returned).anyMatch(order -> !fixture.order(order).ledger().reversals().isEmpty());
     assertThat(ends.keySet())
         .contains(OrderState.CAPTURED, OrderState.EXPIRED, OrderState.CANCELLED, OrderState.FAILED);
   }

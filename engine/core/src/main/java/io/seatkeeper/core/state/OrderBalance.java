@@ -1,41 +1,42 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.order.IssuedFacts;
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
-import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
 import io.seatkeeper.core.order.OrderLine;
-import io.seatkeeper.core.outcome.OrderState;
-import java.util.ArrayList;
+import io.seatkeeper.core.order.Statement;
 import java.util.List;
 
 /**
- * The balance of a corrected order, derived from three sums: the amount captured, the amount
- * refunded, and the amount that the organiser may keep. A surplus is to be refunded; a shortfall is
- * still to be paid.
+ * An order's balance, derived from three sums: the amount paid, the amount refunded, and the amount
+ * that the organiser may keep. A surplus is to be refunded; a shortfall is still to be paid.
  *
- * <p>Payments captured by mistake are not counted here: they are refunded in full.
+ * <p>Duplicate payments are not counted here: each is refunded in full.
  */
-final class CorrectedOrderBalance {
+final class OrderBalance {
   private final OrderView order;
   private final OrderCorrectionHistory corrections;
-  private final List<FurtherPayment> payments = new ArrayList<>();
+  private final List<Movement> payments;
   private final long returned;
   private final long left;
 
-  CorrectedOrderBalance(OrderView order) {
+  OrderBalance(OrderView order) {
     this.order = order;
-    this.corrections = order.ledger().corrections();
-    if (order.wasCaptured()) {
-      payments.add(new FurtherPayment(order.payment(), corrections.charged()));
-    }
-    payments.addAll(corrections.payments());
-    long refundedTotal = 0;
+    this.corrections = order.corrections();
+    this.payments = order.payments();
+    long leftTotal = 0;
     long paidTotal = 0;
-    for (FurtherPayment payment : payments) {
-      refundedTotal += order.ledger().refundedOf(payment.payment());
+    for (Movement payment : payments) {
+      leftTotal += order.leftOf(payment.payment());
       paidTotal += payment.amount();
     }
-    this.returned = refundedTotal;
-    this.left = paidTotal - refundedTotal;
+    this.returned = paidTotal - leftTotal;
+    this.left = leftTotal;
+  }
+
+  /** The amount paid, less refunds. */
+  long left() {
+    return left;
   }
 
   long refundDue() {
@@ -45,8 +46,8 @@ final class CorrectedOrderBalance {
   /** The refund due on one payment; earlier payments are refunded first. */
   long refundDueOf(String payment) {
     long amountDue = refundDue();
-    for (FurtherPayment entry : payments) {
-      long share = Math.min(amountDue, entry.amount() - order.ledger().refundedOf(entry.payment()));
+    for (Movement entry : payments) {
+      long share = Math.min(amountDue, order.leftOf(entry.payment()));
       if (entry.payment().equals(payment)) {
         return share;
       }
@@ -82,16 +83,16 @@ final class CorrectedOrderBalance {
       long refundShare = Math.min(refundLeft, leaves);
       if (eventNumber == event) {
         long retainedShare = Math.min(keptValue, retainedIn(eventNumber));
-        long amountOwed = order.state().isBooked() ? entitlementIn(eventNumber) - keptValue : 0;
+        long unpaid = order.state().isBooked() ? entitlementIn(eventNumber) - keptValue : 0;
         money =
             new EventRevenueView(
                 0,
-                0,
+                order.isPaid() ? 0 : unpaid,
                 keptValue - retainedShare,
                 leaves - refundShare,
                 refundShare,
                 retainedShare,
-                amountOwed);
+                order.isPaid() ? unpaid : 0);
       }
       worthLeft -= keptValue;
       out -= leaves;
@@ -102,7 +103,7 @@ final class CorrectedOrderBalance {
 
   /** The amount that the organiser may keep: the order's total, or only the retained amounts. */
   private long entitlement() {
-    long worth = 0;
+    long worth = -order.ledger().waivedFees();
     for (int event : order.events()) {
       worth += entitlementIn(event);
     }
@@ -114,19 +115,33 @@ final class CorrectedOrderBalance {
   }
 
   private long retainedIn(int event) {
-    long atEnd = event == corrections.firstEvent() ? corrections.retainedAtEnd() : 0;
+    long atEnd = event == order.event() ? corrections.retainedAtEnd() : 0;
     return corrections.retainedIn(event) + atEnd;
   }
 
-  /** The value that the order returned in an event. */
+  /** The value that the order returned in an event, and did not spend on other places. */
   private long returnedValueIn(int event) {
-    long value = -corrections.adjustmentIn(event);
+    long value = -corrections.adjustmentIn(event) - exchangedValueIn(event);
     for (OrderLine line : corrections.returned()) {
       value += line.event() == event ? line.amount() : 0;
     }
-    if (order.state() == OrderState.REFUND_DUE || order.state() == OrderState.REFUNDED) {
+    if (!order.state().isBooked()) {
       value += order.amountIn(event) - retainedIn(event);
     }
     return Math.max(0, value);
+  }
+
+  private long exchangedValueIn(int event) {
+    IssuedFacts facts = order.annotations().issued();
+    long value = 0;
+    for (Statement statement : facts == null ? List.<Statement>of() : facts.statements()) {
+      long spent = OrderLine.sum(statement.added());
+      for (OrderLine line : statement.returned()) {
+        long share = Math.min(spent, line.amount());
+        value += line.event() == event ? share : 0;
+        spent -= share;
+      }
+    }
+    return value;
   }
 }

@@ -1,0 +1,161 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.command.OrderCommand.RecordPartPayment;
+import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.ledger.PaymentRecords;
+import io.seatkeeper.core.order.Movement;
+import io.seatkeeper.core.order.Movement.Kind;
+import io.seatkeeper.core.order.Stamp;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
+import io.seatkeeper.core.outcome.Outcome.Rejected;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderAccounting;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.version.VersionedFeature;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Records captured payments, in any state after an order's checkout. */
+record PaymentHandler(ShardState state, OrderTransitions transitions) {
+  @Nullable Outcome check(RecordPayment command, OrderView order) {
+    Rejected rejection = checkPayable(order);
+    if (rejection != null) {
+      return rejection;
+    }
+    if (isExtraPayment(command, order)) {
+      return command.evenSecond() ? checkExtraPayment(command, order) : differs(order);
+    }
+    if (!matchesPrice(command, order)) {
+      return differs(order);
+    }
+    return order.wasCaptured() ? recorded(order) : null;
+  }
+
+  Outcome apply(RecordPayment command, OrderView order) {
+    long now = state.wallMillis();
+    Stamp stamp = transitions.stamp();
+    String payment = command.payment();
+    if (!isExtraPayment(command, order)) {
+      return store(PaymentRecords.addOwn(withCapturedAmount(command, order), payment, stamp, now));
+    }
+    if (countsTowardsTotal(command, order)) {
+      Movement further = Movement.payment(Kind.PAYMENT, payment, command.taken(), stamp);
+      return store(PaymentRecords.addFurther(order, further, now));
+    }
+    Movement duplicate = Movement.payment(Kind.DUPLICATE_PAYMENT, payment, order.charged(), stamp);
+    return store(order.withLedger(order.ledger().with(duplicate), now));
+  }
+
+  @Nullable Outcome check(RecordPartPayment command, OrderView order) {
+    Rejected rejection = checkPayable(order);
+    if (rejection != null) {
+      return rejection;
+    }
+    long knownAmount = order.amountOf(command.payment());
+    if (knownAmount > 0) {
+      return knownAmount == command.amount() ? recorded(order) : differs(order);
+    }
+    if (command.outstanding() != RecordPartPayment.ANY
+        && command.outstanding() != order.outstanding()) {
+      return order.outstanding() == 0
+          ? new Rejected(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name())
+          : new Rejected(Rejection.ORDER_CORRECTED, order.reference());
+    }
+    // The reference that a reservation waits for stays free for its last payment.
+    return order.awaitsPayment()
+            && command.payment().equals(order.payment())
+            && command.amount() < order.charged()
+        ? differs(order)
+        : checkLedgerLimit(order.ledger().furtherPayments());
+  }
+
+  Outcome apply(RecordPartPayment command, OrderView order) {
+    Stamp stamp = Objects.requireNonNull(transitions.stamp());
+    return store(PaymentRecords.addPart(order, command.payment(), command.amount(), stamp));
+  }
+
+  static @Nullable Rejected checkLedgerLimit(List<?> entries) {
+    return entries.size() < Limits.LEDGER_ENTRIES
+        ? null
+        : new Rejected(Rejection.TOO_MUCH_STATE, "payments of an order");
+  }
+
+  private static @Nullable Rejected checkPayable(OrderView order) {
+    if (order.isFree()) {
+      return new Rejected(Rejection.PAYMENT_NOT_NEEDED, order.reference());
+    }
+    return order.state() == OrderState.OPEN
+        ? new Rejected(Rejection.ORDER_NOT_CONFIRMED, order.reference())
+        : null;
+  }
+
+  private static @Nullable Outcome checkExtraPayment(RecordPayment command, OrderView order) {
+    long knownAmount = order.extraPaymentAmount(command.payment());
+    if (knownAmount > 0) {
+      return command.taken() == 0 || command.taken() == knownAmount
+          ? recorded(order)
+          : differs(order);
+    }
+    if (!matchesPrice(command, order) && !countsTowardsTotal(command, order)) {
+      return new Rejected(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
+    }
+    Rejected rejection = checkLedgerLimit(order.ledger().duplicatePayments());
+    return rejection == null ? checkLedgerLimit(order.ledger().furtherPayments()) : rejection;
+  }
+
+  private boolean isExtraPayment(RecordPayment command, OrderView order) {
+    return !order.payment().isEmpty()
+        && !order.payment().equals(command.payment())
+        && !isCapture(command, order);
+  }
+
+  /**
+   * Whether it is the order's own payment under another reference: many providers give a capture a
+   * different one than its authorisation. An uncaptured order has no duplicate payment.
+   */
+  private boolean isCapture(RecordPayment command, OrderView order) {
+    return VersionedFeature.CAPTURING.isEnabledAt(state.featureVersion())
+        && command.evenSecond()
+        && !order.wasCaptured()
+        && order.extraPaymentAmount(command.payment()) == 0
+        && matchesPrice(command, order);
+  }
+
+  /**
+   * Whether an amount can be the order's own payment. The buyer of an order that was corrected
+   * before it was paid may have sent the earlier total.
+   */
+  private static boolean matchesPrice(RecordPayment command, OrderView order) {
+    return command.taken() == 0
+        || command.taken() == order.charged()
+        || (order.isCorrected() && !order.wasCaptured());
+  }
+
+  private static OrderView withCapturedAmount(RecordPayment command, OrderView order) {
+    return order.isCorrected() && command.taken() > 0
+        ? OrderAccounting.withCharge(order, command.taken())
+        : order;
+  }
+
+  /** Whether an additional payment counts towards the total of an already captured order. */
+  private static boolean countsTowardsTotal(RecordPayment command, OrderView order) {
+    return command.taken() > 0 && order.wasCaptured();
+  }
+
+  private Outcome store(OrderView order) {
+    transitions.storeAndPublish(order);
+    return recorded(order);
+  }
+
+  private static Outcome recorded(OrderView order) {
+    return new PaymentRecorded(order.reference(), order.state());
+  }
+
+  private static Rejected differs(OrderView order) {
+    return new Rejected(Rejection.PAYMENT_DIFFERS, order.reference());
+  }
+}

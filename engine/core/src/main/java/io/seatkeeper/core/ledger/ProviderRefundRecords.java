@@ -1,0 +1,71 @@
+package io.seatkeeper.core.ledger;
+
+import io.seatkeeper.core.command.OrderCommand.RecordProviderRefund;
+import io.seatkeeper.core.order.Movement;
+import io.seatkeeper.core.order.Movement.Waiver;
+import io.seatkeeper.core.order.OrderLedger;
+import io.seatkeeper.core.order.Stamp;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.OrderView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Records money that has gone back to a buyer at the provider, whether it was due or not. It
+ * settles what is due, and the organiser gives up the rest, so that it is never refunded again.
+ */
+public final class ProviderRefundRecords {
+  private ProviderRefundRecords() {}
+
+  /**
+   * The refund's share of each payment. A till may have refunded a part of the named payment, so
+   * what that has not left is taken from the order's others.
+   *
+   * @return empty if the order does not have the payment, or has no money left
+   */
+  public static List<Movement> sharesOf(
+      RecordProviderRefund command, OrderView order, Stamp stamp) {
+    List<String> payments = order.payments().stream().map(Movement::payment).toList();
+    List<String> sources =
+        payments.contains(command.payment())
+            ? Stream.concat(Stream.of(command.payment()), payments.stream()).distinct().toList()
+            : List.of(command.payment());
+    List<Movement> shares = new ArrayList<>();
+    long rest = command.amount();
+    for (String payment : sources) {
+      long share = Math.min(rest, order.leftOf(payment));
+      if (share > 0) {
+        shares.add(Movement.refund(command.refund(), payment, share, stamp));
+        rest -= share;
+      }
+    }
+    return shares;
+  }
+
+  /** The order afterwards. It ends if it loses its last money, and that was not all due. */
+  public static OrderView add(RecordProviderRefund command, OrderView order, Stamp stamp) {
+    List<Movement> shares = sharesOf(command, order, stamp);
+    long now = stamp.wallMillis();
+    if (order.ledger().duplicatePayments().contains(command.payment())) {
+      return RefundRecords.add(order, shares.getFirst(), now);
+    }
+    long amount = shares.stream().mapToLong(Movement::amount).sum();
+    boolean ends =
+        order.isPaid()
+            && !command.keepsTickets()
+            && amount > order.surplus()
+            && amount == order.netPaid();
+    OrderView next = ends ? order.withState(OrderState.REFUND_DUE, now) : order;
+    long excess = next.wasCaptured() ? Math.max(0, amount - next.surplus()) : 0;
+    Waiver waiver = next.isPaid() ? new Waiver(excess, 0) : new Waiver(0, excess);
+    OrderLedger ledger = next.ledger();
+    for (Movement share : shares) {
+      ledger = ledger.with(share.equals(shares.getLast()) ? share.withWaiver(waiver) : share);
+    }
+    next = next.withLedger(ledger, now);
+    return waiver.price() > 0
+        ? PriceWaivers.grant(next.withIssued(order.issued()), waiver.price())
+        : RefundRecords.endIfSettled(PaymentRecords.countDeposits(next), command.refund());
+  }
+}

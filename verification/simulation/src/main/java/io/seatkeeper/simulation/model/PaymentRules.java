@@ -1,0 +1,176 @@
+package io.seatkeeper.simulation.model;
+
+import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.OrderCommand.RecordPartPayment;
+import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.Movement;
+import io.seatkeeper.core.order.Movement.Kind;
+import io.seatkeeper.core.order.OrderLedger;
+import io.seatkeeper.core.order.Stamp;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.simulation.money.BalanceRules;
+import io.seatkeeper.simulation.rule.ModelRejection;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Model rules for an order's own payment, its deposits, and its further and duplicate payments. */
+record PaymentRules(
+    NaiveShard shard, CorrectionRules corrections, OrderAnnotationRules annotations) {
+  static final long MAX_MONEY = 1_000_000_000_000L;
+
+  Outcome record(RecordPayment command) {
+    OrderRules.checkText(command.payment(), 1, "payment");
+    boolean possible = command.taken() >= 0 && command.taken() <= MAX_MONEY;
+    ModelRejection.throwIf(!possible, Rejection.MALFORMED_COMMAND, "taken");
+    OrderView order = requirePayable(command);
+    boolean another = !order.payment().isEmpty() && !order.payment().equals(command.payment());
+    if (another && !isFirstPayment(command, order)) {
+      ModelRejection.throwIf(!command.evenSecond(), Rejection.PAYMENT_DIFFERS, order.reference());
+      return store(order, withSecondPayment(command, order));
+    }
+    ModelRejection.throwIf(
+        !isOfPrice(command, order), Rejection.PAYMENT_DIFFERS, order.reference());
+    if (order.wasCaptured()) {
+      return store(order, order);
+    }
+    boolean ofAmount = command.taken() != 0 && BalanceRules.takesAnyAmount(order);
+    OrderView charged = ofAmount ? corrections.withChargedAmount(order, command.taken()) : order;
+    return store(order, paid(charged, command.payment(), shard.stamp()));
+  }
+
+  Outcome record(RecordPartPayment command) {
+    String payment = command.payment();
+    long amount = command.amount();
+    checkMovement(payment, amount);
+    OrderView order = requirePayable(command);
+    long price = BalanceRules.chargedAmount(order);
+    boolean own = payment.equals(order.payment());
+    long known = own && order.wasCaptured() ? price : BalanceRules.extraAmount(order, payment);
+    if (known > 0) {
+      ModelRejection.throwIf(known != amount, Rejection.PAYMENT_DIFFERS, order.reference());
+      return store(order, order);
+    }
+    long open = order.state().isBooked() ? order.total() - BalanceRules.netPaid(order) : 0;
+    if (command.outstanding() != 0) {
+      ModelRejection.throwIf(open <= 0, Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
+      ModelRejection.throwIf(
+          open != command.outstanding(), Rejection.ORDER_CORRECTED, order.reference());
+    }
+    ModelRejection.throwIf(own && amount < open, Rejection.PAYMENT_DIFFERS, order.reference());
+    checkRoom(order.ledger().furtherPayments());
+    if (!order.wasCaptured()) {
+      Movement deposit = Movement.payment(Kind.DEPOSIT, payment, amount, shard.stamp());
+      return store(
+          order,
+          amount == price
+              ? paid(order, payment, shard.stamp())
+              : afterDeposits(corrections.withFurtherPayment(order, deposit)));
+    }
+    OrderView next =
+        corrections.withFurtherPayment(
+            order, Movement.payment(Kind.PAYMENT, payment, amount, shard.stamp()));
+    return store(
+        order,
+        order.state() == OrderState.REFUNDED
+            ? next.withPayment(OrderState.REFUND_DUE, shard.wallMillis, order.payment(), "")
+            : next);
+  }
+
+  /** An order whose total, state or deposits have just changed. */
+  OrderView afterDeposits(OrderView order) {
+    if (order.wasCaptured() || order.ledger().deposits().isEmpty()) {
+      return order;
+    }
+    long open = order.total() - BalanceRules.netPaid(order);
+    if (order.state() == OrderState.CONFIRMED && open > 0) {
+      return corrections.withChargedAmount(order, open);
+    }
+    Movement last = order.ledger().deposits().getLast();
+    List<Movement> others = new ArrayList<>(order.ledger().movements());
+    others.remove(last);
+    OrderView without =
+        order.withLedger(new OrderLedger(others, order.corrections()), shard.wallMillis);
+    OrderView paid =
+        paid(corrections.withChargedAmount(without, last.amount()), last.payment(), last.stamp());
+    return paid.state() == OrderState.REFUND_DUE && BalanceRules.netPaid(paid) == 0
+        ? paid.withState(OrderState.REFUNDED, shard.wallMillis)
+        : paid;
+  }
+
+  static void checkMovement(String payment, long amount) {
+    OrderRules.checkText(payment, 1, "payment");
+    ModelRejection.throwIf(amount < 1 || amount > MAX_MONEY, Rejection.MALFORMED_COMMAND, "amount");
+  }
+
+  static void checkRoom(List<?> entries) {
+    ModelRejection.throwIf(entries.size() >= 50, Rejection.TOO_MUCH_STATE, "payments of an order");
+  }
+
+  private OrderView requirePayable(OrderCommand command) {
+    OrderView order = shard.requireOrder(command);
+    ModelRejection.throwIf(
+        BalanceRules.chargedAmount(order) == 0, Rejection.PAYMENT_NOT_NEEDED, order.reference());
+    ModelRejection.throwIf(
+        order.state() == OrderState.OPEN, Rejection.ORDER_NOT_CONFIRMED, order.reference());
+    return order;
+  }
+
+  private OrderView paid(OrderView order, String payment, @Nullable Stamp stamp) {
+    OrderView stamped = order.withAnnotations(order.annotations().withPaid(stamp));
+    return order.state() == OrderState.CONFIRMED
+        ? annotations.withReceiptNumber(
+            stamped.withPayment(OrderState.CAPTURED, shard.wallMillis, payment, ""))
+        : stamped.withPayment(OrderState.REFUND_DUE, shard.wallMillis, payment, "");
+  }
+
+  private static boolean isOfPrice(RecordPayment command, OrderView order) {
+    return command.taken() == 0
+        || command.taken() == BalanceRules.chargedAmount(order)
+        || BalanceRules.takesAnyAmount(order);
+  }
+
+  /** Whether this is the order's first captured payment, and covers its price. */
+  private boolean isFirstPayment(RecordPayment command, OrderView order) {
+    boolean known = order.wasCaptured() || BalanceRules.extraAmount(order, command.payment()) > 0;
+    return shard.featureVersion >= 12
+        && command.evenSecond()
+        && isOfPrice(command, order)
+        && !known;
+  }
+
+  private OrderView withSecondPayment(RecordPayment command, OrderView order) {
+    long known = BalanceRules.extraAmount(order, command.payment());
+    if (known > 0) {
+      ModelRejection.throwIf(
+          command.taken() != 0 && command.taken() != known,
+          Rejection.PAYMENT_DIFFERS,
+          order.reference());
+      return order;
+    }
+    long price = BalanceRules.chargedAmount(order);
+    ModelRejection.throwIf(
+        !order.wasCaptured() && command.taken() != 0 && command.taken() != price,
+        Rejection.ORDER_STEP_NOT_POSSIBLE,
+        order.state());
+    if (order.wasCaptured() && command.taken() > 0) {
+      return corrections.withFurtherPayment(
+          order, Movement.payment(Kind.PAYMENT, command.payment(), command.taken(), shard.stamp()));
+    }
+    Movement duplicate =
+        Movement.payment(Kind.DUPLICATE_PAYMENT, command.payment(), price, shard.stamp());
+    return order.withLedger(order.ledger().with(duplicate), shard.wallMillis);
+  }
+
+  private Outcome store(OrderView order, OrderView next) {
+    if (!next.equals(order)) {
+      shard.beginChange();
+      shard.replaceOrder(order, next, TicketAction.NONE);
+    }
+    return new Outcome.PaymentRecorded(order.reference(), next.state());
+  }
+}
