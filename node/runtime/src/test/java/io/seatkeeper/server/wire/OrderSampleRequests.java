@@ -242,6 +242,7 @@ final class OrderSampleRequests {
     String tickets = "{\"kind\":\"tickets\"}";
     taker.take("GET", order.path + "/holders", null);
     taker.take("GET", order.path + "/refund", null);
+    taker.take("GET", order.path + "/movements", null);
     taker.take("POST", order.path + "/mails", tickets);
     String changed = "{\"kind\":\"changed\"}";
     taker.take("POST", "/v1/events/shop/mails", changed);

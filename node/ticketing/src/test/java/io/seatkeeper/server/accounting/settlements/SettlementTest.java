@@ -69,10 +69,14 @@ class SettlementTest {
   }
 
   private void atTill(String what, TestShop.Opened order, String way) {
+    succeeded(requestAtTill(what, order, way));
+  }
+
+  private TestServer.Response requestAtTill(String what, TestShop.Opened order, String way) {
     String body =
         "{\"event\":\"%s\",\"order\":\"%s\",\"way\":\"%s\"}"
             .formatted(friday.event(), order.order(), way);
-    succeeded(server.post("/v1/tills/" + till + "/" + what, body));
+    return server.post("/v1/tills/" + till + "/" + what, body);
   }
 
   private void change(TestShop.Opened order, String correction) {
@@ -186,8 +190,9 @@ class SettlementTest {
     change(order, "{'taken':[{'label':'Stalls-A-2','price':1000}]}");
 
     atTill("payments", order, "cash");
-    atTill("payments", order, "cash");
 
+    assertThat(requestAtTill("payments", order, "cash").code())
+        .isEqualTo("ORDER_STEP_NOT_POSSIBLE");
     assertThat(tillSums().getLong("cash")).isEqualTo(7500);
   }
 

@@ -141,8 +141,9 @@ class OfflinePaymentApiTest {
     succeeded(server.post(shop.path("/orders/" + order.order() + "/cancellation"), "{}"));
     String back =
         "{\"event\":\"repeated\",\"order\":\"%s\",\"way\":\"cash\"}".formatted(order.order());
-    succeeded(server.post(till + "/refunds", back));
-    succeeded(server.post(till + "/refunds", back));
+    Map<String, String> sameKey = Map.of("Idempotency-Key", "refund-at-the-foyer");
+    succeeded(server.send("POST", till + "/refunds", server.secretKey(), back, sameKey));
+    succeeded(server.send("POST", till + "/refunds", server.secretKey(), back, sameKey));
 
     assertThat(expected(till)).isEqualTo(10_000);
   }

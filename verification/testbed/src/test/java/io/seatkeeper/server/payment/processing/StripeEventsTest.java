@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
+import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.outcome.OrderState;
@@ -202,6 +203,18 @@ class StripeEventsTest {
         "/v1/payment_intents/" + fixture.order(new OrderName("show", "order-2")).payment();
     assertThat(fakeStripeServer.calls().subList(before.size(), fakeStripeServer.calls().size()))
         .noneMatch(call -> call.endsWith(paid));
+  }
+
+  @Test
+  void shouldRefundAReservationThatWasPaidByCard() throws InterruptedException {
+    OrderName order = fixture.open(1);
+    fixture.submit(
+        order, (event, name) -> new ConfirmOrder(event, name, "transfer/4000000000/" + name));
+
+    assertThat(paid(order, FakeStripeCard.GOOD).payment()).startsWith("pi_");
+    refund(order);
+
+    assertThat(fixture.order(order).refunded()).isEqualTo(5000);
   }
 
   @Test
