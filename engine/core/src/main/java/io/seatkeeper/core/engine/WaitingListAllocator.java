@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.WaitingListCommand.Demand;
 import io.seatkeeper.core.command.WaitingListCommand.Mode;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.core.pricing.PublicCategories;
 import io.seatkeeper.core.pricing.TierBudget;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.EventView;
@@ -55,12 +56,17 @@ final class WaitingListAllocator {
         .filter(category ->
             demand.categories().isEmpty()
                 || demand.categories().contains(categories.get(category).key()))
+        .filter(category -> isPublic(event, category))
         .anyMatch(category -> {
           int supply = budget.sellableUnsold(category);
           return places
               .inCategory(category, demand.quantity() <= supply ? TierBudget.UNLIMITED : supply)
               .fits(demand);
         });
+  }
+
+  private boolean isPublic(EventState event, int category) {
+    return PublicCategories.includes(state.view(), event.view(), category);
   }
 
   /** Whether none of an offer's places is blocked, off sale or without a ticket. */
@@ -70,6 +76,7 @@ final class WaitingListAllocator {
         .allMatch(object ->
             event.objects().isForSale(object)
                 && !event.objects().isBlocked(object)
+                && PublicCategories.includesObject(state.view(), event.view(), object)
                 && !budget.isOverdrawn(object));
   }
 
@@ -110,9 +117,13 @@ final class WaitingListAllocator {
     } else if (list.header().mode() == Mode.OPEN && sale == SaleState.ON_SALE) {
       makeOffers(event);
     }
+    List<Category> categories = event.venue().categories();
     int[] demand =
-        event.venue().categories().stream()
-            .mapToInt(category -> closed ? 0 : list.ticketsWanted(category.key()))
+        IntStream.range(0, categories.size())
+            .map(category ->
+                closed || !isPublic(event, category)
+                    ? 0
+                    : list.ticketsWanted(categories.get(category).key()))
             .toArray();
     setAside(event, returnedObjects, demand);
     dropUnusableToken(event);
@@ -160,7 +171,7 @@ final class WaitingListAllocator {
     Candidate next = null;
     for (int category = 0; category < categories.size(); category++) {
       List<WaitingListEntry> line = list.queueHeads(categories.get(category).key());
-      if (line.isEmpty()) {
+      if (line.isEmpty() || !isPublic(event, category)) {
         continue;
       }
       int unsoldCount = budget.sellableUnsold(category);

@@ -184,7 +184,10 @@ public enum VersionedFeature {
   SAFE_CHANGES(32),
 
   /** Changed orders store their tickets and receipts, and a correction can name its tickets. */
-  ISSUED_FACTS(33);
+  ISSUED_FACTS(33),
+
+  /** A waiting list ignores the categories in which nothing can be bought without a promo code. */
+  PUBLIC_CATEGORIES(34);
 
   private final int since;
 

@@ -10,6 +10,7 @@ import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.core.pricing.PublicCategories;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.core.state.OrderView;
@@ -30,7 +31,7 @@ final class ResaleInvariant {
             .map(offer -> offer.ticket().object())
             .distinct()
             .forEach(object -> checkTickets(event, object, view, faults));
-        checkNothingWantedIsPublic(event, result, faults);
+        checkNothingWantedIsPublic(view, event, result, faults);
       }
     }
     for (Change change : result.changes()) {
@@ -73,7 +74,7 @@ final class ResaleInvariant {
 
   /** A released seat is not left on public sale while the list has less than it wants. */
   private static void checkNothingWantedIsPublic(
-      EventView event, ApplyResult result, List<String> faults) {
+      ShardView view, EventView event, ApplyResult result, List<String> faults) {
     Header header = event.waitingList().header();
     if (header.mode() == Mode.CLOSED
         || event.sale().state() == SaleState.CLOSED
@@ -92,7 +93,8 @@ final class ResaleInvariant {
                 && !seat.accessible()
                 && !seat.companion()
                 && event.stateByte(objectChange.object()) == EventView.FREE
-                && event.channel(objectChange.object()).isEmpty();
+                && event.channel(objectChange.object()).isEmpty()
+                && PublicCategories.includes(view, event, seat.category());
         if (isPublic
             && countSetAsidePlaces(event, seat.category())
                 < event

@@ -276,7 +276,19 @@ final class WaitingListOfferRules {
         && object.forSale
         && !object.isBlocked()
         && !object.definition.accessible()
-        && !object.definition.companion();
+        && !object.definition.companion()
+        && hasPublicPrice(object);
+  }
+
+  /** Whether a fan without a promo code has a ticket type for an object. */
+  boolean hasPublicPrice(NaiveObject object) {
+    NaiveEvent event = object.event;
+    String category = categories(event).get(object.definition.category());
+    return shard.featureVersion < 34
+        || event.prices.isFree()
+        || event.prices.ticketTypes().stream()
+            .filter(type -> !event.waitingList.header.hiddenTypes().contains(type.key()))
+            .anyMatch(type -> event.prices.price(category, type.key()) != null);
   }
 
   static int freeCapacity(NaiveObject object) {

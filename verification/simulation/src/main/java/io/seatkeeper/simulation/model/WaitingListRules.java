@@ -156,6 +156,7 @@ final class WaitingListRules {
             .anyMatch(object ->
                 !object.forSale
                     || object.isBlocked()
+                    || !offerRules.hasPublicPrice(object)
                     || new NaiveTierBudget(shard, event, 0).isOverdrawn(object.index));
     if (entry == null || (entry.status() == Status.ALLOCATED && !withdrawn)) {
       return new Outcome.StatusChanged(0);

@@ -9,6 +9,7 @@ import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.TierStatus;
 import io.seatkeeper.core.pricing.CheckoutPricer;
+import io.seatkeeper.core.pricing.PublicCategories;
 import io.seatkeeper.core.pricing.Quote;
 import io.seatkeeper.core.pricing.TierBudget;
 import io.seatkeeper.core.state.EventView;
@@ -71,7 +72,9 @@ record OfferQuotes(ShardView view, EventView event, long token) {
   private boolean isWithdrawn() {
     return heldItems().stream()
         .anyMatch(place ->
-            !event.forSale(place.object()) || !event.blockReason(place.object()).isEmpty());
+            !event.forSale(place.object())
+                || !event.blockReason(place.object()).isEmpty()
+                || !PublicCategories.includesObject(view, event, place.object()));
   }
 
   /**
