@@ -1,6 +1,6 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
-import { timeAt } from './formats.js';
+import { number, timeAt } from './formats.js';
 import { language } from './language.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
@@ -87,6 +87,7 @@ export class OfficeBooks extends OfficePart {
           ${!event && this.desk.session?.role === 'owner' ? html`<a class="button" id="sql-snapshot" href="/v1/sales.sqlite" download>${text('snapshot')}</a>` : nothing}</div></section>
       ${settlement === null ? html`<p class="hint">${text('counting')}</p>`
         : settlement.sheets.length + settlement.tills.length === 0 ? html`<div class="card empty">${text('nothing')}</div>` : renderSettlement(settlement, !event)}
+      ${settlement?.bookedWithoutOrder ? html`<p class="notice" id="without-order"><span>${text('withoutOrder')}: <b>${number(settlement.bookedWithoutOrder)}</b></span></p>` : nothing}
       ${event ? nothing : html`<p class="hint unprinted">${text('ofDays')}</p>`}</div>`;
   }
 

@@ -13,7 +13,8 @@ const EVERY_MILLIS = 2000;
 const STEPS = ['refunded', 'refundDue', 'cancelled', 'left'];
 
 /**
- * @typedef {{at?: string, note: string, returnMoney: boolean, left: number, cancelled: number, refundDue: number, refunded: number}} Progress
+ * @typedef {{at?: string, note: string, returnMoney: boolean, left: number, cancelled: number, refundDue: number, refunded: number,
+ *   bookedWithoutOrder: number}} Progress
  */
 
 /** Calls a show off, once and for good, and then shows how far its orders are. */
@@ -78,7 +79,13 @@ export class OfficeCallOff extends OfficePart {
     return html`<section class="card stack tight" id="called-off"><h2>${text('calledOffAt', { time: when(at, this.zone) })}</h2>
       ${note ? html`<p>${note}</p>` : nothing}
       <ul>${STEPS.filter((step) => progress[step] > 0).map((step) => html`<li>${text(`callOff.${step}`, { count: progress[step] })}</li>`)}</ul>
+      ${this.renderWithoutOrder()}
       ${refundDue > 0 ? html`<p><a href="#/refunds">${text('callOffRefunds')}</a></p>` : nothing}</section>`;
+  }
+
+  renderWithoutOrder() {
+    const count = this.progress?.bookedWithoutOrder ?? 0;
+    return count > 0 ? html`<p class="notice warn" id="without-order">${text('callOffWithoutOrder', { count })}</p>` : nothing;
   }
 
   renderAsking() {
@@ -86,6 +93,7 @@ export class OfficeCallOff extends OfficePart {
       <button class="stop" id="call-off" ?disabled=${this.busy || !this.progress} @click=${() => this.dialog.showModal()}>${text('callOffAsk')}</button></section>
       <dialog aria-labelledby="calling"><form class="stack" @submit=${this.callOff}><h2 id="calling">${text('callOffSure', { event: this.evening })}</h2>
         <p>${text('soldSeats', { count: this.figures?.sold ?? 0 })} ${text('callOffMeans')}</p>
+        ${this.renderWithoutOrder()}
         <label>${text('callOffNote')} <small>${text('callOffNoteHint')}</small><textarea name="note" rows="3" maxlength="1000"></textarea></label>
         <label class="check"><input type="checkbox" name="return" checked> ${text('callOffReturn')}</label>
         <div class="line"><button class="stop" id="call-off-now">${text('callOffNow')}</button>

@@ -260,7 +260,7 @@ export class OfficeEvent extends OfficePart {
       case 'map':
         return html`<div class="stack">${this.ticketList ? capacity : nothing}
           <office-chart .desk=${desk} .event=${event} .known=${known}></office-chart>
-          <office-map .desk=${desk} .event=${event} .prices=${prices}></office-map>${this.ticketList ? nothing : capacity}</div>`;
+          <office-map .desk=${desk} .event=${event} .evening=${evening} .prices=${prices}></office-map>${this.ticketList ? nothing : capacity}</div>`;
       case 'till':
         return html`<office-till .desk=${desk} .event=${event} .evening=${evening} .about=${about} .zone=${zone} .prices=${prices}></office-till>`;
       case 'orders':

@@ -1,4 +1,5 @@
 import { css, html, nothing } from 'lit';
+import './counter-checkout.js';
 import './seatkeeper-map.js';
 import { namesOf } from './map-words.js';
 import { OfficeChoice } from './office-choice.js';
@@ -9,7 +10,9 @@ import { office } from './office-style.js';
 import { renderTool } from './office-tool-panel.js';
 import { OfficeTools } from './office-tools.js';
 import { AREA } from './map-chart.js';
+import { findOwnTill } from './own-till.js';
 import { textsOf } from './texts.js';
+import { TillDesk } from './till-desk.js';
 
 const text = textsOf('office');
 
@@ -21,13 +24,15 @@ const TOOLS = ['look', 'block', 'channel', 'sell', 'release'];
 export class OfficeMap extends OfficePart {
   static properties = {
     event: {},
+    evening: {},
     prices: { attribute: false },
     tool: { state: true },
     boxing: { state: true },
     chart: { state: true },
     plan: { state: true },
     looked: { state: true },
-    sold: { state: true },
+    till: { state: true },
+    paying: { state: true },
     progress: { state: true },
   };
 
@@ -62,27 +67,19 @@ export class OfficeMap extends OfficePart {
     this.chart = null;
     this.plan = null;
     this.looked = null;
-    this.sold = null;
+    this.till = null;
+    /** The selection and the tool are fixed while an order is paid. */
+    this.paying = false;
     this.progress = null;
   }
 
   connectedCallback() {
     super.connectedCallback();
     this.choice = new OfficeChoice(this.event);
-    this.choice.addEventListener('change', () => {
-      if (this.choice.size === 0) {
-        this.tools.forget();
-      }
-      this.requestUpdate();
-    });
+    this.choice.addEventListener('change', () => this.requestUpdate());
+    this.sale = new TillDesk(this.desk, this.event);
     this.tools = new OfficeTools(this.desk, this.event, (done, all) => (this.progress = { done, all }));
     this.repeat(PLAN_MILLIS, () => this.learnPlan());
-  }
-
-  willUpdate(changed) {
-    if (changed.has('prices') && this.prices) {
-      this.choice.takeAllPrices(this.prices);
-    }
   }
 
   disconnectedCallback() {
@@ -119,7 +116,7 @@ export class OfficeMap extends OfficePart {
       this.choice.selected.clear();
       this.choice.toggleAll([object]);
       this.look(event.detail.label);
-    } else {
+    } else if (!this.paying) {
       this.choice.toggleAll([object]);
     }
   }
@@ -131,9 +128,11 @@ export class OfficeMap extends OfficePart {
 
   use(tool) {
     this.tool = tool;
-    this.sold = null;
     this.looked = null;
     this.noted = [];
+    if (tool === 'sell') {
+      this.latest(() => findOwnTill(this.desk), (till) => (this.till = till));
+    }
   }
 
   /** Does something to what is chosen, one after the other, and chooses nothing afterwards. */
@@ -179,7 +178,7 @@ export class OfficeMap extends OfficePart {
       const [x, y] = camera.toScreen(this.chart.x[object], this.chart.y[object]);
       return this.chart.kind[object] !== AREA && x >= left && x <= right && y >= top && y <= bottom;
     });
-    if (inside.length > 0) {
+    if (inside.length > 0 && !this.paying) {
       this.choice.toggleAll(inside);
     }
   }
@@ -201,11 +200,18 @@ export class OfficeMap extends OfficePart {
         </div></div>
       <div class="card stack">
         <div class="switch" role="group" aria-label=${text('tools')}>${TOOLS.map((tool) => html`
-          <button id="tool-${tool}" aria-pressed=${this.tool === tool} @click=${() => this.choose(tool)}>${text(`tool.${tool}`)}</button>`)}</div>
-        ${this.tool === 'look' || !this.chart ? nothing : this.renderChosen()}
-        ${this.chart ? renderTool(this) : html`<p class="hint">${text('moment')}</p>`}
+          <button id="tool-${tool}" aria-pressed=${this.tool === tool} ?disabled=${this.paying} @click=${() => this.choose(tool)}>${text(`tool.${tool}`)}</button>`)}</div>
+        ${this.chart ? this.renderPanel() : html`<p class="hint">${text('moment')}</p>`}
         ${this.progress ? html`<p role="status">${text('progress', { count: this.progress.done, all: this.progress.all })}</p>` : nothing}
       </div></div>`;
+  }
+
+  renderPanel() {
+    if (this.tool !== 'sell') {
+      return html`${this.tool === 'look' ? nothing : this.renderChosen()} ${renderTool(this)}`;
+    }
+    return html`<counter-checkout external .desk=${this.desk} .event=${this.event} .evening=${this.evening} .till=${this.till} .prices=${this.prices}
+      .choice=${this.choice} .sale=${this.sale} @paying=${({ detail }) => (this.paying = detail)}>${this.renderChosen()}</counter-checkout>`;
   }
 
   choose(tool) {

@@ -9,6 +9,7 @@ import { office, tiles } from './office-style.js';
 import { majorText, minorUnits, money, when } from './office-words.js';
 import './order-search.js';
 import { eveningOf } from './order-table.js';
+import { OWN_TILL } from './own-till.js';
 import { PageMemory } from './page-memory.js';
 import { linesName } from './seat-words.js';
 import { textsOf } from './texts.js';
@@ -18,7 +19,6 @@ import './till-sale.js';
 
 const text = textsOf('money');
 
-const MEMORY = 'seatkeeper:till';
 const LAST_KNOWN = 'seatkeeper:last-known-till';
 const CLOSED_PAGE = 50;
 
@@ -116,13 +116,13 @@ export class OfficeTill extends OfficePart {
 
   /** The till of this browser, as long as it is open. */
   get current() {
-    const id = this.memory.read(MEMORY);
+    const id = this.memory.read(OWN_TILL);
     return this.tills?.find(({ till, closedAt }) => till === id && !closedAt);
   }
 
   /** @param {Till} till */
   use({ till }) {
-    this.memory.write(MEMORY, till);
+    this.memory.write(OWN_TILL, till);
     this.remember();
     this.requestUpdate();
   }
@@ -235,7 +235,7 @@ export class OfficeTill extends OfficePart {
   /** Links to tickets name the paper. */
   repaint() {
     this.requestUpdate();
-    /** @type {OfficePart | null} */ (this.renderRoot.querySelector('till-sale'))?.requestUpdate();
+    /** @type {import('./till-sale.js').TillSale | null} */ (this.renderRoot.querySelector('till-sale'))?.repaint();
   }
 
   /**

@@ -1,7 +1,6 @@
 import { html, nothing, svg } from 'lit';
 import { number } from './formats.js';
-import { counterTickets, counterTotal, nameOf } from './office-total.js';
-import { chosenName, statusWords } from './seat-words.js';
+import { statusWords } from './seat-words.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('sell');
@@ -13,8 +12,6 @@ export function renderTool(map) {
       return renderBlock(map);
     case 'channel':
       return renderChannel(map);
-    case 'sell':
-      return renderSell(map);
     case 'release':
       return renderRelease(map);
     default:
@@ -156,46 +153,6 @@ function sharesWith(plan, label, channel, capacity) {
   const others = (area?.allotments ?? []).filter((one) => one.channel && one.channel !== channel);
   return [...others, { channel, capacity }].filter((one) => one.capacity > 0)
     .map((one) => ({ channel: one.channel, capacity: one.capacity }));
-}
-
-function renderSell(map) {
-  const { choice, chart, sold } = map;
-  const free = map.tools.mayBeSold(choice.basket.named(choice.selected)) || [...choice.selected.keys()].every((object) => map.map.isFree(object));
-  const sell = () => map.act(async () => {
-    const answer = await map.tools.sell(choice.basket.named(choice.selected));
-    map.sold = answer;
-    map.say(text('tools.sold', { order: answer.order }));
-  });
-  return html`<div class="stack tight">
-    ${choice.areas.map((object) => html`<label>${text('tools.placesOf', { label: chart.labels[object] })}
-      <input type="number" min="1" max=${Math.min(100, chart.capacity(object))} .value=${String(choice.selected.get(object))}
-        @change=${(event) => { choice.selected.set(object, Number(event.target.value)); choice.tell(); }}></label>`)}
-    ${choice.prices && !choice.prices.free ? renderTickets(choice) : nothing}
-    ${free ? nothing : html`<p class="notice warn">${text('tools.notFree')}</p>`}
-    <button class="go" id="sell" ?disabled=${map.busy || choice.size === 0 || choice.size > 100 || !free} @click=${sell}>${text('tools.sell', { count: choice.size })}</button>
-    ${sold ? html`<div class="notice good" id="sold"><b>${text('tools.soldTitle')}</b><span>${chosenName(chart, sold.objects.map(({ label, quantity = 1 }) => [chart.indexOf(label), quantity]))}</span>
-      <code>${sold.order}</code></div>` : nothing}</div>`;
-}
-
-/** Which tickets are sold, for the clerk to say, and what to take for them. */
-function renderTickets(choice) {
-  const { prices, otherTypes } = choice;
-  const tickets = counterTickets(choice);
-  if (tickets === null) {
-    return html`<p class="notice">${text('tools.noPrice')}</p>`;
-  }
-  const take = ({ category, type }) => ({ target }) => {
-    otherTypes.set(nameOf(category, type), Number(target.value));
-    choice.tell();
-  };
-  return html`<div class="fields">${tickets.filter(({ most }) => most > 0).map((ticket) => html`
-      <label>${ticket.type.name} <small>${ticket.category.label}, ${prices.money(prices.amount(ticket.category.key, ticket.type.key))}</small>
-        <select @change=${take(ticket)}>${Array.from({ length: ticket.most + 1 }, (_, count) => html`
-          <option value=${count} .selected=${count === ticket.quantity}>${count}</option>`)}</select></label>`)}</div>
-    <dl>${tickets.length > 0 ? html`<dt>${text('tools.tickets')}</dt><dd>${tickets.filter(({ quantity }) => quantity > 0)
-        .map(({ type, quantity }) => `${number(quantity)} × ${type.name}`).join(', ')}</dd>` : nothing}
-      <dt>${text('tools.toTake')}</dt><dd><b>${prices.money(counterTotal(prices, tickets))}</b></dd></dl>
-    <p class="hint">${text('tools.toTakeHint')}</p>`;
 }
 
 function renderRelease(map) {

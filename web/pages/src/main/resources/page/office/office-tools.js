@@ -1,4 +1,4 @@
-import { WishOnce, eventPath } from './office-desk.js';
+import { eventPath } from './office-desk.js';
 
 const MOST_A_REQUEST = 100;
 
@@ -9,7 +9,6 @@ export class OfficeTools {
     this.desk = desk;
     this.event = event;
     this.progress = progress;
-    this.sale = new WishOnce();
   }
 
   /**
@@ -24,24 +23,6 @@ export class OfficeTools {
       noted.push(...objects.filter(({ note }) => note));
     });
     return [...Map.groupBy(noted, ({ note }) => note)].map(([note, objects]) => ({ note, labels: objects.map(({ label }) => label) }));
-  }
-
-  /**
-   * Sells at the box office, whatever channel the seats are of; all or nothing. Who asks for the
-   * same again because nobody answered gets what may have been sold then, and not as much once more.
-   */
-  sell(objects) {
-    return this.sale.ask(objects, (key) => this.desk.post(eventPath(this.event, 'bookings'), { objects, ignoreChannels: true }, key));
-  }
-
-  /** Whether the last sale was of just this, and nobody knows what became of it. */
-  mayBeSold(objects) {
-    return this.sale.mayBeDone(objects);
-  }
-
-  /** Another customer comes: the same objects are another sale. */
-  forget() {
-    this.sale.forget();
   }
 
   async release(labels) {

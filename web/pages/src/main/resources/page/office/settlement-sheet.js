@@ -18,7 +18,7 @@ const text = textsOf('books');
  *   taxes: {percent: string, net: number, tax: number, total: number}[], money: {way: string, paymentMethod?: {name: string}, taken: number, returned: number}[],
  *   evenings: {name: string, startsAt?: string, timeZone: string, tickets: number, total: number}[],
  * }} Sheet
- * @typedef {{sheets: Sheet[], tills: import('./till-desk.js').Till[]}} Settlement
+ * @typedef {{sheets: Sheet[], tills: import('./till-desk.js').Till[], bookedWithoutOrder?: number}} Settlement
  */
 
 export const sheetStyle = css`

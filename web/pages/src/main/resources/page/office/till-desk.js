@@ -83,6 +83,19 @@ export class TillDesk {
   }
 
   /**
+   * Books an order whose money, if it has a price, no till has taken. The payment is named after the order, so that
+   * a second attempt after a lost response records the same payment instead of a duplicate.
+   * @param {Order} order
+   * @returns {Promise<Order>}
+   */
+  async payExternally({ event, order, total }) {
+    const body = { payment: total > 0 ? `box-office-${order}` : '' };
+    // A payment alone would be recorded even for an order that has expired, as a refund that is due.
+    const confirmed = await this.desk.post(eventPath(event, 'orders', order, 'confirmation'), body);
+    return total > 0 ? this.desk.post(eventPath(event, 'orders', order, 'payments'), body) : confirmed;
+  }
+
+  /**
    * Its places are free again.
    * @param {Order} order
    */

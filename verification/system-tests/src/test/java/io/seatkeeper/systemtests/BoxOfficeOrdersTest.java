@@ -47,19 +47,24 @@ class BoxOfficeOrdersTest {
   @Test
   void shouldNotResellPlacesWhoseSaleGotNoResponse() {
     show.putOnSale();
+    show.setPrices(6500);
     clerk.logIn().go("event/" + show.key() + "/map").awaitMap();
     clerk.click("#tool-sell");
     clerk.find("#add-category").selectOption(new SelectOption().setLabel(SmallHall.FLOOR));
     clerk.awaitText("1 seat selected");
     AtomicInteger losses = new AtomicInteger(ANSWERS_LOST);
-    PageVisitor.loseResponses(clerk.page(), "**/bookings", losses);
-    clerk.click("#sell");
+    PageVisitor.loseResponses(clerk.page(), "**/payments", losses);
+    clerk.click("#to-pay");
+    clerk.click("#paid-elsewhere");
     clerk.awaitText("The server cannot be reached.");
 
-    clerk.click("#sell");
+    clerk.click("#paid-elsewhere");
     clerk.find("#sold").waitFor();
 
     assertThat(losses.get()).isNegative();
+    String order = clerk.find("#sold code").textContent();
+    assertThat(new JsonObject(server.get(show.path("/orders/" + order))).getLong("refundDue"))
+        .isZero();
     JsonObject map = new JsonObject(server.get(show.path("/objects")));
     assertThat(map.getJsonObject("areas").stream())
         .allMatch(area -> ((JsonObject) area.getValue()).getInteger("booked") == 1);

@@ -261,17 +261,21 @@ class BoxOfficeTest {
     clerk.click("#box");
     clerk.clickSeat("S-B-1");
     clerk.clickSeat("S-A-5");
-    clerk.click("#sell");
+    clerk.click("#to-pay");
+    clerk.click("#paid-elsewhere");
     clerk.find("#sold").waitFor();
     clerk.awaitStatus("S-A-5", "booked");
 
+    // A seat that has an order is released through that order.
+    server.post(show.path("/bookings"), "{'objects':['S-A-6']}");
+    clerk.awaitStatus("S-A-6", "booked");
     clerk.click("#tool-release");
-    clerk.clickSeat("S-A-5");
+    clerk.clickSeat("S-A-6");
     clerk.clickSeat("S-A-2");
     clerk.find("#add-category").selectOption(new SelectOption().setLabel("Floor"));
     clerk.awaitText("2 selected items are unchanged");
     clerk.click("#release");
-    clerk.awaitStatus("S-A-5", "free");
+    clerk.awaitStatus("S-A-6", "free");
 
     JsonObject plan = new JsonObject(server.get(show.path("/plan")));
     assertThat(plan.getJsonArray("blocks").getJsonObject(0).getJsonArray("labels"))
@@ -316,10 +320,12 @@ class BoxOfficeTest {
     clerk.click("#tool-sell");
     clerk.click("#box");
     clerk.dragBox("S-B-1", "S-B-4");
+    clerk.find("#with-fees").check();
     clerk.awaitText("€266.00");
     clerk.page().getByLabel("Child").selectOption("2");
-    clerk.awaitText("2 × Adult, 2 × Child");
     clerk.awaitText("€201.00");
+    clerk.click("#to-pay");
+    assertThat(clerk.find("#total").textContent()).isEqualTo("€201.00");
     clerk.assertContent();
   }
 
@@ -330,6 +336,7 @@ class BoxOfficeTest {
     clerk.logIn().go("event/" + show.key() + "/map").awaitMap();
     clerk.click("#tool-sell");
     clerk.clickSeat("S-A-5");
+    clerk.find("#with-fees").check();
     clerk.awaitText("€66.50");
     show.setPrices(7000);
     clerk.awaitText("€71.50");
@@ -432,7 +439,9 @@ class BoxOfficeTest {
     clerk.page().keyboard().press("ArrowRight");
     clerk.page().keyboard().press("Enter");
     clerk.awaitText("2 seats selected");
-    clerk.find("#sell").focus();
+    clerk.find("#to-pay").focus();
+    clerk.page().keyboard().press("Enter");
+    clerk.find("#paid-elsewhere:enabled").focus();
     clerk.page().keyboard().press("Enter");
     clerk.find("#sold").waitFor();
 

@@ -4,6 +4,7 @@ import io.seatkeeper.core.order.TicketPlace;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader.About.OneOrder;
 import io.seatkeeper.replication.AuditReader.AuditPage;
 import io.seatkeeper.replication.AuditReader.AuditQuery;
@@ -14,14 +15,14 @@ import io.seatkeeper.server.state.events.EventMetadata;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * Places that a shop's server or a clerk booked under their own reference, without an order. The
- * event records which places they are, and its audit log records when they were booked. Not for
- * event loops.
+ * Places that a shop's server booked under its own reference, without an order. The event records
+ * which places they are, and its audit log records when they were booked. Not for event loops.
  */
 public record DirectBookings(EventAuditLog auditLog) {
   private static final int PAGE = 1000;
@@ -29,6 +30,44 @@ public record DirectBookings(EventAuditLog auditLog) {
   /** Returns the places booked under a reference, in index order. */
   public static List<TicketPlace> findPlaces(EventMetadata event, String order) {
     return event.readOr(List.of(), (_, view) -> collectPlaces(view, order));
+  }
+
+  /** Returns the number of an event's places that are booked without an order. */
+  public static int countPlaces(EventMetadata event) {
+    return event.readOr(0, DirectBookings::countPlaces);
+  }
+
+  private static int countPlaces(ShardView view, EventView event) {
+    Set<String> orders = new HashSet<>();
+    view.orders(event.event()).forEach(order -> orders.add(order.reference()));
+    int places = 0;
+    for (int object = 0; object < event.venue().objectCount(); object++) {
+      for (int quantity : quantitiesByReference(event, object, orders).values()) {
+        places += quantity;
+      }
+    }
+    return places;
+  }
+
+  /**
+   * Returns the places of an object that are booked without an order. Call under the shard's lock.
+   *
+   * @param orders the references of the event's orders
+   */
+  public static Map<String, Integer> quantitiesByReference(
+      EventView event, int object, Set<String> orders) {
+    if (event.venue().areaOf(object) < 0) {
+      return event.statusCode(object) == EventView.BOOKED && !orders.contains(event.order(object))
+          ? Map.of(event.order(object), 1)
+          : Map.of();
+    }
+    Map<String, Integer> quantities = new LinkedHashMap<>();
+    for (AreaShareView share : event.areaShares(object)) {
+      if (share.token() == 0 && !orders.contains(share.order())) {
+        quantities.merge(share.order(), share.quantity(), Integer::sum);
+      }
+    }
+    return quantities;
   }
 
   private static List<TicketPlace> collectPlaces(EventView event, String order) {

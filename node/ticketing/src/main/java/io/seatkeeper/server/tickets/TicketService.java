@@ -14,6 +14,7 @@ import io.seatkeeper.server.appearance.profile.OrganiserProfileStore;
 import io.seatkeeper.server.appearance.theme.Thumbnail;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.Secret;
+import io.seatkeeper.server.events.cancellation.store.EventCancellationStore;
 import io.seatkeeper.server.events.details.EventDetailsStore;
 import io.seatkeeper.server.orders.OrderMapper;
 import io.seatkeeper.server.orders.OrderService;
@@ -52,6 +53,7 @@ public final class TicketService {
   private final OrderService orders;
   private final EventArchive archive;
   private final EventDetailsStore eventDetails;
+  private final EventCancellationStore cancellations;
   private final OrganiserProfileStore profiles;
   private final DirectBookings directBookings;
   private final TicketHolders holders;
@@ -64,6 +66,7 @@ public final class TicketService {
       OrderService orders,
       EventArchive archive,
       EventDetailsStore eventDetails,
+      EventCancellationStore cancellations,
       OrganiserProfileStore profiles,
       EventAuditLog auditLog,
       TicketHolders holders,
@@ -73,6 +76,7 @@ public final class TicketService {
     this.orders = orders;
     this.archive = archive;
     this.eventDetails = eventDetails;
+    this.cancellations = cancellations;
     this.profiles = profiles;
     this.holders = holders;
     this.access = access;
@@ -279,8 +283,12 @@ public final class TicketService {
       if (directPlaces.isEmpty() && !keyed) {
         throw e;
       }
-      // A key is given out with tickets only.
-      TicketsState state = directPlaces.isEmpty() ? TicketsState.CANCELLED : TicketsState.VALID;
+      // A key is given out with tickets only. A cancelled event leaves these places booked, so
+      // that the shop can still see whom it has to refund.
+      TicketsState state =
+          directPlaces.isEmpty() || cancellations.isCancelled(event)
+              ? TicketsState.CANCELLED
+              : TicketsState.VALID;
       return new Booking(event, reference, state, null, directPlaces, List.of());
     }
   }

@@ -21,7 +21,11 @@ public final class SettlementBodies {
   @ResponseSchema(schemaName = "Settlement")
   public record Books(
       @ApiDoc("One sheet per currency.") List<BooksSheet> sheets,
-      @ApiDoc("For a date range: the tills that were open during it.") List<Till> tills) {}
+      @ApiDoc("For a date range: the tills that were open during it.") List<Till> tills,
+      @ApiDoc(
+              "For a single event: the places that are booked without an order. They have no price,"
+                  + " so the sheets omit them.")
+          @Nullable Integer bookedWithoutOrder) {}
 
   @Json
   @ResponseSchema

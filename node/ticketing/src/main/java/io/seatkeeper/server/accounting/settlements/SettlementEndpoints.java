@@ -21,6 +21,10 @@ import io.seatkeeper.server.requests.CellRouting;
 import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.route.Content;
+import io.seatkeeper.server.state.events.EventDirectory;
+import io.seatkeeper.server.state.events.EventMetadata;
+import io.seatkeeper.server.state.events.WorkspaceScope;
+import io.seatkeeper.server.tickets.DirectBookings;
 import io.seatkeeper.server.translations.PageTexts;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -49,6 +53,7 @@ final class SettlementEndpoints {
   private static final String UNTIL = "until";
   private static final String ZONE = "timeZone";
 
+  private final EventDirectory directory;
   private final PaidOrders paidOrders;
   private final TillStore tills;
   private final OrganiserProfileStore profiles;
@@ -58,7 +63,12 @@ final class SettlementEndpoints {
   private final Semaphore permits = new Semaphore(2);
 
   SettlementEndpoints(
-      PaidOrders paidOrders, TillStore tills, OrganiserProfileStore profiles, PageTexts texts) {
+      EventDirectory directory,
+      PaidOrders paidOrders,
+      TillStore tills,
+      OrganiserProfileStore profiles,
+      PageTexts texts) {
+    this.directory = directory;
     this.paidOrders = paidOrders;
     this.tills = tills;
     this.profiles = profiles;
@@ -136,7 +146,13 @@ final class SettlementEndpoints {
             exchange.param("event"),
             exchange.credential(),
             number -> account -> addOrder(counts, account, _ -> true, event -> event == number)));
-    return new Books(toSheets(counts), List.of());
+    // A deleted event has a settlement too, but no places to count.
+    EventMetadata metadata =
+        directory.findOrNull(WorkspaceScope.of(exchange), exchange.param("event"));
+    return new Books(
+        toSheets(counts),
+        List.of(),
+        metadata == null ? null : DirectBookings.countPlaces(metadata));
   }
 
   private Books dateRangeSettlement(Exchange exchange) throws InterruptedException {
@@ -172,7 +188,7 @@ final class SettlementEndpoints {
                 zones.stream()
                     .map(zone -> until.atTime(LocalTime.MAX).atZone(zone).toInstant())
                     .toList()));
-    return new Books(sheets, openTills);
+    return new Books(sheets, openTills, null);
   }
 
   /** A till has no time zone of its own, so it follows the events that were sold. Never empty. */
@@ -241,6 +257,6 @@ final class SettlementEndpoints {
         .forEach(sheet ->
             counts.computeIfAbsent(sheet.currency(), SettlementTotals::new).addSheet(sheet));
     return new Books(
-        toSheets(counts), parts.stream().flatMap(part -> part.tills().stream()).toList());
+        toSheets(counts), parts.stream().flatMap(part -> part.tills().stream()).toList(), null);
   }
 }

@@ -50,6 +50,10 @@ final class SettlementWorkbook {
       writeTaxes(sheet);
       writePayments(sheet);
     }
+    int bookedWithoutOrder = Objects.requireNonNullElse(settlement.bookedWithoutOrder(), 0);
+    if (bookedWithoutOrder > 0) {
+      table.endRow().cell(texts.text("withoutOrder")).cell(bookedWithoutOrder).endRow();
+    }
     if (!settlement.tills().isEmpty()) {
       table
           .endRow()

@@ -26,7 +26,11 @@ public final class SettlementsFeature extends ApiFeature {
             .routes());
     addRoutes(
         new SettlementEndpoints(
-                receipts.paidOrders(), payments.tills(), appearance.profiles(), texts.pageTexts())
+                context.events(),
+                receipts.paidOrders(),
+                payments.tills(),
+                appearance.profiles(),
+                texts.pageTexts())
             .routes());
     addRoutes(List.of(new DailySalesEndpoint(context.events(), receipts.paidOrders()).route()));
   }

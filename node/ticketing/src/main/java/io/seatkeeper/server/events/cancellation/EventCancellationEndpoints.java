@@ -20,6 +20,7 @@ import io.seatkeeper.server.requests.Exchange;
 import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.state.events.EventDirectory;
 import io.seatkeeper.server.state.events.EventMetadata;
+import io.seatkeeper.server.tickets.DirectBookings;
 import java.util.List;
 import java.util.Objects;
 
@@ -27,9 +28,6 @@ import java.util.Objects;
 public record EventCancellationEndpoints(
     EventDirectory events, EventCancellationStore store, TimeSource time) {
   private static final String PATH = "/v1/events/{event}/calling-off";
-
-  private static final CallOffProgress NOT_CANCELLED =
-      new CallOffProgress(null, "", false, 0, 0, 0, 0);
 
   public List<Route> routes() {
     return List.of(
@@ -47,7 +45,9 @@ public record EventCancellationEndpoints(
     EventMetadata event = events.find(exchange);
     CalledOff cancellation = store.find(event.workspace(), event.key());
     return cancellation == null
-        ? ApiResponse.json(200, NOT_CANCELLED)
+        ? ApiResponse.json(
+            200,
+            new CallOffProgress(null, "", false, 0, 0, 0, 0, DirectBookings.countPlaces(event)))
         : progressResponse(event, cancellation);
   }
 
@@ -65,7 +65,7 @@ public record EventCancellationEndpoints(
   private static ApiResponse progressResponse(EventMetadata event, CalledOff cancellation) {
     OrderCounts count = new OrderCounts(event.number());
     event.shard().read(view -> view.orders(event.number())).forEach(count::add);
-    return ApiResponse.json(200, count.toProgress(cancellation));
+    return ApiResponse.json(200, count.toProgress(cancellation, DirectBookings.countPlaces(event)));
   }
 
   private static final class OrderCounts {
@@ -106,7 +106,7 @@ public record EventCancellationEndpoints(
       return gaveBack > 0 && money.refunded() + money.retained() >= gaveBack;
     }
 
-    CallOffProgress toProgress(CalledOff cancellation) {
+    CallOffProgress toProgress(CalledOff cancellation, int bookedWithoutOrder) {
       return new CallOffProgress(
           cancellation.at(),
           cancellation.note(),
@@ -114,7 +114,8 @@ public record EventCancellationEndpoints(
           left,
           cancelled,
           refundDue,
-          refunded);
+          refunded,
+          bookedWithoutOrder);
     }
   }
 }

@@ -10,10 +10,10 @@ import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.order.TicketPlace;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.tickets.DirectBookings;
 import io.seatkeeper.server.tickets.HeldTicket;
 import io.seatkeeper.server.tickets.TicketCode;
 import io.seatkeeper.server.tickets.checkin.CheckInBodies.FormerTicket;
@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -97,8 +96,12 @@ record CheckInList(
       List<OrderView> changed,
       List<ResoldTicket> resold,
       List<ReissuedOrder> reissued) {
-    /** Null when the event is not there. */
-    static @Nullable Snapshot of(ShardView view, int number) {
+    /**
+     * Null when the event is not there.
+     *
+     * @param cancelled whether the event is cancelled, which voids its bookings without an order
+     */
+    static @Nullable Snapshot of(ShardView view, int number, boolean cancelled) {
       EventView event = view.event(number);
       if (event == null) {
         return null;
@@ -141,7 +144,9 @@ record CheckInList(
           }
         }
       }
-      addDirectBookings(event, orders, places);
+      if (!cancelled) {
+        addDirectBookings(event, orders, places);
+      }
       return new Snapshot(
           number,
           view.wallMillis(),
@@ -192,21 +197,11 @@ record CheckInList(
           .toList();
     }
 
-    /** Adds what was booked without an order: at the counter, or by a shop's server. */
+    /** Adds what was booked without an order. */
     private static void addDirectBookings(
         EventView event, Set<String> orders, List<TicketRun> places) {
       for (int object = 0; object < event.venue().objectCount(); object++) {
-        Map<String, Integer> people = new LinkedHashMap<>();
-        if (event.venue().areaOf(object) >= 0) {
-          for (AreaShareView share : event.areaShares(object)) {
-            if (share.token() == 0) {
-              people.merge(share.order(), share.quantity(), Integer::sum);
-            }
-          }
-        } else if (event.statusCode(object) == EventView.BOOKED) {
-          people.put(event.order(object), 1);
-        }
-        people.keySet().removeAll(orders);
+        Map<String, Integer> people = DirectBookings.quantitiesByReference(event, object, orders);
         for (Map.Entry<String, Integer> entry : people.entrySet()) {
           places.add(
               TicketRun.withImplicitOrdinals(

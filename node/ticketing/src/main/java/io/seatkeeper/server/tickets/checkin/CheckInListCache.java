@@ -1,6 +1,7 @@
 package io.seatkeeper.server.tickets.checkin;
 
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.events.cancellation.store.EventCancellationStore;
 import io.seatkeeper.server.orders.conversion.IssuedFactsLookup;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.state.events.EventDirectory;
@@ -19,6 +20,7 @@ public final class CheckInListCache {
 
   private final TimeSource time;
   private final EventDirectory events;
+  private final EventCancellationStore cancellations;
   private final CheckInNames names;
   private final IssuedFactsLookup issued;
   private final TicketHolders holders;
@@ -33,12 +35,14 @@ public final class CheckInListCache {
 
   public CheckInListCache(
       EventDirectory events,
+      EventCancellationStore cancellations,
       CheckInNames names,
       IssuedFactsLookup issued,
       TicketHolders holders,
       ImportedBarcodeStore barcodes,
       TimeSource time) {
     this.events = events;
+    this.cancellations = cancellations;
     this.names = names;
     this.issued = issued;
     this.holders = holders;
@@ -62,13 +66,16 @@ public final class CheckInListCache {
 
   private CachedList buildList(EventMetadata event) {
     long nanos = time.nanos();
+    boolean cancelled = cancellations.isCancelled(event);
     CheckInList.Snapshot snapshot =
-        event.shard().read(view -> CheckInList.Snapshot.of(view, event.number()));
+        event.shard().read(view -> CheckInList.Snapshot.of(view, event.number(), cancelled));
     if (snapshot == null) {
       // It has moved to another shard, or was deleted.
       EventMetadata existingEvent = events.reload(event);
       snapshot =
-          existingEvent.shard().read(view -> CheckInList.Snapshot.of(view, existingEvent.number()));
+          existingEvent
+              .shard()
+              .read(view -> CheckInList.Snapshot.of(view, existingEvent.number(), cancelled));
     }
     if (snapshot == null) {
       throw Problems.eventUnknown(event.key()).toException();

@@ -62,6 +62,7 @@ public final class TicketsFeature extends ApiFeature {
             orders.service(),
             context.archive(),
             details.store(),
+            details.cancellations(),
             appearance.profiles(),
             auditLog,
             holders,
@@ -91,6 +92,7 @@ public final class TicketsFeature extends ApiFeature {
                 scans,
                 new CheckInListCache(
                     context.events(),
+                    details.cancellations(),
                     new CheckInNames(context.personalData(), details.store(), context.time()),
                     issued,
                     holders,

@@ -42,5 +42,9 @@ public final class EventCancellationBodies {
       @ApiDoc("Orders that are still to be cancelled.") int left,
       @ApiDoc("Cancelled orders with no captured payment.") int cancelled,
       @ApiDoc("Cancelled orders with a refund still due.") int refundDue,
-      @ApiDoc("Refunded orders.") int refunded) {}
+      @ApiDoc("Refunded orders.") int refunded,
+      @ApiDoc(
+              "Places that are booked without an order. A cancellation voids their tickets, but you"
+                  + " must notify and refund their buyers yourself.")
+          int bookedWithoutOrder) {}
 }

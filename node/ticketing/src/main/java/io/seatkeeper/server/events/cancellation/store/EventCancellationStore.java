@@ -50,6 +50,10 @@ public final class EventCancellationStore {
     return document.revision() == 0 ? null : document.record();
   }
 
+  public boolean isCancelled(EventMetadata event) {
+    return find(event.workspace(), event.key()) != null;
+  }
+
   /** Returns {@link Long#MAX_VALUE} if the event is not cancelled. */
   public long cancelledAtMillis(EventMetadata event) {
     CalledOff cancellation = find(event.workspace(), event.key());
