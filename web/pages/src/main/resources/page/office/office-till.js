@@ -9,7 +9,7 @@ import { office, tiles } from './office-style.js';
 import { majorText, minorUnits, money, when } from './office-words.js';
 import './order-search.js';
 import { eveningOf } from './order-table.js';
-import { OWN_TILL } from './own-till.js';
+import { OWN_TILL, findOwnTill } from './own-till.js';
 import { PageMemory } from './page-memory.js';
 import { linesName } from './seat-words.js';
 import { textsOf } from './texts.js';
@@ -21,6 +21,7 @@ const text = textsOf('money');
 
 const LAST_KNOWN = 'seatkeeper:last-known-till';
 const CLOSED_PAGE = 50;
+const SUMS_MILLIS = 5000;
 
 /**
  * @typedef {import('./till-desk.js').Till} Till
@@ -64,6 +65,7 @@ export class OfficeTill extends OfficePart {
     this.closedPages = 1;
     this.moreClosed = false;
     this.counting = false;
+    this.sumsRequests = 0;
     /** An order from elsewhere, to be paid or returned here. @type {Order | null} */
     this.found = null;
     this.changing = false;
@@ -73,6 +75,8 @@ export class OfficeTill extends OfficePart {
   connectedCallback() {
     super.connectedCallback();
     this.load();
+    // Colleagues can share a till, so its sums also change without a sale on this page.
+    this.repeat(SUMS_MILLIS, () => this.refreshSums());
   }
 
   /** @param {Map<string, unknown>} changed */
@@ -172,6 +176,19 @@ export class OfficeTill extends OfficePart {
     return this.load(true);
   }
 
+  /** Keeps the sums current while they are shown. */
+  async refreshSums() {
+    if (!this.counting) {
+      return;
+    }
+    const request = ++this.sumsRequests;
+    const till = await findOwnTill(this.desk);
+    // A late response must neither replace newer sums nor reopen a till that was closed meanwhile.
+    if (till && request === this.sumsRequests && this.counting) {
+      this.tills = (this.tills ?? []).map((each) => (each.till === till.till ? till : each));
+    }
+  }
+
   /** @param {{event: string, order: string}} meant */
   find(meant) {
     return this.attempt(async () => this.showOrder(await this.desk.get(eventPath(eveningOf(meant), 'orders', meant.order))));
@@ -221,7 +238,7 @@ export class OfficeTill extends OfficePart {
     const { names } = this.desk;
     const others = names.upcoming.filter((/** @type {import('./office-names.js').Evening} */ each) => each.key !== this.event && !each.calledOff);
     const evenings = byDate([...others, names.evenings.get(this.event) ?? { key: this.event, name: this.evening }]);
-    return html`<div class="stack"><div class="card bar" role="group" aria-label=${till.name}>
+    return html`<div class="stack" @paid=${() => this.refreshSums().catch((error) => this.refused(error))}><div class="card bar" role="group" aria-label=${till.name}>
         <select id="evening" aria-label=${text('till.evening')} @change=${(/** @type {any} */ { target }) => (location.hash = eventPlace(target.value, 'till'))}>
           ${evenings.map((each) => html`<option value=${each.key} .selected=${each.key === this.event}>${eveningName(each)}</option>`)}</select>
         <order-search .desk=${this.desk} .event=${this.event} @found=${(/** @type {CustomEvent} */ { detail }) => this.find(detail)}></order-search>

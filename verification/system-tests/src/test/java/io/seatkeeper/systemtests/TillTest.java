@@ -79,6 +79,32 @@ class TillTest {
   }
 
   @Test
+  void shouldAddASaleToTheSumsThatAreShown() {
+    clerk.click("#count-till");
+    clerk.find("#sums").waitFor();
+
+    sellTwo();
+
+    clerk.find("#sums").getByText("€290.00").waitFor();
+    clerk.assertContent();
+  }
+
+  @Test
+  void shouldAddAColleaguesSaleToTheSumsThatAreShown() {
+    clerk.click("#count-till");
+    clerk.fill("#counted", "12");
+    String till = (String) clerk.page().evaluate("() => localStorage.getItem('seatkeeper:till')");
+    String order = show.order("S-A-1").getString("order");
+
+    server.post(
+        "/v1/tills/" + till + "/payments",
+        "{'event':'%s','order':'%s','way':'cash'}".formatted(show.key(), order));
+
+    clerk.find("#sums").getByText("€246.50").waitFor();
+    assertThat(clerk.find("#counted").inputValue()).isEqualTo("12");
+  }
+
+  @Test
   void shouldApplyFeesAndCodesWhenTheClerkChooses() {
     server.put(show.path("/codes/FRIEND"), "{'percent':10}");
     clerk.click("#best");
