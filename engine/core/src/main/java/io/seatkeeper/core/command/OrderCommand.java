@@ -75,7 +75,8 @@ public sealed interface OrderCommand extends Command {
   }
 
   /**
-   * Extends an open order once, while its buyer authenticates the payment with the bank.
+   * Extends an open order while its buyer waits for the bank or the payment provider. Before
+   * feature version 34, that works only once; from then on, the node decides how often.
    *
    * @param payByLogMillis the new, later deadline, in log time
    */

@@ -14,7 +14,7 @@ import io.seatkeeper.core.state.TokenTable;
 import io.seatkeeper.core.version.VersionedFeature;
 import org.jspecify.annotations.Nullable;
 
-/** Extends the payment deadline of an open order and its token once, or moves a reservation's. */
+/** Extends the payment deadline of an open order and its token, or moves a reservation's. */
 final class ProlongOrderHandler {
   private final ShardState state;
   private final SelectionCheck selectionCheck;
@@ -34,9 +34,12 @@ final class ProlongOrderHandler {
       return new Rejected(rejection, order.state().name());
     }
     if (order.annotations().prolonged()) {
-      return command.payByLogMillis() == order.payByLogMillis()
-          ? OpenOrderHandler.openedOutcome(order)
-          : new Rejected(Rejection.ORDER_PROLONGED, order.reference());
+      if (command.payByLogMillis() == order.payByLogMillis()) {
+        return OpenOrderHandler.openedOutcome(order);
+      }
+      if (!VersionedFeature.REPEATED_EXTENSIONS.isEnabledAt(state.featureVersion())) {
+        return new Rejected(Rejection.ORDER_PROLONGED, order.reference());
+      }
     }
     if (command.payByLogMillis() <= order.payByLogMillis()) {
       return new Rejected(Rejection.MALFORMED_COMMAND, "payByLogMillis");

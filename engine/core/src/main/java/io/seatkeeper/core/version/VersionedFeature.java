@@ -184,7 +184,10 @@ public enum VersionedFeature {
   SAFE_CHANGES(32),
 
   /** Changed orders store their tickets and receipts, and a correction can name its tickets. */
-  ISSUED_FACTS(33);
+  ISSUED_FACTS(33),
+
+  /** An open order can be extended more than once, so that it outlasts a provider's outage. */
+  REPEATED_EXTENSIONS(34);
 
   private final int since;
 

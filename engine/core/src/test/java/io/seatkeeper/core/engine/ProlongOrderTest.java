@@ -17,7 +17,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Open orders that get more time, once. */
+/** Open orders that get more time. */
 final class ProlongOrderTest {
   private static final long MORE_MILLIS = 120_000;
 
@@ -61,7 +61,7 @@ final class ProlongOrderTest {
   }
 
   @Test
-  void shouldBeProlongedOnlyOnce() {
+  void shouldBeProlongedOnlyOnceBeforeRepeatedExtensions() {
     shard.done(until(payBy));
 
     shard.done(until(payBy));

@@ -115,11 +115,12 @@ final class OrderAnnotationRules {
     ModelRejection.throwIf(booked, Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
     ModelRejection.throwIf(order.state() != OrderState.OPEN, Rejection.ORDER_ENDED, order.state());
     long payBy = command.payByLogMillis();
-    if (order.annotations().prolonged()) {
-      ModelRejection.throwIf(
-          payBy != order.payByLogMillis(), Rejection.ORDER_PROLONGED, order.reference());
+    boolean prolonged = order.annotations().prolonged();
+    if (prolonged && payBy == order.payByLogMillis()) {
       return order;
     }
+    ModelRejection.throwIf(
+        prolonged && shard.featureVersion < 34, Rejection.ORDER_PROLONGED, order.reference());
     ModelRejection.throwIf(
         payBy <= order.payByLogMillis(), Rejection.MALFORMED_COMMAND, "payByLogMillis");
     for (OrderLine line : order.lines()) {

@@ -254,7 +254,9 @@ final class OrderCommandGenerator {
       return annotations.extendReservation(event, order);
     }
     boolean mayChange = order.state() == OrderState.OPEN || !order.refunds().isEmpty();
-    if (random.onceIn(mayChange ? 7 : 200)) {
+    // In an outage, one extension follows another.
+    boolean isExtended = order.state() == OrderState.OPEN && order.annotations().prolonged();
+    if (random.onceIn(isExtended ? 2 : mayChange ? 7 : 200)) {
       return annotations.nextCommand(event, order);
     }
     String reference = random.onceIn(60) ? "unknown" : order.reference();
