@@ -48,6 +48,11 @@ public final class ProviderOutages {
     return silence != null && silence.attempts >= MIN_UNANSWERED && isRecent(silence);
   }
 
+  /** Whether any mode's provider is down. Cheap enough to ask before every payment. */
+  public boolean isAnyDown() {
+    return isDown(Mode.LIVE) || isDown(Mode.TEST);
+  }
+
   private boolean isRecent(Silence silence) {
     return time.nanos() - silence.lastNanos < FORGET_NANOS;
   }

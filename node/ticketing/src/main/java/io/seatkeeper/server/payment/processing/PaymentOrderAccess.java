@@ -99,6 +99,11 @@ public interface PaymentOrderAccess {
     return true;
   }
 
+  /** Whether the order's shard has the feature version that extends an order more than once. */
+  default boolean allowsRepeatedExtensions(OrderName name) {
+    return true;
+  }
+
   /** How many orders may use an order's promo code; 0 for any number. */
   default int promoCodeLimit(OrderName name) {
     return 0;

@@ -3,6 +3,8 @@ package io.seatkeeper.server.payment.processing;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.payment.OrderName;
@@ -65,6 +67,12 @@ public record PaymentOrderAdapter(
 
     OrderContext ordered = find(name);
     return ordered != null && timeline.predatesLastBreak(ordered.order().openedWallMillis());
+  }
+
+  @Override
+  public boolean allowsRepeatedExtensions(OrderName name) {
+    return VersionedFeature.REPEATED_EXTENSIONS.isEnabledAt(
+        findEvent(name).shard().read(ShardView::featureVersion));
   }
 
   @Override

@@ -190,6 +190,7 @@ public final class PaymentProcessor implements AutoCloseable {
       List<PaymentMethod> methods,
       String approval,
       @Nullable RequestKey key) {
+    scheduler.onPaymentRequest(name);
     return payments.startOrJoin(
         name, card, approval, () -> attemptPayment(name, new Attempt(card, methods, key)));
   }
@@ -343,6 +344,12 @@ public final class PaymentProcessor implements AutoCloseable {
         outages.onAnswer(charge.mode());
       }
       return standing;
+    } catch (NotDoneException e) {
+      // A client rejects an impossible amount without a call.
+      if (provider.amountFault(charge.currency(), charge.amount()) == null) {
+        outages.onAnswer(charge.mode());
+      }
+      throw e;
     } catch (UnansweredException e) {
       outages.onNoAnswer(charge.mode());
       scheduler.extendDuringOutage(charge.name());

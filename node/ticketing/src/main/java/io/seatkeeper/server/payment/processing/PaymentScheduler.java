@@ -25,13 +25,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when payments start. If a provider limits payments per second, buyers queue, and their
- * orders are extended once if necessary. So are those whose payment the provider does not answer.
+ * orders are extended once if necessary. While the provider is down, an order is extended for as
+ * long as its buyer keeps trying to pay.
  */
 final class PaymentScheduler implements AutoCloseable {
   /** The time that a buyer must have left for the bank's approval after a long wait. */
   private static final long APPROVAL_MILLIS = 120_000;
 
-  /** The single extension that an order gets, if its events allow it. */
+  /** The extension for the queue, and each further one in an outage, if the events allow it. */
   private static final long EXTENSION_MILLIS = 600_000;
 
   /** Outages outlast queues, but the seats of buyers who give up stay held for this long. */
@@ -259,10 +260,50 @@ final class PaymentScheduler implements AutoCloseable {
   }
 
   /**
-   * Keeps the seats of a buyer whose payment got no answer. The single extension waits until the
-   * order is about to expire, and is saved if the provider is back by then.
+   * Keeps the seats of a buyer who asks to pay while the provider is down. In an outage, many such
+   * requests never reach the provider: they queue, or find every slot taken by a call that hangs.
    */
+  void onPaymentRequest(OrderName name) {
+    OrderContext context = outages.isAnyDown() ? orders.find(name) : null;
+    try {
+      if (context != null && !context.order().isFree() && outages.isDown(context.mode())) {
+        extendDuringOutage(name);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Keeps the seats of a buyer who has just tried to pay, and whom the provider has not served. */
   void extendDuringOutage(OrderName name) throws InterruptedException {
+    OrderContext context = closed ? null : orders.find(name);
+    if (context != null && context.order().annotations().prolonged()) {
+      extendAgain(name, context);
+    } else {
+      extendFirst(name);
+    }
+  }
+
+  /**
+   * Only a buyer's request leads here, never a timer, so the seats of one who has left are released
+   * after one more extension at most. A single lost response does not count as an outage, or
+   * anybody could keep seats by paying now and then with a card whose bank is slow.
+   */
+  private void extendAgain(OrderName name, OrderContext context) throws InterruptedException {
+    long millis = Math.min(EXTENSION_MILLIS, context.maxHoldMillis());
+    if (context.remainingMillis() > 0
+        && context.remainingMillis() <= millis / 2
+        && outages.isDown(context.mode())
+        && orders.allowsRepeatedExtensions(name)) {
+      PaymentApprovalOrderExtender.extend(orders, name, context, millis);
+    }
+  }
+
+  /**
+   * The first extension waits until the order is about to expire, and is saved if the provider is
+   * back by then.
+   */
+  private void extendFirst(OrderName name) throws InterruptedException {
     OrderContext context = closed ? null : orders.find(name);
     if (context == null || context.remainingMillis() == 0 || extensionMillis(context) == 0) {
       return;
@@ -280,7 +321,7 @@ final class PaymentScheduler implements AutoCloseable {
     unanswered.remove(name);
     try {
       if (outages.wasLastUnanswered(mode)) {
-        PeriodicTask.runLoggingFailure("payment-outage", () -> extendDuringOutage(name));
+        PeriodicTask.runLoggingFailure("payment-outage", () -> extendFirst(name));
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

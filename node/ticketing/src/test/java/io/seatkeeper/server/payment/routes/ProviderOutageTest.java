@@ -42,7 +42,12 @@ class ProviderOutageTest {
   private void pay(Opened unpaid, String token) {
     JsonObject card = JsonObject.of("number", token);
     assertThat(shop.step(unpaid, "payment", JsonObject.of("card", card).encode()).status())
-        .isEqualTo(token.equals(ScriptedBank.SILENT) ? 202 : 200);
+        .isEqualTo(
+            switch (token) {
+              case ScriptedBank.SILENT, ScriptedBank.SLOW -> 202;
+              case ScriptedBank.UNKNOWN -> 409;
+              default -> 200;
+            });
   }
 
   private void payInVain(int times) {
@@ -79,6 +84,24 @@ class ProviderOutageTest {
   }
 
   @Test
+  void shouldEndTheOutageWithADeclinedCard() {
+    payInVain(3);
+
+    pay(order, ScriptedBank.DECLINED);
+
+    assertThat(isProviderDown()).isEqualTo(false);
+  }
+
+  @Test
+  void shouldEndTheOutageWhenTheProviderRejectsARequest() {
+    payInVain(3);
+
+    pay(order, ScriptedBank.UNKNOWN);
+
+    assertThat(isProviderDown()).isEqualTo(false);
+  }
+
+  @Test
   void shouldForgetAnOutageWhileNobodyPays() {
     payInVain(3);
 
@@ -106,6 +129,78 @@ class ProviderOutageTest {
     payInVain(1);
 
     assertThat(minutesLeft()).isEqualTo(30);
+  }
+
+  /** Leaves the order with four minutes of its first extension, and no outage on record. */
+  private void useUpTheFirstExtension() {
+    server.advance(UNTIL_LAST_MINUTE);
+    payInVain(1);
+    server.advance(Duration.ofMinutes(26));
+  }
+
+  @Test
+  void shouldKeepTheSeatsOfABuyerWhoKeepsTryingForTwoHours() {
+    for (int minutes = 0; minutes < 120; minutes += 3) {
+      payInVain(1);
+      server.advance(Duration.ofMinutes(3));
+    }
+
+    pay(order, ScriptedBank.QUICK);
+
+    assertThat(shop.state(order)).isEqualTo("captured");
+  }
+
+  @Test
+  void shouldExtendAnOrderAgainToTenMinutes() {
+    useUpTheFirstExtension();
+
+    payInVain(3);
+
+    assertThat(minutesLeft()).isEqualTo(10);
+  }
+
+  @Test
+  void shouldNotExtendAnOrderAgainWhileItHasMoreThanFiveMinutes() {
+    useUpTheFirstExtension();
+    payInVain(3);
+    server.advance(Duration.ofMinutes(4));
+
+    payInVain(1);
+
+    assertThat(minutesLeft()).isEqualTo(6);
+  }
+
+  @Test
+  void shouldNotExtendAnOrderAgainWithoutAnOutage() {
+    useUpTheFirstExtension();
+
+    payInVain(2);
+
+    assertThat(minutesLeft()).isEqualTo(4);
+  }
+
+  @Test
+  void shouldReleaseTheSeatsOfABuyerWhoHasLeftWhileOthersKeepTrying() {
+    useUpTheFirstExtension();
+    payInVain(4);
+    Opened other = shop.order("Stalls-A-2");
+
+    for (int minutes = 0; minutes < 11; minutes++) {
+      pay(other, ScriptedBank.SILENT);
+      server.advance(Duration.ofMinutes(1));
+    }
+
+    Until.holds("it has expired", () -> shop.state(order).equals("expired"));
+  }
+
+  @Test
+  void shouldExtendAnOrderOnlyOnceForTheBanksApproval() {
+    pay(order, ScriptedBank.SLOW);
+    server.advance(Duration.ofMinutes(14));
+
+    pay(order, ScriptedBank.SLOW);
+
+    assertThat(minutesLeft()).isEqualTo(1);
   }
 
   @Test

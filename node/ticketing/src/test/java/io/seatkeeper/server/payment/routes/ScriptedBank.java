@@ -5,6 +5,7 @@ import io.seatkeeper.server.payment.Card;
 import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.Dispute;
 import io.seatkeeper.server.payment.MadeRefund;
+import io.seatkeeper.server.payment.NotDoneException;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PartRefund;
 import io.seatkeeper.server.payment.PaymentNews;
@@ -37,9 +38,17 @@ public final class ScriptedBank implements PaymentProvider {
   /** The token of a payment that gets no answer. */
   public static final String SILENT = "silent-payment";
 
+  /** The token of a card that is declined. */
+  static final String DECLINED = "declined-payment";
+
+  /** A token that the bank does not know. */
+  static final String UNKNOWN = "unknown-token";
+
   private final Map<OrderName, Standing> payments = new HashMap<>();
   private final Map<String, List<MadeRefund>> refunds = new HashMap<>();
   private final Map<OrderName, Integer> lookups = new HashMap<>();
+  private final Map<String, RuntimeException> refundFailures = new HashMap<>();
+  private final Map<String, Integer> refundAttempts = new HashMap<>();
   private final Set<OrderName> unlisted = new HashSet<>();
   private final List<PaymentNews> listeners = new CopyOnWriteArrayList<>();
 
@@ -59,6 +68,15 @@ public final class ScriptedBank implements PaymentProvider {
   /** From now on, requests for the order's refunds get no answer. */
   synchronized void stopListingRefunds(OrderName order) {
     unlisted.add(order);
+  }
+
+  /** Has every attempt to refund the order fail so; null lets them through again. */
+  synchronized void failRefunds(OrderName order, @Nullable RuntimeException failure) {
+    refundFailures.compute(paymentOf(order), (_, _) -> failure);
+  }
+
+  synchronized int refundAttempts(OrderName order) {
+    return refundAttempts.getOrDefault(paymentOf(order), 0);
   }
 
   synchronized int lookupCount(OrderName order) {
@@ -123,6 +141,12 @@ public final class ScriptedBank implements PaymentProvider {
     if (card.number().equals(SILENT)) {
       throw new UnansweredException("The bank is down.");
     }
+    if (card.number().equals(UNKNOWN)) {
+      throw NotDoneException.unknownToken();
+    }
+    if (card.number().equals(DECLINED)) {
+      return new Standing.Declined();
+    }
     return payments.computeIfAbsent(
         charge.name(),
         order ->
@@ -162,6 +186,11 @@ public final class ScriptedBank implements PaymentProvider {
 
   private synchronized PartRefund findOrStartRefund(
       String payment, long amount, Set<String> known) {
+    refundAttempts.merge(payment, 1, Integer::sum);
+    RuntimeException failure = refundFailures.get(payment);
+    if (failure != null) {
+      throw failure;
+    }
     List<MadeRefund> all = refundsOf(payment);
     for (MadeRefund refund : all) {
       if (refund.state() != MadeRefund.State.FAILED && !known.contains(refund.refund())) {
