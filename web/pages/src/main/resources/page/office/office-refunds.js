@@ -3,6 +3,7 @@ import './office-disputes.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { ownZone } from './office-time.js';
+import './office-unmatched-payments.js';
 import { orderTable, tableStyle } from './order-table.js';
 import { readRefundStatus, refundKey } from './refund-status.js';
 import { textsOf } from './texts.js';
@@ -73,6 +74,7 @@ export class OfficeRefunds extends OfficePart {
           : html`<p>${this.more ? text('refunds.waitingMore', { count: orders.length }) : text('refunds.waiting', { count: orders.length })}</p>
             <div class="scroll" tabindex="0" role="region" aria-label=${text('refunds.title')}>${orderTable(orders, { zone: ownZone(), names: this.buyers, evenings: this.desk.names })}</div>`}
         ${this.renderMore('more', this.more, () => this.loadMore())}</section>
+      <office-unmatched-payments .desk=${this.desk}></office-unmatched-payments>
       <office-disputes .desk=${this.desk}></office-disputes></div>`;
   }
 }

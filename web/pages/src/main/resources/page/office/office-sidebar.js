@@ -41,7 +41,7 @@ export class OfficeSidebar extends OfficePart {
     this.page = '';
     /** The entry whose links are shown; null for that of the current page. @type {string | null} */
     this.expanded = null;
-    /** The number of orders with a refund due, as shown; empty for none. */
+    /** The number of orders with a refund due and of payments without an order, as shown; empty for none. */
     this.refunds = '';
   }
 
@@ -55,9 +55,12 @@ export class OfficeSidebar extends OfficePart {
 
   /** A failure keeps the last count: the page beside it reports outages. */
   countRefunds() {
-    return this.latest(() => this.desk.get(`/v1/refunds-due?limit=${MAX_COUNTED}`).catch(() => null), (/** @type {{items: unknown[], next?: string} | null} */ due) => {
+    const paths = [`/v1/refunds-due?limit=${MAX_COUNTED}`, '/v1/unmatched-payments'];
+    const read = () => Promise.all(paths.map((path) => this.desk.get(path).catch(() => null)));
+    return this.latest(read, (/** @type {({items: unknown[], next?: string} | null)[]} */ [due, unmatched]) => {
       if (due) {
-        this.refunds = due.items.length === 0 ? '' : `${due.items.length}${due.next ? '+' : ''}`;
+        const count = due.items.length + (unmatched?.items.length ?? 0);
+        this.refunds = count === 0 ? '' : `${count}${due.next ? '+' : ''}`;
       }
     });
   }

@@ -37,6 +37,9 @@ export async function changeOrder(desk, before, { step, body, refunds, key }) {
     if (error.code === 'REFUND_UNDER_WAY') {
       return { order, reason: `${text('refundUnderWay')}.`, underWay: true };
     }
+    if (error.code === 'PROVIDER_SILENT') {
+      return { order, reason: text('refundRetried') };
+    }
     return error.code === 'REFUND_NOT_DUE' ? { order: await desk.get(path), reason: '' } : { order, reason: error.message };
   }
 }

@@ -69,6 +69,21 @@ class BoxOfficePendingRefundTest {
   }
 
   @Test
+  void shouldListAPaymentWithoutAnOrderUntilItIsDismissed() {
+    BANK.arrive(new OrderName("gone", "LOST-1"));
+    Until.holds("it is listed", () -> server.get("/v1/unmatched-payments").contains("pi_LOST-1"));
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, server).logIn()) {
+      clerk.go("refunds").find("#unmatched").getByText("pi_LOST-1").waitFor();
+      clerk.checkLayout("unmatched-payments");
+
+      clerk.click("#unmatched button");
+
+      clerk.find(".told.good").getByText("no longer listed").waitFor();
+      assertThat(clerk.find("#unmatched").count()).isZero();
+    }
+  }
+
+  @Test
   void shouldShowALatePaymentAndItsRefundInTheTimeline() {
     OrderName order = new OrderName("late", pay("late", ScriptedBank.SLOW));
     String path = "/v1/events/late/orders/" + order.reference();

@@ -51,6 +51,8 @@ final class ExemptRoutes {
           "POST /seatsio/charts/{chart}/version/draft/actions/publish",
           // Staff enter the ledger's addresses, which need no confirmation: FreeOrderMailTest.
           "PUT /v1/events/{event}/orders/{order}/buyer/confirmation",
+          // It changes only a list of payments that have no order: UnmatchedPaymentTest.
+          "DELETE /v1/unmatched-payments/{payment}",
           // It needs Stripe, whose messages PaymentWalkTest walks through.
           "POST /v1/payments/webhook");
 

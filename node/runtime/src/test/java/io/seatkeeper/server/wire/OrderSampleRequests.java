@@ -84,6 +84,8 @@ final class OrderSampleRequests {
     taker.take("GET", "/v1/events/shop/report.xlsx", null);
     taker.take("GET", "/v1/refunds-due?after=a&limit=5", null);
     taker.take("GET", "/v1/disputes", null);
+    taker.take("GET", "/v1/unmatched-payments", null);
+    taker.take("DELETE", "/v1/unmatched-payments/pi_1", null);
     taker.take("POST", "/v1/payments/webhook", TestWebhook.MESSAGE);
     String body =
         """

@@ -41,7 +41,9 @@ import io.seatkeeper.server.orders.checkout.MarketingConsents;
 import io.seatkeeper.server.payment.disputes.DisputeStore;
 import io.seatkeeper.server.payment.method.EnabledMethods;
 import io.seatkeeper.server.payment.paylater.PaymentMethods;
+import io.seatkeeper.server.payment.refundretries.RequestedRefunds;
 import io.seatkeeper.server.payment.tills.TillStore;
+import io.seatkeeper.server.payment.unmatched.UnmatchedPaymentStore;
 import io.seatkeeper.server.personaldata.store.Erasure;
 import io.seatkeeper.server.personaldata.store.GroupFences;
 import io.seatkeeper.server.personaldata.store.KeptInvoice;
@@ -133,6 +135,8 @@ public final class StoredData {
               SellerRequests.SELLER,
               ReceiptNumbers.PREFIXES,
               DisputeStore.KIND,
+              RequestedRefunds.KIND,
+              UnmatchedPaymentStore.KIND,
               TillStore.TILLS,
               TillStore.COLLECTED,
               WebhookStore.WEBHOOKS,

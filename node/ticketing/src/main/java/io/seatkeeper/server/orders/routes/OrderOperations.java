@@ -34,6 +34,7 @@ import io.seatkeeper.server.payment.method.OrderPayment;
 import io.seatkeeper.server.payment.method.RefundProgress;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess;
 import io.seatkeeper.server.payment.processing.PaymentProcessor;
+import io.seatkeeper.server.payment.refundretries.RequestedRefunds;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -60,10 +61,15 @@ public final class OrderOperations {
 
   private final OrderService orderService;
   private final PaymentProcessor payments;
+  private final RequestedRefunds requestedRefunds;
   private final ReturnedTickets returnedTickets;
 
   OrderOperations(
-      OrderService orderService, PaymentProcessor payments, ReturnedTickets returnedTickets) {
+      OrderService orderService,
+      PaymentProcessor payments,
+      RequestedRefunds requestedRefunds,
+      ReturnedTickets returnedTickets) {
+    this.requestedRefunds = requestedRefunds;
     this.returnedTickets = returnedTickets;
     this.orderService = orderService;
     this.payments = payments;
@@ -180,7 +186,7 @@ public final class OrderOperations {
     if (isRefundable(order.order())) {
       OrderName name = new OrderName(order.event().key(), order.order().reference());
       try {
-        payments.refund(name);
+        requestedRefunds.refund(name);
       } catch (ProblemException | ShardException e) {
         LOG.debug("Could not refund {}; the refund remains due: {}", name, e.getMessage());
       }

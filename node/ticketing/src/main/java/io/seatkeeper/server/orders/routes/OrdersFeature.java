@@ -16,6 +16,7 @@ import io.seatkeeper.server.payment.processing.PaymentOrderAccess;
 import io.seatkeeper.server.payment.processing.PaymentOrderAdapter;
 import io.seatkeeper.server.payment.processing.PaymentProcessor;
 import io.seatkeeper.server.payment.processing.ProviderPollTrigger;
+import io.seatkeeper.server.payment.refundretries.RequestedRefunds;
 import io.seatkeeper.server.personaldata.retention.policy.BuyerRetentionPolicy;
 import io.seatkeeper.server.personaldata.store.PersonalDataRequests;
 import io.seatkeeper.server.personaldata.store.PersonalDataRequests.AskedOfBuyers;
@@ -32,6 +33,7 @@ public final class OrdersFeature extends ApiFeature {
   private final OrderSearch orderSearch;
   private final UnpaidOrderSearch unpaidSearch;
   private final PaymentProcessor paymentProcessor;
+  private final RequestedRefunds requestedRefunds;
   private final OrderOperations operations;
   private final BuyerRetentionPolicy retention;
   private final DocumentStore<AskedOfBuyers> requiredDetails;
@@ -70,9 +72,15 @@ public final class OrdersFeature extends ApiFeature {
             context.background().newShare("order-conversion"),
             context.time());
     schedule(converter::start);
+    requestedRefunds =
+        new RequestedRefunds(
+            paymentProcessor, paymentOrders, context.stores().of(RequestedRefunds.KIND));
     operations =
         new OrderOperations(
-            orders, paymentProcessor, new ReturnedTickets(orders, issued, converter));
+            orders,
+            paymentProcessor,
+            requestedRefunds,
+            new ReturnedTickets(orders, issued, converter));
     retention =
         new BuyerRetentionPolicy(
             context.personalData(), details.store(), details.undecided(), context.time());
@@ -123,6 +131,10 @@ public final class OrdersFeature extends ApiFeature {
 
   public PaymentProcessor paymentProcessor() {
     return paymentProcessor;
+  }
+
+  public RequestedRefunds requestedRefunds() {
+    return requestedRefunds;
   }
 
   public OrderOperations operations() {

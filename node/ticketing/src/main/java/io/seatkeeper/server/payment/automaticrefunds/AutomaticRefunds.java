@@ -13,6 +13,7 @@ import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.routes.OrderOperations;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.processing.PaymentProcessor;
+import io.seatkeeper.server.payment.refundretries.RequestedRefunds;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.state.watch.EventVisit;
@@ -29,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Issues the refunds that need no decision by staff: of resold tickets and of cancelled events. */
+/**
+ * Issues the refunds that need no decision by staff: of resold tickets, of cancelled events, and
+ * those that staff have already asked for.
+ */
 public final class AutomaticRefunds {
   private static final Logger LOG = LoggerFactory.getLogger(AutomaticRefunds.class);
 
@@ -108,7 +112,7 @@ public final class AutomaticRefunds {
       retries.remove(key);
       return;
     }
-    long total = dueOrder.refunded() + dueOrder.refundDue();
+    long total = RequestedRefunds.totalOf(dueOrder);
     Retry retry = inFlight.contains(key) ? null : retries.get(key);
     long waitMillis = 0;
     if (retry != null && retry.total == total) {
@@ -126,6 +130,16 @@ public final class AutomaticRefunds {
     slots.acquire();
     delayRetry(key, total, RETRY_DELAY);
     Thread.ofVirtual().name("automatic-refund").start(() -> refund(order, key, total));
+  }
+
+  /**
+   * Counts an attempt by staff as the order's last one. Even a refund that the provider had
+   * rejected is retried then, because staff ask again once the cause is gone.
+   */
+  void onFailedElsewhere(OrderView order, long wallMillis) {
+    long agoMillis = Math.max(0, time.millis() - wallMillis);
+    delayRetry(
+        OrderKey.of(order), RequestedRefunds.totalOf(order), RETRY_DELAY.minusMillis(agoMillis));
   }
 
   private void refund(OrderName order, OrderKey key, long total) {

@@ -34,6 +34,7 @@ import io.seatkeeper.server.payment.paylater.PayLaterBooker;
 import io.seatkeeper.server.payment.paylater.PaymentMethods;
 import io.seatkeeper.server.payment.processing.PaymentProcessor;
 import io.seatkeeper.server.payment.processing.PaymentQueuePosition;
+import io.seatkeeper.server.payment.refundretries.RequestedRefunds;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
@@ -59,6 +60,7 @@ public final class PaymentEndpoints {
   private final OrderService orderService;
   private final OrderAccess orderAccess;
   private final PaymentProcessor payments;
+  private final RequestedRefunds refunds;
   private final Providers providers;
   private final PaymentMethods methods;
   private final PayLaterBooker payLater;
@@ -70,6 +72,7 @@ public final class PaymentEndpoints {
       OrderService orderService,
       OrderOperations operations,
       PaymentProcessor payments,
+      RequestedRefunds refunds,
       Providers providers,
       PaymentMethods methods,
       CheckoutGuard checkout,
@@ -77,6 +80,7 @@ public final class PaymentEndpoints {
     this.orderService = orderService;
     this.orderAccess = new OrderAccess(orderService);
     this.payments = payments;
+    this.refunds = refunds;
     this.providers = providers;
     this.methods = methods;
     this.checkout = checkout;
@@ -135,7 +139,7 @@ public final class PaymentEndpoints {
             .with(RETURNS_TOKEN)
             .accepting(Shown.class)
             .returning(200, Order.class)
-            .handle(exchange -> act(exchange, payments::refund)));
+            .handle(exchange -> act(exchange, refunds::refund)));
   }
 
   private void pay(Exchange exchange) {

@@ -11,6 +11,7 @@ import io.seatkeeper.server.orders.checkout.LateBookingRule;
 import io.seatkeeper.server.orders.routes.OrdersFeature;
 import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.payment.automaticrefunds.AutomaticRefunds;
+import io.seatkeeper.server.payment.automaticrefunds.RefundRetryTask;
 import io.seatkeeper.server.payment.disputes.DisputeStore;
 import io.seatkeeper.server.payment.disputes.LegacyDisputeBackfill;
 import io.seatkeeper.server.payment.method.EnabledMethods;
@@ -22,6 +23,9 @@ import io.seatkeeper.server.payment.processing.ProviderEventHandler;
 import io.seatkeeper.server.payment.processing.UnpaidOrderExpiry;
 import io.seatkeeper.server.payment.tills.TillEndpoints;
 import io.seatkeeper.server.payment.tills.TillStore;
+import io.seatkeeper.server.payment.unmatched.UnmatchedPaymentEndpoints;
+import io.seatkeeper.server.payment.unmatched.UnmatchedPaymentRecorder;
+import io.seatkeeper.server.payment.unmatched.UnmatchedPaymentStore;
 import io.seatkeeper.server.sales.seats.SeatsFeature;
 import io.seatkeeper.server.state.watch.PendingSaleFilter;
 import io.seatkeeper.server.tickets.wiring.TicketsFeature;
@@ -77,6 +81,7 @@ public final class PaymentsFeature extends ApiFeature {
                 orders.service(),
                 orders.operations(),
                 orders.paymentProcessor(),
+                orders.requestedRefunds(),
                 settings.providers(),
                 paymentMethods,
                 checkout.checkoutGuard(),
@@ -116,6 +121,18 @@ public final class PaymentsFeature extends ApiFeature {
             disputes,
             context.time());
     onClose(handler::close);
+    UnmatchedPaymentStore unmatched =
+        new UnmatchedPaymentStore(context.stores().of(UnmatchedPaymentStore.KIND), context.time());
+    addRoutes(new UnmatchedPaymentEndpoints(unmatched, context.events()).routes());
+    UnmatchedPaymentRecorder recorder =
+        new UnmatchedPaymentRecorder(
+            orders.paymentOrders(),
+            context.events(),
+            context.archive(),
+            unmatched,
+            settings.providers(),
+            context.time());
+    onClose(recorder::close);
     PaymentReconciler paymentReconciler =
         new PaymentReconciler(
             context.shards(), orders.paymentProcessor(), settings.settleAfter(), context.time());
@@ -134,6 +151,10 @@ public final class PaymentsFeature extends ApiFeature {
         new AutomaticRefunds(
             context.shards(), orders.paymentProcessor(), pendingSales, context.time());
     schedule(refunds::start);
+    schedule(
+        new RefundRetryTask(
+                context.shards(), orders.requestedRefunds(), refunds, pendingSales, context.time())
+            ::start);
     schedule(
         new EventCancellationTask(
                 context.shards(), details.cancellations(), refunds, pendingSales, context.time())

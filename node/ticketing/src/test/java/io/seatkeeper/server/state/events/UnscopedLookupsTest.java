@@ -28,7 +28,7 @@ class UnscopedLookupsTest {
 
   /** Payment providers and order links name an order without its workspace. */
   private static final List<String> NAMED_FROM_OUTSIDE =
-      List.of("DisputeStore", "OrderAccess", "PaymentOrderAdapter");
+      List.of("DisputeStore", "OrderAccess", "PaymentOrderAdapter", "UnmatchedPaymentRecorder");
 
   /** Event keys and receipt numbers are unique over all workspaces. */
   private static final List<String> UNIQUE_NAMES =
