@@ -193,7 +193,10 @@ public enum VersionedFeature {
   LEDGER(34),
 
   /** A waiting list ignores the categories in which nothing can be bought without a promo code. */
-  PUBLIC_CATEGORIES(34);
+  PUBLIC_CATEGORIES(34),
+
+  /** An open order can be extended more than once, so that it outlasts a provider's outage. */
+  REPEATED_EXTENSIONS(34);
 
   private final int since;
 
