@@ -69,7 +69,7 @@ export function renderSettlement({ sheets, tills }, ofDays) {
 function renderSheet(sheet, ofDays) {
   const price = (/** @type {number} */ amount) => (sheet.currency ? money(amount, sheet.currency, sheet.currencyDigits) : '');
   const sums = (/** @type {Sums} */ { sold, returned, sales, fees, refunds, total, tax }) => [number(sold), number(returned), ...[sales, fees, refunds, total, tax].map(price)];
-  const rest = /** @type {[string, number][]} */ ([[text('toPay'), sheet.toPay], [text('toReturn'), -sheet.toReturn], [text('otherDates'), sheet.otherDates]]);
+  const rest = /** @type {[string, number][]} */ ([[text('toPay'), sheet.toPay], [text('toReturn'), -sheet.toReturn], [text(ofDays ? 'onOtherDays' : 'otherDates'), sheet.otherDates]]);
   return html`${table(
     [text('category'), text('ticketType'), text('paidBy'), text('price'), text('sold'), text('returned'), text('sales'), text('fees'), text('refunds'), text('total'), text('tax')], 3,
     sheet.rows.map((row) => [row.kind === 'ticket' ? row.category : text(`kind.${row.kind}`), row.ticketType, row.paymentMethod?.name ?? (row.paidBy ? text(`way.${row.paidBy}`) : text('way.free')),

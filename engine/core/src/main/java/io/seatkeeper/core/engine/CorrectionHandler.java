@@ -7,13 +7,13 @@ import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.issuing.OrderIssuer;
 import io.seatkeeper.core.issuing.ReturnSelection;
 import io.seatkeeper.core.issuing.TicketExchange;
+import io.seatkeeper.core.ledger.OrderAccounting;
 import io.seatkeeper.core.ledger.PaymentRecords;
+import io.seatkeeper.core.ledger.RetainedFees;
 import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.IssuedTicket;
 import io.seatkeeper.core.order.IssuedTicket.State;
-import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.OrderLine;
-import io.seatkeeper.core.order.Stamp;
 import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.outcome.OrderState;
@@ -23,7 +23,6 @@ import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.InvariantBrokenException;
-import io.seatkeeper.core.state.OrderAccounting;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -359,7 +358,8 @@ final class CorrectionHandler {
      * @param ending the state of the returned tickets that get no other place
      */
     OrderView withTickets(State ending) {
-      OrderView after = withRetainedFee(correctedOrder(state.wallMillis()));
+      OrderView after =
+          RetainedFees.add(correctedOrder(state.wallMillis()), command.kept(), transitions.stamp());
       if (facts == null || selection == null) {
         return after;
       }
@@ -379,17 +379,9 @@ final class CorrectionHandler {
       return after.withIssued(exchange.apply(statement, tickets, ending));
     }
 
-    private OrderView withRetainedFee(OrderView after) {
-      Stamp stamp = transitions.stamp();
-      return stamp == null || command.kept() == 0
-          ? after
-          : after.withLedger(
-              after.ledger().with(Movement.retainedFee(command.kept(), stamp)), stamp.wallMillis());
-    }
-
     private OrderView correctedOrder(long wallMillis) {
       if (leavesNoTickets()) {
-        return order.withAllReturned(command.kept(), wallMillis);
+        return OrderAccounting.returnAll(order, command.kept(), wallMillis);
       }
       List<OrderLine> lines = new ArrayList<>(left);
       lines.addAll(taken);

@@ -2,6 +2,7 @@ package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.issuing.OrderIssuer;
+import io.seatkeeper.core.ledger.RetainedFees;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.Stamp;
 import io.seatkeeper.core.outcome.Change.Reason;
@@ -135,7 +136,11 @@ final class OrderTransitions {
   void storeAndPublish(OrderView order, TicketAction action) {
     OrderView before =
         Objects.requireNonNull(state.orders().find(order.group(), order.reference()));
-    OrderView next = order.isPaid() && !before.isPaid() ? withNextReceipt(order) : order;
+    OrderView next = order;
+    if (order.isPaid() != before.isPaid()) {
+      next =
+          order.isPaid() ? withNextReceipt(order) : RetainedFees.limitToWhatIsLeft(order, stamp());
+    }
     put(OrderIssuer.afterChange(before, next, state.featureVersion()), action);
   }
 

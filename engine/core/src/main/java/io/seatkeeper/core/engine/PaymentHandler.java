@@ -2,6 +2,7 @@ package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.OrderCommand.RecordPartPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.ledger.OrderAccounting;
 import io.seatkeeper.core.ledger.PaymentRecords;
 import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.Movement.Kind;
@@ -11,7 +12,6 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
 import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.OrderAccounting;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.version.VersionedFeature;

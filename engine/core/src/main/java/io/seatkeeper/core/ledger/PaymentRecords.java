@@ -4,7 +4,6 @@ import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.Movement.Kind;
 import io.seatkeeper.core.order.Stamp;
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.state.OrderAccounting;
 import io.seatkeeper.core.state.OrderView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,6 @@ package io.seatkeeper.core.ledger;
 import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.Statement;
-import io.seatkeeper.core.state.OrderAccounting;
 import io.seatkeeper.core.state.OrderView;
 import java.util.List;
 

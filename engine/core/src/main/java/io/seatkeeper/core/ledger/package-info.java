@@ -1,6 +1,6 @@
 /**
- * The rules that record payments, refunds and chargebacks in an order. Each takes a validated order
- * and returns the next one; a null stamp means a feature version before 34.
+ * The rules that record payments, refunds, chargebacks and corrections in an order. Each takes a
+ * validated order and returns the next one; a null stamp means a feature version before 34.
  */
 @NullMarked
 package io.seatkeeper.core.ledger;

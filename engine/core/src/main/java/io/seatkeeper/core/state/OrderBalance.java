@@ -56,8 +56,8 @@ final class OrderBalance {
     return 0;
   }
 
-  long owed() {
-    return order.isPaid() ? Math.max(0, entitlement() - left) : 0;
+  long shortfall() {
+    return Math.max(0, entitlement() - left);
   }
 
   /** The amount retained from returned places. */

@@ -250,7 +250,12 @@ public record OrderView(
 
   /** The amount still to be paid after corrections, in minor units. */
   public long owed() {
-    return isCorrected() ? new OrderBalance(this).owed() : 0;
+    return isPaid() && isCorrected() ? shortfall() : 0;
+  }
+
+  /** By how much {@link #netPaid} is less than what the organiser may keep. */
+  public long shortfall() {
+    return new OrderBalance(this).shortfall();
   }
 
   /** The amount still to be paid of a booked order, whether it has its tickets or not. */
@@ -388,7 +393,7 @@ public record OrderView(
     return copyWith(state, newPayByLogMillis, changedWallMillis, payment, refund, ledger);
   }
 
-  /** Applies the single extension that an open order may get. */
+  /** The open order with a later deadline. */
   public OrderView prolongedUntil(long newPayByLogMillis) {
     return withDeadline(newPayByLogMillis).withAnnotations(annotations.withProlonged());
   }
@@ -406,9 +411,10 @@ public record OrderView(
     return withAnnotations(annotations.withDiscount(discount));
   }
 
-  /** The order after a correction that returned all its places. */
-  public OrderView withAllReturned(long keptAmount, long wallMillis) {
-    return OrderAccounting.returnAll(this, keptAmount, wallMillis);
+  public OrderView withLines(
+      List<OrderLine> newLines, long newTotal, OrderLedger newLedger, long wallMillis) {
+    return copyWith(
+        state, newLines, newTotal, payByLogMillis, wallMillis, payment, refund, newLedger);
   }
 
   private OrderView copyWith(
@@ -429,7 +435,7 @@ public record OrderView(
         newLedger);
   }
 
-  OrderView copyWith(
+  private OrderView copyWith(
       OrderState newState,
       List<OrderLine> newLines,
       long newTotal,

@@ -103,6 +103,15 @@ final class ProviderRefundTest {
   }
 
   @Test
+  void shouldRetainNoMoreThanIsLeftWhenTheOrderEnds() {
+    sale.returnSeat(0, 300);
+    sale.run(sale.providerRefund("most", CARD, TOTAL - 100), sale.cancel());
+
+    assertThat(sale.order().shortfall()).isZero();
+    assertThat(sale.order().ledger().waivedFees()).isEqualTo(200);
+  }
+
+  @Test
   void shouldOweAWaivedFeeAgainIfItsRefundFails() {
     sale.returnSeat(0, 300);
     sale.run(sale.cancel(), sale.refund("most"), sale.providerRefund("fee", CARD, 300));

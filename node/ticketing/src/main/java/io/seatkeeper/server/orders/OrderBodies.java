@@ -371,7 +371,8 @@ public final class OrderBodies {
           String payment,
       @ApiDoc(
               "The amount captured, in minor units. It counts towards the total of a changed order,"
-                  + " and any excess is due for refund. Defaults to the order's original total.")
+                  + " and any excess is due for refund. Defaults to the order's original total,"
+                  + " less any deposits.")
           @FieldLimits(min = 1, max = 1_000_000_000_000L)
           @Nullable Long amount,
       @ApiDoc(

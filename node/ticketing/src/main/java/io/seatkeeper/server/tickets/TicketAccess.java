@@ -1,5 +1,6 @@
 package io.seatkeeper.server.tickets;
 
+import io.seatkeeper.core.ledger.OrderAccounting;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.TicketChange;
@@ -143,7 +144,7 @@ public final class TicketAccess {
   /** The refund that becomes due if a ticket is resold now. */
   private static long refundFor(OrderView order, OrderLine ticket) {
     if (order.lines().size() == 1 && order.lines().getFirst().quantity() == 1) {
-      return order.withAllReturned(0, 0).refundDue() - order.refundDue();
+      return OrderAccounting.returnAll(order, 0, 0).refundDue() - order.refundDue();
     }
     // Until the order stores its tickets, the engine refunds the first line of the ticket's type.
     OrderLine refunded =

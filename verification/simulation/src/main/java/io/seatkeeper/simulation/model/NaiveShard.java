@@ -41,6 +41,7 @@ import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.simulation.issuing.IssuingRules;
+import io.seatkeeper.simulation.money.BalanceRules;
 import io.seatkeeper.simulation.placement.ShardPlacementRules;
 import io.seatkeeper.simulation.rule.ArchiveOracle;
 import io.seatkeeper.simulation.rule.CacheEvictionRules;
@@ -326,7 +327,8 @@ public final class NaiveShard extends NaiveView {
 
   /** Replaces an order, and publishes that in the first of its events that is left. */
   void replaceOrder(OrderView order, OrderView newOrder, TicketAction action) {
-    orders.set(orders.indexOf(order), IssuingRules.afterChange(order, newOrder, featureVersion));
+    OrderView next = BalanceRules.withoutUnpaidFees(order, newOrder, stamp());
+    orders.set(orders.indexOf(order), IssuingRules.afterChange(order, next, featureVersion));
     newOrder.events().stream()
         .map(number -> events.get(number))
         .filter(Objects::nonNull)

@@ -3,10 +3,12 @@ package io.seatkeeper.simulation.money;
 import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderCorrectionHistory.Adjustment;
+import io.seatkeeper.core.order.Stamp;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Model rules for the amounts that an order was charged, owes and is due. */
 public final class BalanceRules {
@@ -30,11 +32,26 @@ public final class BalanceRules {
     if (!order.wasCaptured()) {
       return 0;
     }
-    OrderCorrectionHistory corrections = order.ledger().corrections();
     long left = netPaid(order);
     if (order.state() == OrderState.CAPTURED || order.state() == OrderState.CONFIRMED) {
       return left - order.total();
     }
+    return Math.max(0, left - retainedFees(order));
+  }
+
+  /** An order that ends cannot retain more than it has. */
+  public static OrderView withoutUnpaidFees(
+      OrderView before, OrderView after, @Nullable Stamp stamp) {
+    if (stamp == null || before.state() != OrderState.CAPTURED || after.state().isBooked()) {
+      return after;
+    }
+    long unpaid = retainedFees(after) - netPaid(after);
+    Movement waiver = Movement.retainedFee(0, stamp).withWaiver(new Movement.Waiver(0, unpaid));
+    return unpaid > 0 ? after.withLedger(after.ledger().with(waiver), stamp.wallMillis()) : after;
+  }
+
+  private static long retainedFees(OrderView order) {
+    OrderCorrectionHistory corrections = order.ledger().corrections();
     long keptAmount = corrections.retainedAtEnd();
     for (Movement movement : order.ledger().movements()) {
       keptAmount -= movement.waiver().fee();
@@ -42,7 +59,7 @@ public final class BalanceRules {
     for (Adjustment adjustment : corrections.adjustments()) {
       keptAmount += Math.max(0, adjustment.amount());
     }
-    return Math.max(0, left - keptAmount);
+    return keptAmount;
   }
 
   /** The payments that count towards the total, earliest first, each with what is left of it. */

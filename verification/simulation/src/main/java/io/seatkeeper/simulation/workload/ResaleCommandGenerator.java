@@ -89,12 +89,26 @@ final class ResaleCommandGenerator {
     List<OrderView> bookedOrders =
         context.orders(event.event()).stream().filter(order -> order.state().isBooked()).toList();
     if (kind > 65 && !bookedOrders.isEmpty()) {
+      // Standing tickets of a channel are rare, and the only ones that cannot be returned.
+      List<OrderView> ofChannels =
+          bookedOrders.stream().filter(order -> standsInAChannel(event, order)).toList();
+      if (!ofChannels.isEmpty() && random.chance(70)) {
+        return List.of(changeTicketOrOrder(event, random.oneOf(ofChannels)));
+      }
       return List.of(changeTicketOrOrder(event, random.oneOf(bookedOrders)));
     }
     return List.of(
         random.chance(90)
             ? joinWaitingList(event)
             : new LeaveWaitingList(event.event(), random.between(1, 40)));
+  }
+
+  private static boolean standsInAChannel(EventView event, OrderView order) {
+    return order.lines().stream()
+        .anyMatch(line ->
+            line.event() == event.event()
+                && event.venue().areaOf(line.object()) >= 0
+                && event.bookedInAllotment(line.object(), "", order.reference()) == 0);
   }
 
   /** Leaves few tickets in any tier, or hides some types. */

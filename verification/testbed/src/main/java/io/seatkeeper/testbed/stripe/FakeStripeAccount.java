@@ -386,6 +386,7 @@ final class FakeStripeAccount {
     refund.put("id", "re_" + ++lastId);
     refund.put("object", "refund");
     refund.put("amount", amount);
+    refund.put("created", System.currentTimeMillis() / 1000);
     refund.put("currency", intent.currency);
     refund.put("payment_intent", intent.id);
     refund.put(

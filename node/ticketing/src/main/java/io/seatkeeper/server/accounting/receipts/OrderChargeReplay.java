@@ -115,6 +115,12 @@ public final class OrderChargeReplay {
     }
     long remainder = retainedInAll() - keptAmount;
     changes.addAll(remainder == 0 ? List.of() : retainedCharges(order.lines(), remainder));
+    long unpaid =
+        order.ledger().movements().stream()
+            .filter(movement -> movement.kind() == Movement.Kind.RETAINED_FEE)
+            .mapToLong(movement -> movement.waiver().fee())
+            .sum();
+    changes.addAll(unpaid == 0 ? List.of() : allowanceCharges(changes, unpaid));
     addStatement(wallMillis, changes);
   }
 
@@ -123,7 +129,7 @@ public final class OrderChargeReplay {
    */
   private void replayFeeWaiver(Movement movement) {
     long fee = movement.waiver().fee();
-    if (fee != 0 && movement.stamp() != null) {
+    if (fee != 0 && movement.net() != 0 && movement.stamp() != null) {
       addStatement(
           movement.stamp().wallMillis(),
           fee > 0 ? allowanceCharges(List.of(), fee) : allowanceReversal(-fee));

@@ -94,7 +94,9 @@ public final class SettlementBodies {
       @ApiDoc("Refunds that are due but not made yet.") long toReturn,
       @ApiDoc(
               "For a single event: the amount paid through orders for other dates; negative if this"
-                  + " event's orders paid for other dates.")
+                  + " event's orders paid for other dates. For a date range: what was paid or"
+                  + " refunded on other days for its receipts, less what moved within it for those"
+                  + " of other days.")
           long otherDates,
       @ApiDoc("Totals by event, earliest first.") List<BooksEvening> evenings,
       @ApiDoc(

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.accounting.settlements;
 
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.Stamp;
 import io.seatkeeper.core.state.OrderView;
@@ -92,7 +93,7 @@ final class SettlementTotals {
    * Adds the selected parts of an order. Its payments and order-level amounts belong to its first
    * event.
    *
-   * @param times selects changes by wall time
+   * @param times selects changes and movements by wall time
    * @param events selects tickets by event
    */
   void add(Account account, LongPredicate times, IntPredicate events) {
@@ -106,28 +107,37 @@ final class SettlementTotals {
     long openAmount = 0;
     for (int i = 0; i < shares.size(); i++) {
       ReceiptAmounts change = account.changes().get(i);
+      boolean ownsMoney = events.test(order.event());
+      long settled = ownsMoney ? addShares(order, shares.get(i), change.wallMillis(), times) : 0;
       if (times.test(change.wallMillis())) {
         add(account, change, paidBy, events);
-        openAmount +=
-            events.test(order.event()) ? change.gross() - addShares(order, shares.get(i)) : 0;
+        openAmount += ownsMoney ? change.gross() - settled : 0;
       }
     }
     toPay += Math.max(0, openAmount);
     toReturn += Math.max(0, -openAmount);
   }
 
-  /** The money of an order that never got tickets belongs to the time of its first payment. */
+  /** What an order that never got tickets holds belongs to the time of its first payment. */
   private void addWithoutReceipts(OrderView order, LongPredicate times, IntPredicate events) {
-    Stamp first = order.movements().getFirst().stamp();
-    if (!events.test(order.event())
-        || !times.test(first == null ? order.openedWallMillis() : first.wallMillis())) {
+    if (!events.test(order.event())) {
       return;
     }
+    long opened = order.openedWallMillis();
+    List<Share> shares = OrderCashFlow.effectiveShares(order);
     if (order.awaitsPayment()) {
-      deposits += order.netPaid();
+      for (Share share : shares) {
+        deposits += times.test(timeOf(share.movement(), opened)) ? share.amount() : 0;
+      }
     } else {
-      toReturn += addShares(order, OrderCashFlow.effectiveShares(order));
+      long left = addShares(order, shares, opened, times);
+      toReturn += times.test(timeOf(order.movements().getFirst(), opened)) ? left : 0;
     }
+  }
+
+  private static long timeOf(Movement movement, long unstampedMillis) {
+    Stamp stamp = movement.stamp();
+    return stamp == null ? unstampedMillis : stamp.wallMillis();
   }
 
   /**
@@ -172,17 +182,24 @@ final class SettlementTotals {
     return new RowKey(kind, "", "", paidBy, 0);
   }
 
-  /** Returns their net amount. */
-  private long addShares(OrderView order, List<Share> shares) {
+  /**
+   * Adds the shares whose money moved at the selected times, and returns the net amount of all.
+   *
+   * @param unstampedMillis the time of movements from before feature version 34
+   */
+  private long addShares(
+      OrderView order, List<Share> shares, long unstampedMillis, LongPredicate times) {
     long sum = 0;
     for (Share share : shares) {
-      String method = tills.methodOf(order, share.movement()).name();
-      addMoney(
-          new BooksMoney(
-              PaymentMethodName.wayOf(method),
-              Math.max(0, share.amount()),
-              Math.max(0, -share.amount()),
-              PaymentMethodName.detailOf(method)));
+      if (times.test(timeOf(share.movement(), unstampedMillis))) {
+        String method = tills.methodOf(order, share.movement()).name();
+        addMoney(
+            new BooksMoney(
+                PaymentMethodName.wayOf(method),
+                Math.max(0, share.amount()),
+                Math.max(0, -share.amount()),
+                PaymentMethodName.detailOf(method)));
+      }
       sum += share.amount();
     }
     return sum;

@@ -48,7 +48,7 @@ final class SettlementWorkbook {
       writeEvents(sheet);
       writeSalesRows(sheet);
       writeTaxes(sheet);
-      writePayments(sheet);
+      writePayments(sheet, days.isEmpty() ? "otherDates" : "onOtherDays");
     }
     int bookedWithoutOrder = Objects.requireNonNullElse(settlement.bookedWithoutOrder(), 0);
     if (bookedWithoutOrder > 0) {
@@ -138,7 +138,7 @@ final class SettlementWorkbook {
     }
   }
 
-  private void writePayments(BooksSheet sheet) {
+  private void writePayments(BooksSheet sheet, String restName) {
     table.endRow().boldRow(texts.texts("money", "taken", "paidBack", "total"));
     for (BooksMoney money : sheet.money()) {
       table.cell(methodLabel(money.way(), money.paymentMethod()));
@@ -150,7 +150,7 @@ final class SettlementWorkbook {
     }
     writeBalanceRow("toPay", sheet.toPay(), sheet);
     writeBalanceRow("toReturn", -sheet.toReturn(), sheet);
-    writeBalanceRow("otherDates", sheet.otherDates(), sheet);
+    writeBalanceRow(restName, sheet.otherDates(), sheet);
     table.cell(texts.text("total")).cell("").cell("");
     endRowWithAmounts(sheet.currencyDigits(), sheet.sums().total());
     writeBalanceRow("deposits", Objects.requireNonNullElse(sheet.deposits(), 0L), sheet);

@@ -156,7 +156,10 @@ record UnticketedEmails(
     List<EventDescription> shows = eventsOf(loadedOrder);
     List<CalledOff> cancellations =
         shows.stream().map(EventDescription::cancellation).filter(Objects::nonNull).toList();
-    OfflinePayment payment = order.wasCaptured() ? null : OfflinePayment.deferredOf(order);
+    boolean partlyPaid = OrderPayment.endedPartlyPaid(order);
+    OfflinePayment payment =
+        order.wasCaptured() && !partlyPaid ? null : OfflinePayment.deferredOf(order);
+    boolean wasReserved = partlyPaid || payment != null;
     EmailBody body =
         new EmailBody().title(name).paragraph(OrderEmailComposer.greeting(buyer, texts));
     String subject = texts.cancelledSubject(name);
@@ -179,7 +182,7 @@ record UnticketedEmails(
     } else if (payment != null && order.changedWallMillis() >= payment.deadlineMillis(order)) {
       subject = texts.expiredSubject(name);
       body.paragraph(texts.expiredNotice(order.reference()));
-    } else if (payment != null) {
+    } else if (wasReserved) {
       body.paragraph(texts.reservationCancelled(order.reference()));
     } else if (Chargebacks.tookLastMoneyOf(order)) {
       body.paragraph(texts.chargedBackNotice(order.reference()));
@@ -188,7 +191,7 @@ record UnticketedEmails(
     }
     cancellations.stream().map(CalledOff::note).distinct().forEach(body::paragraph);
     shows.forEach(show -> body.panel(formatEvent(order.workspace(), show, texts)));
-    body.paragraph(payment == null ? "" : texts.doNotPay());
+    body.paragraph(wasReserved ? texts.doNotPay() : "");
     if (lateMethod == null) {
       addRefundDetails(body, order, buyer, texts);
     }
@@ -245,10 +248,14 @@ record UnticketedEmails(
 
   /** The refund method for a bank transfer; empty for other payment methods. */
   static String refundMethodText(OrderView order, EmailTexts texts) {
-    OfflinePayment payment = OfflinePayment.of(order);
-    return payment != null && payment.method() == OfflinePayment.Way.TRANSFER
-        ? texts.refundByTransfer()
-        : "";
+    List<String> due = order.paymentsToRefund();
+    boolean transferred =
+        (due.isEmpty() ? List.of(order.payment()) : due)
+            .stream()
+                .map(payment -> OfflinePayment.of(payment, order.reference()))
+                .anyMatch(
+                    payment -> payment != null && payment.method() == OfflinePayment.Way.TRANSFER);
+    return transferred ? texts.refundByTransfer() : "";
   }
 
   /** A refund from before the cancellation is not promised again. */

@@ -112,22 +112,17 @@ public final class OrderOperations {
   /**
    * Records a payment of any amount for a reservation or a paid order.
    *
-   * @param payment a part under the reference that the reservation waits for gets one of its own,
-   *     with the same method
    * @param outstanding as in {@link RecordPartPayment}
    */
   public Reply payPart(
       LoadedOrder order, String payment, long amount, long outstanding, RequestKey key)
       throws InterruptedException {
     requireChangeableAmount(order.order());
-    OfflinePayment offline = OfflinePayment.of(payment, order.order().reference());
-    boolean awaited =
-        offline != null && offline.method().isDeferred() && offline.reference().equals(payment);
-    String name = offline != null && awaited ? offline.referenceOfPart(key) : payment;
     return submitPayment(
         order,
         key,
-        (event, reference) -> new RecordPartPayment(event, reference, name, amount, outstanding));
+        (event, reference) ->
+            new RecordPartPayment(event, reference, payment, amount, outstanding));
   }
 
   private Reply submitPayment(

@@ -9,6 +9,7 @@ import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.OrderCommand.RecordPartPayment;
 import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.bodies.ApiTimes;
 import io.seatkeeper.server.json.ApiDoc;
@@ -23,6 +24,7 @@ import io.seatkeeper.server.orders.OrderBodies.TakenPayment;
 import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.payment.method.Chargebacks;
+import io.seatkeeper.server.payment.method.OfflinePayment;
 import io.seatkeeper.server.payment.method.RefundObstacle;
 import io.seatkeeper.server.payment.method.RefundProgress;
 import io.seatkeeper.server.problem.Problems;
@@ -123,9 +125,25 @@ public final class OrderStepEndpoints {
     long amount = Objects.requireNonNullElse(body.amount(), 0L);
     // After a deposit, too small a payment must not release the tickets.
     boolean hasDeposit = order.order().awaitsPayment() && order.order().totalPaid() > 0;
+    String payment =
+        part ? partReference(order.order(), body.payment(), amount, key) : body.payment();
     return amount > 0 && (part || hasDeposit)
-        ? operations.payPart(order, body.payment(), amount, RecordPartPayment.ANY, key)
-        : operations.capture(order, body.payment(), amount, key);
+        ? operations.payPart(order, payment, amount, RecordPartPayment.ANY, key)
+        : operations.capture(order, payment, amount, key);
+  }
+
+  /**
+   * A deposit under the reference that a reservation waits for gets one of its own, with the same
+   * method. The last part keeps that reference, so that sending it again changes nothing.
+   */
+  private static String partReference(
+      OrderView order, String payment, long amount, RequestKey key) {
+    OfflinePayment awaited = OfflinePayment.of(payment, order.reference());
+    if (awaited == null || !awaited.method().isDeferred() || !awaited.reference().equals(payment)) {
+      return payment;
+    }
+    String ofDeposit = awaited.referenceOfPart(key);
+    return amount < order.outstanding() || order.amountOf(ofDeposit) > 0 ? ofDeposit : payment;
   }
 
   private <T extends Record> Route stepRoute(

@@ -2,6 +2,7 @@ package io.seatkeeper.server.payment.method;
 
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.state.OrderView;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record OfflinePayment(Way method, String deadlineOrTill, String order) {
   private static final Pattern FORM = Pattern.compile("([a-z]+)/([a-z0-9]{8,12})/(.+)");
   private static final Pattern SECONDS = Pattern.compile("\\d{9,12}");
+  private static final Duration PAY_REST_WITHIN = Duration.ofHours(24);
 
   public enum Way {
     /** By bank transfer, before a deadline. */
@@ -53,6 +55,12 @@ public record OfflinePayment(Way method, String deadlineOrTill, String order) {
   /** A payment that is due by a deadline. */
   public static OfflinePayment dueBy(Way way, long wallMillis, String order) {
     return new OfflinePayment(way, Long.toString(wallMillis / 1000), order);
+  }
+
+  /** The payment that a sale waits for once a part of it is paid. */
+  public static OfflinePayment restAtCounter(OrderView order) {
+    long deadline = order.changedWallMillis() + PAY_REST_WITHIN.toMillis();
+    return dueBy(Way.COUNTER, deadline, order.reference());
   }
 
   /**

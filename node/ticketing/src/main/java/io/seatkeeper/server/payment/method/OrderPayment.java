@@ -46,6 +46,27 @@ public final class OrderPayment {
     return order.owed() > 0 || (order.awaitsPayment() && OfflinePayment.deferredOf(order) != null);
   }
 
+  /** Whether it was a reservation that ended with some money, and without ever having tickets. */
+  public static boolean endedPartlyPaid(OrderView order) {
+    return order.annotations().paid() != null && order.receipt() == 0 && order.isCorrected();
+  }
+
+  /**
+   * The reference with which an order was booked, or one that awaits the same money. A payment in
+   * parts, or at a till, has replaced that of its reservation.
+   */
+  public static String bookingReference(OrderView order) {
+    OfflinePayment offline = OfflinePayment.of(order);
+    if (offline != null && offline.method().isDeferred()) {
+      return offline.reference();
+    }
+    boolean wasReserved =
+        !order.ledger().deposits().isEmpty()
+            || endedPartlyPaid(order)
+            || (offline != null && !offline.reference().equals(order.payment()));
+    return wasReserved ? OfflinePayment.restAtCounter(order).reference() : order.payment();
+  }
+
   /** Whether its money arrived after it had ended. Every order that was paid has a receipt. */
   public static boolean isLate(OrderView order) {
     return order.wasCaptured()

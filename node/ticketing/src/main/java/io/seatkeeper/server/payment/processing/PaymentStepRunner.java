@@ -145,7 +145,9 @@ final class PaymentStepRunner {
       case RECORD_PAYMENT ->
           (event, order) -> new RecordPayment(event, order, paymentReference(standing));
       case RECORD_REFUND ->
-          (event, order) -> new RecordRefund(event, order, ((Returned) standing).refund());
+          (event, order) ->
+              new RecordRefund(
+                  event, order, ((Returned) standing).refund(), ((Returned) standing).payment(), 0);
       case CAPTURE, GIVE_UP, REFUND, REFUND_LATE, CONFIRM_LATE, NOTHING -> null;
     };
   }

@@ -171,6 +171,7 @@ final class RefundCheck {
         .filter(refund ->
             refund.kind() == Movement.Kind.REFUND
                 && MovementMethod.atTill(refund.reference()) == null
+                && OfflinePayment.of(refund.payment(), order.reference()) == null
                 && !order.ledger().duplicatePayments().contains(refund.payment()))
         .toList();
   }

@@ -186,6 +186,10 @@ public final class PaymentEndpoints {
     if (card != null
         && OrderPayment.hasBalance(order)
         && !OrderOperations.wasApplied(loadedOrder, key)) {
+      if (order.awaitsPayment()) {
+        // A node of the previous release would take this payment for a mistake, and cancel it.
+        OrderService.requireLedger(loadedOrder.event());
+      }
       return new PayBalance(card);
     }
     if (order.state() != OrderState.OPEN && order.state() != OrderState.CONFIRMED) {

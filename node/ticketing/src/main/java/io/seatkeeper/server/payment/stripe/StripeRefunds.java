@@ -10,6 +10,7 @@ import io.seatkeeper.server.payment.NotDoneException;
 import io.seatkeeper.server.payment.PartRefund;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +102,7 @@ record StripeRefunds(StripeApiClient client) {
         refund.getId(),
         StripeAmount.toMinorUnits(currency, refund.getAmount()),
         state,
-        TimeUnit.SECONDS.toMillis(refund.getCreated()));
+        TimeUnit.SECONDS.toMillis(Objects.requireNonNullElse(refund.getCreated(), Long.MAX_VALUE)));
   }
 
   private static boolean hasStatus(Refund refund, String... statuses) {

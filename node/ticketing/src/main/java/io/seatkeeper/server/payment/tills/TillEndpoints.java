@@ -36,7 +36,6 @@ import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.events.EventMetadata;
 import io.seatkeeper.server.state.events.WorkspaceScope;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -50,9 +49,6 @@ public record TillEndpoints(
   private static final int ID = 8;
   private static final int PAGE = 100;
   private static final int MAX_PAGE_SIZE = 1000;
-
-  /** How long after its opening a sale that was paid in part keeps its seats. */
-  private static final Duration PAY_REST_WITHIN = Duration.ofHours(24);
 
   public List<Route> routes() {
     return List.of(
@@ -174,22 +170,33 @@ public record TillEndpoints(
       operations.capture(reload(loadedOrder), payment.reference(), 0, key);
     } else if (open) {
       OrderService.requireLedger(loadedOrder.event());
-      long deadline = order.openedWallMillis() + PAY_REST_WITHIN.toMillis();
-      operations.confirm(
-          loadedOrder,
-          OfflinePayment.dueBy(Way.COUNTER, deadline, order.reference()).reference(),
-          null);
+      operations.confirm(loadedOrder, OfflinePayment.restAtCounter(order).reference(), null);
       operations.payPart(reload(loadedOrder), payment.referenceOfPart(key), amount, due, key);
-    } else if (payment.reference().equals(order.payment()) && !order.isCorrected()) {
-      // An earlier request has made this sale, and may have been interrupted.
+    } else if (isOwnSale(order, payment) && (part == null || part == order.total())) {
       operations.capture(loadedOrder, order.payment(), 0, key);
     } else if (!OrderPayment.hasBalance(order)) {
       throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).toException();
     } else if (part != null || OrderService.hasLedger(loadedOrder.event())) {
       operations.payPart(loadedOrder, payment.referenceOfPart(key), amount, due, key);
+    } else if (order.awaitsPayment()) {
+      // Nodes of the previous release find a reservation's till only by this claim.
+      tills.claimOrder(
+          order.workspace(),
+          TillTotals.claimName(order),
+          payment.deadlineOrTill(),
+          payment.method());
+      operations.capture(loadedOrder, order.payment(), 0, key);
     } else {
-      operations.capture(loadedOrder, payment.referenceOfPart(key), due, key);
+      String next = payment.reference() + "/" + (order.ledger().furtherPayments().size() + 1);
+      operations.capture(loadedOrder, next, due, key);
     }
+  }
+
+  /** Whether an earlier request has made this sale, and may have been interrupted. */
+  private static boolean isOwnSale(OrderView order, OfflinePayment payment) {
+    return payment.reference().equals(order.payment())
+        && !order.isCorrected()
+        && (order.isPaid() || !order.wasCaptured());
   }
 
   private LoadedOrder reload(LoadedOrder order) {

@@ -76,7 +76,7 @@ public final class TillRequests {
     }
   }
 
-  /** The till that collected a reservation, as releases up to {@code 19c300ae} stored it. */
+  /** The till that collected a reservation before feature version 34. */
   @Json
   public record Collected(String till, String way) {
     static final Collected NONE = new Collected("", "");

@@ -19,6 +19,7 @@ import io.seatkeeper.server.datakinds.DocumentOwner;
 import io.seatkeeper.server.datakinds.Location;
 import io.seatkeeper.server.datakinds.OnGoLive;
 import io.seatkeeper.server.payment.method.MovementMethod;
+import io.seatkeeper.server.payment.method.OfflinePayment.Way;
 import io.seatkeeper.server.payment.method.PaymentMethodName;
 import io.seatkeeper.server.payment.tills.TillRequests.Collected;
 import io.seatkeeper.server.payment.tills.TillRequests.KeptTill;
@@ -240,6 +241,30 @@ public final class TillStore {
 
   private static RuntimeException unknownTill(String id) {
     return Problem.of(ProblemCode.TILL_UNKNOWN, "There is no till " + id + ".").toException();
+  }
+
+  /**
+   * Claims an order for a till before it is paid, so that two tills cannot both count its payment.
+   * From feature version 34 on, the order itself sees to that.
+   *
+   * @param order from {@link TillTotals#claimName}
+   */
+  void claimOrder(String workspace, String order, String till, Way way)
+      throws InterruptedException {
+    Collected claim = new Collected(till, way.apiName());
+    if (!CommandDispatcher.tryRun(
+        () -> collected.store(workspace, order, 0, claim), Rejection.PAPER_CHANGED)) {
+      Versioned<Collected> first = collected.get(workspace, order);
+      if (!first.record().till().equals(till)) {
+        throw Problem.of(
+                ProblemCode.PAYMENT_ELSEWHERE,
+                "This order is being paid at the till "
+                    + tills.get(workspace, first.record().till()).record().name()
+                    + ". Do not take payment for it here.")
+            .toException();
+      }
+      collected.store(workspace, order, first.revision(), claim);
+    }
   }
 
   /**

@@ -103,7 +103,7 @@ final class TillTotals implements OrderProjection {
     return sums;
   }
 
-  /** The till at which a release up to {@code 19c300ae} collected a reservation; null for none. */
+  /** The till that collected a reservation before feature version 34; null for none. */
   @Nullable Collected claimOf(OrderView order) {
     Versioned<Collected> claim =
         OfflinePayment.deferredOf(order) == null

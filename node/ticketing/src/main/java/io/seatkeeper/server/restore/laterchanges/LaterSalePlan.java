@@ -19,6 +19,7 @@ import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.backup.BackupContents;
 import io.seatkeeper.server.orders.routes.OrderOperations;
+import io.seatkeeper.server.payment.method.OrderPayment;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.restore.laterchanges.BackupEvents.LocatedEvent;
 import io.seatkeeper.server.restore.reconciliation.WithheldSeats;
@@ -96,7 +97,10 @@ public final class LaterSalePlan {
         if (openOrder != null
             && openOrder.state() == OrderState.OPEN
             && after.state() != OrderState.OPEN) {
-          String payment = after.payment().isEmpty() ? LaterSale.BY_RESTORE : after.payment();
+          String payment =
+              after.payment().isEmpty()
+                  ? LaterSale.BY_RESTORE
+                  : OrderPayment.bookingReference(after);
           var _ =
               cluster.tryApply(
                   start.log(),

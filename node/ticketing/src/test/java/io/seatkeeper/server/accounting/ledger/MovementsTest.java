@@ -147,6 +147,19 @@ class MovementsTest {
   }
 
   @Test
+  void shouldNotChargeAFeeAgainThatWasRefundedBeforeTheCancellation() {
+    succeeded(shop.step(order, "corrections", RETURN));
+    returnAtProvider("most", 13_350);
+
+    succeeded(shop.step(order, "cancellation", "{}"));
+
+    assertEverywhere(50);
+    assertThat(receiptTotals()).containsExactly(13_400L, -6450L, -6900L);
+    returnAtProvider("rest", 50);
+    assertEverywhere(0);
+  }
+
+  @Test
   void shouldShowAFailedRefundAndItsReplacement() {
     succeeded(shop.step(order, "cancellation", "{}"));
     succeeded(shop.step(order, "refunds", "{\"refund\":\"first\"}"));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordPartPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderItem;
@@ -273,6 +274,22 @@ class ExternalRefundsTest {
     report(order, new MadeRefund("re_1", 5000, MadeRefund.State.RETURNED, minuteAgo));
 
     assertOrder(order, OrderState.REFUND_DUE, 5000, 5000);
+  }
+
+  @Test
+  void shouldNotMistakeTheRefundOfATransferForTheProviders() throws InterruptedException {
+    OrderName order = fixture.open(1);
+    String transfer = "transfer/4000000000/" + order.reference();
+    fixture.submit(order, (event, name) -> new ConfirmOrder(event, name, transfer));
+    fixture.submit(
+        order, (event, name) -> new RecordPartPayment(event, name, transfer + "/1", 2000, 0));
+    fixture.submit(order, (event, name) -> new RecordPayment(event, name, "paid", true));
+    giveGoodwill(order, 2000);
+    recordByHand(order, "by bank");
+
+    report(order, returned("re_1", 3000));
+
+    assertOrder(order, OrderState.REFUNDED, 5000, 0);
   }
 
   @Test

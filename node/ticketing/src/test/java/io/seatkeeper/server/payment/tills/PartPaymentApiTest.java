@@ -109,10 +109,32 @@ class PartPaymentApiTest {
   void shouldCountSeveralTransfersUnderOneReferenceAsTransfers() {
     String payment = reserve();
     succeeded(transfer(payment, 1000, true));
-    assertThat(transfer(payment, 1000, false).json("state")).isEqualTo("confirmed");
+    assertThat(transfer(payment, 1000, true).json("state")).isEqualTo("confirmed");
 
     assertThat(transfer(payment, PRICE - 2000, false).json("state")).isEqualTo("captured");
     assertThat(settledMoney()).containsExactly("transfer 6750 0");
+  }
+
+  @Test
+  void shouldCountTheRestOnceIfItIsSentTwice() {
+    String payment = reserve();
+    succeeded(transfer(payment, 2000, true));
+
+    succeeded(transfer(payment, PRICE - 2000, false));
+    succeeded(transfer(payment, PRICE - 2000, true));
+    succeeded(shop.step(order, "payments", JsonObject.of("payment", payment).encode()));
+
+    assertThat(revenue()).isEqualTo(PRICE);
+  }
+
+  @Test
+  void shouldTakeNoMoneyForASaleThatWasRefunded() {
+    succeeded(atTill("/payments", "cash", null));
+    assertThat(atTill("/payments", "cash", 2000L).code()).isEqualTo("ORDER_STEP_NOT_POSSIBLE");
+    succeeded(shop.step(order, "cancellation", "{}"));
+    succeeded(atTill("/refunds", "cash", null));
+
+    assertThat(atTill("/payments", "cash", null).code()).isEqualTo("ORDER_STEP_NOT_POSSIBLE");
   }
 
   @Test

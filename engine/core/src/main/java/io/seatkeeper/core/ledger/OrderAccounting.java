@@ -1,9 +1,10 @@
-package io.seatkeeper.core.state;
+package io.seatkeeper.core.ledger;
 
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.OrderView;
 import java.util.List;
 
 /**
@@ -20,31 +21,19 @@ public final class OrderAccounting {
     for (OrderLine line : lines) {
       total += line.amount();
     }
-    return order.copyWith(
-        order.state(),
-        lines,
-        total,
-        order.payByLogMillis(),
-        wallMillis,
-        order.payment(),
-        order.refund(),
-        order.explicitLedger().with(corrections));
+    return order.withLines(lines, total, order.explicitLedger().with(corrections), wallMillis);
   }
 
   /** Sets the amount of a corrected order's own payment; at 0 it needs none. */
   public static OrderView withCharge(OrderView order, long amount) {
-    return order.copyWith(
-        order.state(),
-        order.lines(),
-        order.total(),
-        order.payByLogMillis(),
-        order.changedWallMillis(),
-        amount == 0 ? "" : order.payment(),
-        order.refund(),
-        order.ledger().with(order.corrections().withCharge(amount)));
+    long changed = order.changedWallMillis();
+    return order
+        .withLedger(order.ledger().with(order.corrections().withCharge(amount)), changed)
+        .withPayment(order.state(), changed, amount == 0 ? "" : order.payment(), order.refund());
   }
 
-  static OrderView returnAll(OrderView order, long retainedAmount, long wallMillis) {
+  /** Applies a correction that returns all places. */
+  public static OrderView returnAll(OrderView order, long retainedAmount, long wallMillis) {
     OrderCorrectionHistory corrections = correctionsSoFar(order).withFinalReturn(retainedAmount);
     OrderView endedOrder = order.withLedger(order.explicitLedger().with(corrections), wallMillis);
     return endedOrder.withState(stateAfterRelease(endedOrder), wallMillis);
@@ -66,7 +55,7 @@ public final class OrderAccounting {
   }
 
   /** The ledger of an order whose total and own payment are about to differ. */
-  public static OrderLedger correctedLedger(OrderView order) {
+  static OrderLedger correctedLedger(OrderView order) {
     return order.explicitLedger().with(correctionsSoFar(order));
   }
 }
