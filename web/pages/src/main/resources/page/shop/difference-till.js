@@ -2,6 +2,7 @@
 import { html, nothing } from 'lit';
 import { CardForm } from './card-form.js';
 import { hideKey, pageKey } from './link-key.js';
+import { balanceOf } from './order-document.js';
 import { renderCard } from './page-payment.js';
 import { pause } from './patience.js';
 import { money } from './price-list.js';
@@ -14,12 +15,13 @@ const ASK_AGAIN_MILLIS = 1000;
 
 /**
  * @typedef {{
- *   event: string, order: string, currency: string, currencyDigits: number, approval?: string, corrected?: {owed: number},
+ *   event: string, order: string, total: number, currency: string, currencyDigits: number, approval?: string, awaited?: {amount?: number},
+ *   corrected?: {owed: number},
  * }} Order
- * @typedef {HTMLElement & {requestUpdate(): void, take(order: Order): void}} OrderPage
+ * @typedef {HTMLElement & {requestUpdate(): void, updateComplete: Promise<boolean>, take(order: Order): void}} OrderPage
  */
 
-/** Pays what a changed order costs more by card, on the order's page. */
+/** Pays a reservation, or what a changed order costs more, by card on the order's page. */
 export class DifferenceTill {
   /**
    * @param {OrderPage} page
@@ -34,18 +36,47 @@ export class DifferenceTill {
     this.desk = new Desk('', () => undefined);
     this.busy = false;
     this.failure = '';
+    /** Whether the event of a reservation takes cards; undefined until that is being read. @type {boolean | undefined} */
+    this.offered = undefined;
+    /** Whether the buyer of a reservation has asked for the form. The others need no script from the provider. */
+    this.chosen = false;
   }
 
   /**
    * Shows the card's form once there is something to pay.
    * @param {Order} order
    */
-  show({ order, currency, corrected }) {
-    if (this.cards && corrected && corrected.owed > 0) {
+  show(order) {
+    const total = balanceOf(order);
+    if (order.awaited && !this.chosen) {
+      this.learnOffer(order.event);
+    } else if (this.cards && total > 0) {
       hideKey();
-      this.cards.show({ order: `${order} ${corrected.owed}`, total: corrected.owed, currency })
+      this.cards.show({ order: `${order.order} ${total}`, total, currency: order.currency })
         .catch((error) => this.say(error.message));
     }
+  }
+
+  /** After a failure, the next reading of the order tries again. @param {string} event */
+  async learnOffer(event) {
+    if (this.offered === undefined) {
+      this.offered = false;
+      const response = await fetch(`/v1/events/${encodeURIComponent(event)}/payment-ways`).catch(() => null);
+      /** @type {import('./way-choice.js').Ways | null} */
+      const ways = response?.ok ? await response.json().catch(() => null) : null;
+      this.offered = ways?.offered.some(({ way }) => way === 'card');
+      this.page.requestUpdate();
+    }
+  }
+
+  /** @param {Order} order */
+  async choose(order) {
+    this.chosen = true;
+    this.show(order);
+    this.page.requestUpdate();
+    await this.page.updateComplete;
+    // The button that had the focus is gone.
+    /** @type {HTMLElement | null | undefined} */ (this.page.shadowRoot?.querySelector('#difference'))?.focus();
   }
 
   /** @param {string} failure */
@@ -66,7 +97,7 @@ export class DifferenceTill {
       const path = `/v1/events/${encodeURIComponent(order.event)}/orders/${encodeURIComponent(order.order)}/payment`;
       const body = { key: pageKey(), card: { number } };
       let now = /** @type {Order} */ (await this.desk.ask('POST', path, this.key, body));
-      while (now.corrected && now.corrected.owed > 0) {
+      while (balanceOf(now) > 0) {
         await (now.approval && this.cards ? this.cards.approve(now.approval) : pause(ASK_AGAIN_MILLIS));
         now = await this.desk.ask('POST', path, this.key, body);
       }
@@ -80,14 +111,17 @@ export class DifferenceTill {
 
   /** @param {Order} order */
   render(order) {
+    if (order.awaited && !this.chosen) {
+      return this.offered ? html`<div class="pay"><button id="by-card" @click=${() => this.choose(order)}>${text('payByCard')}</button></div>` : nothing;
+    }
     const { busy, cards, failure } = this;
-    const price = money(order.corrected?.owed ?? 0, order.currency, order.currencyDigits);
+    const price = money(balanceOf(order), order.currency, order.currencyDigits);
     const pay = (/** @type {SubmitEvent} */ event) => {
       event.preventDefault();
       const typed = new FormData(/** @type {HTMLFormElement} */ (event.target)).get('card');
       this.pay(order, String(typed ?? ''));
     };
-    return html`<form class="pay" id="difference" @submit=${pay}>
+    return html`<form class="pay" id="difference" tabindex="-1" @submit=${pay}>
       ${cards ? html`<slot name="card"></slot>` : renderCard(busy)}
       ${failure ? html`<p class="failure" role="alert">${failure}</p>` : nothing}
       <button ?disabled=${busy}>${busy ? text('paying') : text('payNow', { price })}</button></form>`;

@@ -44,8 +44,9 @@ export const style = [placesStyle, venueStyle, css`
     :host { padding: 8px; }
     main { padding: 20px 12px; }
   }
-  #second, #owed { margin-bottom: 16px; }
+  #second, #owed, #deposit { margin-bottom: 16px; }
   .pay { display: grid; gap: 10px; margin: 0 0 22px; }
+  .pay:focus { outline: 0; }
   .pay label, .pay details { font-size: 13px; color: var(--muted); }
   .pay input { height: 44px; padding: 0 12px; border: 1px solid var(--line); border-radius: 10px; background: var(--raised);
     color: var(--text); font: inherit; font-size: 16px; font-variant-numeric: tabular-nums; }

@@ -11,6 +11,7 @@ import { isRefusal, pageKey, receiptLink, withKey } from './link-key.js';
 import './reservation-cancel.js';
 import './mail-confirmation.js';
 import './pay-instructions.js';
+import { balanceOf, depositOf, isChanged } from './order-document.js';
 import { style } from './order-page-style.js';
 import { stateWords } from './order-words.js';
 import { renderLines } from './page-payment.js';
@@ -250,17 +251,26 @@ export class OrderPage extends LitElement {
       <p class="event">${text('orderNumber')} <span id="order">${known.order}</span></p>
       <h1>${known.eventName}</h1>
       ${this.about && !this.tickets?.tickets.length && known.lines.every(({ event }) => event === this.event) ? html`<p class="event" id="when">${summaryOf(this.about.show)}</p>` : nothing}
-      <div class="state ${booked ? 'good' : 'warn'} ${known.state === 'captured' && !known.corrected ? 'paid' : ''}" role="status"><b id="state">${booked && this.returned ? text('going') : title}</b>
+      <div class="state ${booked ? 'good' : 'warn'} ${known.state === 'captured' && !isChanged(known) ? 'paid' : ''}" role="status"><b id="state">${booked && this.returned ? text('going') : title}</b>
         ${passedOn ? nothing : html`<p>${means}</p>`}${left > 0 ? html`<p>${text('leftToPay', { time: countdown(left) })}</p>` : nothing}</div>
       ${booked && this.address ? html`<p class="event" id="mailed">${text('mailedTickets', { address: this.address })}</p>` : nothing}
       ${(known.paymentMethod || this.returned) && ['open', 'failed'].includes(known.state) ? this.renderRetry(known) : nothing}
       ${this.calledOff.render()} ${this.renderResold(known)}
       ${booked ? html`<mail-confirmation .event=${this.event} .order=${this.order}></mail-confirmation>` : nothing}
       ${GOOD.has(known.state) && !coming && !passedOn && !this.tickets?.tickets.length ? renderPlaces(known) : nothing}
-      ${known.awaited ? html`<pay-instructions .event=${this.event} .order=${this.order}></pay-instructions>
-        ${this.key ? html`<reservation-cancel .order=${known} .key=${this.key} @cancelled=${({ detail }) => this.take(detail)}></reservation-cancel>` : nothing}` : nothing}
+      ${known.awaited ? this.renderReservation(known) : nothing}
       ${this.eventGone || known.awaited ? nothing : this.renderTickets(known.state)}
       ${coming ? nothing : this.renderMoney(known)}`;
+  }
+
+  /** Once a deposit is paid, cancelling is a matter for the organiser, who has to repay it. */
+  renderReservation(known) {
+    const price = (amount) => money(amount, known.currency, known.currencyDigits);
+    const deposit = depositOf(known);
+    return html`${deposit > 0 ? html`<p id="deposit">${text('depositPaid', { paid: price(deposit), price: price(balanceOf(known)) })}</p>` : nothing}
+      ${this.till?.render(known)}
+      <pay-instructions .event=${this.event} .order=${this.order} .amount=${balanceOf(known)}></pay-instructions>
+      ${this.key && deposit === 0 ? html`<reservation-cancel .order=${known} .key=${this.key} @cancelled=${({ detail }) => this.take(detail)}></reservation-cancel>` : nothing}`;
   }
 
   renderRetry({ event, state }) {

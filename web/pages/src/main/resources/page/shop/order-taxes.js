@@ -2,13 +2,14 @@
 import { LitElement, css, html, nothing } from 'lit';
 import { fetchEarly } from './early-answers.js';
 import { amountOf, decimal } from './formats.js';
+import { isChanged } from './order-document.js';
 import { feeRateOf, isOnTop, rateOf, taxesIn } from './tax-math.js';
 import { textsOf } from './texts.js';
 
 /**
  * @typedef {import('./tax-math.js').Taxes} Taxes
  * @typedef {{event: string, ticketType: string, quantity: number, price: number, fee: number}} Line
- * @typedef {{event: string, lines: Line[], orderFee: number, total: number, currency: string, currencyDigits: number, corrected?: object}} Order
+ * @typedef {{event: string, lines: Line[], orderFee: number, total: number, currency: string, currencyDigits: number, corrected?: import('./order-document.js').Corrected}} Order
  */
 
 const text = textsOf('order');
@@ -63,7 +64,7 @@ export class OrderTaxes extends LitElement {
   render() {
     const { order } = this;
     const first = this.taxes.get(order?.event ?? '');
-    if (!order?.currency || !first || order.corrected || order.total === 0) {
+    if (!order?.currency || !first || isChanged(order) || order.total === 0) {
       return nothing;
     }
     const say = (/** @type {number} */ amount) => amountOf(amount, order.currency, order.currencyDigits);

@@ -85,7 +85,7 @@ function renderEvent({ eventName }, { picture, startsAt, endsAt, timeZone, place
 
 /** @param {Order} order */
 function renderStatus({ order, awaited, total, currency, currencyDigits }) {
-  const amount = total > 0 ? ` · ${text(awaited ? 'toPay' : 'paid', { price: money(total, currency, currencyDigits) })}` : '';
+  const amount = total > 0 ? ` · ${text(awaited ? 'toPay' : 'paid', { price: money(awaited?.amount ?? total, currency, currencyDigits) })}` : '';
   return html`<p><b class=${awaited ? 'due' : 'done'}>${text(awaited ? 'toBePaid' : 'booked')}</b>${amount}<br>
     ${text('orderNumber')} <span id="reference">${order}</span></p>`;
 }

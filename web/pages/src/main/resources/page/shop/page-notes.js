@@ -1,5 +1,6 @@
 // @ts-check
 import { html, nothing } from 'lit';
+import { isChanged } from './order-document.js';
 import { textsOf } from './texts.js';
 
 /** Sentences that both a basket and an order have. */
@@ -34,10 +35,10 @@ export function renderUnkept({ lasts }) {
 
 /**
  * How much less a basket or an order costs by its code.
- * @param {{saved?: number, code?: string, corrected?: object}} order
+ * @param {{saved?: number, code?: string, corrected?: import('./order-document.js').Corrected}} order
  * @param {(amount: number) => string} say
  */
 export function renderSaved({ saved = 0, code = '', corrected }, say) {
   // Places that were exchanged since have prices of their own.
-  return saved > 0 && !corrected ? html`<p class="hint" id="saved">${orderText('saved', { price: say(saved), code })}</p>` : nothing;
+  return saved > 0 && !isChanged({ corrected }) ? html`<p class="hint" id="saved">${orderText('saved', { price: say(saved), code })}</p>` : nothing;
 }

@@ -39,6 +39,7 @@ export class PayInstructions extends LitElement {
   static properties = {
     event: {},
     order: {},
+    amount: { attribute: false },
     known: { state: true },
     copied: { state: true },
   };
@@ -64,15 +65,20 @@ export class PayInstructions extends LitElement {
     super();
     this.event = '';
     this.order = '';
+    /** What the order has left to pay. The instructions are read again when it changes. */
+    this.amount = 0;
     /** @type {Instructions | null} */
     this.known = null;
     /** What was copied last. */
     this.copied = '';
   }
 
-  connectedCallback() {
-    super.connectedCallback();
-    this.look();
+  /** @param {Map<string, unknown>} changed */
+  willUpdate(changed) {
+    if (changed.has('amount')) {
+      this.known = null;
+      this.look();
+    }
   }
 
   /** Asks until there is an answer. A refusal means that the order was paid or has ended: its page says so in a moment. */

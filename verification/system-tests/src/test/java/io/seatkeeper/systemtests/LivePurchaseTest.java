@@ -145,6 +145,32 @@ class LivePurchaseTest {
   }
 
   @Test
+  void shouldTakeACardForAReservationOnTheOrdersPage() {
+    SmallShow show = new SmallShow(server, "reserved");
+    show.putOnSale();
+    server.put(show.path("/prices"), prices(4500));
+    server.put(show.path("/payment-ways"), "{'counter':{'days':3}}");
+    JsonObject order = show.order("S-A-1");
+    String reference = order.getString("order");
+    server.post(show.path("/orders/" + reference + "/payment"), "{'way':'counter'}");
+    try (PageVisitor buyer = new PageVisitor(browser, Look.PHONE)) {
+      buyer.page().navigate(order.getString("url"));
+      buyer.click("#by-card");
+      buyer
+          .page()
+          .frameLocator("iframe[title=Card]")
+          .locator("#number")
+          .fill(FakeStripeCard.APPROVED.number());
+      buyer.click("#difference button");
+      approval(buyer).click();
+
+      buyer.find("ticket-card").waitFor();
+      assertThat(fakeStripeServer.taken(reference)).isEqualTo(4500);
+      buyer.assertContent();
+    }
+  }
+
+  @Test
   void shouldTakeTheDifferenceForADearerSeatOnTheOrdersPage() {
     try (PageVisitor buyer = atTheTill(Look.PHONE)) {
       pay(buyer, FakeStripeCard.GOOD);
