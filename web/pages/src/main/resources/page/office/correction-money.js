@@ -3,7 +3,7 @@
 /** @typedef {import('./seat-words.js').Line & {ticketType: string, ticketTypeName: string, category: string, price: number, fee: number, total: number}} Line */
 /**
  * @typedef {{order: string, state: string, event: string, lines: Line[], total: number, currency: string, currencyDigits: number, refundDue: number,
- *   corrected?: {times: number, kept: number, owed: number}, eventName?: string, refunded?: number, payment?: string, awaited?: {way: string, until: string},
+ *   corrected?: {times: number, kept: number, owed: number}, eventName?: string, refunded?: number, payment?: string, awaited?: {way: string, until: string, amount?: number},
  *   paymentMethod?: {name: string}}} Order
  */
 /** @typedef {{label: string, category: string, quantity: number}} Place */

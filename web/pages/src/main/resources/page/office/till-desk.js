@@ -5,7 +5,7 @@ import { counterTickets } from './office-total.js';
 const HOLD_MILLIS = 600_000;
 
 /**
- * @typedef {import('./correction-money.js').Order & {eventName: string, link: string, awaited?: {way: string, until: string}}} Order
+ * @typedef {import('./correction-money.js').Order & {eventName: string, link: string}} Order
  * @typedef {{
  *   till: string, name: string, currency: string, currencyDigits: number, openedAt: string, closedAt?: string, change: number,
  *   sums: {orders: number, cash: number, terminal: number, cashReturned: number, terminalReturned: number},

@@ -7,8 +7,10 @@ import { OfficeChoice } from './office-choice.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
+import { ownZone } from './office-time.js';
 import { counterTickets, counterTotal, nameOf } from './office-total.js';
-import { money } from './office-words.js';
+import { money, when } from './office-words.js';
+import { hasTickets } from './order-state.js';
 import { chosenName, linesName } from './seat-words.js';
 import { textsOf } from './texts.js';
 import { TillDesk } from './till-desk.js';
@@ -154,13 +156,18 @@ export class TillSale extends OfficePart {
     });
   }
 
-  /** @param {CustomEvent<{order: Order, given: number}>} event */
-  async paid({ detail }) {
+  /**
+   * Ends the sale, which has no tickets if it was cancelled after a part was paid.
+   * @param {{order: Order, given: number}} outcome
+   */
+  async finish({ order, given }) {
     const { buyer } = this;
-    Object.assign(this, { sold: detail.order, given: detail.given, order: null, coded: null });
+    Object.assign(this, { sold: hasTickets(order) ? order : null, given, order: null, coded: null });
     this.choice?.clear();
-    if (buyer.name || buyer.mail) {
-      await this.attempt(() => this.desk.put(eventPath(this.event, 'orders', detail.order.order, 'buyer'), buyer));
+    if (order.state === 'refunded') {
+      this.say(text('till.returned', { order: order.order }));
+    } else if (buyer.name || buyer.mail) {
+      await this.attempt(() => this.desk.put(eventPath(this.event, 'orders', order.order, 'buyer'), buyer));
     }
   }
 
@@ -168,23 +175,24 @@ export class TillSale extends OfficePart {
     return { name: this.typed('buyer-name'), mail: this.typed('buyer-mail') };
   }
 
-  /** Keeps the seats for a caller who pays at the counter later. @param {Order} order */
-  reserve({ order }) {
+  /** Keeps the seats for a caller who pays at the counter later. A sale that is paid in part is a reservation already. @param {Order} order */
+  reserve({ order, awaited }) {
     return this.attempt(async () => {
       await this.desk.put(eventPath(this.event, 'orders', order, 'buyer'), this.buyer);
-      await this.desk.post(eventPath(this.event, 'orders', order, 'payment'), { way: 'counter' });
+      if (!awaited) {
+        await this.desk.post(eventPath(this.event, 'orders', order, 'payment'), { way: 'counter' });
+      }
       this.order = null;
       this.choice?.clear();
-      this.say(text('till.reserved', { order }));
+      this.say(awaited ? text('till.reservedUntil', { order, time: when(awaited.until, ownZone()) }) : text('till.reserved', { order }));
     });
   }
 
-  giveUp() {
+  /** What was paid in part is handed back next. @param {Order} order */
+  giveUp(order) {
     return this.attempt(async () => {
-      if (this.order) {
-        await this.sale?.giveUp(this.order);
-      }
-      this.order = null;
+      const cancelled = await this.sale?.giveUp(order);
+      this.order = cancelled?.refundDue > 0 ? cancelled : null;
     });
   }
 
@@ -201,9 +209,19 @@ export class TillSale extends OfficePart {
     return html`<p class="seats"><b>${this.evening}</b><br>${linesName(order.lines)}</p>
       <label>${text('till.buyer')} <input id="buyer-name" maxlength="100" autocomplete="off"></label>
       <label>${text('till.buyerMail')} <input id="buyer-mail" type="email" maxlength="254" autocomplete="off"></label>
-      <till-money .desk=${this.desk} .till=${this.till} .order=${order} @paid=${this.paid}></till-money>
-      <div class="line">${this.reserves && order.total > 0 ? html`<button class="plain" id="reserve" ?disabled=${this.busy} @click=${() => this.reserve(order)}>${text('till.reserve')}</button>` : nothing}
-        <button class="plain" id="give-up" ?disabled=${this.busy} @click=${this.giveUp}>${text('till.giveUp')}</button></div>`;
+      <till-money .desk=${this.desk} .till=${this.till} .order=${order} @paid=${(/** @type {CustomEvent} */ { detail }) => this.finish(detail)}
+        @changed-order=${(/** @type {CustomEvent<Order>} */ { detail }) => (this.order = detail)}></till-money>
+      <div class="line">${this.renderWaysOut(order)}</div>`;
+  }
+
+  /** @param {Order} order */
+  renderWaysOut(order) {
+    if (order.state !== 'open' && !order.awaited) {
+      return html`<button class="plain" id="leave" @click=${() => this.finish({ order, given: 0 })}>${text('till.leave')}</button>`;
+    }
+    return html`${order.awaited || (this.reserves && order.total > 0) ? html`<button class="plain" id="reserve" ?disabled=${this.busy}
+        @click=${() => this.reserve(order)}>${order.awaited ? text('till.restLater') : text('till.reserve')}</button>` : nothing}
+      <button class="plain" id="give-up" ?disabled=${this.busy} @click=${() => this.giveUp(order)}>${text('till.giveUp')}</button>`;
   }
 
   renderChoice() {

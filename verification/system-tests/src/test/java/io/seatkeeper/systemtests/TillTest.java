@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonObject;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,9 +73,7 @@ class TillTest {
     clerk.checkLayout("till-counting");
     clerk.click("#close-till");
     clerk.awaitText("Till closed with a difference of -€0.50");
-    JsonObject till =
-        new JsonObject(server.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
-    assertThat(till.getLong("expected")).isEqualTo(29_000);
+    assertThat(latestTill().getLong("expected")).isEqualTo(29_000);
     clerk.assertContent();
   }
 
@@ -116,16 +115,12 @@ class TillTest {
     clerk.awaitText(order + " has been refunded.");
 
     assertThat(server.get(show.path("/orders/" + order))).contains("\"refunded\"");
-    JsonObject till =
-        new JsonObject(server.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
-    assertThat(till.getLong("expected")).isEqualTo(20_000);
+    assertThat(latestTill().getLong("expected")).isEqualTo(20_000);
   }
 
   @Test
   void shouldTakeTheMoneyForAnOrderFromThePage() {
-    server.put(show.path("/payment-ways"), "{'counter':{'days':3}}");
-    String order = show.order("S-C-1").getString("order");
-    server.post(show.path("/orders/" + order + "/payment"), "{'way':'counter'}");
+    String order = reserve();
     clerk.fill("#reference", order);
     clerk.click("#find");
     clerk.find("#found #terminal").waitFor();
@@ -133,8 +128,170 @@ class TillTest {
     clerk.click("#found #terminal");
     clerk.awaitText(order + " is marked as paid.");
 
-    JsonObject till =
-        new JsonObject(server.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
-    assertThat(till.getJsonObject("sums").getLong("terminal")).isEqualTo(4650);
+    assertThat(latestTill().getJsonObject("sums").getLong("terminal")).isEqualTo(4650);
+  }
+
+  /** Starts a sale of 90 euros, and takes 40 of them from a note of 50. */
+  private void takeFortyInCash() {
+    clerk.click("#best");
+    clerk.click("#to-pay");
+    clerk.click("#in-parts");
+    clerk.fill("#part", "40");
+    clerk.fill("#received", "50");
+    clerk.awaitText("€50.00 will be left to pay.");
+    clerk.checkLayout("till-part");
+    clerk.click("#cash");
+    clerk.awaitText("Payment of €40.00 recorded. Give €10.00 in change.");
+  }
+
+  private JsonObject latestTill() {
+    return new JsonObject(server.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
+  }
+
+  /** A reservation of €46.50. */
+  private String reserve() {
+    server.put(show.path("/payment-ways"), "{'counter':{'days':3}}");
+    String order = show.order("S-C-1").getString("order");
+    server.post(show.path("/orders/" + order + "/payment"), "{'way':'counter'}");
+    return order;
+  }
+
+  private void lookUp(String order) {
+    clerk.fill("#reference", order);
+    clerk.click("#find");
+    clerk.find("#found #cash").waitFor();
+  }
+
+  /** A colleague at the same till takes or pays out cash. */
+  private void colleagueRecords(String what, String order, String more) {
+    server.post(
+        "/v1/tills/" + latestTill().getString("till") + "/" + what,
+        "{'event':'%s','order':'%s','way':'cash'%s}".formatted(show.key(), order, more));
+  }
+
+  @Test
+  void shouldOfferTicketsOnlyOnceAllPartsArePaid() {
+    takeFortyInCash();
+    clerk.checkLayout("till-rest");
+    assertThat(clerk.find("#total").textContent()).isEqualTo("€50.00");
+    assertThat(clerk.find("#paid-so-far").textContent()).isEqualTo("€40.00 of €90.00 paid");
+    assertThat(clerk.find("a.print").count()).isZero();
+
+    clerk.click("#terminal");
+
+    clerk.find("#sold a.print").waitFor();
+    JsonObject sums = latestTill().getJsonObject("sums");
+    assertThat(sums.getLong("cash")).isEqualTo(4000);
+    assertThat(sums.getLong("terminal")).isEqualTo(5000);
+    clerk.assertContent();
+  }
+
+  @Test
+  void shouldHandAPartBackWhenTheSaleIsCancelled() {
+    takeFortyInCash();
+
+    clerk.click("#give-up");
+    assertThat(clerk.find("#to-return").textContent()).isEqualTo("€40.00");
+    clerk.click("#cash");
+
+    clerk.awaitText("has been refunded.");
+    assertThat(latestTill().getLong("expected")).isEqualTo(20_000);
+    clerk.assertContent();
+  }
+
+  @Test
+  void shouldKeepASaleThatIsPaidInPartForLater() {
+    takeFortyInCash();
+
+    clerk.fill("#buyer-name", "Ada Byron");
+    clerk.click("#reserve");
+
+    clerk.awaitText("is reserved. The rest must be paid by");
+    clerk.go("payments");
+    clerk.awaitText("€40.00 of €90.00 paid");
+    clerk.assertContent();
+  }
+
+  @Test
+  void shouldTakeAPriceDifferenceInParts() {
+    String order = sellTwo();
+    server.post(
+        show.path("/orders/" + order + "/corrections"),
+        "{'taken':[{'label':'S-A-1','price':3000}]}");
+    lookUp(order);
+
+    clerk.click("#found #in-parts");
+    clerk.fill("#found #part", "10");
+    clerk.click("#found #terminal");
+    clerk.awaitText("€100.00 of €120.00 paid");
+    clerk.click("#found #cash");
+
+    clerk.find("#found a.print").waitFor();
+    assertThat(latestTill().getJsonObject("sums").getLong("cash")).isEqualTo(11_000);
+    clerk.assertContent();
+  }
+
+  @Test
+  void shouldRecordAPartOnceAlthoughItsResponsesAreLost() {
+    lookUp(reserve());
+    AtomicInteger losses = new AtomicInteger(Integer.MAX_VALUE);
+    PageVisitor.loseResponses(clerk.page(), "**/v1/tills/*/payments", losses);
+    clerk.click("#found #in-parts");
+    clerk.fill("#found #part", "10");
+    clerk.click("#found #cash");
+    clerk.find("#found #cash:disabled").waitFor();
+    clerk.find("#found #cash:enabled").waitFor();
+
+    losses.set(0);
+    clerk.click("#found #cash");
+
+    clerk.awaitText("Payment of €10.00 recorded.");
+    assertThat(latestTill().getJsonObject("sums").getLong("cash")).isEqualTo(1000);
+  }
+
+  @Test
+  void shouldWarnThatAColleagueHasTakenThePayment() {
+    String order = reserve();
+    lookUp(order);
+    colleagueRecords("payments", order, "");
+
+    clerk.click("#found #cash");
+
+    clerk.awaitText("A colleague has already taken this payment");
+    clerk.checkLayout("till-already-paid");
+  }
+
+  @Test
+  void shouldTakeNothingIfAColleagueHasTakenAPart() {
+    String order = reserve();
+    lookUp(order);
+    colleagueRecords("payments", order, ",'amount':2000");
+
+    clerk.click("#found #cash");
+
+    clerk.awaitText("This order has changed in the meantime, so nothing was recorded.");
+    assertThat(clerk.find("#found #total").textContent()).isEqualTo("€26.50");
+    assertThat(latestTill().getJsonObject("sums").getLong("cash")).isEqualTo(2000);
+  }
+
+  @Test
+  void shouldWarnThatAColleagueHasJustMadeTheRefund() {
+    String order = sellTwo();
+    server.post(show.path("/orders/" + order + "/cancellation"), "{}");
+    lookUp(order);
+    clerk
+        .page()
+        .route(
+            "**/v1/tills/*/refunds",
+            route -> {
+              colleagueRecords("refunds", order, "");
+              route.resume();
+            });
+
+    clerk.click("#found #cash");
+
+    clerk.awaitText("A colleague has already made this refund. Do not pay out any money.");
+    assertThat(latestTill().getLong("expected")).isEqualTo(20_000);
+    clerk.assertContent(409);
   }
 }
