@@ -13,6 +13,7 @@ import './office-other-date.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { majorText, minorUnits, money } from './office-words.js';
+import { balanceOf, depositOf } from './order-document.js';
 import { changeOrder, correctionMessage } from './order-refund.js';
 import { byNumber, holderOf, kindOf } from './order-state.js';
 import { PriceList } from './price-list.js';
@@ -217,7 +218,7 @@ export class OfficeCorrection extends OfficePart {
       ${nothingYet || !wish.refundable ? nothing : html`<label class="check"><input id="refund-now" type="checkbox" .checked=${this.refundNow}
         @change=${() => (this.refundNow = !this.refundNow)}> ${order.paymentMethod ? text('refundNowThrough', { method: order.paymentMethod.name }) : text('refundNow')}</label>`}
       ${nothingYet ? nothing : html`<p class="notice ${wish.back < 0 || !clear ? 'warn' : ''}" id="outcome" role="status">${
-        order.awaited ? text('thenToPay', { amount: price(order.total - wish.back) }) : clear ? outcome(wish, price, manualRefundText(order, status)) : text('amountUnclear')}</p>`}
+        order.awaited ? reservationOutcome(order, wish.back, price) : clear ? outcome(wish, price, manualRefundText(order, status)) : text('amountUnclear')}</p>`}
       <div class="line"><button class="go" id="correct" ?disabled=${this.busy || nothingYet || !clear}>${
         wish.refunds && !nothingYet ? text('changeAndRefund', { amount: price(wish.back) }) : text('changeNow')}</button>
         <button type="button" class="plain" ?disabled=${this.busy} @click=${() => this.tell('corrected', null)}>${text('leaveIt')}</button></div></form>`;
@@ -311,6 +312,20 @@ function outcome({ back, kept, refundable, refunds }, price, manual) {
     kept > 0 && text('isKept', { amount: price(kept) }),
     back > 0 && !refundable && manual,
   ].filter(Boolean).join(' ');
+}
+
+/**
+ * @param {import('./correction-money.js').Order} order
+ * @param {number} reduction of its total
+ * @param {(amount: number) => string} price
+ */
+function reservationOutcome(order, reduction, price) {
+  const rest = balanceOf(order) - reduction;
+  const deposit = depositOf(order);
+  if (deposit === 0) {
+    return text('thenToPay', { amount: price(rest) });
+  }
+  return rest < 0 ? text('becomesDue', { amount: price(-rest) }) : text('thenRestToPay', { paid: price(deposit), amount: price(rest) });
 }
 
 customElements.define('office-correction', OfficeCorrection);

@@ -1,17 +1,19 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
-import { eventPath } from './office-desk.js';
+import { WishOnce, eventPath } from './office-desk.js';
 import './office-extension.js';
 import { OfficePart } from './office-part.js';
 import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
 import { minorUnits } from './office-words.js';
+import { balanceOf, isChanged } from './order-document.js';
 import { paymentName } from './order-payment.js';
 import { pricesOf } from './order-state.js';
 import { manualRefundText } from './refund-status.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('orders');
+const moneyText = textsOf('money');
 
 /** @typedef {import('./order-state.js').Order} Order */
 
@@ -35,6 +37,7 @@ export class OfficeOrderBalance extends OfficePart {
     this.refund = null;
     this.event = '';
     this.zone = '';
+    this.once = new WishOnce();
   }
 
   /**
@@ -45,7 +48,7 @@ export class OfficeOrderBalance extends OfficePart {
   submit(step, body, message) {
     const { order } = this.order;
     return this.attempt(async () => {
-      const changed = await this.desk.post(eventPath(this.event, 'orders', order, step), body)
+      const changed = await this.once.ask([step, body], (/** @type {string} */ key) => this.desk.post(eventPath(this.event, 'orders', order, step), body, key))
         .catch((/** @type {any} */ error) => (error.code === 'REFUND_UNDER_WAY' ? null : Promise.reject(error)));
       if (!changed) {
         this.say(text('refundUnderWay'));
@@ -85,6 +88,18 @@ export class OfficeOrderBalance extends OfficePart {
     this.submit('payments', { payment: this.typed('#paid-reference'), amount: corrected?.owed }, text('paidNoted', { order }));
   }
 
+  /** @param {SubmitEvent} submit */
+  recordPart(submit) {
+    submit.preventDefault();
+    const { order, payment, currencyDigits } = this.order;
+    const amount = minorUnits(this.typed('#part-amount'), currencyDigits);
+    if (amount > 0) {
+      this.submit('payments', { payment, amount, part: true }, text('paidNoted', { order }));
+    } else {
+      this.say(text('amountUnclear'), 'warn');
+    }
+  }
+
   render() {
     const { awaited, refundDue, corrected } = this.order;
     return html`<section class="card stack tight">${awaited ? this.renderReservation() : nothing}
@@ -93,10 +108,13 @@ export class OfficeOrderBalance extends OfficePart {
 
   /** A changed reservation needs the amount received, which the list of payments asks for. */
   renderReservation() {
-    const { order, payment, corrected, total } = this.order;
-    return html`<div class="line ends"><h3>${text('isToPay', { money: pricesOf(this.order)(total) })}</h3>
-        ${corrected ? html`<a class="button go" href="#/payments">${text('markAsPaid')}</a>` : html`<button class="go" id="mark-paid" ?disabled=${this.busy}
+    const { order, payment, currency } = this.order;
+    return html`<div class="line ends"><h3>${text('isToPay', { money: pricesOf(this.order)(balanceOf(this.order)) })}</h3>
+        ${isChanged(this.order) ? html`<a class="button go" href="#/payments">${text('markAsPaid')}</a>` : html`<button class="go" id="mark-paid" ?disabled=${this.busy}
           @click=${() => this.submit('payments', { payment }, text('markedAsPaid', { order }))}>${text('markAsPaid')}</button>`}</div>
+      <details><summary id="part-paid">${text('recordPart')}</summary><form class="line" @submit=${this.recordPart}>
+        <label class="grow">${moneyText('due.received', { currency })} <input id="part-amount" required inputmode="decimal" autocomplete="off"></label>
+        <button class="plain low" id="record-part" ?disabled=${this.busy}>${text('notePayment')}</button> ${this.renderCounterLink()}</form></details>
       <office-extension .desk=${this.desk} .order=${this.order} .zone=${this.zone}
         @extended=${(/** @type {CustomEvent} */ { detail }) => this.tell('settled', detail)}></office-extension>`;
   }
@@ -122,7 +140,7 @@ export class OfficeOrderBalance extends OfficePart {
     const form = html`<form class="line" @submit=${this.recordRefund}>
       <label class="grow">${text('refundReference')} <small>${text('returnedHint')}</small><input id="refund-reference" required maxlength="128" autocomplete="off"></label>
       ${paymentsDue.length > 1 ? html`<label class="low">${text('payment')} <select id="refund-payment">
-        ${paymentsDue.map(({ payment }) => html`<option value=${payment}>${paymentName(payment)}</option>`)}</select></label>` : nothing}
+        ${paymentsDue.map(({ payment, amount }) => html`<option value=${payment}>${paymentName(payment)}: ${pricesOf(this.order)(amount)}</option>`)}</select></label>` : nothing}
       <label>${text('amount')} <small>${text('amountHint')}</small><input id="refund-amount" inputmode="decimal" autocomplete="off" size="8"></label>
       <button class="plain low" ?disabled=${this.busy}>${text('note')}</button> ${this.renderCounterLink()}</form>`;
     return html`<div class="line ends"><div><h3>${text('toReturn', { money: pricesOf(this.order)(refundDue) })}</h3>

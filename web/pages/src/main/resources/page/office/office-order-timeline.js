@@ -20,7 +20,14 @@ const PAGES_AT_ONCE = 20;
 
 /** Everything that has happened to an order, newest first. */
 export class OfficeOrderTimeline extends OfficePart {
-  static properties = { order: { attribute: false }, buyer: { attribute: false }, tickets: { attribute: false }, zone: {}, logs: { state: true } };
+  static properties = {
+    order: { attribute: false },
+    buyer: { attribute: false },
+    tickets: { attribute: false },
+    movements: { attribute: false },
+    zone: {},
+    logs: { state: true },
+  };
 
   static styles = [office, css`
     h3 { margin: 0; font-size: 16px; }
@@ -44,6 +51,8 @@ export class OfficeOrderTimeline extends OfficePart {
     this.buyer = null;
     /** @type {import('./order-state.js').Ticket[]} */
     this.tickets = [];
+    /** @type {import('./order-movements.js').Movement[]} */
+    this.movements = [];
     this.zone = '';
     /** @type {EventLog[] | null} */
     this.logs = null;
@@ -90,7 +99,7 @@ export class OfficeOrderTimeline extends OfficePart {
   render() {
     const { order, logs } = this;
     const sheet = `${eventPath(order.event, 'audit.xlsx')}?${new URLSearchParams({ order: order.order, direction: 'newest' })}`;
-    const entries = logs && timelineOf(order, logs.flatMap(({ records }) => records.toReversed()), this.tickets, this.buyer?.mails ?? []);
+    const entries = logs && timelineOf(order, logs.flatMap(({ records }) => records.toReversed()), this.tickets, this.buyer?.mails ?? [], this.movements);
     return html`<section class="card stack"><div class="line ends"><h3>${text('timeline.title')}</h3>
         <a class="button small" id="history-sheet" href=${sheet} download>${text('spreadsheet')}</a></div>
       ${entries ? html`<ol id="history">${entries.map((entry) => this.renderEntry(entry))}</ol>` : html`<p class="hint">${text('moment')}</p>`}

@@ -13,6 +13,8 @@ import { OfficePart, pill } from './office-part.js';
 import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
 import { readOpenClaims } from './open-claims.js';
+import { depositOf } from './order-document.js';
+import { movementStyle, readLedger, renderLedger } from './order-movements.js';
 import { paymentStyle, renderPayment } from './order-payment.js';
 import { cancelOrder } from './order-refund.js';
 import { allTickets, hasTickets, orderBadge, pricesOf } from './order-state.js';
@@ -42,12 +44,13 @@ export class OfficeOrder extends OfficePart {
     order: { state: true },
     buyer: { state: true },
     tickets: { state: true },
+    ledger: { state: true },
     missing: { state: true },
     returning: { state: true },
     claims: { state: true },
   };
 
-  static styles = [office, menuStyle, paymentStyle, css`
+  static styles = [office, menuStyle, paymentStyle, movementStyle, css`
     .back { justify-self: start; padding: 4px 0; font-size: 14px; font-weight: 580; text-decoration: none; }
     .title h2 { font-size: 21px; }
     h3 { margin: 0; font-size: 16px; }
@@ -80,6 +83,8 @@ export class OfficeOrder extends OfficePart {
     this.buyer = null;
     /** @type {import('./order-state.js').Ticket[]} */
     this.tickets = [];
+    /** @type {import('./order-movements.js').Ledger | null} */
+    this.ledger = null;
     this.missing = false;
     /** During a correction, the ticket that it starts with, or empty. @type {import('./order-state.js').Ticket | '' | null} */
     this.returning = null;
@@ -121,10 +126,11 @@ export class OfficeOrder extends OfficePart {
     if (!order) {
       return { missing: true };
     }
-    // An order can be refunded while personal data is unavailable.
+    // An order can be refunded while personal data or the ledger is unavailable.
     const personal = (/** @type {string} */ part) => (this.editable ? this.desk.get(this.path(part)).catch((/** @type {Error} */ error) => this.refused(error)) : null);
-    const [buyer, holders] = await Promise.all([personal('buyer'), personal('holders'), this.desk.names.learnOf([order])]);
-    return { order, buyer: buyer ?? null, tickets: holders ? allTickets(holders) : [] };
+    const movements = readLedger(this.desk, this.path()).catch((error) => (error.status === 404 ? null : this.refused(error)));
+    const [buyer, holders, ledger] = await Promise.all([personal('buyer'), personal('holders'), movements, this.desk.names.learnOf([order])]);
+    return { order, buyer: buyer ?? null, tickets: holders ? allTickets(holders) : [], ledger: ledger ?? null };
   }
 
   async pollMails() {
@@ -212,7 +218,7 @@ export class OfficeOrder extends OfficePart {
    * @param {boolean} changeable
    */
   renderParts(order, changeable) {
-    const { desk, event, zone, buyer, tickets } = this;
+    const { desk, event, zone, buyer, tickets, ledger } = this;
     const outstanding = order.awaited || order.refundDue > 0 || order.corrected?.owed;
     return html`${this.editable && outstanding ? html`<office-order-balance .desk=${desk} .event=${event} .zone=${zone} .order=${order}
         .refund=${this.refund.status} @settled=${(/** @type {CustomEvent<Order>} */ { detail }) => this.load(detail)}></office-order-balance>` : nothing}
@@ -221,8 +227,9 @@ export class OfficeOrder extends OfficePart {
         <div class="stack">
           <office-order-tickets .desk=${desk} .event=${event} .order=${order} .buyer=${buyer} .tickets=${tickets} .changeable=${changeable && !this.deleted}
             @resale=${() => this.load()} @refund-ticket=${(/** @type {CustomEvent<import('./order-state.js').Ticket>} */ { detail }) => (this.returning = detail)}></office-order-tickets>
-          ${renderPayment(order, zone)}
-          ${this.past ? nothing : html`<office-order-timeline .desk=${desk} .zone=${zone} .order=${order} .buyer=${buyer} .tickets=${tickets}></office-order-timeline>`}</div></div>`;
+          ${renderPayment(order, zone)} ${renderLedger(order, ledger, zone)}
+          ${this.past ? nothing : html`<office-order-timeline .desk=${desk} .zone=${zone} .order=${order} .buyer=${buyer} .tickets=${tickets}
+            .movements=${ledger?.movements ?? []}></office-order-timeline>`}</div></div>`;
   }
 
   /**
@@ -234,7 +241,7 @@ export class OfficeOrder extends OfficePart {
     const erasable = this.buyer?.name || this.buyer?.mail || this.buyer?.checkout;
     return html`<div class="line actions">
       ${changeable ? html`<button class="go small" id="change" ?disabled=${this.busy} @click=${() => (this.returning = '')}>${text('changeAsk')}</button>
-        ${this.deleted ? nothing : printTickets(this.path('tickets'), order.lines, 'button small')}` : nothing}
+        ${this.deleted || order.awaited ? nothing : printTickets(this.path('tickets'), order.lines, 'button small')}` : nothing}
       ${order.key ? actionMenu('order-menu', text('actions'), html`
         <a href=${order.link} target="_blank" rel="noopener">${text('buyersPage')}</a>
         ${order.payment ? html`<a id="receipt" href=${receiptLink(order.link)} target="_blank" rel="noopener">${text('receipt')}</a>` : nothing}
@@ -247,7 +254,7 @@ export class OfficeOrder extends OfficePart {
   renderCancellation(order) {
     const { total, refundDue, corrected } = order;
     const { status } = this.refund;
-    const refund = order.state === 'captured' ? total + refundDue - (status?.underWay ?? 0) - (corrected?.owed ?? 0) - (corrected?.kept ?? 0) : 0;
+    const refund = order.state === 'captured' ? total + refundDue - (status?.underWay ?? 0) - (corrected?.owed ?? 0) - (corrected?.kept ?? 0) : depositOf(order);
     const amount = pricesOf(order)(refund);
     const automatic = refund > 0 && status?.automatic;
     return html`<dialog id="cancellation" aria-labelledby="cancelling"><form method="dialog" class="stack"><h2 id="cancelling">${text('cancelSure')}</h2>

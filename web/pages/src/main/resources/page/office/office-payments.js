@@ -1,10 +1,11 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
-import { eventPath } from './office-desk.js';
+import { WishOnce, eventPath } from './office-desk.js';
 import { OfficePart, pill } from './office-part.js';
 import { office } from './office-style.js';
 import { ownZone } from './office-time.js';
 import { lasting, majorText, minorUnits, money, orderWords, when } from './office-words.js';
+import { balanceOf, depositOf, isChanged } from './order-document.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('money');
@@ -16,7 +17,7 @@ const SOON_MILLIS = 24 * 3600_000;
 /**
  * @typedef {{
  *   order: string, event: string, eventName: string, state: string, total: number, currency: string, currencyDigits: number,
- *   payment: string, refundDue: number, changedAt: string, awaited?: {way: string, until: string}, corrected?: {owed: number},
+ *   payment: string, refundDue: number, changedAt: string, awaited?: {way: string, until: string, amount?: number}, corrected?: {owed: number},
  * }} Order
  */
 
@@ -27,7 +28,7 @@ export class OfficePayments extends OfficePart {
     search: { state: true },
     failure: { state: true },
     again: { state: true },
-    changed: { state: true },
+    receiving: { state: true },
   };
 
   static styles = [office, css`
@@ -36,6 +37,7 @@ export class OfficePayments extends OfficePart {
       thead { display: none; }
       tbody tr { display: grid; grid-template-columns: minmax(0, 1fr) auto; border-top: 1px solid var(--line); }
       tbody td { border: 0; }
+      .acts { flex-direction: column; align-items: stretch; }
     }
   `];
 
@@ -51,8 +53,9 @@ export class OfficePayments extends OfficePart {
     this.failure = '';
     /** The order for which somebody paid twice, as long as that is asked about. @type {Order | null} */
     this.again = null;
-    /** The changed order whose payment is being entered: the buyer may have sent its earlier total. @type {Order | null} */
-    this.changed = null;
+    /** The order whose amount is being entered: a part, or perhaps its total before a change. @type {{order: Order, part: boolean} | null} */
+    this.receiving = null;
+    this.once = new WishOnce();
   }
 
   connectedCallback() {
@@ -109,19 +112,21 @@ export class OfficePayments extends OfficePart {
    * The money is there. What that means the node says: it may have come too late.
    * @param {Order} order
    * @param {string} payment
-   * @param {number} [amount] in minor units; the order's total by default
+   * @param {number} [amount] in minor units; all that is still to be paid by default
+   * @param {boolean} [part] whether the tickets wait for the rest
    */
-  paid(order, payment, amount) {
+  paid(order, payment, amount, part = false) {
     this.again = null;
-    this.changed = null;
+    this.receiving = null;
+    const body = { payment, amount, ...(part && { part }) };
     return this.attempt(async () => {
-      const now = await this.desk.post(eventPath(order.event, 'orders', order.order, 'payments'), { payment, amount });
+      const now = await this.once.ask([order.order, body], (/** @type {string} */ key) => this.desk.post(eventPath(order.event, 'orders', order.order, 'payments'), body, key));
       const named = (/** @type {number} */ sum) => ({ order: order.order, price: money(sum, now.currency, now.currencyDigits) });
       if (now.refundDue > 0) {
         this.say(text('due.toReturn', named(now.refundDue)), 'warn');
         this.tell('attention-changed', null);
-      } else if (now.corrected?.owed > 0) {
-        this.say(text('due.stillOwed', named(now.corrected.owed)), 'warn');
+      } else if (balanceOf(now) > 0) {
+        this.say(text('due.stillOwed', named(balanceOf(now))), part ? 'good' : 'warn');
       } else {
         this.say(text('due.isPaid', { order: order.order }), 'good');
       }
@@ -135,9 +140,12 @@ export class OfficePayments extends OfficePart {
     this.openDialog();
   }
 
-  /** @param {Order} order */
-  askAmount(order) {
-    this.changed = order;
+  /**
+   * @param {Order} order
+   * @param {boolean} part
+   */
+  askAmount(order, part) {
+    this.receiving = { order, part };
     this.openDialog();
   }
 
@@ -165,9 +173,16 @@ export class OfficePayments extends OfficePart {
     return html`<div class="scroll" tabindex="0" role="region" aria-label=${text('due.title')}><table>
       <thead><tr><th>${text('due.order')}</th><th class="number">${text('due.amount')}</th><th>${text('due.until')}</th><th></th></tr></thead>
       <tbody>${orders.map((order) => html`<tr>
-        <td><a href="#/event/${encodeURIComponent(order.event)}/orders/${encodeURIComponent(order.order)}"><code>${order.order}</code></a> ${this.buyers.get(order.order)}<br><small>${this.desk.names.evening(order.event, order.eventName)}</small></td>
-        <td class="number">${money(order.total, order.currency, order.currencyDigits)}</td>
+        <td><a href="#/event/${encodeURIComponent(order.event)}/orders/${encodeURIComponent(order.order)}"><code id=${`order-${order.order}`}>${order.order}</code></a> ${this.buyers.get(order.order)}<br><small>${this.desk.names.evening(order.event, order.eventName)}</small></td>
+        <td class="number">${this.renderDue(order)}</td>
         <td>${this.renderUntil(order)}</td><td>${this.renderAct(order)}</td></tr>`)}</tbody></table></div>`;
+  }
+
+  /** @param {Order} order */
+  renderDue(order) {
+    const price = (/** @type {number} */ amount) => money(amount, order.currency, order.currencyDigits);
+    const deposit = depositOf(order);
+    return html`${price(order.total - deposit)}${deposit > 0 ? html`<br><small>${text('paidOfTotal', { paid: price(deposit), total: price(order.total) })}</small>` : nothing}`;
   }
 
   /** @param {Order} order */
@@ -187,8 +202,10 @@ export class OfficePayments extends OfficePart {
       return nothing;
     }
     if (awaited || state === 'voided' || state === 'cancelled') {
-      return html`<button class=${awaited ? 'go small' : 'plain small'} ?disabled=${this.busy} aria-label=${text('due.paidOrder', { order: order.order })}
-        @click=${() => (order.corrected ? this.askAmount(order) : this.paid(order, payment))}>${awaited ? text('due.paid') : text('due.paidLate')}</button>`;
+      return html`<div class="line acts"><button class=${awaited ? 'go small' : 'plain small'} ?disabled=${this.busy} aria-label=${text('due.paidOrder', { order: order.order })}
+        @click=${() => (isChanged(order) ? this.askAmount(order, false) : this.paid(order, payment))}>${awaited ? text('due.paid') : text('due.paidLate')}</button>
+        ${awaited ? html`<button class="plain small part" ?disabled=${this.busy} aria-describedby=${`order-${order.order}`}
+          @click=${() => this.askAmount(order, true)}>${text('due.paidPart')}</button>` : nothing}</div>`;
     }
     return state === 'captured' && refundDue === 0
       ? html`<button class="plain small" ?disabled=${this.busy} @click=${() => this.paidTwice(order)}>${text('due.twice')}</button>` : nothing;
@@ -213,22 +230,22 @@ export class OfficePayments extends OfficePart {
   }
 
   renderAmount() {
-    const order = this.changed;
-    if (!order) {
+    if (!this.receiving) {
       return nothing;
     }
+    const { order, part } = this.receiving;
     const field = () => /** @type {HTMLInputElement} */ (this.renderRoot.querySelector('#received'));
     const amount = () => minorUnits(field().value, order.currencyDigits);
-    const total = majorText(order.total, order.currencyDigits);
-    const check = () => field().setCustomValidity(amount() > 0 ? '' : text('due.amountInvalid', { example: total }));
+    const due = majorText(order.total - depositOf(order), order.currencyDigits);
+    const check = () => field().setCustomValidity(amount() > 0 ? '' : text('due.amountInvalid', { example: due }));
     const record = (/** @type {Event} */ event) => {
       event.preventDefault();
-      return this.paid(order, order.payment, amount());
+      return this.paid(order, order.payment, amount(), part);
     };
-    return html`<dialog aria-labelledby="amount-title" @close=${() => (this.changed = null)}><form class="stack" @submit=${record}>
+    return html`<dialog aria-labelledby="amount-title" @close=${() => (this.receiving = null)}><form class="stack" @submit=${record}>
       <h2 id="amount-title">${text('due.amountTitle', { order: order.order })}</h2>
-      <p>${text('due.amountMeans')}</p>
-      <label>${text('due.received', { currency: order.currency })} <input id="received" required inputmode="decimal" autocomplete="off" value=${total} @input=${check}></label>
+      <p>${part ? text('due.partMeans') : text('due.amountMeans')}</p>
+      <label>${text('due.received', { currency: order.currency })} <input id="received" required inputmode="decimal" autocomplete="off" value=${part ? '' : due} @input=${check}></label>
       ${this.renderButtons()}</form></dialog>`;
   }
 }

@@ -1,4 +1,5 @@
 // @ts-check
+import { balanceOf } from './order-document.js';
 import { pricesOf } from './order-state.js';
 import { textsOf } from './texts.js';
 
@@ -18,7 +19,7 @@ export async function readOpenClaims(desk, path) {
   /** @type {[import('./order-state.js').Order, {items: {order: string, state: string, amount: number}[]}]} */
   const [order, disputes] = await Promise.all([desk.get(path), listed]);
   const price = pricesOf(order);
-  const owed = order.state === 'confirmed' && !order.corrected?.paid ? order.total : order.corrected?.owed ?? 0;
+  const owed = order.state === 'confirmed' && !order.corrected?.paid ? order.total : balanceOf(order);
   return [
     ...order.refundDue > 0 ? [text('claim.refund', { amount: price(order.refundDue) })] : [],
     ...owed > 0 ? [text('claim.payment', { amount: price(owed) })] : [],

@@ -2,14 +2,17 @@
 import { css, html, nothing } from 'lit';
 import { groupBy } from './group-by.js';
 import { when } from './office-words.js';
+import { balanceOf, depositOf } from './order-document.js';
 import { pricesOf } from './order-state.js';
 import { ticketCount } from './seat-words.js';
 import { textsOf } from './texts.js';
 
-/** An order's amounts and references. */
+/** An order's amounts and references. Its single payments and refunds are in `order-movements.js`. */
 
 const text = textsOf('orders');
 const books = textsOf('books');
+
+const PAID = ['captured', 'refund-due', 'refunded'];
 
 /** @typedef {import('./order-state.js').Order} Order */
 
@@ -18,7 +21,6 @@ export const paymentStyle = css`
   .amounts td.number { padding-left: 16px; }
   .amounts tbody tr:last-child td { padding-bottom: 10px; }
   .amounts tfoot tr:first-child td { padding-top: 10px; border-top: 1px solid var(--line); font-weight: 660; }
-  .amounts small { display: block; color: var(--muted); font-size: 12.5px; }
   .references { padding-top: 12px; border-top: 1px solid var(--line); font-size: 13.5px; }
 `;
 
@@ -28,30 +30,29 @@ export const paymentStyle = css`
  */
 export function renderPayment(order, zone) {
   const { buyer, reference, code, saved, paymentMethod } = order;
+  const expected = order.payment && !PAID.includes(order.state);
   return html`<section class="card stack tight"><h3>${text('payment')}</h3>
     ${order.currency ? renderAmounts(order) : html`<p>${books('way.free')}</p>`}
     <dl class="references"><dt>${text('opened')}</dt><dd>${when(order.openedAt, zone)}</dd>
-      ${order.payment ? html`<dt>${text('payment')}</dt><dd>${paymentName(order.payment)}</dd>` : nothing}
-      ${order.payment && paymentMethod ? html`<dt>${books('paidBy')}</dt><dd id="method">${paymentMethod.name}</dd>` : nothing}
+      ${expected ? html`<dt>${text('payment')}</dt><dd>${paymentName(order.payment)}</dd>` : nothing}
+      ${expected && paymentMethod ? html`<dt>${books('paidBy')}</dt><dd id="method">${paymentMethod.name}</dd>` : nothing}
       ${paymentMethod?.refundableUntil && order.state !== 'refunded' ? html`<dt>${text('refundableUntil')}</dt><dd>${when(paymentMethod.refundableUntil, zone)}</dd>` : nothing}
       ${code ? html`<dt>${text('code')}</dt><dd id="code"><code>${code}</code>${saved ? ` · ${text('savedBy', { amount: pricesOf(order)(saved) })}` : ''}</dd>` : nothing}
       ${reference ? html`<dt>${text('shopReference')}</dt><dd id="shop-reference"><code>${reference}</code></dd>` : nothing}
       ${order.source ? html`<dt>${text('source')}</dt><dd id="source">${Object.entries(order.source).map(([name, value]) => html`<div><code>${name}</code> ${value}</div>`)}</dd>` : nothing}
-      ${buyer && !buyer.startsWith('token:') ? html`<dt>${text('buyer')}</dt><dd><code>${buyer}</code></dd>` : nothing}
-      ${order.failedRefunds?.map((refund) => html`<dt>${text('refund')}</dt><dd>${text('cameBack')}: <code>${refund}</code></dd>`)}</dl></section>`;
+      ${buyer && !buyer.startsWith('token:') ? html`<dt>${text('buyer')}</dt><dd><code>${buyer}</code></dd>` : nothing}</dl></section>`;
 }
 
 /** @param {Order} order */
 function renderAmounts(order) {
   const { lines, orderFee, total, corrected } = order;
   const price = pricesOf(order);
-  const row = (/** @type {string} */ name, /** @type {number} */ amount, note = '') => html`
-    <tr><td>${name}${note ? html`<small>${note}</small>` : nothing}</td><td class="number">${price(amount)}</td></tr>`;
+  const row = (/** @type {string} */ name, /** @type {number} */ amount) => html`<tr><td>${name}</td><td class="number">${price(amount)}</td></tr>`;
   const unlessZero = (/** @type {string} */ name, amount = 0) => (amount === 0 ? nothing : row(name, amount));
   const allowance = corrected?.allowance ?? 0;
   // A fee retained when the last ticket went back is not part of the total.
   const keptInTotal = lines.reduce((rest, line) => rest - line.total, total - orderFee + allowance);
-  const paid = ['captured', 'refund-due', 'refunded'].includes(order.state) ? corrected?.paid ?? total : 0;
+  const paid = PAID.includes(order.state) ? corrected?.paid ?? total : depositOf(order);
   const groups = groupBy(lines, (line) => JSON.stringify([line.category, line.ticketType, line.price]));
   return html`<table class="amounts" aria-label=${text('lines')}>
     <tbody>${[...groups.values()].map((alike) => {
@@ -62,9 +63,8 @@ function renderAmounts(order) {
       ${unlessZero(books('fees'), lines.reduce((sum, { fee, quantity }) => sum + fee * quantity, 0))} ${unlessZero(text('orderFee'), orderFee)}
       ${unlessZero(text('keptOfIt'), keptInTotal)} ${unlessZero(text('allowed'), -allowance)}</tbody>
     <tfoot>${row(text('total'), total)} ${paid === total ? nothing : unlessZero(text('paidInAll'), paid)}
-      ${order.refunds.map(({ refund, amount }) => row(text('state.refunded'), -amount, paymentName(refund)))}
-      ${order.paymentsDue.map(({ payment, amount }) => row(text('toBeReturned'), amount, payment === order.payment ? '' : paymentName(payment)))}
-      ${unlessZero(text('keptOfIt'), (corrected?.kept ?? 0) - keptInTotal)} ${unlessZero(text('stillToPay'), corrected?.owed)}</tfoot></table>`;
+      ${unlessZero(text('state.refunded'), -order.refunded)} ${unlessZero(text('toBeReturned'), order.refundDue)}
+      ${unlessZero(text('keptOfIt'), (corrected?.kept ?? 0) - keptInTotal)} ${unlessZero(text('stillToPay'), paid > 0 ? balanceOf(order) : 0)}</tfoot></table>`;
 }
 
 /**

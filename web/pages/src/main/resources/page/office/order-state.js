@@ -12,7 +12,7 @@ const text = textsOf('orders');
  * @typedef {{
  *   order: string, event: string, state: string, lines: Line[], orderFee: number, total: number, currency: string, currencyDigits: number,
  *   openedAt: string, refundDue: number, refunded: number, key: string, link: string, payment: string, buyer?: string, reference?: string,
- *   source?: Record<string, string>, code?: string, saved?: number, awaited?: {way: string, until: string}, paymentsDue: {payment: string, amount: number}[],
+ *   source?: Record<string, string>, code?: string, saved?: number, awaited?: {way: string, until: string, amount?: number}, paymentsDue: {payment: string, amount: number}[],
  *   refunds: {refund: string, amount: number}[], failedRefunds?: string[], paymentMethod?: {name: string, refundableUntil?: string, late: boolean},
  *   corrected?: {times: number, returned: Line[], kept: number, allowance: number, paid: number, owed: number},
  * }} Order

@@ -4,6 +4,7 @@ import { groupBy } from './group-by.js';
 import { pill } from './office-part.js';
 import { eventPlace } from './office-places.js';
 import { when } from './office-words.js';
+import { balanceOf, depositOf } from './order-document.js';
 import { orderBadge, pricesOf } from './order-state.js';
 import { linesName, ticketCount } from './seat-words.js';
 import { textsOf } from './texts.js';
@@ -15,7 +16,7 @@ const MOST_NAMED = 6;
  * @typedef {{
  *   order: string, event: string, eventName: string, state: string, lines: import('./order-state.js').Line[], total: number, currency: string,
  *   currencyDigits: number, refundDue: number, refunded: number, openedAt: string, failedRefunds?: string[], corrected?: {owed: number, kept: number},
- *   paymentMethod?: {name: string}, underWay?: number,
+ *   paymentMethod?: {name: string}, underWay?: number, awaited?: {amount?: number},
  * }} Listed
  * @typedef {{
  *   zone: string, names?: Map<string, string>, event?: string, evenings?: import('./office-names.js').OfficeNames, choose?: (order: Listed) => void,
@@ -63,7 +64,7 @@ export function orderTable(orders, way) {
 function renderOrder(order, { zone, names, event, evenings, choose }) {
   const price = pricesOf(order);
   const name = names?.get(order.order);
-  const owed = order.corrected?.owed ?? 0;
+  const owed = depositOf(order) > 0 ? balanceOf(order) : order.corrected?.owed ?? 0;
   const toRefund = order.refundDue - (order.underWay ?? 0);
   const chosen = (/** @type {Event} */ click) => {
     if (choose) {

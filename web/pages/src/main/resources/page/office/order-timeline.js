@@ -9,6 +9,7 @@ import { textsOf } from './texts.js';
 const text = textsOf('orders');
 
 const OF_ORDER = 'order-';
+const PAYMENTS = ['payment', 'deposit'];
 const UNPAID = ['open', 'expired', 'failed', 'cancelled'];
 
 /** With a reason, these states of an email have texts of their own. */
@@ -17,6 +18,7 @@ const WITH_REASON = new Map([['dropped', 'tooMany'], ['waiting', 'putOff']]);
 /**
  * @typedef {import('./order-state.js').Order} Order
  * @typedef {import('./order-state.js').Ticket} Ticket
+ * @typedef {import('./order-movements.js').Movement} Movement
  * @typedef {{event: string, index: number, at: string, what: string, label?: string, quantity?: number, detail?: string, total?: number, key?: string}} AuditRecord
  * @typedef {{at: string, title: string, note?: string, tone?: string, key?: string, places?: AuditRecord[], settles?: boolean, attempt?: boolean}} Entry
  */
@@ -27,22 +29,25 @@ const WITH_REASON = new Map([['dropped', 'tooMany'], ['waiting', 'putOff']]);
  * @param {AuditRecord[]} records each event's oldest first
  * @param {Ticket[]} tickets
  * @param {import('./order-state.js').Mail[]} mails
+ * @param {Movement[]} movements
  * @returns {Entry[]}
  */
-export function timelineOf(order, records, tickets, mails) {
+export function timelineOf(order, records, tickets, mails, movements) {
   const scans = tickets.flatMap(({ number, scans: own = [] }) => own.map(({ at, entrance, entered }) => (
     { at, title: entered ? text('checkedIn') : text('checkedOut'), note: [number, entrance].filter(Boolean).join(' · '), tone: entered ? 'good' : '' })));
   // Scans and emails may be timed to the second. They follow the changes of that second.
   const second = (/** @type {Entry} */ { at }) => Math.floor(Date.parse(at) / 1000);
-  return [...auditEntries(order, records, tickets), ...mails.map((mail) => mailEntry(order, mail)), ...scans].sort((one, other) => second(one) - second(other)).reverse();
+  const entries = [...auditEntries(order, records, tickets, movements), ...mails.map((mail) => mailEntry(order, mail)), ...scans];
+  return entries.sort((one, other) => second(one) - second(other)).reverse();
 }
 
 /**
  * @param {Order} order
  * @param {AuditRecord[]} records
  * @param {Ticket[]} tickets
+ * @param {Movement[]} movements
  */
-function auditEntries(order, records, tickets) {
+function auditEntries(order, records, tickets, movements) {
   /** @type {Entry[]} */
   const entries = [];
   /** @type {AuditRecord | undefined} */
@@ -51,7 +56,8 @@ function auditEntries(order, records, tickets) {
   for (const together of groupBy(byTime, ({ at, index }) => `${at} ${index}`).values()) {
     let places = together.filter(({ what }) => what === 'booked' || what === 'released');
     for (const record of together.filter(({ what }) => what.startsWith(OF_ORDER))) {
-      const words = record.detail ? ticketChange(record, tickets) : orderChange(order, record, previous, places.length > 0);
+      const payment = movements.find(({ kind, at = '' }) => PAYMENTS.includes(kind) && Date.parse(at) === Date.parse(record.at));
+      const words = record.detail ? ticketChange(record, tickets) : orderChange(order, record, previous, places.length > 0, payment);
       entries.push({ at: record.at, key: record.key, places, ...words });
       places = [];
       previous = record;
@@ -77,9 +83,10 @@ function ticketChange({ detail, at }, tickets) {
  * @param {AuditRecord} record
  * @param {AuditRecord | undefined} previous
  * @param {boolean} moved whether places were booked or released
+ * @param {Movement | undefined} payment one that was recorded at the same time
  * @returns {Omit<Entry, 'at'>}
  */
-function orderChange(order, { what, total }, previous, moved) {
+function orderChange(order, { what, total }, previous, moved, payment) {
   const state = what.slice(OF_ORDER.length).replace('_', '-');
   const amount = total === undefined || !order.currency ? '' : pricesOf(order)(total);
   const settlement = { title: text('timeline.settled'), settles: true };
@@ -90,6 +97,9 @@ function orderChange(order, { what, total }, previous, moved) {
   if (method?.late && state === 'refund-due' && !previous?.what.startsWith('order-refund')) {
     return { title: text('timeline.paidLate'), note: `${amount} · ${method.name}`, tone: 'warn' };
   }
+  if (payment?.kind === 'deposit' && state === 'confirmed' && previous?.what === what && !moved) {
+    return { title: text('timeline.deposit'), note: pricesOf(order)(payment.amount), tone: 'good' };
+  }
   if (previous?.what === what) {
     const repriced = total !== previous.total;
     return moved || repriced || ['open', 'confirmed', 'failed', 'expired'].includes(state) ? { title: text('orderChanged'), note: repriced ? text('timeline.newTotal', { amount }) : '' } : settlement;
@@ -97,7 +107,10 @@ function orderChange(order, { what, total }, previous, moved) {
   switch (state) {
     case 'open': return { title: text('timeline.created') };
     case 'confirmed': return { title: previous?.what === 'order-expired' ? text('timeline.bookedLate') : text('timeline.booked') };
-    case 'captured': return { title: text('timeline.paid'), note: method ? `${amount} · ${method.name}` : amount, tone: 'good' };
+    case 'captured': {
+      const paid = payment ? pricesOf(order)(payment.amount) : amount;
+      return { title: text('timeline.paid'), note: method ? `${paid} · ${method.name}` : paid, tone: 'good' };
+    }
     case 'cancelled': return { title: text('timeline.cancelled') };
     case 'refund-due': return { title: moved ? text('timeline.cancelled') : orderWords(state).word };
     case 'refunded': return moved ? { title: text('timeline.cancelled') } : { ...settlement, title: orderWords(state).word };

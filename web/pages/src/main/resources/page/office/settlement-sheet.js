@@ -13,7 +13,7 @@ const text = textsOf('books');
 /**
  * @typedef {{sold: number, returned: number, sales: number, fees: number, refunds: number, total: number, tax: number}} Sums
  * @typedef {{
- *   currency: string, currencyDigits: number, sums: Sums, toPay: number, toReturn: number, otherDates: number,
+ *   currency: string, currencyDigits: number, sums: Sums, toPay: number, toReturn: number, otherDates: number, deposits?: number,
  *   rows: {kind: string, category: string, ticketType: string, paidBy: string, paymentMethod?: {name: string}, price: number, sums: Sums}[],
  *   taxes: {percent: string, net: number, tax: number, total: number}[], money: {way: string, paymentMethod?: {name: string}, taken: number, returned: number}[],
  *   evenings: {name: string, startsAt?: string, timeZone: string, tickets: number, total: number}[],
@@ -25,6 +25,7 @@ export const sheetStyle = css`
   .sums { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(400px, 100%), 1fr)); gap: 16px; align-items: start; }
   th, td { padding: 8px 10px; }
   tfoot td { border-top: 2px solid var(--line-strong); font-weight: 680; }
+  tfoot tr + tr td { border-top: 0; font-weight: inherit; }
   /* A phone has room for what was sold, and for how much. */
   @media screen and (max-width: 640px) {
     th, td { padding: 8px 5px; }
@@ -46,12 +47,13 @@ export const sheetStyle = css`
  * @param {number} words how many columns are no figures
  * @param {string[][]} rows
  * @param {string[]} [total]
+ * @param {string[]} [apart] a row that is not part of the total
  */
-function table(heads, words, rows, total) {
+function table(heads, words, rows, total, apart) {
   const cells = (/** @type {string[]} */ row) => html`<tr>${row.map((cell, at) => html`<td class=${at < words ? '' : 'number'}>${cell}</td>`)}</tr>`;
   return html`<div class="card"><div class="scroll" tabindex="0" role="region" aria-label=${heads[0]}><table class=${words > 2 && total ? 'many' : ''}>
     <thead><tr>${heads.map((head, at) => html`<th class=${at < words ? '' : 'number'}>${head}</th>`)}</tr></thead>
-    <tbody>${rows.map(cells)}</tbody>${total ? html`<tfoot>${cells(total)}</tfoot>` : nothing}</table></div></div>`;
+    <tbody>${rows.map(cells)}</tbody>${total ? html`<tfoot>${cells(total)}${apart ? cells(apart) : nothing}</tfoot>` : nothing}</table></div></div>`;
 }
 
 /**
@@ -81,7 +83,7 @@ function renderSheet(sheet, ofDays) {
       ${table([text('money'), text('taken'), text('paidBack'), text('total')], 1, [
     ...sheet.money.map(({ way, paymentMethod, taken, returned }) => [paymentMethod?.name ?? text(`way.${way}`), ...[taken, returned, taken - returned].map(price)]),
     ...rest.filter(([, amount]) => amount !== 0).map(([name, amount]) => [name, '', '', price(amount)]),
-  ], [text('total'), '', '', price(sheet.sums.total)])}</div>` : nothing}
+  ], [text('total'), '', '', price(sheet.sums.total)], sheet.deposits ? [text('deposits'), '', '', price(sheet.deposits)] : undefined)}</div>` : nothing}
     ${ofDays ? table([text('evening'), text('tickets'), text('total')], 1, sheet.evenings.map((evening) => [eveningName(evening), number(evening.tickets), price(evening.total)])) : nothing}`;
 }
 

@@ -177,4 +177,23 @@ class LaterPaymentTest {
       buyer.find("a.order").waitFor();
     }
   }
+
+  @Test
+  void shouldListWhatIsLeftAfterAPartOfATransfer() {
+    sell("{" + transfer() + "}");
+    String order = ordered("S-A-1", "S-A-2");
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, server)) {
+      clerk.logIn().go("payments");
+      clerk.click("tr:has-text('" + order + "') .part");
+      clerk.fill("#received", "40");
+      clerk.click("text=Record payment");
+
+      clerk.awaitText("€53.00 is still due on " + order);
+      clerk.awaitText("€40.00 of €93.00 paid");
+      clerk.checkLayout("office-payments-part");
+      clerk.click("button[aria-label*='" + order + "']");
+      clerk.awaitText(order + " is marked as paid.");
+      clerk.assertContent();
+    }
+  }
 }
