@@ -126,7 +126,7 @@ export class TillMoney extends OfficePart {
     try {
       return await this.once.ask([what, body], (/** @type {string} */ key) => this.desk.post(`/v1/tills/${this.till.till}/${what}`, body, key));
     } catch (/** @type {any} */ error) {
-      if ((error.status === 409 || error.field === '/amount') && await this.showIfOutdated(what)) {
+      if ((error.status === 409 || error.field === 'amount') && await this.showIfOutdated(what)) {
         return null;
       }
       throw error;

@@ -275,6 +275,27 @@ class TillTest {
   }
 
   @Test
+  void shouldTakeNoPartThatAColleagueHasJustMadeTooLarge() {
+    String order = reserve();
+    lookUp(order);
+    clerk
+        .page()
+        .route(
+            "**/v1/tills/*/payments",
+            route -> {
+              colleagueRecords("payments", order, ",'amount':4000");
+              route.resume();
+            });
+    clerk.click("#found #in-parts");
+    clerk.fill("#found #part", "20");
+
+    clerk.click("#found #cash");
+
+    clerk.awaitText("This order has changed in the meantime, so nothing was recorded.");
+    assertThat(clerk.find("#found #total").textContent()).isEqualTo("€6.50");
+  }
+
+  @Test
   void shouldWarnThatAColleagueHasJustMadeTheRefund() {
     String order = sellTwo();
     server.post(show.path("/orders/" + order + "/cancellation"), "{}");
