@@ -190,7 +190,13 @@ public enum VersionedFeature {
    * An order's money movements have a time and an actor. It can be paid in parts, and a provider's
    * refund is recorded in one step.
    */
-  LEDGER(34);
+  LEDGER(34),
+
+  /** A waiting list ignores the categories in which nothing can be bought without a promo code. */
+  PUBLIC_CATEGORIES(34),
+
+  /** An open order can be extended more than once, so that it outlasts a provider's outage. */
+  REPEATED_EXTENSIONS(34);
 
   private final int since;
 

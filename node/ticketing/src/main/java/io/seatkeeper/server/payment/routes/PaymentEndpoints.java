@@ -35,6 +35,7 @@ import io.seatkeeper.server.payment.paylater.PayLaterBooker;
 import io.seatkeeper.server.payment.paylater.PaymentMethods;
 import io.seatkeeper.server.payment.processing.PaymentProcessor;
 import io.seatkeeper.server.payment.processing.PaymentQueuePosition;
+import io.seatkeeper.server.payment.refundretries.RequestedRefunds;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
@@ -60,6 +61,7 @@ public final class PaymentEndpoints {
   private final OrderService orderService;
   private final OrderAccess orderAccess;
   private final PaymentProcessor payments;
+  private final RequestedRefunds refunds;
   private final Providers providers;
   private final PaymentMethods methods;
   private final PayLaterBooker payLater;
@@ -71,6 +73,7 @@ public final class PaymentEndpoints {
       OrderService orderService,
       OrderOperations operations,
       PaymentProcessor payments,
+      RequestedRefunds refunds,
       Providers providers,
       PaymentMethods methods,
       CheckoutGuard checkout,
@@ -78,6 +81,7 @@ public final class PaymentEndpoints {
     this.orderService = orderService;
     this.orderAccess = new OrderAccess(orderService);
     this.payments = payments;
+    this.refunds = refunds;
     this.providers = providers;
     this.methods = methods;
     this.checkout = checkout;
@@ -137,7 +141,7 @@ public final class PaymentEndpoints {
             .with(RETURNS_TOKEN)
             .accepting(Shown.class)
             .returning(200, Order.class)
-            .handle(exchange -> act(exchange, payments::refund)));
+            .handle(exchange -> act(exchange, refunds::refund)));
   }
 
   private void pay(Exchange exchange) {
