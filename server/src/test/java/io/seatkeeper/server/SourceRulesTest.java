@@ -34,7 +34,7 @@ class SourceRulesTest {
       Map.ofEntries(
           Map.entry("core.codec", 38),
           Map.entry("core.engine", 56),
-          Map.entry("core.state", 85),
+          Map.entry("core.state", 84),
           Map.entry("replication", 29),
           Map.entry("replication.cluster", 39),
           Map.entry("server.cli", 31),

@@ -1,6 +1,7 @@
 package io.seatkeeper.core.codec;
 
 import com.google.protobuf.Message;
+import io.seatkeeper.core.codec.format.Deflate;
 import io.seatkeeper.core.codec.format.UnknownFormatException;
 import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.ArchiveBlockMessage;

@@ -6,6 +6,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.codec.format.Deflate;
 import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.ArchiveBlockMessage;
 import io.seatkeeper.core.codec.wire.ArchiveFolderMessage;

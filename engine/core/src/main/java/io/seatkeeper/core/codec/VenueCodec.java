@@ -2,6 +2,7 @@ package io.seatkeeper.core.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.codec.format.Deflate;
 import io.seatkeeper.core.codec.format.UnknownFormatException;
 import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.VenueMessage;

@@ -1,5 +1,6 @@
 package io.seatkeeper.core.engine;
 
+import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.util.regex.Pattern;
 
@@ -115,7 +116,7 @@ public final class Limits {
   public static final int GROUPS = 1_000_000;
 
   /** Additional payments of one order, and likewise its partial refunds. */
-  public static final int LEDGER_ENTRIES = 50;
+  public static final int LEDGER_ENTRIES = OrderLedger.MAX_ENTRIES;
 
   public static final int WORKSPACES = 10_000;
 

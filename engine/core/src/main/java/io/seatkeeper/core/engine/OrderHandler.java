@@ -23,13 +23,18 @@ import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.issuing.OrderConversion;
 import io.seatkeeper.core.ledger.OrderAccounting;
+import io.seatkeeper.core.ledger.PaymentCommands;
 import io.seatkeeper.core.ledger.PaymentRecords;
+import io.seatkeeper.core.ledger.RefundCommands;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.OrderCancelled;
 import io.seatkeeper.core.outcome.Outcome.OrderConfirmed;
 import io.seatkeeper.core.outcome.Outcome.OrderFailed;
 import io.seatkeeper.core.outcome.Outcome.OrderVoided;
+import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
+import io.seatkeeper.core.outcome.Outcome.RefundFailureRecorded;
+import io.seatkeeper.core.outcome.Outcome.RefundRecorded;
 import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
@@ -55,8 +60,6 @@ final class OrderHandler implements Handler<OrderCommand> {
   private final OrderTransitions transitions;
   private final TicketHandler tickets;
   private final PaymentAttemptHandler attempts;
-  private final PaymentHandler payments;
-  private final RefundHandler refunds;
 
   OrderHandler(
       ShardState state,
@@ -71,8 +74,6 @@ final class OrderHandler implements Handler<OrderCommand> {
     this.corrections = corrections;
     this.transitions = transitions;
     this.attempts = attempts;
-    this.payments = new PaymentHandler(state, transitions);
-    this.refunds = new RefundHandler(state, transitions);
     this.prolonging = new ProlongOrderHandler(state, selectionCheck, transitions);
   }
 
@@ -97,10 +98,10 @@ final class OrderHandler implements Handler<OrderCommand> {
       case FailOrder fail -> checkFail(order);
       case CancelOrder cancel -> checkCancel(order);
       case VoidOrder voiding -> checkVoid(order);
-      case RecordPayment payment -> payments.check(payment, order);
-      case RecordPartPayment payment -> payments.check(payment, order);
-      case RecordRefund refund -> refunds.check(refund, order);
-      case RecordProviderRefund refund -> refunds.check(refund, order);
+      case RecordPayment payment -> payments().check(payment, order);
+      case RecordPartPayment payment -> payments().check(payment, order);
+      case RecordRefund refund -> refunds().check(refund, order);
+      case RecordProviderRefund refund -> refunds().check(refund, order);
       case CorrectOrder correct -> corrections.check(correct, order);
       case ConvertOrder convert -> TicketHandler.check(convert, order);
       case ChangeTicket ticket -> tickets.check(ticket, order);
@@ -110,7 +111,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       case ExtendReservation extend -> prolonging.check(extend, order);
       case AdvanceOrderLink advance ->
           advance.link().supersedes(order.link()) ? null : new OrderConfirmed(order.reference(), 0);
-      case RecordRefundFailure failure -> refunds.check(failure, order);
+      case RecordRefundFailure failure -> refunds().check(failure, order);
       case OpenOrder _, StartPurchase _ ->
           throw new IllegalStateException("it has its own handler");
     };
@@ -166,14 +167,40 @@ final class OrderHandler implements Handler<OrderCommand> {
       case ConfirmExpiredOrder _ -> attempts.confirmLate(order);
       case ExtendReservation extend -> prolonging.apply(extend, order);
       case AdvanceOrderLink advance -> tickets.apply(advance, order);
-      case RecordPayment payment -> payments.apply(payment, order);
-      case RecordPartPayment payment -> payments.apply(payment, order);
-      case RecordRefund refund -> refunds.apply(refund, order);
-      case RecordProviderRefund refund -> refunds.apply(refund, order);
-      case RecordRefundFailure failure -> refunds.apply(failure, order);
+      case RecordPayment payment -> paymentRecorded(payments().apply(payment, order));
+      case RecordPartPayment payment -> paymentRecorded(payments().apply(payment, order));
+      case RecordRefund refund -> refundRecorded(order, refunds().apply(refund, order));
+      case RecordProviderRefund refund -> refundRecorded(order, refunds().apply(refund, order));
+      case RecordRefundFailure failure -> {
+        OrderView next = refunds().apply(failure, order);
+        transitions.storeAndPublish(next);
+        yield new RefundFailureRecorded(reference, next.state());
+      }
       case OpenOrder _, StartPurchase _ ->
           throw new IllegalStateException("it has its own handler");
     };
+  }
+
+  private PaymentCommands payments() {
+    return new PaymentCommands(state.featureVersion(), state.wallMillis(), transitions.stamp());
+  }
+
+  private RefundCommands refunds() {
+    return new RefundCommands(state.wallMillis(), transitions.stamp());
+  }
+
+  private Outcome paymentRecorded(OrderView next) {
+    transitions.storeAndPublish(next);
+    return new PaymentRecorded(next.reference(), next.state());
+  }
+
+  /** A provider's refund may have ended the order. */
+  private Outcome refundRecorded(OrderView order, OrderView next) {
+    if (order.state().isBooked() && !next.state().isBooked()) {
+      return new OrderCancelled(order.reference(), next.state(), transitions.end(order, next));
+    }
+    transitions.storeAndPublish(next);
+    return new RefundRecorded(order.reference());
   }
 
   /** A reservation's deposits become due for refund when it ends. */

@@ -16,8 +16,7 @@ public final class PaymentRecords {
   private PaymentRecords() {}
 
   /** Records the order's own payment. If the order has ended, the money is due for refund. */
-  public static OrderView addOwn(
-      OrderView order, String payment, @Nullable Stamp stamp, long wallMillis) {
+  static OrderView addOwn(OrderView order, String payment, @Nullable Stamp stamp, long wallMillis) {
     OrderState next = order.state().isBooked() ? OrderState.CAPTURED : OrderState.REFUND_DUE;
     OrderView paidOrder = order.withPayment(next, wallMillis, payment, "");
     return stamp == null
@@ -26,12 +25,12 @@ public final class PaymentRecords {
   }
 
   /** Records another payment that counts towards the total. */
-  public static OrderView addFurther(OrderView order, Movement payment, long wallMillis) {
+  static OrderView addFurther(OrderView order, Movement payment, long wallMillis) {
     return order.withLedger(OrderAccounting.correctedLedger(order).with(payment), wallMillis);
   }
 
   /** Records a payment of any amount, in any state after the checkout. */
-  public static OrderView addPart(OrderView order, String payment, long amount, Stamp stamp) {
+  static OrderView addPart(OrderView order, String payment, long amount, Stamp stamp) {
     long now = stamp.wallMillis();
     if (!order.wasCaptured() && amount == order.charged()) {
       return addOwn(order, payment, stamp, now);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Records money that has gone back to a buyer at the provider, whether it was due or not. It
  * settles what is due, and the organiser gives up the rest, so that it is never refunded again.
  */
-public final class ProviderRefundRecords {
+final class ProviderRefundRecords {
   private ProviderRefundRecords() {}
 
   /**
@@ -24,8 +24,7 @@ public final class ProviderRefundRecords {
    *
    * @return empty if the order does not have the payment, or has no money left
    */
-  public static List<Movement> sharesOf(
-      RecordProviderRefund command, OrderView order, Stamp stamp) {
+  static List<Movement> sharesOf(RecordProviderRefund command, OrderView order, Stamp stamp) {
     List<String> payments = order.payments().stream().map(Movement::payment).toList();
     List<String> sources =
         payments.contains(command.payment())
@@ -44,7 +43,7 @@ public final class ProviderRefundRecords {
   }
 
   /** The order afterwards. It ends if it loses its last money, and that was not all due. */
-  public static OrderView add(RecordProviderRefund command, OrderView order, Stamp stamp) {
+  static OrderView add(RecordProviderRefund command, OrderView order, Stamp stamp) {
     List<Movement> shares = sharesOf(command, order, stamp);
     long now = stamp.wallMillis();
     if (order.ledger().duplicatePayments().contains(command.payment())) {

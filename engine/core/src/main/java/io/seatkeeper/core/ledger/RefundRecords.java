@@ -11,10 +11,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Records the refunds that were due, and the reversal of any refund or chargeback. */
-public final class RefundRecords {
+final class RefundRecords {
   private RefundRecords() {}
 
-  public static OrderView add(OrderView order, Movement refund, long wallMillis) {
+  static OrderView add(OrderView order, Movement refund, long wallMillis) {
     boolean implied =
         refund.stamp() == null
             && !order.isCorrected()
@@ -37,7 +37,7 @@ public final class RefundRecords {
    * Records that a refund's money has come back, so it is due again. What a chargeback took beyond
    * the refund due belongs to the organiser again instead.
    */
-  public static OrderView reverse(
+  static OrderView reverse(
       OrderView order, String reference, @Nullable Stamp stamp, long wallMillis) {
     if (order.state() == OrderState.REFUNDED) {
       OrderView reopened =
@@ -58,7 +58,7 @@ public final class RefundRecords {
   }
 
   /** The amount by which the reversal of a chargeback raises the total of an order with tickets. */
-  public static long restoredPrice(OrderView order, String reference) {
+  static long restoredPrice(OrderView order, String reference) {
     if (!order.isPaid() || !Movement.isChargeback(reference)) {
       return 0;
     }

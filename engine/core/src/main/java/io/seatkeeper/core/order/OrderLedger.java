@@ -14,6 +14,9 @@ import java.util.function.Predicate;
 public record OrderLedger(List<Movement> movements, OrderCorrectionHistory corrections) {
   public static final OrderLedger EMPTY = new OrderLedger(List.of(), OrderCorrectionHistory.NONE);
 
+  /** The limit on an order's additional payments, and likewise on its refunds and corrections. */
+  public static final int MAX_ENTRIES = 50;
+
   public OrderLedger {
     movements = List.copyOf(movements);
   }

@@ -14,6 +14,7 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueBuilder;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.chart.Zone;
+import io.seatkeeper.core.codec.format.Deflate;
 import io.seatkeeper.core.codec.format.UnknownFormatException;
 import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.VenueMessage;

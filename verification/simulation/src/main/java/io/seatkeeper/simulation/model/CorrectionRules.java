@@ -17,7 +17,6 @@ import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderCorrectionHistory.Adjustment;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.Stamp;
-import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.OrderState;
@@ -27,12 +26,12 @@ import io.seatkeeper.simulation.issuing.IssuingRules;
 import io.seatkeeper.simulation.issuing.NaiveReturn;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
 import io.seatkeeper.simulation.money.BalanceRules;
+import io.seatkeeper.simulation.money.CorrectedCopies;
 import io.seatkeeper.simulation.resale.ExchangeRules;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** Model rules for correcting paid orders: partial returns, exchanges and price reductions. */
 final class CorrectionRules {
@@ -125,7 +124,9 @@ final class CorrectionRules {
             : correctedOrder(command, order, left, returnedLines, takenLines);
     for (int event : correctedOrder.events()) {
       ModelRejection.throwIf(
-          costInEvent(correctedOrder, event) < 0, Rejection.CORRECTION_TOO_LARGE, reference);
+          CorrectedCopies.costInEvent(correctedOrder, event) < 0,
+          Rejection.CORRECTION_TOO_LARGE,
+          reference);
     }
     ModelRejection.throwIf(
         order.payment().isEmpty() && correctedOrder.total() > 0,
@@ -277,7 +278,7 @@ final class CorrectionRules {
       List<OrderLine> lines,
       List<OrderLine> returnedLines,
       List<OrderLine> takenLines) {
-    OrderCorrectionHistory before = historyOf(order);
+    OrderCorrectionHistory before = CorrectedCopies.historyOf(order);
     List<OrderLine> allReturned = new ArrayList<>(before.returned());
     for (OrderLine line : returnedLines) {
       allReturned.add(
@@ -320,8 +321,13 @@ final class CorrectionRules {
             adjustments,
             before.retainedAtEnd());
     OrderView newOrder =
-        copyOrder(
-            shard.ticketRules.withTicketNumbers(order), order.state(), lines, total, corrections);
+        copies()
+            .copyOrder(
+                shard.ticketRules.withTicketNumbers(order),
+                order.state(),
+                lines,
+                total,
+                corrections);
     if (shard.featureVersion < 12 || order.discount() == 0) {
       return newOrder;
     }
@@ -344,7 +350,7 @@ final class CorrectionRules {
   }
 
   private OrderView fullyReturnedOrder(CorrectOrder command, OrderView order) {
-    OrderCorrectionHistory before = historyOf(order);
+    OrderCorrectionHistory before = CorrectedCopies.historyOf(order);
     OrderCorrectionHistory corrections =
         new OrderCorrectionHistory(
             before.count() + 1,
@@ -355,116 +361,15 @@ final class CorrectionRules {
             command.kept());
     OrderState next =
         order.state() == OrderState.CAPTURED ? OrderState.REFUND_DUE : OrderState.CANCELLED;
-    OrderView endedOrder = copyOrder(order, next, order.lines(), order.total(), corrections);
+    OrderView endedOrder =
+        copies().copyOrder(order, next, order.lines(), order.total(), corrections);
     return next == OrderState.REFUND_DUE && BalanceRules.netBalance(endedOrder) <= 0
-        ? copyOrder(order, OrderState.REFUNDED, order.lines(), order.total(), corrections)
+        ? copies().copyOrder(order, OrderState.REFUNDED, order.lines(), order.total(), corrections)
         : endedOrder;
   }
 
-  /** A corrected order whose first payment took an amount. */
-  OrderView withChargedAmount(OrderView order, long amount) {
-    OrderCorrectionHistory before = historyOf(order);
-    OrderCorrectionHistory corrections =
-        new OrderCorrectionHistory(
-            before.count(),
-            before.firstEvent(),
-            amount,
-            before.returned(),
-            before.adjustments(),
-            before.retainedAtEnd());
-    return copyOrder(order, order.state(), order.lines(), order.total(), corrections);
-  }
-
-  /** An order with a payment that counts for what it costs. */
-  OrderView withFurtherPayment(OrderView order, Movement payment) {
-    OrderView copy =
-        copyOrder(order, order.state(), order.lines(), order.total(), historyOf(order));
-    return copy.withLedger(copy.ledger().with(payment), shard.wallMillis);
-  }
-
-  /** An order with tickets, after a provider's refund or its reversal has changed its total. */
-  OrderView withTotalChangedBy(OrderView order, @Nullable IssuedFacts facts, long change) {
-    OrderCorrectionHistory before = historyOf(order);
-    List<Adjustment> adjustments = new ArrayList<>(before.adjustments());
-    long rest = change;
-    for (int event : order.events()) {
-      long share = Math.min(-rest, costInEvent(withChargedAmount(order, before.charged()), event));
-      if (share > 0) {
-        adjustments.add(new Adjustment(event, -share));
-        rest += share;
-      }
-    }
-    for (int at = adjustments.size() - 1; rest > 0; at--) {
-      Adjustment goodwill = adjustments.get(at);
-      if (goodwill.amount() < -rest) {
-        adjustments.set(at, new Adjustment(goodwill.event(), goodwill.amount() + rest));
-        rest = 0;
-      } else if (goodwill.amount() < 0) {
-        rest += adjustments.remove(at).amount();
-      }
-    }
-    OrderView after =
-        copyOrder(
-            order,
-            order.state(),
-            order.lines(),
-            order.total() + change,
-            new OrderCorrectionHistory(
-                before.count() + 1,
-                before.firstEvent(),
-                before.charged(),
-                before.returned(),
-                adjustments,
-                0));
-    Statement statement = new Statement(shard.wallMillis, List.of(), List.of(), change);
-    return facts == null ? after : after.withIssued(facts.with(statement));
-  }
-
-  private static OrderCorrectionHistory historyOf(OrderView order) {
-    OrderCorrectionHistory history = order.ledger().corrections();
-    return history.equals(OrderCorrectionHistory.NONE)
-        ? new OrderCorrectionHistory(
-            0, order.lines().getFirst().event(), order.total(), List.of(), List.of(), 0)
-        : history;
-  }
-
-  private OrderView copyOrder(
-      OrderView order,
-      OrderState state,
-      List<OrderLine> lines,
-      long total,
-      OrderCorrectionHistory corrections) {
-    return new OrderView(
-        order.workspace(),
-        order.group(),
-        order.reference(),
-        order.token(),
-        order.buyer(),
-        state,
-        order.currency(),
-        lines,
-        order.orderFee(),
-        total,
-        order.payByLogMillis(),
-        order.openedWallMillis(),
-        shard.wallMillis,
-        order.idempotencyId(),
-        corrections.charged() == 0 ? "" : order.payment(),
-        order.refund(),
-        order.explicitLedger().with(corrections),
-        order.annotations());
-  }
-
-  private static long costInEvent(OrderView order, int event) {
-    OrderCorrectionHistory corrections = order.ledger().corrections();
-    long cost = corrections.firstEvent() == event ? order.orderFee() : 0;
-    for (OrderLine line : order.lines()) {
-      cost += line.event() == event ? cost(line) : 0;
-    }
-    for (Adjustment adjustment : corrections.adjustments()) {
-      cost += adjustment.event() == event ? adjustment.amount() : 0;
-    }
-    return cost;
+  private CorrectedCopies copies() {
+    return new CorrectedCopies(shard.wallMillis);
   }
 
   private static long cost(OrderLine line) {

@@ -19,12 +19,16 @@ import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.Stamp;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.simulation.money.BalanceRules;
+import io.seatkeeper.simulation.money.ModelOrders;
+import io.seatkeeper.simulation.money.PaymentRules;
+import io.seatkeeper.simulation.money.RefundRules;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +36,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Model rules for the life cycle of an order, from opening to refund. */
-final class OrderRules {
+final class OrderRules implements ModelOrders {
   private static final Comparator<OrderView> BY_DEADLINE =
       Comparator.comparingLong(OrderView::payByLogMillis)
           .thenComparing(OrderView::group)
@@ -52,13 +56,8 @@ final class OrderRules {
     this.openRules = new OpenOrderRules(shard, saleRules);
     this.correctionRules = new CorrectionRules(shard, saleRules, openRules);
     this.annotationRules = new OrderAnnotationRules(shard);
-    this.paymentRules = new PaymentRules(shard, correctionRules, annotationRules);
-    this.refundRules =
-        new RefundRules(
-            shard,
-            correctionRules,
-            paymentRules,
-            order -> releasePlaces(order, Change.Reason.RELEASED));
+    this.paymentRules = new PaymentRules(this);
+    this.refundRules = new RefundRules(this, paymentRules);
   }
 
   Outcome apply(OrderCommand command) {
@@ -112,8 +111,8 @@ final class OrderRules {
   }
 
   private Outcome recordAttempt(RecordPaymentAttempt command) {
-    checkText(command.payment(), 1, "payment");
-    checkText(command.method(), 1, "method");
+    PaymentRules.checkText(command.payment(), 1, "payment");
+    PaymentRules.checkText(command.method(), 1, "method");
     OrderView order = update(command, OrderAnnotationRules::withAttempt);
     return new Outcome.PaymentRecorded(order.reference(), order.state());
   }
@@ -130,7 +129,7 @@ final class OrderRules {
   }
 
   private Outcome confirm(ConfirmOrder command) {
-    checkText(command.payment(), 0, "payment");
+    PaymentRules.checkText(command.payment(), 0, "payment");
     OrderView order = requireOrder(command);
     if (order.state() == OrderState.CONFIRMED || order.state() == OrderState.CAPTURED) {
       checkSamePayment(order.payment(), command.payment(), order);
@@ -326,13 +325,38 @@ final class OrderRules {
     return event.objects.get(line.object());
   }
 
-  OrderView requireOrder(OrderCommand command) {
-    return shard.requireOrder(command);
+  @Override
+  public int featureVersion() {
+    return shard.featureVersion;
   }
 
-  static void checkText(String text, int minLength, String subject) {
-    ModelRejection.throwIf(
-        text.length() < minLength || text.length() > 128, Rejection.MALFORMED_COMMAND, subject);
+  @Override
+  public long wallMillis() {
+    return shard.wallMillis;
+  }
+
+  @Override
+  public @Nullable Stamp stamp() {
+    return shard.stamp();
+  }
+
+  @Override
+  public OrderView withReceiptNumber(OrderView order) {
+    return annotationRules.withReceiptNumber(order);
+  }
+
+  @Override
+  public int store(OrderView order, OrderView next) {
+    shard.beginChange();
+    boolean ends = order.state().isBooked() && !next.state().isBooked();
+    int freedCount = ends ? releasePlaces(order, Change.Reason.RELEASED) : 0;
+    replace(order, next);
+    return freedCount;
+  }
+
+  @Override
+  public OrderView requireOrder(OrderCommand command) {
+    return shard.requireOrder(command);
   }
 
   private static void checkSamePayment(String expected, String actual, OrderView order) {

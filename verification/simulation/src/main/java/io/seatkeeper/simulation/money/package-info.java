@@ -1,4 +1,4 @@
-/** The reference model's rules for the balance of an order. */
+/** The reference model's rules for an order's payments, refunds and balance. */
 @NullMarked
 package io.seatkeeper.simulation.money;
 

@@ -1,4 +1,4 @@
-/** Frames and decoding errors, shared by all stored formats. */
+/** Frames, compression and decoding errors, shared by all stored formats. */
 @NullMarked
 package io.seatkeeper.core.codec.format;
 

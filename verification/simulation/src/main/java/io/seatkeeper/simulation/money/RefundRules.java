@@ -1,9 +1,8 @@
-package io.seatkeeper.simulation.model;
+package io.seatkeeper.simulation.money;
 
 import io.seatkeeper.core.command.OrderCommand.RecordProviderRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
-import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.Movement.Kind;
@@ -14,27 +13,17 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.simulation.issuing.IssuingRules;
-import io.seatkeeper.simulation.money.BalanceRules;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToIntFunction;
 
-/**
- * Model rules for refunds, chargebacks and their reversals.
- *
- * @param release frees an order's places, and counts their lines
- */
-record RefundRules(
-    NaiveShard shard,
-    CorrectionRules corrections,
-    PaymentRules payments,
-    ToIntFunction<OrderView> release) {
-  Outcome record(RecordRefund command) {
-    OrderRules.checkText(command.refund(), 1, "refund");
-    OrderRules.checkText(command.payment(), 0, "payment");
+/** Model rules for refunds, chargebacks and their reversals. */
+public record RefundRules(ModelOrders shard, PaymentRules payments) {
+  public Outcome record(RecordRefund command) {
+    PaymentRules.checkText(command.refund(), 1, "refund");
+    PaymentRules.checkText(command.payment(), 0, "payment");
     ModelRejection.throwIf(command.amount() < 0, Rejection.MALFORMED_COMMAND, "amount");
     OrderView order = shard.requireOrder(command);
     if (order.ledger().reversals().contains(command.refund())) {
@@ -63,15 +52,15 @@ record RefundRules(
             with(order, List.of(Movement.refund(command.refund(), payment, amount, shard.stamp()))),
             command.refund());
     boolean implied =
-        shard.featureVersion < 34
+        shard.featureVersion() < 34
             && !BalanceRules.isCorrected(order)
             && next.state() != order.state();
-    store(order, implied ? next.withLedger(order.ledger(), shard.wallMillis) : next);
+    shard.store(order, implied ? next.withLedger(order.ledger(), shard.wallMillis()) : next);
     return new Outcome.RefundRecorded(order.reference());
   }
 
-  Outcome record(RecordProviderRefund command) {
-    OrderRules.checkText(command.refund(), 1, "refund");
+  public Outcome record(RecordProviderRefund command) {
+    PaymentRules.checkText(command.refund(), 1, "refund");
     PaymentRules.checkMovement(command.payment(), command.amount());
     OrderView order = shard.requireOrder(command);
     if (order.ledger().reversals().contains(command.refund())
@@ -85,20 +74,21 @@ record RefundRules(
     long lost = BalanceRules.netPaid(order) - BalanceRules.netPaid(next);
     long unplanned = order.wasCaptured() ? lost - Math.max(0, BalanceRules.netBalance(order)) : 0;
     if (unplanned <= 0) {
-      store(order, settled(payments.afterDeposits(next), command.refund()));
+      shard.store(order, settled(payments.afterDeposits(next), command.refund()));
     } else if (order.state() == OrderState.CAPTURED
         && (command.keepsTickets() || BalanceRules.netPaid(next) > 0)) {
       shares.add(shares.removeLast().withWaiver(new Waiver(unplanned, 0)));
-      IssuedFacts facts = IssuingRules.known(order, shard.featureVersion);
-      store(order, corrections.withTotalChangedBy(with(order, shares), facts, -unplanned));
+      IssuedFacts facts = IssuingRules.known(order, shard.featureVersion());
+      shard.store(
+          order,
+          new CorrectedCopies(shard.wallMillis())
+              .withTotalChangedBy(with(order, shares), facts, -unplanned));
     } else {
       OrderView ended =
           order.state().isBooked() ? order.withState(OrderState.REFUND_DUE, 0) : order;
       long fee = Math.max(0, lost - BalanceRules.netBalance(ended));
       shares.add(shares.removeLast().withWaiver(new Waiver(0, fee)));
-      shard.beginChange();
-      int freed = order.state().isBooked() ? release.applyAsInt(order) : 0;
-      shard.replaceOrder(order, settled(with(ended, shares), command.refund()), TicketAction.NONE);
+      int freed = shard.store(order, settled(with(ended, shares), command.refund()));
       if (order.state().isBooked()) {
         return new Outcome.OrderCancelled(order.reference(), OrderState.REFUNDED, freed);
       }
@@ -106,9 +96,9 @@ record RefundRules(
     return new Outcome.RefundRecorded(order.reference());
   }
 
-  Outcome record(RecordRefundFailure command) {
+  public Outcome record(RecordRefundFailure command) {
     String reference = command.refund();
-    OrderRules.checkText(reference, 1, "refund");
+    PaymentRules.checkText(reference, 1, "refund");
     OrderView order = shard.requireOrder(command);
     if (order.ledger().reversals().contains(reference)) {
       return new Outcome.RefundFailureRecorded(order.reference(), order.state());
@@ -119,25 +109,25 @@ record RefundRules(
         Rejection.REFUND_NOT_DUE,
         order.reference());
     long price = priceWonBack(order, refunds);
-    IssuedFacts facts = IssuingRules.known(order, shard.featureVersion);
+    IssuedFacts facts = IssuingRules.known(order, shard.featureVersion());
     ModelRejection.throwIf(
         price > 0 && facts == null, Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
     ModelRejection.throwIf(
         order.ledger().reversals().size() >= 50, Rejection.TOO_MUCH_STATE, "refunds of an order");
     OrderView next =
         reversed(order.withLedger(order.explicitLedger(), 0), reference, refunds, price)
-            .withPayment(OrderState.REFUND_DUE, shard.wallMillis, order.payment(), "");
+            .withPayment(OrderState.REFUND_DUE, shard.wallMillis(), order.payment(), "");
     if (order.state() != OrderState.REFUNDED || BalanceRules.netBalance(next) == 0) {
       String settledBy = order.refund().equals(reference) ? "" : order.refund();
       next =
           reversed(order, reference, refunds, price)
-              .withPayment(order.state(), shard.wallMillis, order.payment(), settledBy);
+              .withPayment(order.state(), shard.wallMillis(), order.payment(), settledBy);
     }
     next =
         price > 0
-            ? corrections.withTotalChangedBy(next, facts, price)
+            ? new CorrectedCopies(shard.wallMillis()).withTotalChangedBy(next, facts, price)
             : payments.afterDeposits(next);
-    store(order, next);
+    shard.store(order, next);
     return new Outcome.RefundFailureRecorded(order.reference(), next.state());
   }
 
@@ -149,14 +139,14 @@ record RefundRules(
         price += refund.stamp() == null ? refund.amount() : refund.waiver().price();
       }
     }
-    return shard.featureVersion < 34 || order.state() != OrderState.CAPTURED
+    return shard.featureVersion() < 34 || order.state() != OrderState.CAPTURED
         ? 0
         : Math.min(price, order.corrections().goodwillTotal());
   }
 
   private OrderView reversed(
       OrderView order, String reference, List<Movement> refunds, long price) {
-    if (shard.featureVersion < 34 || refunds.isEmpty()) {
+    if (shard.featureVersion() < 34 || refunds.isEmpty()) {
       List<Movement> others = new ArrayList<>(order.ledger().movements());
       others.removeAll(refunds);
       return with(
@@ -211,17 +201,12 @@ record RefundRules(
     for (Movement movement : movements) {
       ledger = ledger.with(movement);
     }
-    return order.withLedger(ledger, shard.wallMillis);
+    return order.withLedger(ledger, shard.wallMillis());
   }
 
   private OrderView settled(OrderView order, String refund) {
     return order.state() == OrderState.REFUND_DUE && BalanceRules.netBalance(order) == 0
-        ? order.withPayment(OrderState.REFUNDED, shard.wallMillis, order.payment(), refund)
+        ? order.withPayment(OrderState.REFUNDED, shard.wallMillis(), order.payment(), refund)
         : order;
-  }
-
-  private void store(OrderView order, OrderView next) {
-    shard.beginChange();
-    shard.replaceOrder(order, next, TicketAction.NONE);
   }
 }

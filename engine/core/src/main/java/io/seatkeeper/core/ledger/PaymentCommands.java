@@ -1,11 +1,10 @@
-package io.seatkeeper.core.engine;
+package io.seatkeeper.core.ledger;
 
 import io.seatkeeper.core.command.OrderCommand.RecordPartPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
-import io.seatkeeper.core.ledger.OrderAccounting;
-import io.seatkeeper.core.ledger.PaymentRecords;
 import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.Movement.Kind;
+import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.Stamp;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
@@ -13,15 +12,14 @@ import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
 import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Records captured payments, in any state after an order's checkout. */
-record PaymentHandler(ShardState state, OrderTransitions transitions) {
-  @Nullable Outcome check(RecordPayment command, OrderView order) {
+/** Checks the commands that record a captured payment, and gives the order after them. */
+public record PaymentCommands(int featureVersion, long wallMillis, @Nullable Stamp stamp) {
+  public @Nullable Outcome check(RecordPayment command, OrderView order) {
     Rejected rejection = checkPayable(order);
     if (rejection != null) {
       return rejection;
@@ -35,22 +33,20 @@ record PaymentHandler(ShardState state, OrderTransitions transitions) {
     return order.wasCaptured() ? recorded(order) : null;
   }
 
-  Outcome apply(RecordPayment command, OrderView order) {
-    long now = state.wallMillis();
-    Stamp stamp = transitions.stamp();
+  public OrderView apply(RecordPayment command, OrderView order) {
     String payment = command.payment();
     if (!isExtraPayment(command, order)) {
-      return store(PaymentRecords.addOwn(withCapturedAmount(command, order), payment, stamp, now));
+      return PaymentRecords.addOwn(withCapturedAmount(command, order), payment, stamp, wallMillis);
     }
     if (countsTowardsTotal(command, order)) {
       Movement further = Movement.payment(Kind.PAYMENT, payment, command.taken(), stamp);
-      return store(PaymentRecords.addFurther(order, further, now));
+      return PaymentRecords.addFurther(order, further, wallMillis);
     }
     Movement duplicate = Movement.payment(Kind.DUPLICATE_PAYMENT, payment, order.charged(), stamp);
-    return store(order.withLedger(order.ledger().with(duplicate), now));
+    return order.withLedger(order.ledger().with(duplicate), wallMillis);
   }
 
-  @Nullable Outcome check(RecordPartPayment command, OrderView order) {
+  public @Nullable Outcome check(RecordPartPayment command, OrderView order) {
     Rejected rejection = checkPayable(order);
     if (rejection != null) {
       return rejection;
@@ -73,13 +69,13 @@ record PaymentHandler(ShardState state, OrderTransitions transitions) {
         : checkLedgerLimit(order.ledger().furtherPayments());
   }
 
-  Outcome apply(RecordPartPayment command, OrderView order) {
-    Stamp stamp = Objects.requireNonNull(transitions.stamp());
-    return store(PaymentRecords.addPart(order, command.payment(), command.amount(), stamp));
+  public OrderView apply(RecordPartPayment command, OrderView order) {
+    return PaymentRecords.addPart(
+        order, command.payment(), command.amount(), Objects.requireNonNull(stamp));
   }
 
   static @Nullable Rejected checkLedgerLimit(List<?> entries) {
-    return entries.size() < Limits.LEDGER_ENTRIES
+    return entries.size() < OrderLedger.MAX_ENTRIES
         ? null
         : new Rejected(Rejection.TOO_MUCH_STATE, "payments of an order");
   }
@@ -118,7 +114,7 @@ record PaymentHandler(ShardState state, OrderTransitions transitions) {
    * different one than its authorisation. An uncaptured order has no duplicate payment.
    */
   private boolean isCapture(RecordPayment command, OrderView order) {
-    return VersionedFeature.CAPTURING.isEnabledAt(state.featureVersion())
+    return VersionedFeature.CAPTURING.isEnabledAt(featureVersion)
         && command.evenSecond()
         && !order.wasCaptured()
         && order.extraPaymentAmount(command.payment()) == 0
@@ -144,11 +140,6 @@ record PaymentHandler(ShardState state, OrderTransitions transitions) {
   /** Whether an additional payment counts towards the total of an already captured order. */
   private static boolean countsTowardsTotal(RecordPayment command, OrderView order) {
     return command.taken() > 0 && order.wasCaptured();
-  }
-
-  private Outcome store(OrderView order) {
-    transitions.storeAndPublish(order);
-    return recorded(order);
   }
 
   private static Outcome recorded(OrderView order) {

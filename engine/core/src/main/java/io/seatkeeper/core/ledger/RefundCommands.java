@@ -1,28 +1,25 @@
-package io.seatkeeper.core.engine;
+package io.seatkeeper.core.ledger;
 
 import io.seatkeeper.core.command.OrderCommand.RecordProviderRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
-import io.seatkeeper.core.ledger.ProviderRefundRecords;
-import io.seatkeeper.core.ledger.RefundRecords;
 import io.seatkeeper.core.order.Movement;
+import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.Stamp;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.OrderCancelled;
 import io.seatkeeper.core.outcome.Outcome.RefundFailureRecorded;
 import io.seatkeeper.core.outcome.Outcome.RefundRecorded;
 import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.ShardState;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Records refunds, chargebacks and their reversals. */
-record RefundHandler(ShardState state, OrderTransitions transitions) {
-  @Nullable Outcome check(RecordRefund command, OrderView order) {
+/** Checks the commands that record a refund or its reversal, and gives the order after them. */
+public record RefundCommands(long wallMillis, @Nullable Stamp stamp) {
+  public @Nullable Outcome check(RecordRefund command, OrderView order) {
     if (order.ledger().reversals().contains(command.refund())) {
       return new RefundRecorded(order.reference());
     }
@@ -42,41 +39,35 @@ record RefundHandler(ShardState state, OrderTransitions transitions) {
     }
     return command.amount() > amountDue
         ? new Rejected(Rejection.REFUND_TOO_LARGE, order.reference())
-        : PaymentHandler.checkLedgerLimit(order.ledger().refunds());
+        : PaymentCommands.checkLedgerLimit(order.ledger().refunds());
   }
 
-  Outcome apply(RecordRefund command, OrderView order) {
+  public OrderView apply(RecordRefund command, OrderView order) {
     String payment = paymentOf(command, order);
     long amount = command.amount() == 0 ? order.refundDueOf(payment) : command.amount();
-    Movement refund = Movement.refund(command.refund(), payment, amount, transitions.stamp());
-    transitions.storeAndPublish(RefundRecords.add(order, refund, state.wallMillis()));
-    return new RefundRecorded(order.reference());
+    Movement refund = Movement.refund(command.refund(), payment, amount, stamp);
+    return RefundRecords.add(order, refund, wallMillis);
   }
 
-  @Nullable Outcome check(RecordProviderRefund command, OrderView order) {
+  public @Nullable Outcome check(RecordProviderRefund command, OrderView order) {
     if (order.ledger().reversals().contains(command.refund())
         || hasRefund(order, command.refund())) {
       return new RefundRecorded(order.reference());
     }
-    return ProviderRefundRecords.sharesOf(command, order, stamp()).isEmpty()
+    return ProviderRefundRecords.sharesOf(command, order, Objects.requireNonNull(stamp)).isEmpty()
         ? new Rejected(Rejection.REFUND_NOT_DUE, order.reference())
-        : PaymentHandler.checkLedgerLimit(order.ledger().refunds());
+        : PaymentCommands.checkLedgerLimit(order.ledger().refunds());
   }
 
-  Outcome apply(RecordProviderRefund command, OrderView order) {
-    OrderView next = ProviderRefundRecords.add(command, order, stamp());
-    if (order.state().isBooked() && !next.state().isBooked()) {
-      return new OrderCancelled(order.reference(), next.state(), transitions.end(order, next));
-    }
-    transitions.storeAndPublish(next);
-    return new RefundRecorded(order.reference());
+  public OrderView apply(RecordProviderRefund command, OrderView order) {
+    return ProviderRefundRecords.add(command, order, Objects.requireNonNull(stamp));
   }
 
   /**
    * An unrecorded refund may fail while a refund is due: the report of its success may still
    * arrive, and must then be ignored.
    */
-  @Nullable Outcome check(RecordRefundFailure command, OrderView order) {
+  public @Nullable Outcome check(RecordRefundFailure command, OrderView order) {
     List<String> reversals = order.ledger().reversals();
     if (reversals.contains(command.refund())) {
       return new RefundFailureRecorded(order.reference(), order.state());
@@ -85,25 +76,18 @@ record RefundHandler(ShardState state, OrderTransitions transitions) {
       return new Rejected(Rejection.REFUND_NOT_DUE, order.reference());
     }
     // The conversion could not tell a raised total from a retained fee.
-    if (transitions.stamp() != null
+    if (stamp != null
         && order.awaitsConversion()
         && RefundRecords.restoredPrice(order, command.refund()) > 0) {
       return new Rejected(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
     }
-    return reversals.size() < Limits.LEDGER_ENTRIES
+    return reversals.size() < OrderLedger.MAX_ENTRIES
         ? null
         : new Rejected(Rejection.TOO_MUCH_STATE, "refunds of an order");
   }
 
-  Outcome apply(RecordRefundFailure command, OrderView order) {
-    OrderView next =
-        RefundRecords.reverse(order, command.refund(), transitions.stamp(), state.wallMillis());
-    transitions.storeAndPublish(next);
-    return new RefundFailureRecorded(order.reference(), next.state());
-  }
-
-  private Stamp stamp() {
-    return Objects.requireNonNull(transitions.stamp());
+  public OrderView apply(RecordRefundFailure command, OrderView order) {
+    return RefundRecords.reverse(order, command.refund(), stamp, wallMillis);
   }
 
   private static boolean hasRefund(OrderView order, String reference) {

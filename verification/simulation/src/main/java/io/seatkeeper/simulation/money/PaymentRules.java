@@ -1,9 +1,8 @@
-package io.seatkeeper.simulation.model;
+package io.seatkeeper.simulation.money;
 
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.RecordPartPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
-import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.Movement.Kind;
 import io.seatkeeper.core.order.OrderLedger;
@@ -12,19 +11,17 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.simulation.money.BalanceRules;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Model rules for an order's own payment, its deposits, and its further and duplicate payments. */
-record PaymentRules(
-    NaiveShard shard, CorrectionRules corrections, OrderAnnotationRules annotations) {
+public record PaymentRules(ModelOrders shard) {
   static final long MAX_MONEY = 1_000_000_000_000L;
 
-  Outcome record(RecordPayment command) {
-    OrderRules.checkText(command.payment(), 1, "payment");
+  public Outcome record(RecordPayment command) {
+    checkText(command.payment(), 1, "payment");
     boolean possible = command.taken() >= 0 && command.taken() <= MAX_MONEY;
     ModelRejection.throwIf(!possible, Rejection.MALFORMED_COMMAND, "taken");
     OrderView order = requirePayable(command);
@@ -39,11 +36,14 @@ record PaymentRules(
       return store(order, order);
     }
     boolean ofAmount = command.taken() != 0 && BalanceRules.takesAnyAmount(order);
-    OrderView charged = ofAmount ? corrections.withChargedAmount(order, command.taken()) : order;
+    OrderView charged =
+        ofAmount
+            ? new CorrectedCopies(shard.wallMillis()).withChargedAmount(order, command.taken())
+            : order;
     return store(order, paid(charged, command.payment(), shard.stamp()));
   }
 
-  Outcome record(RecordPartPayment command) {
+  public Outcome record(RecordPartPayment command) {
     String payment = command.payment();
     long amount = command.amount();
     checkMovement(payment, amount);
@@ -69,41 +69,51 @@ record PaymentRules(
           order,
           amount == price
               ? paid(order, payment, shard.stamp())
-              : afterDeposits(corrections.withFurtherPayment(order, deposit)));
+              : afterDeposits(
+                  new CorrectedCopies(shard.wallMillis()).withFurtherPayment(order, deposit)));
     }
     OrderView next =
-        corrections.withFurtherPayment(
-            order, Movement.payment(Kind.PAYMENT, payment, amount, shard.stamp()));
+        new CorrectedCopies(shard.wallMillis())
+            .withFurtherPayment(
+                order, Movement.payment(Kind.PAYMENT, payment, amount, shard.stamp()));
     return store(
         order,
         order.state() == OrderState.REFUNDED
-            ? next.withPayment(OrderState.REFUND_DUE, shard.wallMillis, order.payment(), "")
+            ? next.withPayment(OrderState.REFUND_DUE, shard.wallMillis(), order.payment(), "")
             : next);
   }
 
   /** An order whose total, state or deposits have just changed. */
-  OrderView afterDeposits(OrderView order) {
+  public OrderView afterDeposits(OrderView order) {
     if (order.wasCaptured() || order.ledger().deposits().isEmpty()) {
       return order;
     }
     long open = order.total() - BalanceRules.netPaid(order);
     if (order.state() == OrderState.CONFIRMED && open > 0) {
-      return corrections.withChargedAmount(order, open);
+      return new CorrectedCopies(shard.wallMillis()).withChargedAmount(order, open);
     }
     Movement last = order.ledger().deposits().getLast();
     List<Movement> others = new ArrayList<>(order.ledger().movements());
     others.remove(last);
     OrderView without =
-        order.withLedger(new OrderLedger(others, order.corrections()), shard.wallMillis);
+        order.withLedger(new OrderLedger(others, order.corrections()), shard.wallMillis());
     OrderView paid =
-        paid(corrections.withChargedAmount(without, last.amount()), last.payment(), last.stamp());
+        paid(
+            new CorrectedCopies(shard.wallMillis()).withChargedAmount(without, last.amount()),
+            last.payment(),
+            last.stamp());
     return paid.state() == OrderState.REFUND_DUE && BalanceRules.netPaid(paid) == 0
-        ? paid.withState(OrderState.REFUNDED, shard.wallMillis)
+        ? paid.withState(OrderState.REFUNDED, shard.wallMillis())
         : paid;
   }
 
+  public static void checkText(String text, int minLength, String subject) {
+    ModelRejection.throwIf(
+        text.length() < minLength || text.length() > 128, Rejection.MALFORMED_COMMAND, subject);
+  }
+
   static void checkMovement(String payment, long amount) {
-    OrderRules.checkText(payment, 1, "payment");
+    checkText(payment, 1, "payment");
     ModelRejection.throwIf(amount < 1 || amount > MAX_MONEY, Rejection.MALFORMED_COMMAND, "amount");
   }
 
@@ -123,9 +133,9 @@ record PaymentRules(
   private OrderView paid(OrderView order, String payment, @Nullable Stamp stamp) {
     OrderView stamped = order.withAnnotations(order.annotations().withPaid(stamp));
     return order.state() == OrderState.CONFIRMED
-        ? annotations.withReceiptNumber(
-            stamped.withPayment(OrderState.CAPTURED, shard.wallMillis, payment, ""))
-        : stamped.withPayment(OrderState.REFUND_DUE, shard.wallMillis, payment, "");
+        ? shard.withReceiptNumber(
+            stamped.withPayment(OrderState.CAPTURED, shard.wallMillis(), payment, ""))
+        : stamped.withPayment(OrderState.REFUND_DUE, shard.wallMillis(), payment, "");
   }
 
   private static boolean isOfPrice(RecordPayment command, OrderView order) {
@@ -137,7 +147,7 @@ record PaymentRules(
   /** Whether this is the order's first captured payment, and covers its price. */
   private boolean isFirstPayment(RecordPayment command, OrderView order) {
     boolean known = order.wasCaptured() || BalanceRules.extraAmount(order, command.payment()) > 0;
-    return shard.featureVersion >= 12
+    return shard.featureVersion() >= 12
         && command.evenSecond()
         && isOfPrice(command, order)
         && !known;
@@ -158,18 +168,19 @@ record PaymentRules(
         Rejection.ORDER_STEP_NOT_POSSIBLE,
         order.state());
     if (order.wasCaptured() && command.taken() > 0) {
-      return corrections.withFurtherPayment(
-          order, Movement.payment(Kind.PAYMENT, command.payment(), command.taken(), shard.stamp()));
+      return new CorrectedCopies(shard.wallMillis())
+          .withFurtherPayment(
+              order,
+              Movement.payment(Kind.PAYMENT, command.payment(), command.taken(), shard.stamp()));
     }
     Movement duplicate =
         Movement.payment(Kind.DUPLICATE_PAYMENT, command.payment(), price, shard.stamp());
-    return order.withLedger(order.ledger().with(duplicate), shard.wallMillis);
+    return order.withLedger(order.ledger().with(duplicate), shard.wallMillis());
   }
 
   private Outcome store(OrderView order, OrderView next) {
     if (!next.equals(order)) {
-      shard.beginChange();
-      shard.replaceOrder(order, next, TicketAction.NONE);
+      shard.store(order, next);
     }
     return new Outcome.PaymentRecorded(order.reference(), next.state());
   }

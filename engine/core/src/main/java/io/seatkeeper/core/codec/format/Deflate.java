@@ -1,20 +1,19 @@
-package io.seatkeeper.core.codec;
+package io.seatkeeper.core.codec.format;
 
-import io.seatkeeper.core.codec.format.UnreadableException;
 import java.util.Arrays;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /** Deflate compression that bounds the output size before decompressing. */
-final class Deflate {
+public final class Deflate {
   /** No byte inflates to more than this. */
   private static final int MAX_RATIO = 1032;
 
   private Deflate() {}
 
   /** The deflated bytes after {@code headerBytes} zeros. */
-  static byte[] deflate(byte[] bytes, int headerBytes) {
+  public static byte[] deflate(byte[] bytes, int headerBytes) {
     Deflater deflater = new Deflater();
     try {
       deflater.setInput(bytes);
@@ -39,7 +38,7 @@ final class Deflate {
    * @throws UnreadableException when they inflate to more or less, are damaged, or are followed by
    *     others
    */
-  static byte[] inflate(byte[] bytes, int offset, int length) {
+  public static byte[] inflate(byte[] bytes, int offset, int length) {
     int inputLength = bytes.length - offset;
     if (length > (long) MAX_RATIO * inputLength) {
       throw new UnreadableException(
