@@ -88,7 +88,12 @@ public record OrderLedger(List<Movement> movements, OrderCorrectionHistory corre
   }
 
   private static int legacyRank(Movement movement) {
-    return (movement.returnsMoney() ? Kind.REFUND : movement.kind()).ordinal();
+    return switch (movement.kind()) {
+      case PAYMENT, DEPOSIT -> 0;
+      case DUPLICATE_PAYMENT -> 1;
+      case REFUND, CHARGEBACK -> 2;
+      case REVERSAL, RETAINED_FEE -> 3;
+    };
   }
 
   private List<String> referencesOf(Kind kind) {
