@@ -4,7 +4,6 @@ import static io.seatkeeper.server.model.Run.ORDER;
 import static io.seatkeeper.server.model.Run.objects;
 
 import io.seatkeeper.server.model.Ledger.Event;
-import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -116,7 +115,8 @@ final class BuyerRules {
     run.order(order ->
             order.is(Stage.BOOKED)
                 && !order.mail.isEmpty()
-                && order.refunded + order.due() == 0
+                && order.due() == 0
+                && !order.books.has(movement -> movement.net() < 0)
                 && run.sendsMail(order.event))
         .ifPresent(order -> {
           run.eventually(() -> MailChecks.all(run));

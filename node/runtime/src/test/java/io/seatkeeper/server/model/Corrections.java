@@ -3,7 +3,6 @@ package io.seatkeeper.server.model;
 import static io.seatkeeper.server.model.Run.ORDER;
 
 import io.seatkeeper.server.model.Ledger.Event;
-import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.vertx.core.json.JsonObject;
 import java.util.Collections;
@@ -18,14 +17,81 @@ final class Corrections {
 
   static void returnSeat(Run run) {
     run.order(order -> order.is(Stage.BOOKED, Stage.RESERVED))
-        .ifPresent(order ->
-            choose(run, order)
-                .ifPresent(choice -> {
-                  Ticket ticket = choice.ticket();
-                  if (correct(run, order, ticket, ticket.event(), choice.body())) {
-                    order.remove(List.of(ticket));
-                  }
-                }));
+        .ifPresent(order -> returnSeat(run, order, false));
+  }
+
+  static void retainFee(Run run) {
+    run.order(Corrections::isPaid).ifPresent(order -> returnSeat(run, order, true));
+  }
+
+  /** Takes back all tickets of a card order, and retains a fee. */
+  static void endWithFee(Run run) {
+    run.order(order ->
+            isPaid(order) && order.byCard() && order.seats.stream().noneMatch(seat -> seat.offered))
+        .ifPresent(order -> {
+          Transfers.checkNumbers(run, order);
+          long kept = 1 + run.random.nextLong(order.seats.getFirst().amount());
+          List<String> numbers = order.seats.stream().map(seat -> seat.number).toList();
+          boolean refunds = run.random.nextBoolean();
+          run.step(
+              order,
+              "corrections",
+              JsonObject.of("tickets", numbers, "kept", kept, "refund", refunds));
+          order.remove(order.seats, kept);
+          if (refunds) {
+            order.refundAutomatically();
+          }
+        });
+  }
+
+  private static boolean isPaid(Order order) {
+    return order.is(Stage.BOOKED) && !order.free;
+  }
+
+  private static void returnSeat(Run run, Order order, boolean retains) {
+    choose(run, order)
+        .ifPresent(choice -> {
+          Ticket ticket = choice.ticket();
+          long kept = retains ? 1 + run.random.nextLong(ticket.amount()) : 0;
+          JsonObject body = choice.body().put("kept", kept);
+          if (order.overdrawnWithout(List.of(ticket)) > kept) {
+            reject(run, order, body);
+          } else if (correct(run, order, ticket, ticket.event(), body)) {
+            order.remove(List.of(ticket), kept);
+          }
+        });
+  }
+
+  /** Lowers the total by at most what the order has in its first date. */
+  static void allow(Run run) {
+    run.order(order -> isPaid(order) && order.totalIn(order.event) > 0)
+        .ifPresent(order -> {
+          long most = order.totalIn(order.event);
+          long allowance = run.random.nextInt(8) == 0 ? most : 1 + run.random.nextLong(most) / 2;
+          boolean refunds = run.random.nextBoolean();
+          run.step(order, "corrections", JsonObject.of("allowance", allowance, "refund", refunds));
+          order.adjustments.add(order.event, -allowance);
+          if (refunds) {
+            order.refundAutomatically();
+          }
+        });
+  }
+
+  /** Adds a ticket at the current price, which the buyer then owes. */
+  static void addSeat(Run run) {
+    run.order(order ->
+            isPaid(order)
+                && order.due() == 0
+                && !order.event.cancelled
+                && !order.event.isPaused()
+                && !order.hasOffer(order.event))
+        .ifPresent(order -> {
+          for (Ticket free : run.ledger.free(order.event, 1)) {
+            JsonObject place = named(free).put("ticketType", free.type);
+            run.step(order, "corrections", JsonObject.of("taken", List.of(place)));
+            order.seats.add(free);
+          }
+        });
   }
 
   /**
@@ -46,20 +112,19 @@ final class Corrections {
                                   && !ticket.scanned)
                           .orElse(ticket.event());
                   for (Ticket free : run.ledger.free(event, 1)) {
-                    if (correct(
-                        run,
-                        order,
-                        ticket,
-                        event,
-                        choice.body().put("taken", List.of(named(free))))) {
+                    JsonObject body = choice.body().put("taken", List.of(named(free)));
+                    long amount =
+                        event.price == ticket.event().price ? ticket.amount() : free.amount();
+                    long stays = event == ticket.event() ? amount : 0;
+                    if (order.totalIn(ticket.event()) - ticket.amount() + stays < 0) {
+                      reject(run, order, body);
+                    } else if (correct(run, order, ticket, event, body)) {
                       if (order.is(Stage.BOOKED)) {
                         order.movedFrom.add(ticket.event());
                       }
-                      ticket.moveTo(
-                          event,
-                          free.label(),
-                          event.price == ticket.event().price ? ticket.amount() : free.amount());
+                      ticket.moveTo(event, free.label(), amount);
                       order.events.add(event);
+                      order.countDeposits();
                       Fault.requireEqual(
                           "an exchange keeps the ticket's type and price",
                           run.read(order, "").getLong("total"),
@@ -96,8 +161,7 @@ final class Corrections {
 
   private static boolean correct(Run run, Order order, Ticket ticket, Event to, JsonObject body) {
     if (order.hasOffer(ticket.event()) || order.hasOffer(to)) {
-      run.rejected(
-          run.seller(to), "POST " + ORDER + "/corrections", body, order.event.key, order.reference);
+      reject(run, order, body);
       return false;
     }
     boolean claims =
@@ -111,6 +175,15 @@ final class Corrections {
             order.event.key,
             order.reference)
         .isPresent();
+  }
+
+  private static void reject(Run run, Order order, JsonObject body) {
+    run.rejected(
+        run.seller(order.event),
+        "POST " + ORDER + "/corrections",
+        body,
+        order.event.key,
+        order.reference);
   }
 
   private static JsonObject named(Ticket ticket) {

@@ -3,7 +3,6 @@ package io.seatkeeper.server.model;
 import io.seatkeeper.server.http.TestArchives;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.model.Ledger.Event;
-import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.seatkeeper.server.model.Run.Sent;
 import java.time.Duration;

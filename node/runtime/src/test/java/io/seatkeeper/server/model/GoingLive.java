@@ -1,7 +1,6 @@
 package io.seatkeeper.server.model;
 
 import io.seatkeeper.server.model.Ledger.Event;
-import io.seatkeeper.server.model.Ledger.Order;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;

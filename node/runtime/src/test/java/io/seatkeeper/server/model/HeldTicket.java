@@ -3,7 +3,6 @@ package io.seatkeeper.server.model;
 import static io.seatkeeper.server.model.Run.TICKET;
 import static io.seatkeeper.server.model.Run.objects;
 
-import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

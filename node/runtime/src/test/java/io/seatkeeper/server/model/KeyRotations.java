@@ -1,7 +1,6 @@
 package io.seatkeeper.server.model;
 
 import io.seatkeeper.server.http.TestArchives;
-import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package io.seatkeeper.server.model;
 
+import io.seatkeeper.server.model.Tills.Till;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +31,7 @@ final class Ledger {
 
   final List<Reissues.Withdrawn> withdrawn = new ArrayList<>();
   final Set<String> askedForLinks = new HashSet<>();
+  final List<Till> tills = new ArrayList<>();
   final Map<Workspace, Till> openTills = new HashMap<>();
 
   /** The mail addresses that orders had before their buyers were erased. */
@@ -111,180 +112,12 @@ final class Ledger {
 
   record Basket(String name, List<Order> orders) {}
 
-  static final class Till {
-    final String id;
-    long cash;
-
-    Till(String id) {
-      this.id = id;
-    }
-  }
-
   enum Stage {
     OPEN,
     AUTHORISED,
     RESERVED,
     BOOKED,
     ENDED
-  }
-
-  static final class Order {
-    final Event event;
-    final String reference;
-    String key;
-    final String token;
-    final List<Ticket> seats;
-    final Set<Event> events = new LinkedHashSet<>();
-
-    /** The events whose cancellation took tickets from it. */
-    final Set<Event> cancelledWith = new HashSet<>();
-
-    /** The events from which staff moved a paid ticket. */
-    final Set<Event> movedFrom = new HashSet<>();
-
-    final boolean free;
-    final long fee;
-    Stage stage = Stage.OPEN;
-
-    /** Where its buyer gets mail; empty when no mail is expected. */
-    String mail = "";
-
-    /** How it was to be paid later; empty if it never was. */
-    String way = "";
-
-    String payment = "";
-    boolean byCard;
-    boolean answered;
-
-    /** Whether it counts towards the limit by address while it is still open. */
-    boolean counted;
-
-    /** The file that it was imported from; otherwise empty. */
-    String guestList = "";
-
-    /** What the first payment took; 0 before that. */
-    long charged;
-
-    long taken;
-    long refunded;
-
-    /** What is left of the payments that count towards its price. */
-    long balance;
-
-    long duplicatesDue;
-
-    /** The total that its buyer was first asked to pay later. */
-    long reservedTotal;
-
-    /** What had been refunded when it ended. */
-    long refundedBeforeEnd;
-
-    Order(String reference, String key, String token, List<Ticket> seats) {
-      this.event = seats.getFirst().event();
-      this.reference = reference;
-      this.key = key;
-      this.token = token;
-      this.seats = new ArrayList<>(seats);
-      this.free = seats.stream().allMatch(seat -> seat.amount() == 0);
-      this.fee = free ? 0 : ORDER_FEE;
-      seats.forEach(seat -> events.add(seat.event()));
-    }
-
-    boolean is(Stage... stages) {
-      return List.of(stages).contains(stage);
-    }
-
-    long total() {
-      return fee + seats.stream().mapToLong(Ticket::amount).sum();
-    }
-
-    /** What the organiser may keep. */
-    long worth() {
-      return stage == Stage.BOOKED ? total() : 0;
-    }
-
-    long due() {
-      return Math.max(0, balance - worth()) + duplicatesDue;
-    }
-
-    long owed() {
-      return Math.max(0, worth() - balance);
-    }
-
-    void authorise(String reference) {
-      stage = free ? Stage.BOOKED : Stage.AUTHORISED;
-      payment = reference;
-    }
-
-    /** The price is paid: for the first time, too late, or once more by mistake. */
-    void pay(String reference) {
-      if (charged > 0) {
-        duplicatesDue += charged;
-        taken += charged;
-        return;
-      }
-      payFirst(reference, total());
-    }
-
-    void payFirst(String reference, long amount) {
-      payment = reference;
-      charged = amount;
-      payMore(charged);
-      stage = stage == Stage.ENDED ? Stage.ENDED : Stage.BOOKED;
-    }
-
-    void payMore(long amount) {
-      taken += amount;
-      balance += amount;
-    }
-
-    /** Refunds all that is due, and returns the amount. */
-    long refund() {
-      long due = due();
-      refunded += due;
-      balance = Math.min(balance, worth());
-      duplicatesDue = 0;
-      return due;
-    }
-
-    void remove(List<Ticket> returned) {
-      if (returned.size() == seats.size()) {
-        end();
-      } else {
-        seats.removeAll(returned);
-      }
-    }
-
-    /** Returns the refund for the ticket. Among equal tickets, that is the price of the first. */
-    long resell(Ticket ticket) {
-      Ticket first = seats.stream().filter(ticket::isLike).findFirst().orElseThrow();
-      long refund = first.amount();
-      first.moveTo(first.event(), first.label(), ticket.amount());
-      remove(List.of(ticket));
-      return refund;
-    }
-
-    boolean hasOffer(Event in) {
-      return seats.stream().anyMatch(ticket -> ticket.offered && ticket.event() == in);
-    }
-
-    void end() {
-      stage = Stage.ENDED;
-      refundedBeforeEnd = refunded;
-    }
-
-    /** The states in which the API may show it. */
-    List<String> states() {
-      return switch (stage) {
-        case OPEN -> List.of("open");
-        case AUTHORISED, RESERVED -> List.of("confirmed");
-        case BOOKED -> List.of(free ? "confirmed" : "captured");
-        case ENDED ->
-            charged == 0
-                ? List.of("cancelled", "failed", "voided", "expired")
-                : List.of(balance > 0 ? "refund-due" : "refunded");
-      };
-    }
   }
 
   /** Test mode's events begin anew in the live workspace; its sales stay behind. */
@@ -296,6 +129,11 @@ final class Ledger {
     openTills.remove(trial);
     carts.clear();
     fans.clear();
+  }
+
+  /** The orders whose first date is among these. */
+  List<Order> ordersOf(List<Event> dates) {
+    return orders.stream().filter(order -> dates.contains(order.event)).toList();
   }
 
   Stream<Ticket> tickets(Predicate<Order> wanted) {

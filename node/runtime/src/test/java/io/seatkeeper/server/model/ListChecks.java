@@ -2,7 +2,6 @@ package io.seatkeeper.server.model;
 
 import io.seatkeeper.server.http.Pages;
 import io.seatkeeper.server.model.Ledger.Event;
-import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.seatkeeper.server.model;
 import static io.seatkeeper.server.model.Run.objects;
 
 import io.seatkeeper.server.http.TestMailServer;
-import io.seatkeeper.server.model.Ledger.Order;
+import io.seatkeeper.server.model.Books.Kind;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,17 +58,20 @@ final class MailChecks {
   }
 
   private static void check(Order order, List<Mail> mails) {
-    long back = order.refunded + order.due();
+    long refunded = order.books.refunded() - order.books.chargedBack();
+    long back = refunded + order.due();
+    // What a bank takes or sends back can overtake a promise, which the mails then still contain.
+    boolean overtaken = order.books.has(each -> each.is(Kind.CHARGEBACK, Kind.REVERSAL));
     long named = sum(mails, COMES_BACK) + sum(mails, CAME_BACK);
     String detail =
-        "%s, %d back, %d refunded: %s".formatted(order.reference, back, order.refunded, mails);
+        "%s, %d back, %d refunded: %s".formatted(order.reference, back, refunded, mails);
     switch (order.stage) {
       case OPEN, AUTHORISED -> Fault.require("no mail before a booking", mails.isEmpty(), detail);
       case RESERVED -> {
         String last = mails.isEmpty() ? "" : mails.getLast().text();
         Fault.require(
             "a buyer who pays later is told how much, and where",
-            last.contains("€" + BigDecimal.valueOf(order.total(), 2))
+            last.contains("€" + BigDecimal.valueOf(order.outstanding(), 2))
                 && last.contains(order.way.equals("transfer") ? Organiser.IBAN : "box office"),
             detail);
       }
@@ -78,7 +81,9 @@ final class MailChecks {
             mails.stream().anyMatch(mail -> mail.subject().contains("tickets")),
             detail);
         Fault.require(
-            "a buyer is told of each refund", order.refunded <= named && named <= back, detail);
+            "a buyer is told of each refund",
+            refunded <= named && (overtaken || named <= back),
+            detail);
       }
       case ENDED -> {
         List<Mail> cancellations = mails.stream().filter(Mail::isCancellation).toList();
@@ -87,9 +92,12 @@ final class MailChecks {
             "a buyer is told that the order ended", affected != cancellations.isEmpty(), detail);
         Fault.require(
             "a cancellation promises no money that was refunded before",
-            sum(cancellations, COMES_BACK) <= back - order.refundedBeforeEnd,
+            overtaken || sum(cancellations, COMES_BACK) <= back - order.refundedBeforeEnd,
             detail);
-        Fault.require("the mails name all money that goes back, once", named == back, detail);
+        Fault.require(
+            "the mails name all money that goes back, once",
+            overtaken ? named >= back : named == back,
+            detail);
       }
     }
   }

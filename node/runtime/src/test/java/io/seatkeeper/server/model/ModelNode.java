@@ -29,11 +29,13 @@ import io.seatkeeper.server.restore.offline.ClusterRestore;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -225,6 +227,17 @@ final class ModelNode implements AutoCloseable {
   /** The node that receives the requests. */
   TestServer entry() {
     return entry == null ? cells().getLast() : entry;
+  }
+
+  /** Saves a binary response in a file, which the next download replaces. */
+  Path download(String key, String path) {
+    Path file = directory.resolve("download");
+    try (InputStream body = entry().download(path, key)) {
+      Files.copy(body, file, StandardCopyOption.REPLACE_EXISTING);
+      return file;
+    } catch (IOException | InterruptedException e) {
+      throw new IllegalStateException("the download failed", e);
+    }
   }
 
   /** Restored cells do not forward requests. Null returns to the usual entry. */

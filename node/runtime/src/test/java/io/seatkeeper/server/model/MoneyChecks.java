@@ -1,147 +1,165 @@
 package io.seatkeeper.server.model;
 
 import static io.seatkeeper.server.model.Run.objects;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.http.Pages;
 import io.seatkeeper.server.model.Ledger.Event;
-import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
-import io.seatkeeper.server.model.Ledger.Till;
 import io.vertx.core.json.JsonObject;
-import java.math.BigDecimal;
-import java.net.URLEncoder;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
-import java.util.stream.IntStream;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Figures, lists and settlements agree with the ledger to the cent. */
+/** The overview, the event list and the refunds due agree with the books to the cent. */
 final class MoneyChecks {
+  /** One in so many steps that move money is followed by the exports, which read everything. */
+  private static final int STEPS_PER_EXPORT = 20;
+
   private MoneyChecks() {}
 
-  /** Money taken = money kept + refunded + listed as due. */
+  /** Compares the figures that these orders are part of. */
+  static void afterStep(Run run, List<Order> changed, Random random) {
+    List<Order> withMoney =
+        changed.stream().filter(order -> !order.books.movements().isEmpty()).toList();
+    withMoney.forEach(order -> MovementChecks.list(run, order));
+    groupsOf(run, changed.stream().filter(order -> !order.free).toList())
+        .forEach(dates -> figures(run, dates));
+    for (List<Event> dates : groupsOf(run, withMoney)) {
+      runDates(run, dates);
+      SettlementChecks.ofEvents(run, dates);
+    }
+    for (Workspace workspace :
+        withMoney.stream().map(order -> order.event.workspace).distinct().toList()) {
+      refundsDue(run, workspace);
+      Tills.checkOpen(run, workspace);
+      SettlementChecks.ofPeriod(run, workspace);
+    }
+    if (!withMoney.isEmpty() && random.nextInt(STEPS_PER_EXPORT) == 0) {
+      ExportChecks.receipts(run);
+      ExportChecks.orders(run);
+      ExportChecks.sqlSnapshot(run);
+    }
+  }
+
+  /** The dates that can share an order, for every group. */
+  static Collection<List<Event>> groups(Run run) {
+    return run.ledger.events.stream()
+        .collect(Collectors.groupingBy(Event::group, TreeMap::new, Collectors.toList()))
+        .values();
+  }
+
+  private static List<List<Event>> groupsOf(Run run, List<Order> orders) {
+    return groups(run).stream()
+        .filter(dates -> orders.stream().anyMatch(order -> dates.contains(order.event)))
+        .toList();
+  }
+
   static void figures(Run run) {
-    Map<String, Long> shown = new HashMap<>();
-    for (Event event : run.ledger.events) {
-      JsonObject money = read(run, event, "/figures").getJsonObject("money");
-      for (String name :
-          List.of("authorised", "captured", "refundDue", "refunded", "owed", "revenue")) {
-        shown.merge(name, money.getLong(name, 0L), Long::sum);
-      }
-    }
-    long due = sum(run, Order::due);
-    long refunded = sum(run, order -> order.refunded);
-    Fault.requireEqual(
-        "the figures account for all money",
-        shown,
-        Map.of(
+    groups(run).forEach(dates -> figures(run, dates));
+  }
+
+  /** Money taken = money kept + refunded + listed as due. */
+  private static void figures(Run run, List<Event> group) {
+    for (List<Event> dates : separable(run, group)) {
+      Figures shown = new Figures();
+      for (Event event : dates) {
+        shown.addFields(
+            read(run, event, "/figures").getJsonObject("money"),
+            "open",
             "authorised",
-            sum(run, order -> order.is(Stage.AUTHORISED, Stage.RESERVED) ? order.total() : 0),
             "captured",
-            sum(run, order -> order.taken) - refunded - due,
             "refundDue",
-            due,
             "refunded",
-            refunded,
+            "kept",
             "owed",
-            sum(run, Order::owed),
-            "revenue",
-            sum(run, order -> order.taken) - refunded));
+            "revenue");
+      }
+      Figures expected = new Figures();
+      for (Order order : run.ledger.ordersOf(dates)) {
+        expected
+            .add("open", order.is(Stage.OPEN) ? order.total() : 0)
+            .add("authorised", order.is(Stage.AUTHORISED, Stage.RESERVED) ? order.outstanding() : 0)
+            .add("captured", order.books.net() - order.due() - order.retained())
+            .add("refundDue", order.due())
+            .add("refunded", order.books.refunded())
+            .add("kept", order.retained())
+            .add("owed", order.owed())
+            .add("revenue", order.books.net());
+      }
+      Fault.requireEqual("the figures account for all money", shown, expected);
+    }
   }
 
-  static void refundsDue(Run run) {
+  /** The manual does not say how dates share an order's money, so such dates count together. */
+  private static List<List<Event>> separable(Run run, List<Event> group) {
+    return run.ledger.ordersOf(group).stream().anyMatch(order -> order.events.size() > 1)
+        ? List.of(group)
+        : group.stream().map(List::of).toList();
+  }
+
+  private static void runDates(Run run, List<Event> group) {
+    revenue(run, group, objects(read(run, group.getFirst(), "/run"), "dates"));
+  }
+
+  static void eventList(Run run) {
     for (Workspace workspace : run.node.workspaces) {
-      String list = run.text(workspace.reader(), "/v1/refunds-due?limit=1000");
-      for (Order order : run.ledger.orders) {
-        Fault.requireEqual(
-            "a workspace lists exactly its own refunds due",
-            list.contains(order.reference),
-            order.due() > 0 && order.event.workspace.equals(workspace));
-      }
-    }
-  }
-
-  static void receiptLists(Run run) {
-    long total = 0;
-    for (Event event : run.ledger.events) {
-      String path = "/v1/events/" + event.key + "/receipts.csv";
-      List<List<String>> rows =
-          run.text(event.workspace.reader(), path)
-              .lines()
-              .map(row -> List.of(row.split(",", -1)))
+      List<JsonObject> runs =
+          Stream.of("/v1/runs?limit=100", "/v1/runs?limit=100&past=true")
+              .flatMap(path -> Pages.items(run.node.entry(), workspace.reader(), path).stream())
               .toList();
-      for (List<String> row : rows.subList(1, rows.size())) {
-        total += cents(rows.getFirst(), row, "total"::equals);
+      List<JsonObject> dates =
+          runs.stream().flatMap(item -> objects(item, "dates").stream()).toList();
+      groups(run).stream()
+          .filter(group -> group.getFirst().workspace.equals(workspace))
+          .forEach(group -> revenue(run, group, dates));
+      for (JsonObject item : runs) {
         Fault.requireEqual(
-            "the tax columns of a receipt add up to its tax",
-            cents(rows.getFirst(), row, name -> name.startsWith("tax ")),
-            cents(rows.getFirst(), row, "tax"::equals));
+            "a run has the revenue of its dates",
+            paid(List.of(item)),
+            paid(objects(item, "dates")));
       }
     }
-    Fault.requireEqual("the lists of receipts add up to the sales", total, sum(run, Order::worth));
   }
 
-  private static long cents(List<String> head, List<String> row, Predicate<String> column) {
-    return IntStream.range(0, head.size())
-        .filter(at -> column.test(head.get(at)))
-        .mapToLong(at -> new BigDecimal(row.get(at)).movePointRight(2).longValueExact())
+  private static void revenue(Run run, List<Event> group, List<JsonObject> shown) {
+    for (List<Event> dates : separable(run, group)) {
+      List<String> keys = dates.stream().map(event -> event.key).toList();
+      Fault.requireEqual(
+          "the event list has the money received, less refunds",
+          paid(shown.stream().filter(date -> keys.contains(date.getString("key"))).toList()),
+          run.ledger.ordersOf(dates).stream().mapToLong(order -> order.books.net()).sum());
+    }
+  }
+
+  private static long paid(List<JsonObject> shown) {
+    return shown.stream()
+        .flatMap(item -> objects(item, "paid").stream())
+        .mapToLong(amount -> amount.getLong("amount"))
         .sum();
   }
 
-  static void settlements(Run run) {
-    long otherDates = 0;
-    for (Event event : run.ledger.events) {
-      long total = 0;
-      for (JsonObject sheet : objects(read(run, event, "/settlement"), "sheets")) {
-        total += sheet.getJsonObject("sums").getLong("total");
-        otherDates += sheet.getLong("otherDates");
-      }
+  static void refundsDue(Run run) {
+    run.node.workspaces.forEach(workspace -> refundsDue(run, workspace));
+  }
+
+  private static void refundsDue(Run run, Workspace workspace) {
+    List<JsonObject> items =
+        objects(run.read(workspace.reader(), "/v1/refunds-due?limit=1000"), "items");
+    for (Order order : run.ledger.orders) {
+      List<JsonObject> listed =
+          items.stream().filter(item -> item.getString("order").equals(order.reference)).toList();
       Fault.requireEqual(
-          "an event's settlement has its own seats and fees",
-          total,
-          sum(run, order -> order.is(Stage.BOOKED) ? share(order, event) : 0));
+          "a workspace lists exactly its own refunds due",
+          listed.size(),
+          order.due() > 0 && order.event.workspace.equals(workspace) ? 1 : 0);
+      listed.forEach(item -> MovementChecks.amounts(order, item));
     }
-    Fault.requireEqual("what settlements leave to other dates cancels out", otherDates, 0L);
   }
 
-  private static long share(Order order, Event event) {
-    return (order.event == event ? order.fee : 0)
-        + order.seats.stream()
-            .filter(seat -> seat.event() == event)
-            .mapToLong(Ticket::amount)
-            .sum();
-  }
-
-  /** A sale at a till is in the same day's settlement as the till, far from the venue too. */
-  static void sameDay(Run run, Order order, Till till) {
-    Instant now = run.node.server().time().instant();
-    ZoneOffset zone = ZoneOffset.ofHours(now.atZone(ZoneOffset.UTC).getHour() < 11 ? -12 : 14);
-    LocalDate day = LocalDate.ofInstant(now, zone);
-    String settlement =
-        run.text(
-            order.event.workspace.reader(),
-            "/v1/settlement?from=%s&until=%s&timeZone=%s"
-                .formatted(day, day, URLEncoder.encode(zone.getId(), UTF_8)));
-    Fault.require(
-        "a sale and its till are on the same day",
-        settlement.contains(till.id) && settlement.contains(order.event.key),
-        day + " at " + zone);
-  }
-
-  static boolean hasReceipt(Run run, Order order) {
-    return run.read(order, "/receipt").getString("state").matches("paid|deferred");
-  }
-
-  private static JsonObject read(Run run, Event event, String rest) {
+  static JsonObject read(Run run, Event event, String rest) {
     return run.read(event.workspace.reader(), "/v1/events/" + event.key + rest);
-  }
-
-  private static long sum(Run run, ToLongFunction<Order> amount) {
-    return run.ledger.orders.stream().mapToLong(amount).sum();
   }
 }

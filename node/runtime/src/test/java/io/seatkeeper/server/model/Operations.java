@@ -33,6 +33,23 @@ final class Operations {
           new Operation("purchase scarce", 3, ScarceSales::purchase),
           new Operation("purchase", 2, Sales::purchase));
 
+  /** These need orders with a history, so the other seeds favour them, and prepare such orders. */
+  static final List<Operation> MONEY =
+      List.of(
+          new Operation("retain fee", 2, Corrections::retainFee),
+          new Operation("end with fee", 1, Corrections::endWithFee),
+          new Operation("goodwill", 2, Corrections::allow),
+          new Operation("add seat", 2, Corrections::addSeat),
+          new Operation("part at till", 3, Tills::payPart),
+          new Operation("part by transfer", 3, Payments::payPart),
+          new Operation("rest by card", 3, Payments::payRestByCard),
+          new Operation("end with deposit", 1, Payments::endWithDeposit),
+          new Operation("refund at provider", 4, ProviderEvents::refund),
+          new Operation("refund fee at provider", 1, ProviderEvents::refundFee),
+          new Operation("fail refund", 2, ProviderEvents::failRefund),
+          new Operation("lose dispute", 2, ProviderEvents::loseDispute),
+          new Operation("win dispute", 2, ProviderEvents::winDispute));
+
   private static final List<Operation> OTHERS =
       List.of(
           new Operation("order", 14, Sales::order),
@@ -55,12 +72,11 @@ final class Operations {
           new Operation("pay earlier total", 3, Payments::payEarlierTotal),
           new Operation("end", 6, Payments::end),
           new Operation("refund", 6, Payments::refund),
-          new Operation("refund at provider", 3, Payments::refundAtProvider),
           new Operation("return seat", 6, Corrections::returnSeat),
           new Operation("exchange seat", 5, Corrections::exchangeSeat),
-          new Operation("pay at till", 5, Payments::payAtTill),
-          new Operation("refund at till", 4, Payments::refundAtTill),
-          new Operation("close tills", 1, Payments::closeTills),
+          new Operation("pay at till", 5, Tills::pay),
+          new Operation("refund at till", 4, Tills::refund),
+          new Operation("close tills", 1, Tills::close),
           new Operation("authorise basket", 4, Payments::authoriseBasket),
           new Operation("capture basket", 5, Payments::captureBasket),
           new Operation("end basket", 3, Payments::endBasket),
@@ -98,7 +114,8 @@ final class Operations {
           new Operation(Resharding.ADD, 3, Resharding::addShard),
           new Operation(Resharding.MOVE, 4, Resharding::moveGroup));
 
-  static final List<Operation> ALL = Stream.concat(OTHERS.stream(), RESALE.stream()).toList();
+  static final List<Operation> ALL =
+      Stream.of(OTHERS, RESALE, MONEY).flatMap(List::stream).toList();
 
   private Operations() {}
 }

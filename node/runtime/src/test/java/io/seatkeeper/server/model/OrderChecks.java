@@ -3,7 +3,6 @@ package io.seatkeeper.server.model;
 import static io.seatkeeper.server.model.Run.objects;
 
 import io.seatkeeper.server.model.Ledger.Event;
-import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
@@ -33,14 +32,7 @@ final class OrderChecks {
         "an order has its state",
         order.states().contains(state),
         order.reference + " is " + state + ", not " + order.states());
-    Fault.requireEqual(
-        "an order has its total, refund due and refunded amount",
-        List.of(
-            order.reference,
-            shown.getLong("total"),
-            shown.getLong("refundDue"),
-            shown.getLong("refunded")),
-        List.of(order.reference, order.total(), order.due(), order.refunded));
+    MovementChecks.amounts(order, shown);
     Fault.requireEqual(
         "an order has its seats",
         places(shown),

@@ -3,7 +3,6 @@ package io.seatkeeper.server.model;
 import static io.seatkeeper.server.model.Run.EVENT;
 
 import io.seatkeeper.server.model.Ledger.Event;
-import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -138,10 +137,20 @@ final class Organiser {
 
   static void cancelEvent(Run run) {
     run.eventOnSale()
+        .filter(event -> run.ledger.orders.stream().noneMatch(order -> isOverdrawn(order, event)))
         .ifPresent(event -> {
           put(run, event, "/calling-off", JsonObject.of("note", "Storm.", "returnMoney", false));
           event.cancelled = true;
         });
+  }
+
+  /**
+   * Whether an order for several dates has had more goodwill in one than it would have left there.
+   * The engine rejects the removal of those tickets, so they outlive their event's cancellation.
+   */
+  private static boolean isOverdrawn(Order order, Event event) {
+    List<Ticket> lost = order.seats.stream().filter(seat -> seat.event() == event).toList();
+    return order.is(Stage.BOOKED) && order.overdrawnWithout(lost) > 0;
   }
 
   /** Deletes an event and brings it back. That is rejected while it holds buyers' money. */
@@ -149,7 +158,7 @@ final class Organiser {
     Event event = run.pick(run.ledger.events);
     String owner = event.workspace.owner();
     String delete = "DELETE " + EVENT + "?over=true";
-    Payments.closeTills(run);
+    Tills.close(run);
     if (run.ledger.orders.stream()
         .anyMatch(order -> order.events.contains(event) && isUnsettled(order))) {
       run.rejected(owner, delete, null, event.key);

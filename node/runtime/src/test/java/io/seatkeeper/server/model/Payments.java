@@ -3,12 +3,10 @@ package io.seatkeeper.server.model;
 import static io.seatkeeper.server.model.Run.EVENT;
 import static io.seatkeeper.server.model.Run.objects;
 
+import io.seatkeeper.server.model.Books.Method;
+import io.seatkeeper.server.model.Books.Payment;
 import io.seatkeeper.server.model.Ledger.Basket;
-import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
-import io.seatkeeper.server.model.Ledger.Till;
-import io.seatkeeper.server.payment.MadeRefund;
-import io.seatkeeper.server.payment.OrderName;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
@@ -18,7 +16,6 @@ import java.util.function.Predicate;
 /** What happens to an order and its money, through each entry point that can do it. */
 final class Payments {
   private static final String BASKET = "POST /v1/baskets/{basket}/";
-  private static final String TILL = "POST /v1/tills/{till}/";
 
   private Payments() {}
 
@@ -33,13 +30,18 @@ final class Payments {
 
   /** The shop has taken the price, perhaps too late or for the second time. */
   static void capture(Run run) {
-    run.order(order -> !order.free && !order.byCard)
+    run.order(Payments::takesShopPayment)
         .ifPresent(order -> {
           boolean same = order.is(Stage.AUTHORISED) && run.random.nextBoolean();
           String payment = same ? order.payment : run.unique("charge");
           run.step(order, "payments", JsonObject.of("payment", payment));
           order.pay(payment);
         });
+  }
+
+  /** Without an amount, it is unclear what a second payment of an order paid in parts repeats. */
+  private static boolean takesShopPayment(Order order) {
+    return !order.free && !order.byCard() && (order.charged == 0 || !order.inParts);
   }
 
   /** Pays the latest unpaid order by card, or else through the shop. */
@@ -59,34 +61,37 @@ final class Payments {
         });
   }
 
-  /** Pays an open order, or what an exchange costs more. The live workspace takes no test card. */
+  /** Pays an open order, a reservation, or what a change costs more. */
   static void card(Run run) {
     run.order(Payments::takesCard).ifPresent(order -> payByCard(run, order));
   }
 
+  /** The same for an order that has its seats already. */
+  static void payRestByCard(Run run) {
+    run.order(order -> takesCard(order) && !order.is(Stage.OPEN))
+        .ifPresent(order -> payByCard(run, order));
+  }
+
+  /** The live workspace takes no test card. */
   static boolean takesCard(Order order) {
     return !order.event.workspace.isLive()
         && SaleConditions.hasUsualPayments(order.event)
-        && (order.is(Stage.OPEN) ? !order.free : order.byCard && order.owed() > 0);
+        && !order.is(Stage.AUTHORISED)
+        && order.outstanding() > 0;
   }
 
   private static boolean payByCard(Run run, Order order) {
-    boolean paid =
+    JsonObject card = JsonObject.of("card", JsonObject.of("number", "4242 4242 4242 4242"));
+    Optional<Method> method =
         (order.is(Stage.OPEN) && run.random.nextInt(3) == 0)
             ? Redirects.pay(run, order)
-            : BuyerRules.pay(
-                run, order, JsonObject.of("card", JsonObject.of("number", "4242 4242 4242 4242")));
-    if (!paid) {
-      return false;
-    }
-    if (order.byCard) {
-      order.payMore(order.owed());
-    } else {
-      order.pay("");
-    }
-    order.byCard = true;
-    run.eventually(() -> OrderChecks.order(run, order));
-    return true;
+            : Optional.of(Method.CARD).filter(_ -> BuyerRules.pay(run, order, card));
+    method.ifPresent(used -> {
+      order.payInFull(
+          order.outstanding(), run.node.provider.latestPayment(order.reference), used, true);
+      run.eventually(() -> OrderChecks.order(run, order));
+    });
+    return method.isPresent();
   }
 
   static void reserve(Run run) {
@@ -97,9 +102,7 @@ final class Payments {
           if (!BuyerRules.pay(run, order, JsonObject.of("way", way))) {
             return;
           }
-          order.way = way;
-          order.stage = Stage.RESERVED;
-          order.reservedTotal = order.total();
+          order.reserve(way);
         });
   }
 
@@ -124,31 +127,69 @@ final class Payments {
           String payment = run.unique("transfer");
           run.step(
               order, "payments", JsonObject.of("payment", payment, "amount", order.reservedTotal));
-          order.payFirst(payment, order.reservedTotal);
+          if (order.deposits() > 0) {
+            order.payPart(order.reservedTotal, payment, Method.SHOP);
+          } else {
+            order.payInFull(order.reservedTotal, payment, Method.SHOP, false);
+          }
+        });
+  }
+
+  /**
+   * Money arrives for a reservation or a difference: usually too little, and sometimes after the
+   * reservation has ended. Under the reference that the order waits for, it has that method.
+   */
+  static void payPart(Run run) {
+    run.order(order ->
+            order.is(Stage.RESERVED)
+                || order.owed() > 0
+                || (order.is(Stage.ENDED) && order.inParts))
+        .ifPresent(order -> {
+          long rest = order.is(Stage.ENDED) ? order.total() : order.outstanding();
+          long amount =
+              run.random.nextInt(4) == 0
+                  ? rest + 100L * run.random.nextInt(2)
+                  : 1 + run.random.nextLong(rest);
+          boolean awaited = order.is(Stage.RESERVED) && run.random.nextInt(4) > 0;
+          String payment = awaited ? run.read(order, "").getString("payment") : run.unique("part");
+          run.step(
+              order, "payments", JsonObject.of("payment", payment, "amount", amount, "part", true));
+          order.payPart(
+              amount, awaited ? "" : payment, awaited ? Method.of(order.way) : Method.SHOP);
+          if (order.is(Stage.RESERVED)) {
+            Fault.requireEqual(
+                "the payment instructions ask for the rest",
+                run.read(order, "/payment").getLong("amount"),
+                order.outstanding());
+          }
         });
   }
 
   /** Ends an order by a cancellation, or by a payment that is declined or given up. */
   static void end(Run run) {
-    run.order(order -> !order.is(Stage.ENDED))
-        .ifPresent(order -> {
-          boolean cancels = order.is(Stage.BOOKED) || run.random.nextBoolean();
-          String step = cancels ? "cancellation" : order.is(Stage.OPEN) ? "failure" : "voiding";
-          if (cancels && run.random.nextBoolean()) {
-            run.step(order, "cancellation-with-refund", new JsonObject());
-            order.end();
-            if (order.byCard) {
-              order.refund();
-            }
-            return;
-          }
-          run.step(order, step, new JsonObject());
-          if (step.equals("failure")
-              && run.ledger.fans.stream().noneMatch(fan -> fan.token.equals(order.token))) {
-            release(run, order);
-          }
-          order.end();
-        });
+    run.order(order -> !order.is(Stage.ENDED)).ifPresent(order -> end(run, order));
+  }
+
+  /** The same for a reservation with a deposit, which becomes due. */
+  static void endWithDeposit(Run run) {
+    run.order(order -> order.deposits() > 0).ifPresent(order -> end(run, order));
+  }
+
+  private static void end(Run run, Order order) {
+    boolean cancels = order.is(Stage.BOOKED) || run.random.nextBoolean();
+    String step = cancels ? "cancellation" : order.is(Stage.OPEN) ? "failure" : "voiding";
+    if (cancels && run.random.nextBoolean()) {
+      run.step(order, "cancellation-with-refund", new JsonObject());
+      order.end();
+      order.refundAutomatically();
+      return;
+    }
+    run.step(order, step, new JsonObject());
+    if (step.equals("failure")
+        && run.ledger.fans.stream().noneMatch(fan -> fan.token.equals(order.token))) {
+      release(run, order);
+    }
+    order.end();
   }
 
   /** The seats of a failed order stay with its hold token. */
@@ -172,82 +213,21 @@ final class Payments {
     }
   }
 
+  /** Refunds the cards first. After a failed refund, staff may repay those by hand too. */
   static void refund(Run run) {
     run.order(order -> order.due() > 0)
         .ifPresent(order -> {
-          if (order.byCard) {
+          boolean byHand = order.hasFailedRefund() && run.random.nextBoolean();
+          if (!byHand && order.dueByPayment().keySet().stream().anyMatch(Payment::byProvider)) {
             run.step(order, "refund", new JsonObject());
-          } else {
-            for (JsonObject due : objects(run.read(order, ""), "paymentsDue")) {
-              run.step(order, "refunds", due.put("refund", run.unique("refund")));
-            }
+            order.refundThroughProvider();
+            return;
           }
-          order.refund();
-        });
-  }
-
-  /** Staff refund the whole of an order's only payment in the provider's dashboard. */
-  static void refundAtProvider(Run run) {
-    run.order(order ->
-            order.is(Stage.BOOKED)
-                && order.byCard
-                && order.taken == order.charged
-                && order.refunded == 0
-                && order.worth() > 0)
-        .ifPresent(order -> {
-          run.node.provider.report(
-              new OrderName(order.event.key, order.reference),
-              run.read(order, "").getString("payment"),
-              new MadeRefund(run.unique("refund"), order.taken, MadeRefund.State.RETURNED));
-          order.end();
-          order.refund();
-        });
-  }
-
-  static void payAtTill(Run run) {
-    run.order(order -> order.is(Stage.OPEN, Stage.RESERVED) || (order.owed() > 0 && !order.byCard))
-        .ifPresent(order -> {
-          Till till = atTill(run, order, "payments");
-          long before = order.taken;
-          if (order.free) {
-            order.authorise("");
-          } else if (order.owed() > 0) {
-            order.payMore(order.owed());
-          } else {
-            order.pay("");
-            MoneyChecks.sameDay(run, order, till);
+          for (JsonObject due : objects(run.read(order, ""), "paymentsDue")) {
+            run.step(order, "refunds", due.put("refund", run.unique("refund")));
           }
-          till.cash += order.taken - before;
+          order.refundByHand();
         });
-  }
-
-  static void refundAtTill(Run run) {
-    run.order(order -> order.due() > 0 && !order.byCard)
-        .ifPresent(order -> atTill(run, order, "refunds").cash -= order.refund());
-  }
-
-  private static Till atTill(Run run, Order order, String step) {
-    String key = run.seller(order.event);
-    JsonObject opening = JsonObject.of("name", "Till", "currency", "EUR", "change", 0);
-    Till till =
-        run.ledger.openTills.computeIfAbsent(
-            order.event.workspace,
-            _ -> new Till(run.change(key, "POST /v1/tills", opening).getString("till")));
-    JsonObject body =
-        JsonObject.of("event", order.event.key, "order", order.reference, "way", "cash");
-    run.change(key, TILL + step, body, till.id);
-    return till;
-  }
-
-  static void closeTills(Run run) {
-    for (Workspace workspace : run.node.workspaces) {
-      Till till = run.ledger.openTills.remove(workspace);
-      if (till != null) {
-        JsonObject closed =
-            run.change(workspace.owner(), TILL + "closing", JsonObject.of("counted", 0), till.id);
-        Fault.requireEqual("a till has what was paid at it", closed.getLong("expected"), till.cash);
-      }
-    }
   }
 
   static void authoriseBasket(Run run) {
@@ -261,12 +241,12 @@ final class Payments {
 
   /** If an order has ended before the basket's first payment, none stays booked. */
   static void captureBasket(Run run) {
-    basket(run, orders -> orders.stream().noneMatch(order -> order.byCard))
+    basket(run, orders -> orders.stream().noneMatch(order -> order.byCard() || order.inParts))
         .ifPresent(basket -> {
           List<Order> orders = basket.orders();
           boolean broken =
               orders.stream().anyMatch(order -> order.is(Stage.ENDED))
-                  && orders.stream().noneMatch(order -> MoneyChecks.hasReceipt(run, order));
+                  && orders.stream().noneMatch(order -> hasReceipt(run, order));
           String payment = run.unique("charge");
           step(run, basket, "payments", JsonObject.of("payment", payment));
           if (broken) {
@@ -282,11 +262,16 @@ final class Payments {
         });
   }
 
+  private static boolean hasReceipt(Run run, Order order) {
+    return run.read(order, "/receipt").getString("state").matches("paid|deferred");
+  }
+
   static void endBasket(Run run) {
     basket(run, _ -> true)
         .ifPresent(basket -> {
           List<Order> orders = basket.orders();
-          if (orders.stream().allMatch(order -> order.charged == 0) && run.random.nextBoolean()) {
+          if (orders.stream().allMatch(order -> order.books.taken() == 0)
+              && run.random.nextBoolean()) {
             step(run, basket, "failure", new JsonObject());
             undo(run, orders);
           } else {
@@ -318,10 +303,10 @@ final class Payments {
             run,
             orders ->
                 orders.stream().anyMatch(order -> order.due() > 0)
-                    && orders.stream().noneMatch(order -> order.byCard))
+                    && orders.stream().noneMatch(Order::byCard))
         .ifPresent(basket -> {
           step(run, basket, "refunds", JsonObject.of("refund", run.unique("refund")));
-          basket.orders().forEach(Order::refund);
+          basket.orders().forEach(Order::refundByHand);
         });
   }
 

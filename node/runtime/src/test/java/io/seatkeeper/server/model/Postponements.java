@@ -3,7 +3,6 @@ package io.seatkeeper.server.model;
 import static io.seatkeeper.server.model.Run.EVENT;
 
 import io.seatkeeper.server.model.Ledger.Event;
-import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

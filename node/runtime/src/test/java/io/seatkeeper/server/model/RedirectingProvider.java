@@ -4,6 +4,7 @@ import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Card;
 import io.seatkeeper.server.payment.Charge;
+import io.seatkeeper.server.payment.Dispute;
 import io.seatkeeper.server.payment.MadeRefund;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PartRefund;
@@ -19,11 +20,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The test provider, whose buyers go to a bank first if their form offers another method. */
 final class RedirectingProvider implements PaymentProvider, MerchantAccount {
+  final ProviderRefunds refunds;
+
   private final TestProvider cards;
 
   /** By idempotency id. */
@@ -34,35 +36,54 @@ final class RedirectingProvider implements PaymentProvider, MerchantAccount {
 
   private final List<PaymentNews> listeners = new CopyOnWriteArrayList<>();
 
-  /** The refund that is being reported, by payment. A restore may take it back afterwards. */
-  private final Map<String, MadeRefund> reported = new ConcurrentHashMap<>();
+  /** The reference of each order's latest payment. */
+  private final Map<String, String> latestPayments = new ConcurrentHashMap<>();
 
   RedirectingProvider(TimeSource time) {
     this.cards = new TestProvider(time);
+    this.refunds = new ProviderRefunds(time);
   }
 
   void approve(String secret) {
     unapproved.remove(secret);
   }
 
-  /** Reports twice that staff have made a refund here, and returns once the node has handled it. */
-  void report(OrderName order, String payment, MadeRefund refund) {
-    reported.put(payment, refund);
+  String latestPayment(String order) {
+    return latestPayments.getOrDefault(order, "");
+  }
+
+  void reportRefunds(OrderName order, String payment) {
+    report(listener -> listener.refund(order, payment));
+  }
+
+  void reportDispute(OrderName order, Dispute dispute) {
+    report(listener -> listener.dispute(order, dispute));
+  }
+
+  private interface News {
+    void tell(PaymentNews listener) throws InterruptedException;
+  }
+
+  /** Reports twice, and returns once the node has handled it. */
+  private void report(News news) {
     try {
       for (PaymentNews listener : listeners) {
-        listener.refund(order, payment);
-        listener.refund(order, payment);
+        news.tell(listener);
+        news.tell(listener);
       }
     } catch (InterruptedException e) {
       throw new AssertionError(e);
-    } finally {
-      reported.remove(payment);
     }
   }
 
   @Override
   public List<MadeRefund> refunds(Charge charge, String payment) {
-    return Stream.ofNullable(reported.get(payment)).toList();
+    return refunds.of(payment);
+  }
+
+  @Override
+  public boolean recognises(String payment) {
+    return cards.recognises(payment);
   }
 
   @Override
@@ -88,7 +109,11 @@ final class RedirectingProvider implements PaymentProvider, MerchantAccount {
 
   @Override
   public Standing authorise(Charge charge, Card card) throws InterruptedException {
-    return cards.authorise(charge, card);
+    Standing standing = cards.authorise(charge, card);
+    if (standing instanceof Standing.Authorised(String payment)) {
+      latestPayments.put(charge.name().reference(), payment);
+    }
+    return standing;
   }
 
   @Override
@@ -122,12 +147,20 @@ final class RedirectingProvider implements PaymentProvider, MerchantAccount {
 
   @Override
   public Standing refund(Charge charge) {
-    return cards.refund(charge);
+    Standing standing = cards.find(charge);
+    return standing instanceof Standing.Taken(String payment)
+        ? new Standing.Returned(
+            payment, refunds.findOrMake(payment, charge.amount(), Set.of()).refund())
+        : standing;
   }
 
   @Override
   public @Nullable PartRefund refundPart(Charge charge, long amount, Set<String> known) {
-    return cards.refundPart(charge, amount, known);
+    if (!cards.find(charge).equals(new Standing.Taken(charge.payment()))) {
+      return null;
+    }
+    MadeRefund refund = refunds.findOrMake(charge.payment(), amount, known);
+    return new PartRefund(refund.refund(), refund.amount(), true);
   }
 
   @Override

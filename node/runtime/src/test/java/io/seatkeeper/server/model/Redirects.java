@@ -1,9 +1,10 @@
 package io.seatkeeper.server.model;
 
-import io.seatkeeper.server.model.Ledger.Order;
+import io.seatkeeper.server.model.Books.Method;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Payments at a bank or wallet, finished within a step. PaymentModelTest interrupts them. */
@@ -12,20 +13,22 @@ final class Redirects {
 
   private Redirects() {}
 
-  /** Returns false if the checkout's rules reject the buyer. */
-  static boolean pay(Run run, Order order) {
-    String secret = start(run, order);
-    if (secret != null) {
-      run.node.provider.approve(secret);
-      buyerStep(run, order, "/payment");
+  /** Returns the method; empty if the checkout's rules reject the buyer. */
+  static Optional<Method> pay(Run run, Order order) {
+    String method = run.pick(METHODS);
+    String secret = start(run, order, method);
+    if (secret == null) {
+      return Optional.empty();
     }
-    return secret != null;
+    run.node.provider.approve(secret);
+    buyerStep(run, order, "/payment");
+    return Optional.of(Method.of(method));
   }
 
   /** The buyer comes back without paying. */
   static void abandon(Run run) {
     run.order(order -> order.is(Stage.OPEN) && Payments.takesCard(order))
-        .filter(order -> start(run, order) != null)
+        .filter(order -> start(run, order, run.pick(METHODS)) != null)
         .ifPresent(order -> {
           Fault.requireEqual(
               "an abandoned payment fails its order",
@@ -38,9 +41,8 @@ final class Redirects {
         });
   }
 
-  private static @Nullable String start(Run run, Order order) {
+  private static @Nullable String start(Run run, Order order, String method) {
     String owner = order.event.workspace.owner();
-    String method = run.pick(METHODS);
     // A restore may have taken the choice back.
     run.change(owner, "PUT /v1/payment-methods", JsonObject.of("methods", METHODS));
     run.eventually(() ->

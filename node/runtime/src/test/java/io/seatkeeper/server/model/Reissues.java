@@ -2,7 +2,6 @@ package io.seatkeeper.server.model;
 
 import static io.seatkeeper.server.model.Run.objects;
 
-import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.seatkeeper.server.tickets.TicketCode;
 import io.vertx.core.json.JsonObject;

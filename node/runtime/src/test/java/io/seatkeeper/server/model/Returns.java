@@ -4,7 +4,6 @@ import static io.seatkeeper.server.model.Run.EVENT;
 import static io.seatkeeper.server.model.Run.TICKET;
 
 import io.seatkeeper.server.model.Ledger.Event;
-import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -28,7 +27,9 @@ final class Returns {
                     .getJsonObject("resale", new JsonObject())
                     .getBoolean("returnable", false),
                 ticket);
-          } else if (ticket.isUntouched() && SaleConditions.takesReturns(run, ticket.event())) {
+          } else if (ticket.isUntouched()
+              && !held.order().isDisputed()
+              && SaleConditions.takesReturns(run, ticket.event())) {
             held.put("/return", new JsonObject());
             ticket.offered = true;
             ticket.offeredLink = held.shown().getString("link");
@@ -121,9 +122,8 @@ final class Returns {
       balance += bought.amount() - held.order().resell(held.ticket());
     }
     Fault.require("a resale costs the organiser nothing", balance >= 0, paid);
-    for (Order seller :
-        resold.stream().map(HeldTicket::order).filter(order -> order.byCard).toList()) {
-      seller.refund();
+    for (Order seller : resold.stream().map(HeldTicket::order).filter(Order::byCard).toList()) {
+      seller.refundAutomatically();
       run.eventually(() -> OrderChecks.order(run, seller));
     }
     offered.stream()

@@ -3,12 +3,12 @@ package io.seatkeeper.server.model;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.model.Ledger.Event;
-import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -65,6 +65,9 @@ final class Run {
 
   Fixture fixture = Fixture.PLAIN;
 
+  /** A whole second after all sales of earlier runs, and before the first of this one. */
+  final Instant began;
+
   /** The number of mails that each address had when the current step began. */
   private final Map<String, Integer> earlierMails = new HashMap<>();
 
@@ -97,6 +100,8 @@ final class Run {
     this.node = node;
     this.name = node.nextRun();
     this.timeout = timeout;
+    this.began = node.server().time().instant().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+    node.advance(Duration.ofSeconds(1));
   }
 
   String unique(String prefix) {

@@ -5,7 +5,6 @@ import static io.seatkeeper.server.model.Run.objects;
 
 import io.seatkeeper.server.model.Ledger.Basket;
 import io.seatkeeper.server.model.Ledger.Event;
-import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.model;
 
-import io.seatkeeper.server.model.Ledger.Order;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -57,7 +56,20 @@ record Scenario(Fixture fixture, List<Step> steps) {
           Map.entry("refund basket", List.of("basket", "capture basket", "end basket")),
           Map.entry("erase buyer", List.of("order", "order", "erase buyer")),
           Map.entry("consent", List.of("order", "capture", "consent")),
-          Map.entry("withdraw", List.of("order", "reserve")));
+          Map.entry("withdraw", List.of("order", "reserve")),
+          Map.entry("retain fee", List.of("order", "card")),
+          Map.entry("end with fee", List.of("order", "card")),
+          Map.entry("goodwill", List.of("order", "card")),
+          Map.entry("add seat", List.of("order", "card")),
+          Map.entry("part at till", List.of("order")),
+          Map.entry("part by transfer", List.of("order", "reserve")),
+          Map.entry("rest by card", List.of("order", "part at till", "add seat")),
+          Map.entry("end with deposit", List.of("order", "part at till")),
+          Map.entry("refund at provider", List.of("add seat", "rest by card")),
+          Map.entry("refund fee at provider", List.of("order", "card", "end with fee")),
+          Map.entry("fail refund", List.of("refund at provider")),
+          Map.entry("lose dispute", List.of("order", "card")),
+          Map.entry("win dispute", List.of("lose dispute")));
 
   /**
    * Steps that reach their routes only while few orders exist. They begin the first covering
@@ -103,11 +115,15 @@ record Scenario(Fixture fixture, List<Step> steps) {
           ListChecks::orders,
           ListChecks::events,
           ListChecks::buyers,
+          MovementChecks::all,
           MoneyChecks::figures,
+          MoneyChecks::eventList,
           MoneyChecks::refundsDue,
-          MoneyChecks::receiptLists,
-          MoneyChecks::settlements,
-          Payments::closeTills,
+          SettlementChecks::all,
+          ExportChecks::receipts,
+          ExportChecks::orders,
+          ExportChecks::sqlSnapshot,
+          Tills::close,
           run -> run.eventually(() -> MailChecks.all(run)),
           run -> run.eventually(() -> OrderChecks.webhooks(run)),
           GoingLive::checkTestMode,
@@ -123,9 +139,9 @@ record Scenario(Fixture fixture, List<Step> steps) {
     boolean soldOut = random.nextBoolean();
     List<Operation> used = new ArrayList<>();
     for (Operation operation : Operations.ALL) {
-      boolean favoured = soldOut && Operations.RESALE.contains(operation);
+      boolean favoured = (soldOut ? Operations.RESALE : Operations.MONEY).contains(operation);
       if (used.isEmpty() || random.nextInt(favoured ? 8 : 3) > 0) {
-        used.addAll(Collections.nCopies(favoured ? 6 : 1, operation));
+        used.addAll(Collections.nCopies(favoured ? (soldOut ? 6 : 4) : 1, operation));
       }
     }
     List<Step> steps = new ArrayList<>();
@@ -136,6 +152,9 @@ record Scenario(Fixture fixture, List<Step> steps) {
               Collections.nCopies(2, List.of("offer")))
           .flatMap(List::stream)
           .flatMap(List::stream)
+          .forEach(name -> steps.add(new Step(named(name), random.nextLong())));
+    } else {
+      Stream.of("order", "card", "order", "card")
           .forEach(name -> steps.add(new Step(named(name), random.nextLong())));
     }
     steps.addAll(weighted(used, random));
@@ -157,14 +176,18 @@ record Scenario(Fixture fixture, List<Step> steps) {
     for (int at = part * COVERED; at < (part + 1) * COVERED; at++) {
       Operation next = Operations.ALL.get(at % Operations.ALL.size());
       for (int times = next.weight < 1 ? 1 : 3; times > 0; times--) {
-        for (String name : PREPARATIONS.getOrDefault(next.name, List.of())) {
-          steps.add(new Step(named(name), random.nextLong()));
-        }
+        prepare(next, steps, random);
         steps.add(new Step(next, random.nextLong()));
       }
     }
     steps.add(steps.size() / 2, new Step(RESTORE, random.nextLong()));
     return new Scenario(Fixture.PLAIN, steps);
+  }
+
+  private static void prepare(Operation operation, List<Step> steps, SplittableRandom random) {
+    for (String name : PREPARATIONS.getOrDefault(operation.name, List.of())) {
+      steps.add(new Step(named(name), random.nextLong()));
+    }
   }
 
   private static Operation named(String name) {
@@ -182,6 +205,9 @@ record Scenario(Fixture fixture, List<Step> steps) {
       for (Operation operation : used) {
         left -= operation.weight;
         if (left < 0) {
+          if (Operations.MONEY.contains(operation) && random.nextBoolean()) {
+            prepare(operation, steps, random);
+          }
           steps.add(new Step(operation, random.nextLong()));
           break;
         }
@@ -230,12 +256,14 @@ record Scenario(Fixture fixture, List<Step> steps) {
           run, run.ledger.validTickets().filter(ticket -> !valid.contains(ticket)).toList());
       Disturbances.archive(run, new Random(~step.seed));
       boolean background = run.ledger.applyCancellations();
+      List<Order> changed = new ArrayList<>();
       for (Order order : run.ledger.orders) {
         List<Object> now =
-            List.of(order.stage, order.seats.toString(), order.taken, order.refunded);
+            List.of(order.stage, order.seats.toString(), order.total(), order.books.movements());
         if (now.equals(checked.put(order, now))) {
           continue;
         }
+        changed.add(order);
         if (background) {
           run.eventually(() -> OrderChecks.order(run, order));
         } else {
@@ -247,6 +275,7 @@ record Scenario(Fixture fixture, List<Step> steps) {
         Transfers.checkNumbers(run, order);
         BuyerRules.checkPaidRetention(run, order);
       }
+      MoneyChecks.afterStep(run, changed, new Random(step.seed + 1));
       ScarceSales.checkValidTickets(run);
       Fan.followAll(run);
     }

@@ -3,7 +3,6 @@ package io.seatkeeper.server.model;
 import static io.seatkeeper.server.model.Run.TICKET;
 
 import io.seatkeeper.server.model.Ledger.Event;
-import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.seatkeeper.server.model.Ticket.Friend;
 import io.vertx.core.json.JsonObject;
@@ -34,7 +33,13 @@ final class Transfers {
                               && !candidate.equals(ticket.invited)
                               && run.random.nextBoolean())
                   .orElseGet(() -> newFriend(run));
-          held.put("/transfer", JsonObject.of("mail", friend.mail()));
+          JsonObject body = JsonObject.of("mail", friend.mail());
+          if (held.order().isDisputed()) {
+            run.rejected(
+                run.seller(ticket.event()), "PUT " + TICKET + "/transfer", body, held.path());
+            return;
+          }
+          held.put("/transfer", body);
           ticket.invited = friend;
           ticket.invitation =
               linkIn(

@@ -445,7 +445,11 @@ public final class TestServer implements AutoCloseable {
 
   /** What the shop downloads, as it comes. */
   public InputStream download(String path) throws IOException, InterruptedException {
-    return client.download(path, secretKey());
+    return download(path, secretKey());
+  }
+
+  public InputStream download(String path, String key) throws IOException, InterruptedException {
+    return client.download(path, key);
   }
 
   /** Imports the small test venue as {@code house} and puts an event of it on sale. */
