@@ -31,8 +31,13 @@ public final class OrderCashFlow {
   public static List<List<Share>> sharesByChange(OrderView order, List<ReceiptAmounts> changes) {
     Deque<Share> in = new ArrayDeque<>();
     Deque<Share> out = new ArrayDeque<>();
+    List<Share> duplicates = new ArrayList<>();
     for (Share share : effectiveShares(order)) {
-      (share.amount > 0 ? in : out).add(share);
+      if (isOfDuplicate(order, share.movement)) {
+        duplicates.add(share);
+      } else {
+        (share.amount > 0 ? in : out).add(share);
+      }
     }
     List<List<Share>> shares = new ArrayList<>();
     for (ReceiptAmounts change : changes) {
@@ -41,6 +46,7 @@ public final class OrderCashFlow {
     if (!shares.isEmpty()) {
       shares.getLast().addAll(in);
       shares.getLast().addAll(out);
+      shares.getLast().addAll(duplicates);
     }
     return shares;
   }
@@ -65,7 +71,8 @@ public final class OrderCashFlow {
         .toList();
   }
 
-  static boolean isOfDuplicate(OrderView order, Movement movement) {
+  /** Whether it is a duplicate payment, or returns the money of one. */
+  public static boolean isOfDuplicate(OrderView order, Movement movement) {
     return order.ledger().duplicatePayments().contains(movement.payment());
   }
 

@@ -111,11 +111,21 @@ final class SettlementTotals {
       long settled = ownsMoney ? addShares(order, shares.get(i), change.wallMillis(), times) : 0;
       if (times.test(change.wallMillis())) {
         add(account, change, paidBy, events);
-        openAmount += ownsMoney ? change.gross() - settled : 0;
+        // A duplicate payment goes back in full, even while its order owes something.
+        long duplicates = ownsMoney ? duplicatesAmong(order, shares.get(i)) : 0;
+        toReturn += duplicates;
+        openAmount += ownsMoney ? change.gross() - settled + duplicates : 0;
       }
     }
     toPay += Math.max(0, openAmount);
     toReturn += Math.max(0, -openAmount);
+  }
+
+  private static long duplicatesAmong(OrderView order, List<Share> shares) {
+    return shares.stream()
+        .filter(share -> OrderCashFlow.isOfDuplicate(order, share.movement()))
+        .mapToLong(Share::amount)
+        .sum();
   }
 
   /** What an order that never got tickets holds belongs to the time of its first payment. */

@@ -161,6 +161,19 @@ class SettlementTest {
   }
 
   @Test
+  void shouldNotSetADuplicatePaymentAgainstWhatIsOwed() {
+    TestShop.Opened order = friday.order("Stalls-A-1");
+    succeeded(friday.step(order, "payments", "{\"payment\":\"first\"}"));
+    succeeded(friday.step(order, "payments", "{\"payment\":\"second\"}"));
+    change(order, "{'taken':[{'label':'Stalls-A-2'}]}");
+
+    JsonObject sheet = sheet(friday.path("/settlement"));
+
+    assertThat(sheet.getLong("toPay")).isEqualTo(6650);
+    assertThat(sheet.getLong("toReturn")).isEqualTo(6750);
+  }
+
+  @Test
   void shouldExcludeOtherDays() {
     friday.buy("Stalls-A-1");
 
