@@ -10,7 +10,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Staff take tickets back and exchange them. */
+/**
+ * Staff take tickets back, exchange and add them, and give goodwill. No order for several dates
+ * gets to owe money while it retains a fee: the node would show less of that fee until it is paid.
+ */
 final class Corrections {
 
   private Corrections() {}
@@ -21,7 +24,8 @@ final class Corrections {
   }
 
   static void retainFee(Run run) {
-    run.order(Corrections::isPaid).ifPresent(order -> returnSeat(run, order, true));
+    run.order(order -> isPaid(order) && (order.events.size() == 1 || order.owed() == 0))
+        .ifPresent(order -> returnSeat(run, order, true));
   }
 
   /** Takes back all tickets of a card order, and retains a fee. */
@@ -82,6 +86,7 @@ final class Corrections {
     run.order(order ->
             isPaid(order)
                 && order.due() == 0
+                && (order.events.size() == 1 || order.adjustments.fees() == 0)
                 && !order.event.cancelled
                 && !order.event.isPaused()
                 && !order.hasOffer(order.event))
@@ -109,7 +114,8 @@ final class Corrections {
                           .filter(other ->
                               other.group().equals(order.event.group())
                                   && ticket.type.equals(Ticket.ADULT)
-                                  && !ticket.scanned)
+                                  && !ticket.scanned
+                                  && order.adjustments.fees() == 0)
                           .orElse(ticket.event());
                   for (Ticket free : run.ledger.free(event, 1)) {
                     JsonObject body = choice.body().put("taken", List.of(named(free)));

@@ -296,8 +296,10 @@ final class Order {
     return seats.stream().anyMatch(ticket -> ticket.offered && ticket.event() == in);
   }
 
+  /** Gives up the fees for which it has no money. */
   void end() {
     stage = Stage.ENDED;
+    adjustments.sinceEnd -= Math.max(0, adjustments.fees() - books.balance());
     refundedBeforeEnd = books.refunded();
     countDeposits();
   }

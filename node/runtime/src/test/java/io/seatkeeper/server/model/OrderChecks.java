@@ -56,7 +56,7 @@ final class OrderChecks {
 
   static void receipts(Run run) {
     run.ledger.orders.stream()
-        .filter(order -> order.charged > 0)
+        .filter(order -> order.books.taken() > 0)
         .forEach(order -> receipts(run, order));
   }
 
@@ -93,6 +93,8 @@ final class OrderChecks {
       sum += receipt.getLong("total");
     }
     Fault.requireEqual("an order's receipts add up to what it costs", sum, order.worth());
+    Fault.requireEqual(
+        "receipts state what is to be paid", all.getLong("toPay"), order.outstanding());
   }
 
   /** Whoever follows one event can rebuild each order that has or had a seat of it. */

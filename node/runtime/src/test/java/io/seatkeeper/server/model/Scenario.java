@@ -269,7 +269,7 @@ record Scenario(Fixture fixture, List<Step> steps) {
         } else {
           OrderChecks.order(run, order);
         }
-        if (order.charged > 0) {
+        if (order.books.taken() > 0) {
           OrderChecks.receipts(run, order);
         }
         Transfers.checkNumbers(run, order);
